@@ -33,11 +33,11 @@ test:
 
 # A program that needs neither a toolchain nor this folder, in .build/package.
 dist:
-	@.ci/set-up swift ncurses sodium
+	@.ci/set-up swift ncurses sodium binutils
 	@.ci/package dist
 
 install:
-	@.ci/set-up swift ncurses sodium
+	@.ci/set-up swift ncurses sodium binutils
 	@.ci/package install "$(PREFIX)"
 
 uninstall:
