@@ -79,12 +79,14 @@ let package = Package(
       name: "Screens",
       dependencies: ["PBFT", "Simulation", "Evidence", "Language", "Teaching", "Cells"],
       swiftSettings: shown),
+    // Homebrew keeps its ncurses off the default search path; pkg-config locates it.
+    .systemLibrary(name: "CNcurses", pkgConfig: "ncursesw", providers: [.brew(["ncurses"])]),
     .target(
       name: "CTerminal",
+      dependencies: [.target(name: "CNcurses", condition: .when(platforms: [.macOS]))],
       linkerSettings: [
-        .linkedLibrary("ncursesw", .when(platforms: [.linux])),
+        .linkedLibrary("ncursesw"),
         .linkedLibrary("tinfo", .when(platforms: [.linux])),
-        .linkedLibrary("ncurses", .when(platforms: [.macOS])),
       ]),
     .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: shown),
     .target(name: "Platform", swiftSettings: room),

@@ -1,3 +1,5 @@
+internal import Cells
+
 /// Puts the bytes of letters together, as they come.
 ///
 /// What is no letter is passed over: a terminal may send another encoding than it should, and a key of Alt with the
@@ -26,7 +28,7 @@ struct LetterDecoder {
     begun.append(byte)
     guard begun.count == Self.length(begun[0]) else { return nil }
     defer { begun = [] }
-    let letter = String(validating: begun, as: UTF8.self)?.unicodeScalars.first
+    let letter = String(validUTF8: begun)?.unicodeScalars.first
     return letter.flatMap { $0.value < 0xA0 ? nil : $0 }
   }
 

@@ -52,7 +52,9 @@ import Testing
   }
 
   @Test func `every room of the sources is in the plan`() throws {
-    let rooms = try House.folders(in: "Sources").filter { !["CSodium", "CTerminal"].contains($0) }
+    let rooms = try House.folders(in: "Sources").filter {
+      !["CNcurses", "CSodium", "CTerminal"].contains($0)
+    }
     #expect(rooms == Self.plan.keys.sorted())
   }
 

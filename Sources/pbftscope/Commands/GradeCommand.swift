@@ -1,3 +1,4 @@
+internal import Cells
 internal import ArgumentParser
 internal import Language
 internal import PBFT
@@ -136,7 +137,7 @@ struct GradeCommand: ParsableCommand {
         Submission(
           name, unreadable: "it is too long; expected at most \(Submission.longest / 1_000) kB"))
     }
-    guard let text = String(validating: bytes, as: UTF8.self), !text.contains("\0") else {
+    guard let text = String(validUTF8: bytes), !text.contains("\0") else {
       return exercise.grade(
         Submission(name, unreadable: "it is no text; expected a command on each line"))
     }

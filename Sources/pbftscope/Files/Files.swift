@@ -1,3 +1,4 @@
+internal import Cells
 internal import Language
 internal import Platform
 
@@ -29,7 +30,7 @@ func readText(_ path: String) throws(Mistake) -> String {
     throw Mistake("\(path): this is too long; expected a page of at most 64 MB")
   }
   if let kind = FileKind(bytes) { throw kind.misplaced(path, expected: "a page of the language") }
-  guard let text = String(validating: bytes, as: UTF8.self) else {
+  guard let text = String(validUTF8: bytes) else {
     throw Mistake("\(path): this is not a text file; expected a page of the language, in UTF-8")
   }
   return text

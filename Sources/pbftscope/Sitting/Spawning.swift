@@ -19,14 +19,19 @@ struct Spawning {
   #if os(Linux)
     /// Its file, even where it has been replaced since it was started.
     private static let thisProgram = "/proc/self/exe"
+    typealias FileActions = posix_spawn_file_actions_t
+    typealias Attributes = posix_spawnattr_t
   #else
     private static let thisProgram = Bundle.main.executablePath ?? ""
+    // On Darwin these are pointers, which Swift imports as optionals.
+    typealias FileActions = posix_spawn_file_actions_t?
+    typealias Attributes = posix_spawnattr_t?
   #endif
 
   /// Starts it; nil where the system does not.
   func start(
-    _ actions: UnsafePointer<posix_spawn_file_actions_t>? = nil,
-    _ attributes: UnsafePointer<posix_spawnattr_t>? = nil
+    _ actions: UnsafePointer<FileActions>? = nil,
+    _ attributes: UnsafePointer<Attributes>? = nil
   ) -> pid_t? {
     let words = (["pbftscope"] + arguments).map { strdup($0) } + [nil]
     let settings = environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") }
