@@ -7,13 +7,16 @@ import PackageDescription
 /// What is installed and measured is optimised throughout.
 let purpose = Context.environment["PBFTSCOPE_BUILD"]
 
-/// What every Swift target is held to: a warning is an error, and an import shows only what it says.
-let strict: [SwiftSetting] = [
-  .treatAllWarnings(as: .error),
-  .enableUpcomingFeature("ExistentialAny"),
-  .enableUpcomingFeature("InternalImportsByDefault"),
-  .enableUpcomingFeature("MemberImportVisibility"),
-]
+/// Set by `.ci/run` only, so that a new compiler's warnings break no user's or dependent's build.
+let warningsAreErrors: Bool = Context.environment["PBFTSCOPE_WARNINGS"] == "error"
+
+/// Compiler settings for every Swift target.
+let strict: [SwiftSetting] =
+  (warningsAreErrors ? [.treatAllWarnings(as: .error)] : []) + [
+    .enableUpcomingFeature("ExistentialAny"),
+    .enableUpcomingFeature("InternalImportsByDefault"),
+    .enableUpcomingFeature("MemberImportVisibility"),
+  ]
 
 /// What the rooms are held to.
 ///
@@ -47,6 +50,7 @@ let package = Package(
   products: [
     .library(name: "PBFT", targets: ["PBFT"]),
     .library(name: "Simulation", targets: ["Simulation"]),
+    .library(name: "Evidence", targets: ["Evidence"]),
     .executable(name: "pbftscope", targets: ["pbftscope"]),
   ],
   dependencies: [

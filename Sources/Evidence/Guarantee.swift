@@ -1,38 +1,38 @@
-package import PBFT
-package import Simulation
+public import PBFT
+public import Simulation
 
 /// How many faults there are, and whether what PBFT promises still holds: it does up to f of them (§3).
-package struct Guarantee: Hashable, Sendable {
+public struct Guarantee: Hashable, Sendable {
   /// How many it bears: *f*, or more where n > 3f + 1 and no more than f of them lie; nil in a protocol
   /// that the house does not know.
-  package let tolerated: Int?
+  public let faultsTolerated: Int?
   /// How many lie, or have lost what they said; and of how many that does no harm.
   package let liars: Int
   package let liarsTolerated: Int
   /// Whose faults, in order.
-  package let faults: [Fault]
+  public let faults: [Fault]
 
   /// One faulty replica.
-  package struct Fault: Hashable, Sendable {
-    package let replica: ReplicaID
-    package let isCrashed: Bool
+  public struct Fault: Hashable, Sendable {
+    public let replica: ReplicaID
+    public let isCrashed: Bool
     /// How it misbehaves now, in the order in which it was ordered.
-    package let misbehaviours: [Misbehaviour.Order]
+    public let misbehaviours: [Misbehaviour.Order]
     /// It has lost its memory, and learns from the others what it had said (VRR 4.3).
     package let isRecovering: Bool
     /// It runs as two copies.
-    package let hasTwin: Bool
+    public let hasTwin: Bool
     /// It has lost its memory, which nothing brings back.
     package let hasForgotten: Bool
     /// It has misbehaved, and counts as faulty for good, whatever it does now.
-    package let isForGood: Bool
+    public let isForGood: Bool
   }
 
-  package var count: Int { faults.count }
+  public var count: Int { faults.count }
   /// Nothing is promised any more: neither safety nor liveness.
-  package var isVoid: Bool { tolerated.map { count > $0 || liars > liarsTolerated } ?? false }
+  public var isVoid: Bool { faultsTolerated.map { count > $0 || liars > liarsTolerated } ?? false }
   /// Whether crashes and lies are counted apart, because no lie at all is tolerated.
-  package var countsLiars: Bool { tolerated != nil && liarsTolerated == 0 }
+  package var countsLiars: Bool { faultsTolerated != nil && liarsTolerated == 0 }
   /// Those that are down, or recover, and have never lied.
   package var crashes: Int { faults.count { !$0.isForGood } }
 }
@@ -40,7 +40,7 @@ package struct Guarantee: Hashable, Sendable {
 extension World {
   /// The faults against f at this moment: among the members of now, or of an epoch that not every correct replica has left,
   /// where more lie than that one tolerates.
-  package var guarantee: Guarantee {
+  public var guarantee: Guarantee {
     let earlier = unfinishedEpochs.first {
       $0.replicas.count(where: isFaulty) > $0.cluster.faultsTolerated
     }
@@ -50,7 +50,8 @@ extension World {
   private func guarantee(of members: Membership) -> Guarantee {
     let liars = members.replicas.count(where: isFaulty)
     return Guarantee(
-      tolerated: `protocol` == nil ? nil : members.cluster.tolerated(liars: liars), liars: liars,
+      faultsTolerated: `protocol` == nil ? nil : members.cluster.tolerated(liars: liars),
+      liars: liars,
       liarsTolerated: members.cluster.liarsTolerated,
       faults: members.replicas.filter { isCrashed($0) || isFaulty($0) || !correct.contains($0) }.map
       {

@@ -1,5 +1,5 @@
 internal import PBFT
-package import Simulation
+public import Simulation
 
 /// Some of all that has happened on the line that led to the present moment: what is rare and must be known long
 /// afterwards.
@@ -7,9 +7,9 @@ package import Simulation
 /// The last happenings are in ``History/recent``. Who refused a vote a thousand steps ago, or who asked for a view
 /// then, stays in a value of this type. Callers bring it up to date before they ask it; it visits only the steps that
 /// are new to it.
-package struct Recollection: Sendable {
+public struct Recollection: Sendable {
   /// What is kept.
-  package enum Subject: Hashable, Sendable {
+  public enum Subject: Hashable, Sendable {
     /// VIEW-CHANGE and NEW-VIEW messages on all their ways, views begun and entered, timers that ran out, crashes
     /// and restarts, what was fetched, and rules switched on and off.
     case viewChanges
@@ -19,17 +19,17 @@ package struct Recollection: Sendable {
     case violations
   }
 
-  package let subject: Subject
+  public let subject: Subject
   /// In the order in which they happened; of the whole line as far as it has been visited, also after the present
   /// moment.
-  package private(set) var happenings: [Happening] = []
+  public private(set) var happenings: [Happening] = []
 
   private var trail = Trail()
 
-  package init(of subject: Subject) { self.subject = subject }
+  public init(of subject: Subject) { self.subject = subject }
 
   /// Those up to the present moment of a history that has been followed.
-  package func past(of history: History) -> ArraySlice<Happening> {
+  public func past(of history: History) -> ArraySlice<Happening> {
     var (low, high) = (0, happenings.count)
     while low < high {
       let middle = (low + high) / 2
@@ -41,7 +41,7 @@ package struct Recollection: Sendable {
   /// Catches up with the history, by at most `parts` strides if that is given.
   ///
   /// A stride takes as long as a jump to one moment, so a screen can catch up on a long line between its frames.
-  package mutating func follow(_ history: History, atMost parts: Int? = nil) {
+  public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     let common = trail.common(with: history)
     while let last = happenings.last, last.step > common { happenings.removeLast() }
     var trail = trail
@@ -52,7 +52,7 @@ package struct Recollection: Sendable {
   }
 
   /// The last step of the present line that has been visited, even after the present moment.
-  package func known(of history: History) -> Int { trail.common(with: history) }
+  public func known(of history: History) -> Int { trail.common(with: history) }
 
   private func isWanted(_ kind: Happening.Kind) -> Bool {
     switch subject {

@@ -1,5 +1,5 @@
-package import PBFT
-package import Simulation
+public import PBFT
+public import Simulation
 
 /// How many messages each request has cost: every copy that was sent for it, by kind, up to any moment.
 ///
@@ -7,7 +7,7 @@ package import Simulation
 /// PRE-PREPAREs, PREPAREs and COMMITs for the digest of a batch that it is in, in whatever view and for whatever number;
 /// and the REPLYs to it. CHECKPOINTs, view changes and what helps others to catch up belong to no one request, and
 /// copies that the network makes were not sent.
-package struct Spending: Sendable {
+public struct Spending: Sendable {
   private struct Sent: Sendable {
     let step: Int32
     let kind: Message.Kind
@@ -20,12 +20,12 @@ package struct Spending: Sendable {
   private var batches: [RequestName: [Batch]] = [:]
   private var trail = Trail()
 
-  package init() {}
+  public init() {}
 
   /// Catches up with the history, by at most `parts` strides if that is given.
   ///
   /// A stride takes as long as a jump to one moment, so a screen can catch up on a long line between its frames.
-  package mutating func follow(_ history: History, atMost parts: Int? = nil) {
+  public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     let common = trail.common(with: history)
     if latest > common { forget(after: common) }
     var trail = trail
@@ -36,7 +36,7 @@ package struct Spending: Sendable {
   }
 
   /// The last step of the present line that has been visited, even after the present moment.
-  package func known(of history: History) -> Int { trail.common(with: history) }
+  public func known(of history: History) -> Int { trail.common(with: history) }
 
   /// The last step at which something was counted.
   private var latest = 0
@@ -74,7 +74,7 @@ package struct Spending: Sendable {
   }
 
   /// What a request has cost up to a step of the line that has been followed.
-  package func cost(of request: RequestName, upTo step: Int) -> Cost {
+  public func cost(of request: RequestName, upTo step: Int) -> Cost {
     var cost = Cost()
     for sent in ofRequests[request] ?? [] where sent.step <= step { cost.add(sent.kind) }
     for batch in batches[request] ?? [] {
@@ -87,22 +87,22 @@ package struct Spending: Sendable {
 }
 
 /// So many messages, by kind.
-package struct Cost: Hashable, Sendable {
-  package private(set) var requests = 0
-  package private(set) var prePrepares = 0
-  package private(set) var prepares = 0
-  package private(set) var commits = 0
-  package private(set) var replies = 0
+public struct Cost: Hashable, Sendable {
+  public private(set) var requests = 0
+  public private(set) var prePrepares = 0
+  public private(set) var prepares = 0
+  public private(set) var commits = 0
+  public private(set) var replies = 0
   /// How many requests the proposals and votes were for at once.
-  package internal(set) var sharers = 1
+  public internal(set) var sharers = 1
 
-  package var total: Int { requests + prePrepares + prepares + commits + replies }
+  public var total: Int { requests + prePrepares + prepares + commits + replies }
 
   init() {}
 
   /// What one request costs if nothing goes wrong: it reaches the primary, which proposes it to all others; each
   /// backup sends a PREPARE and every replica a COMMIT to all others (§4.2), and every replica answers (§4.1).
-  package init(ofOneRequestIn cluster: Cluster) {
+  public init(ofOneRequestIn cluster: Cluster) {
     let n = cluster.replicaCount
     (requests, prePrepares, prepares) = (1, n - 1, (n - 1) * (n - 1))
     (commits, replies) = (n * (n - 1), n)

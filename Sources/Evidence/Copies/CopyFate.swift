@@ -1,10 +1,10 @@
-package import PBFT
-package import Simulation
+public import PBFT
+public import Simulation
 
 /// What has become of one copy of a message.
 ///
 /// Every page, mark and sentence asks this, so that no two of them disagree about one copy.
-package enum CopyFate: Hashable, Sendable {
+public enum CopyFate: Hashable, Sendable {
   /// Nobody has sent it there.
   case unsent
   /// Its recipient is its sender, and holds it.
@@ -32,7 +32,7 @@ package enum CopyFate: Hashable, Sendable {
     case unknown
 
     /// Whether it can still arrive.
-    package var isPending: Bool { self == .onItsWay || self == .held }
+    public var isPending: Bool { self == .onItsWay || self == .held }
     /// Whether nothing more becomes of it.
     package var isLast: Bool { !isPending && self != .unknown }
     /// Whether it has reached its recipient.
@@ -63,7 +63,7 @@ package enum CopyFate: Hashable, Sendable {
   package var hasArrived: Bool { if case .judged = self { true } else { false } }
 
   /// Whether it can still arrive.
-  package var isPending: Bool { mark.isPending }
+  public var isPending: Bool { mark.isPending }
 
   /// Whether nothing more becomes of it.
   package var isLast: Bool { mark.isLast }

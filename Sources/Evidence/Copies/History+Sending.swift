@@ -1,5 +1,5 @@
 internal import PBFT
-package import Simulation
+public import Simulation
 
 /// One message, followed through the whole history.
 ///
@@ -13,12 +13,12 @@ extension History {
   /// The step of the present line at which a copy left, even after the present moment.
   ///
   /// Nil if no such copy is known.
-  package func stepOfSending(_ id: Int) -> Int? { leaving(id)?.step }
+  public func stepOfSending(_ id: Int) -> Int? { leaving(id)?.step }
 
   /// The message that a copy belongs to, with all its copies, as far as they have come by now.
   ///
   /// Nil if the copy has not been sent.
-  package func sending(of id: Int) -> Sending? {
+  public func sending(of id: Int) -> Sending? {
     var id = id
     guard id <= world.copiesSent else { return nil }
     while let found = leaving(id), found.step <= step {
@@ -110,14 +110,14 @@ extension History {
   ) -> Bool {
     let copies = follower.sending.copies
     if follower.waits, marks(in: steps, along: line).contains(.viewChange) { return true }
-    let pending = copies.filter(\.fate.isPending)
+    let pending = copies.filter(\.status.isPending)
     if !pending.isEmpty {
       let last = steps.upperBound
       let inFlight = world(at: last).inFlight
       for copy in pending {
         guard let there = inFlight.first(where: { $0.id == copy.id }) else { return true }
         let fate = there.due.map { CopyFate.onItsWay(arrives: $0) } ?? .held
-        if fate != copy.fate || there.message != copy.message { return true }
+        if fate != copy.status || there.message != copy.message { return true }
       }
     }
     return hasCommand(in: steps, along: line, where: follower.isMeant)

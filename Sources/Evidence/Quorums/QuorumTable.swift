@@ -1,37 +1,37 @@
-package import PBFT
-package import Simulation
+public import PBFT
+public import Simulation
 
 /// The votes that each replica holds for one sequence number, by sender and kind.
 ///
 /// What is held, and what of it counts, is read from the logs; what was refused or lost, from what has happened; what is
 /// to come, from the messages on their way.
-package struct QuorumTable: Hashable, Sendable {
-  package let sequence: SequenceNumber
+public struct QuorumTable: Hashable, Sendable {
+  public let sequence: SequenceNumber
   /// The first checkpoint from the number on (§4.3).
-  package let checkpoint: SequenceNumber
+  public let checkpoint: SequenceNumber
   /// A column for each replica, then one for each second copy.
-  package let columns: [QuorumColumn]
-  package let proposals: QuorumBlock
-  package let prepares: QuorumBlock
-  package let commits: QuorumBlock
-  package let checkpoints: QuorumBlock
-  package let replies: [ReplyRow]
+  public let columns: [QuorumColumn]
+  public let proposals: QuorumBlock
+  public let prepares: QuorumBlock
+  public let commits: QuorumBlock
+  public let checkpoints: QuorumBlock
+  public let replies: [ReplyRow]
   /// Every digest that is seen for the number, in the order of their letters; what has none comes last.
-  package let digests: [Digest]
+  public let digests: [Digest]
   /// The requests of these digests, where a replica or a message has them.
-  package let batches: [Batch]
+  public let batches: [Batch]
 
   /// The highest view that a column is of.
-  package var view: View { columns.filter(\.isMember).map(\.view).max() ?? View(0) }
+  public var view: View { columns.filter(\.isMember).map(\.view).max() ?? View(0) }
 
   /// Whether all columns are of one view.
-  package var isOfOneView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
+  public var isOfOneView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
 
   /// Whether every replica has discarded the number.
-  package var isDiscarded: Bool { columns.allSatisfy { $0.isDiscarded || !$0.isMember } }
+  public var isDiscarded: Bool { columns.allSatisfy { $0.isDiscarded || !$0.isMember } }
 
   /// The votes of one kind.
-  package func block(_ kind: VoteKind) -> QuorumBlock {
+  public func block(_ kind: VoteKind) -> QuorumBlock {
     switch kind {
     case .prePrepare: proposals
     case .prepare: prepares
@@ -41,7 +41,7 @@ package struct QuorumTable: Hashable, Sendable {
   }
 
   /// The table of a world; `strays` is what is recollected of votes that never counted, up to that moment.
-  package init(
+  public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<Happening>
   ) {
     let maker = QuorumTableMaker(sequence, world, strays)
@@ -56,7 +56,7 @@ package struct QuorumTable: Hashable, Sendable {
     let replicas = world.machines
     func block(_ kind: VoteKind) -> QuorumBlock {
       QuorumBlock(
-        kind: kind,
+        voteKind: kind,
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
@@ -96,7 +96,7 @@ package struct QuorumTable: Hashable, Sendable {
 
   /// The number that one would look at first: the lowest that a correct replica has not executed and that something is
   /// known of, or else the last that anything is known of.
-  package static func mostInteresting(in world: World) -> SequenceNumber {
+  public static func mostInteresting(in world: World) -> SequenceNumber {
     let used = numbers(in: world)
     let correct = world.correct.map { world.replicas[$0.index] }
     let executed = correct.map(\.lastExecuted).min() ?? .zero
@@ -104,7 +104,7 @@ package struct QuorumTable: Hashable, Sendable {
   }
 
   /// The numbers that can be asked about: from the lowest h to the highest in any log.
-  package static func numbers(in world: World) -> [SequenceNumber] {
+  public static func numbers(in world: World) -> [SequenceNumber] {
     var used: [SequenceNumber] = []
     for replica in world.replicas + world.replicas.compactMap({ world.twin(of: $0.id) }) {
       used.append(max(replica.low, SequenceNumber(1)))

@@ -1,7 +1,7 @@
-package import PBFT
+public import PBFT
 
 /// The kinds of votes that one number takes, in the order of the protocol (§4.2, §4.3).
-package enum VoteKind: Hashable, Sendable, CaseIterable {
+public enum VoteKind: Hashable, Sendable, CaseIterable {
   /// The primary's PRE-PREPARE, which is its vote for what it proposes.
   case prePrepare
   case prepare
@@ -9,7 +9,7 @@ package enum VoteKind: Hashable, Sendable, CaseIterable {
   case checkpoint
 
   /// The kind of message that carries such a vote.
-  package var message: Message.Kind {
+  public var message: Message.Kind {
     switch self {
     case .prePrepare: .prePrepare
     case .prepare: .prepare

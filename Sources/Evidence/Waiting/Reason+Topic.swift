@@ -3,7 +3,7 @@ internal import Simulation
 
 extension Reason {
   /// What a link of a chain is about, without its values.
-  package enum Topic: String, Hashable, Sendable, CaseIterable {
+  public enum Topic: String, Hashable, Sendable, CaseIterable {
     // Where a request has got to
     case replies, requestMissing, primaryCrashed, primaryMisbehaves, primaryElsewhere
     case nobodySuspects
@@ -20,7 +20,7 @@ extension Reason {
     case unaware
 
     /// When a chain has a link of this kind, in one plain sentence.
-    package var sentence: String {
+    public var sentence: String {
       switch self {
       case .replies: "A client has fewer matching replies than it needs."
       case .requestMissing: "The primary has not received the request."
@@ -77,7 +77,7 @@ extension Reason {
 }
 
 extension Reason.Fact {
-  package var topic: Reason.Topic {
+  public var topic: Reason.Topic {
     switch self {
     case .replies: .replies
     case .requestMissing: .requestMissing

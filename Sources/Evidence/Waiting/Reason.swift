@@ -1,15 +1,15 @@
-package import PBFT
-package import Simulation
+public import PBFT
+public import Simulation
 
 /// Why something has not happened, down to what a person can change.
-package struct Reason: Hashable, Sendable {
-  package let fact: Fact
+public struct Reason: Hashable, Sendable {
+  public let fact: Fact
   /// The command that would help here; `run` where it is only a matter of time.
-  package let remedy: Command?
+  public let remedy: Command?
   /// The deeper reasons, or what would mend it; empty where there are none.
-  package let causes: [Reason]
+  public let causes: [Reason]
 
-  package init(_ fact: Fact, remedy: Command? = nil, _ causes: [Reason] = []) {
+  public init(_ fact: Fact, remedy: Command? = nil, _ causes: [Reason] = []) {
     self.fact = fact
     self.remedy = remedy
     // While a link is at fault no timer helps: that comes first.
@@ -18,7 +18,7 @@ package struct Reason: Hashable, Sendable {
 
   /// What can be done, each once: what heals links first, all of them where several are at fault, then the rest in
   /// the order of the chain.
-  package var remedies: [Command] {
+  public var remedies: [Command] {
     var links: [Command] = []
     var others: [Command] = []
     visit { reason in
@@ -45,7 +45,7 @@ package struct Reason: Hashable, Sendable {
   }
 
   /// One link of the chain.
-  package enum Fact: Hashable, Sendable {
+  public enum Fact: Hashable, Sendable {
     // Where a request has got to
     /// The client has too few matching replies.
     case replies(ClientID, have: Int, need: Int)
@@ -111,7 +111,7 @@ package struct Reason: Hashable, Sendable {
   }
 
   /// What keeps a primary from leading.
-  package enum Trouble: Hashable, Sendable {
+  public enum Trouble: Hashable, Sendable {
     case crashed
     case misbehaves(Misbehaviour.Order)
     /// It is in this view, or is changing to it.
@@ -119,7 +119,7 @@ package struct Reason: Hashable, Sendable {
   }
 
   /// What is the matter with a message that is missed: with its copy, or with the link that it needs.
-  package enum Trace: Hashable, Sendable {
+  public enum Trace: Hashable, Sendable {
     /// `id`: its number, while it is on its way.
     case copy(CopyFate, id: Int?)
     case heldOnLink(id: Int)
@@ -129,7 +129,7 @@ package struct Reason: Hashable, Sendable {
   }
 
   /// Why a timer does not run.
-  package enum Idleness: Hashable, Sendable {
+  public enum Idleness: Hashable, Sendable {
     /// As the replica itself says of its view-change timer.
     case rests(TimerState.Rest)
     /// It does not know that it lacks anything.
@@ -138,14 +138,14 @@ package struct Reason: Hashable, Sendable {
 }
 
 /// A request that a client waits for, and why.
-package struct Waiting: Hashable, Sendable {
-  package let request: Request
-  package let reason: Reason
+public struct Waiting: Hashable, Sendable {
+  public let request: Request
+  public let reason: Reason
 }
 
 extension World {
   /// For every request that a client waits for, why it waits.
-  package func progress() -> [Waiting] {
+  public func progress() -> [Waiting] {
     clients.compactMap { client in
       guard let request = client.outstanding else { return nil }
       var explainer = Explainer(self)
@@ -158,7 +158,7 @@ extension World {
 
   /// Why a number has not reached a milestone at a replica; nil where it has, or where there is no such replica or
   /// number.
-  package func whyNot(
+  public func whyNot(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Reason? {
     guard n > .zero, replica.index < machines.count else { return nil }

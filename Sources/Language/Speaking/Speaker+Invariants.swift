@@ -70,7 +70,7 @@ extension Speaker {
   /// The faults against f: `faults 2 of f = 1: the guarantee is void (R0 equivocates, R3 is crashed)`.
   package func sentence(_ guarantee: Guarantee) -> String {
     let whose = guarantee.faults.map(clause).joined(separator: ", ")
-    guard let tolerated = guarantee.tolerated else {
+    guard let tolerated = guarantee.faultsTolerated else {
       return "faults \(guarantee.count)" + (whose.isEmpty ? "" : " (\(whose))")
     }
     let count =

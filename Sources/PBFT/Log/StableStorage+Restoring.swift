@@ -14,6 +14,7 @@ extension Replica {
     newView = disk.newView
     enteredView = disk.newView?.view ?? View(0)
     if let own = disk.viewChange { viewChanges = [own] }
+    lastExecutionView = disk.lastExecutionView
     stable = disk.stable
     log.advance(to: stable.sequence)
     ownCheckpoints = disk.checkpoints.filter { $0.sequence >= stable.sequence }

@@ -142,6 +142,8 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var entries: [Entry] = []
   /// What is on it where replicas trust one another; the rest is empty then.
   public private(set) var benign: BenignDisk?
+  /// The highest view in which a request committed; the protocol does not read it.
+  private(set) var lastExecutionView: View = View(0)
 
   public init() {}
 
@@ -163,6 +165,7 @@ public struct StableStorage: Hashable, Sendable {
       add(batch, at: place)
       entries[place].committed = Committed(
         prePrepare: prePrepare, commits: commits, batch: batch)
+      if !batch.isNull { lastExecutionView = max(lastExecutionView, prePrepare.view) }
     case .viewChange(let viewChange):
       view = viewChange.view
       isActive = false

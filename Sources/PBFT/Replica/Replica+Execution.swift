@@ -69,7 +69,7 @@ extension Replica {
     tell(
       isSkipped ? .details : .executions,
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
-    if !isSkipped { timeoutsInVain = 0 }
+    if !isSkipped { (timeoutsInVain, lastExecutionView) = (0, view) }
     if !isSkipped || state.replies[request.client]?.result(of: request.timestamp) != nil {
       reply(request.timestamp, to: request.client, result, &effects)
     }

@@ -47,6 +47,8 @@ public struct Replica: Hashable, Sendable {
   /// How many of its view-change timers have run out in a row, with nothing new executed between: the back-off
   /// counts them (§4.5.2).
   public internal(set) var timeoutsInVain = 0
+  /// The last view in which it executed a new request; the protocol does not read it.
+  var lastExecutionView: View = View(0)
 
   /// The checkpoint that it is fetching from others.
   public internal(set) var transfer: Transfer?

@@ -108,12 +108,12 @@ extension Scene {
   private func health(shortness: Int) -> [Span] {
     let plain = Style(.header)
     let guarantee = world.guarantee
-    let count = "\(guarantee.count)" + (guarantee.tolerated.map { "/\($0)" } ?? "")
+    let count = "\(guarantee.count)" + (guarantee.faultsTolerated.map { "/\($0)" } ?? "")
     var spans: [Span] = []
     if guarantee.countsLiars, guarantee.isVoid {
       // No lie at all is tolerated: that is told apart from the crashes.
       let (crashes, liars) = ("\(guarantee.crashes)", "\(guarantee.liars)")
-      let most = guarantee.tolerated ?? 0
+      let most = guarantee.faultsTolerated ?? 0
       let texts = [
         " crash faults \(crashes) of \(most), liars \(liars) of 0: void ",
         " crashed \(crashes)/\(most), liars \(liars)/0: void ",

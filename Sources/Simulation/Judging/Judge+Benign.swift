@@ -94,7 +94,7 @@ extension Judge {
 
 extension World {
   mutating func judgeBenign(
-    _ observation: Observation, of replica: ReplicaID, _ happenings: inout [Happening]
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ happenings: inout [Happening]
   ) {
     switch observation {
     case .phase(let phase, let view, let n, let digest, _):

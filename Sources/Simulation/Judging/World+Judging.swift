@@ -3,7 +3,7 @@ internal import PBFT
 /// What replicas and clients tell of themselves is noted, and judged.
 extension World {
   mutating func note(
-    _ observation: Observation, of owner: Principal, _ happenings: inout [Happening]
+    _ observation: PBFT.Observation, of owner: Principal, _ happenings: inout [Happening]
   ) {
     remember(observation, of: owner)
     happened(.observed(owner, observation), &happenings)
@@ -23,7 +23,7 @@ extension World {
 
   /// What conditions will ask about.
   @inline(__always)
-  private mutating func remember(_ observation: Observation, of owner: Principal) {
+  private mutating func remember(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
     case .judgedLater(_, let finding):
       guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
@@ -49,7 +49,7 @@ extension World {
   }
 
   private mutating func judge(
-    _ observation: Observation, of client: ClientID, _ happenings: inout [Happening]
+    _ observation: PBFT.Observation, of client: ClientID, _ happenings: inout [Happening]
   ) {
     switch observation {
     case .requested(let request): judge.service.requested(request)
@@ -62,7 +62,7 @@ extension World {
   /// What every protocol owes.
   @inline(__always)
   private mutating func judgeExecution(
-    _ observation: Observation, of replica: ReplicaID, _ happenings: inout [Happening]
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ happenings: inout [Happening]
   ) {
     switch observation {
     case .executed(let n, let index, let request, let result, let skipped):
@@ -78,7 +78,7 @@ extension World {
 
   /// What PBFT owes besides.
   private mutating func judge(
-    _ observation: Observation, of replica: ReplicaID, _ happenings: inout [Happening]
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ happenings: inout [Happening]
   ) {
     switch observation {
     case .judgedLater(let message, let finding):

@@ -63,6 +63,18 @@ public struct Happening: Hashable, Sendable {
     /// What happened, whichever copy did it.
     public var ofEither: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
 
+    /// The copy of a message to which this happened.
+    public var copy: (id: Int, message: Message)? {
+      switch ofEither {
+      case .send(let id, let message, _, _, _), .receive(let id, let message, _, _, _),
+        .drop(let id, let message, _, _, _), .duplicate(let id, _, let message, _, _, _),
+        .hold(let id, let message, _, _), .release(let id, let message, _, _, _),
+        .alter(let id, let message, _, _, _):
+        (id, message)
+      default: nil
+      }
+    }
+
     /// Whether a message leaves, or would have.
     var isSend: Bool {
       switch self {

@@ -66,6 +66,8 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   public static let checkpoint = StepMarks(rawValue: 32)
   public static let fault = StepMarks(rawValue: 64)
   public static let timeout = StepMarks(rawValue: 128)
+  /// A timer other than the view-change timer fires.
+  public static let otherTimer: StepMarks = StepMarks(rawValue: 256)
   /// A state is taken over.
   public static let transfer = StepMarks(rawValue: 512)
 
@@ -124,8 +126,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
     case .observed(_, .stable): .checkpoint
     case .observed(_, .transferred): .transfer
     case .crash, .restart, .fault: .fault
-    // That something is sent again, or that a primary is idle, is no moment to go to.
-    case .timerFired(_, .viewChange): .timeout
+    case .timerFired(_, let name): name == .viewChange ? .timeout : .otherTimer
     default: []
     }
   }

@@ -154,7 +154,7 @@ extension World {
   }
 
   /// Who has lost its memory counts as crashed until it takes part again (VRR 4.3).
-  private mutating func noteRecovery(_ observation: Observation, of owner: Principal) {
+  private mutating func noteRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
     }

@@ -24,7 +24,7 @@ func expectSound(
   let header = picture.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
   let guarantee = model.world.guarantee
   #expect(
-    header.contains("\(guarantee.count)/\(guarantee.tolerated ?? 0)"), "\(name): \(header)",
+    header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"), "\(name): \(header)",
     sourceLocation: sourceLocation)
   if model.page == .cluster, model.focus == .replicas {
     let pane = all.first { $0.name == "\(model.replica)" }?.region

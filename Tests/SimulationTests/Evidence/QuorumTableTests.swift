@@ -259,7 +259,7 @@ struct QuorumStorm {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
         let lamp = row.lamps[own.id.index]
         if let complaint = plain.complaint(about: lamp, table.sequence, at: own.id) {
-          return "\(block.kind.message.rawValue) of \(sender): \(complaint)"
+          return "\(block.voteKind.message.rawValue) of \(sender): \(complaint)"
         }
       }
     }

@@ -114,14 +114,14 @@ import Testing
     try perform(.load(every: .milliseconds(100)))
     while history.step < 9_000 { try perform(.run(.seconds(2))) }
     let held = try #require(history.sending(of: id)?.copy(id))
-    #expect(held.fate == .held && held.happenings == plain(id, all))
+    #expect(held.status == .held && held.happenings == plain(id, all))
     try perform(.duplicate(.number(id)))
     try perform(.release(.number(id)))
     while history.step < 14_000 { try perform(.run(.seconds(2))) }
     let sending = try #require(history.sending(of: id))
     #expect(sending.copies.map(\.happenings) == sending.copies.map { plain($0.id, all) })
     #expect(sending.copies.count == 4 && sending.followed == history.step)
-    guard case .judged = sending.copy(id)?.fate else {
+    guard case .judged = sending.copy(id)?.status else {
       Issue.record("it arrived long after the rest")
       return
     }

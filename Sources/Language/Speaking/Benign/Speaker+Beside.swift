@@ -34,7 +34,7 @@ extension Speaker {
 
   /// `faults 1 of 1`, or `crash faults 0 of 1, liars 1 of 0: void`.
   private func brief(_ guarantee: Guarantee) -> String {
-    let most = guarantee.tolerated ?? 0
+    let most = guarantee.faultsTolerated ?? 0
     let count =
       guarantee.countsLiars
       ? "crash faults \(guarantee.crashes) of \(most), liars \(guarantee.liars) of 0"

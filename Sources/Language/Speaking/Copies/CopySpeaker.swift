@@ -29,7 +29,7 @@ package struct CopySpeaker: Sendable {
 
   /// Where the copy is, as long as nobody has judged it.
   package var whereabouts: String? {
-    switch copy.fate {
+    switch copy.status {
     case .onItsWay(let due):
       "It is on its way from \(sending.from) and arrives at \(due.rounded) s."
     case .held: "It is held on its way from \(sending.from); w releases it."
@@ -45,7 +45,7 @@ package struct CopySpeaker: Sendable {
 
   /// What its recipient has made of it, at its arrival and on entering the view that it was kept for.
   package var judgements: [Judgement] {
-    guard case .judged(let finding) = copy.fate else { return [] }
+    guard case .judged(let finding) = copy.status else { return [] }
     let first = judgement(finding, Self.verb(finding.verdict), at: copy.decided)
     guard let later = copy.judgedLater else { return [first] }
     let verb = "takes it up again and \(Self.verb(later.finding.verdict))"
@@ -59,7 +59,7 @@ package struct CopySpeaker: Sendable {
   }
 
   package var outlook: Outlook? {
-    guard copy.fate.isPending else { return nil }
+    guard copy.status.isPending else { return nil }
     var future = world
     guard let those = try? future.perform(.deliver(.number(copy.id))) else { return nil }
     for happening in those {

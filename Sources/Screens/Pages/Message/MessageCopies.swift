@@ -101,7 +101,7 @@ extension Scene {
 
   private func fateText(_ copy: SentCopy) -> String {
     let decided = copy.decided.map { "\(time($0)) s" } ?? ""
-    return switch copy.fate {
+    return switch copy.status {
     case .onItsWay(let due): "arrives \(time(due)) s"
     case .held: "held"
     case .lost(.withheld): "kept back \(decided)"
@@ -115,8 +115,8 @@ extension Scene {
     var notes = ""
     if copy.alteration != nil { notes += ", altered" }
     if let original = copy.original { notes += ", a copy of #\(original)" }
-    let mark = text(glyph(of: copy.fate.mark))
-    switch copy.fate {
+    let mark = text(glyph(of: copy.status.mark))
+    switch copy.status {
     case .judged(let finding):
       return variants(finding).flatMap { first -> [[Span]] in
         guard let later = copy.judgedLater else { return [first + [Span(notes)], first] }

@@ -150,7 +150,7 @@ extension Scene {
     var part = ToldPart("alter")
     part.alters = true
     let enter = Span("Enter ", Style(.key))
-    guard copy.fate.isPending else {
+    guard copy.status.isPending else {
       let end = copy.happenings.last { $0.step <= world.step }?.step ?? sending.step
       part.add(
         "Only a copy on its way can be altered: \(ascii("←")) goes back to before step \(end).")

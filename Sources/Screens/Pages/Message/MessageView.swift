@@ -175,7 +175,7 @@ extension Model {
       inspected.later = inspected.sending == nil ? history.stepOfSending(id) : nil
       inspected.consequences = consequences
     }
-    let isOnItsWay = inspected.copy?.fate.isPending == true
+    let isOnItsWay = inspected.copy?.status.isPending == true
     if isOnItsWay { message = id }
     if case .alterations(id, _) = overlay, isOnItsWay { return }
     if case .alterations = overlay { overlay = nil }
@@ -209,7 +209,7 @@ extension Model {
       return "#\(id) has not been sent at this moment"
     }
     guard let decided = copy.decided?.rounded else { return nil }
-    guard case .lost(let loss) = copy.fate else {
+    guard case .lost(let loss) = copy.status else {
       return "#\(id) is not on its way any more: it arrived at \(decided) s; ← goes back"
     }
     let reason = Scene(self).speaker.reason(loss, sending.from, copy.to)

@@ -109,11 +109,11 @@ extension Scene {
 
   private func part(_ block: QuorumBlock, _ table: QuorumTable) -> QuorumPart {
     func isLacked(_ column: QuorumColumn) -> Bool {
-      block.kind == .checkpoint
-        ? !column.isStable : !column.isDiscarded && !column.tally(block.kind).isReached
+      block.voteKind == .checkpoint
+        ? !column.isStable : !column.isDiscarded && !column.tally(block.voteKind).isReached
     }
     return QuorumPart(
-      kind: block.kind, rows: block.rows.map { .vote(block.kind, $0.sender) },
+      kind: block.voteKind, rows: block.rows.map { .vote(block.voteKind, $0.sender) },
       isLackedHere: isLacked(table.columns[model.replica.index]),
       isLacked: table.columns.contains(where: isLacked))
   }

@@ -37,7 +37,7 @@ extension Scene {
         let voters = block.rows.filter { $0.lamps[id.index].state.isCounted }.map {
           "\($0.sender)"
         }
-        return "\(id): \(block.kind.message.rawValue)s \(tally.have) of \(tally.need)"
+        return "\(id): \(block.voteKind.message.rawValue)s \(tally.have) of \(tally.need)"
           + (voters.isEmpty ? "" : ", of \(voters.joined(separator: ", "))")
       }
       + lamps.filter(\.isRemarkable).map { speaker.sentence($0, at: column) } + [lacks]

@@ -1,0 +1,77 @@
+// Names from earlier releases, forwarded to their replacements.
+
+public import PBFT
+public import Simulation
+
+extension Guarantee {
+  @available(*, deprecated, message: "use faultsTolerated, which is nil for a custom protocol")
+  public var tolerated: Int { faultsTolerated ?? 0 }
+}
+
+extension QuorumBlock {
+  @available(*, deprecated, message: "use voteKind")
+  public var kind: Message.Kind { voteKind.message }
+}
+
+extension QuorumTable {
+  @available(*, deprecated, message: "pass a VoteKind")
+  @_disfavoredOverload
+  public func block(_ kind: Message.Kind) -> QuorumBlock {
+    block(VoteKind.allCases.first { $0.message == kind } ?? VoteKind.commit)
+  }
+}
+
+extension SentCopy {
+  @available(*, deprecated, message: "use CopyFate")
+  public enum Fate: Hashable, Sendable {
+    case onItsWay(arrives: Instant)
+    case held
+    case lost(Happening.Loss, at: Instant)
+    case arrived(Finding, at: Instant)
+  }
+
+  @available(*, deprecated, message: "use status and decided")
+  public var fate: Fate {
+    switch status {
+    case .onItsWay(let due): .onItsWay(arrives: due)
+    case .lost(let loss): .lost(loss, at: course.since)
+    case .judged(let finding): .arrived(finding, at: course.since)
+    default: .held
+    }
+  }
+
+  @available(*, deprecated, message: "use status.isPending")
+  public var isOnItsWay: Bool { status.isPending }
+}
+
+extension Reason {
+  @available(*, deprecated, renamed: "Reason.Trace")
+  public typealias Fate = Trace
+}
+
+extension Reason.Trace {
+  @available(*, deprecated, message: "use .copy(.onItsWay, id:)")
+  public static func inFlight(id: Int, arrives: Instant) -> Self {
+    .copy(.onItsWay(arrives: arrives), id: id)
+  }
+
+  @available(*, deprecated, message: "use .copy(.held, id:)")
+  public static func held(id: Int) -> Self { .copy(.held, id: id) }
+
+  @available(*, deprecated, message: "use .copy(.gone, id:)")
+  public static var lost: Self { .copy(.gone, id: nil) }
+
+  @available(*, deprecated, message: "use .copy(.judged, id:)")
+  public static func refused(_ finding: Finding) -> Self { .copy(.judged(finding), id: nil) }
+}
+
+extension Reason.Idleness {
+  @available(*, deprecated, message: "use .rests(.leads)")
+  public static var isPrimary: Self { .rests(.leads) }
+
+  @available(*, deprecated, message: "use .rests(.nothingWaits)")
+  public static var nothingWaits: Self { .rests(.nothingWaits) }
+
+  @available(*, deprecated, message: "use .rests(.transfers)")
+  public static var transfers: Self { .rests(.transfers) }
+}

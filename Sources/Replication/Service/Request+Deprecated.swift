@@ -1,0 +1,4 @@
+extension Request {
+  @available(*, deprecated, renamed: "isOfAuthor")
+  public var isAuthentic: Bool { isOfAuthor }
+}
