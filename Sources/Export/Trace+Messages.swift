@@ -30,9 +30,8 @@ extension Message {
     switch self {
     case .request(let request): return request.fields
     case .prePrepare(let prePrepare, let batch):
-      let requests = batch.map { JSON.array($0.requests.map { .object($0.fields) }) } ?? .null
       return vote(prePrepare.view, prePrepare.sequence, prePrepare.digest)
-        + [("requests", requests)]
+        + (batch?.fields ?? [("requests", .null)])
     case .prepare(let prepare): return vote(prepare.view, prepare.sequence, prepare.digest)
     case .commit(let commit): return vote(commit.view, commit.sequence, commit.digest)
     case .checkpoint(let checkpoint):
@@ -81,6 +80,14 @@ extension Request {
       ("operation", .string(operation.description)), ("requestDigest", .digest(digest)),
       ("requestSignedBy", .signer(signature)),
     ]
+  }
+}
+
+extension Batch {
+  /// Everything that the batch's digest covers.
+  fileprivate var fields: [(String, JSON)] {
+    [("requests", .array(requests.map { .object($0.fields) }))]
+      + (clock.map { [("clock", .number($0))] } ?? [])
   }
 }
 
@@ -200,8 +207,7 @@ extension FetchItem {
 extension DataMessage.Content {
   fileprivate var fields: [(String, JSON)] {
     switch self {
-    case .batch(let batch):
-      return [("requests", .array(batch.requests.map { .object($0.fields) }))]
+    case .batch(let batch): return batch.fields
     case .state(let snapshot):
       return [
         (

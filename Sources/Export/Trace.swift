@@ -23,6 +23,7 @@ package enum Trace {
       ("seed", .string(String(configuration.seed))),
       ("n", .number(settings.cluster.replicaCount)),
       ("f", .number(settings.cluster.faultsTolerated)),
+      ("quorum", .number(settings.cluster.quorum)),
     ]
     fields +=
       isBenign

@@ -78,25 +78,6 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
         ? "It is belt and braces: nothing known breaks without it." : "It \(phrase)."
     }
   }
-
-  /// The word that names the rule everywhere: `within-watermarks`.
-  public var name: String {
-    var word = ""
-    for character in String(describing: self) {
-      if character.isUppercase {
-        word += "-" + character.lowercased()
-      } else {
-        word.append(character)
-      }
-    }
-    return word
-  }
-
-  /// The rule with this word, or nil.
-  public init?(name: String) {
-    guard let rule = Self.allCases.first(where: { $0.name == name }) else { return nil }
-    self = rule
-  }
 }
 
 /// A set of rules.

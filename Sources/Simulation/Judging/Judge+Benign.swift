@@ -100,9 +100,12 @@ extension World {
     case .phase(let phase, let view, let n, let digest, _):
       switch phase {
       case .logged, .accepted:
-        tell(judge.holds(digest, at: n, in: view, replica, phase), &happenings)
+        tell(
+          judge.holds(digest, at: n, in: view, replica, phase), at: .replica(replica), &happenings)
       case .committed, .chosen:
-        tell(judge.decides(digest, at: n, in: view, replica, phase), &happenings)
+        tell(
+          judge.decides(digest, at: n, in: view, replica, phase), at: .replica(replica), &happenings
+        )
       default: break
       }
     case .view(let view, active: true, _):
@@ -110,10 +113,14 @@ extension World {
       guard let own = viewstamped(replica), own.view == view else { return }
       for (index, batch) in own.log.enumerated() {
         let n = SequenceNumber(index + 1)
-        tell(judge.holds(batch.digest, at: n, in: view, replica, .logged), &happenings)
+        tell(
+          judge.holds(batch.digest, at: n, in: view, replica, .logged), at: .replica(replica),
+          &happenings)
       }
       if own.isPrimary {
-        tell(judge.begins(view, with: own.log.map(\.digest), replica), &happenings)
+        tell(
+          judge.begins(view, with: own.log.map(\.digest), replica), at: .replica(replica),
+          &happenings)
       }
     default: break
     }

@@ -124,6 +124,15 @@ struct ServiceJudge: Equatable, Sendable {
     found.append(violation)
   }
 
+  /// Completes a violation that was just reported with the view in which it was detected.
+  mutating func detected(_ violation: Violation, in view: View) -> Violation {
+    guard violation.takesViewOfDetection, let index = violations.lastIndex(of: violation) else {
+      return violation
+    }
+    violations[index].view = view
+    return violations[index]
+  }
+
   func replicas(_ mask: UInt16) -> [ReplicaID] {
     (0..<machines).filter { mask & (1 << UInt16($0)) != 0 }.map { ReplicaID($0) }
   }

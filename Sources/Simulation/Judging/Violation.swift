@@ -5,7 +5,9 @@ public struct Violation: Hashable, Sendable {
   public let invariant: Invariant
   /// Where in the order; zero where nothing has been ordered.
   public let sequence: SequenceNumber
-  public let view: View
+  /// The view of the offending message; where that has none, the view of the replica or client at
+  /// which the violation was detected.
+  public internal(set) var view: View
   /// The replicas and what each says; the one that showed the violation comes first.
   public let witnesses: [Witness]
   /// The request that it is about, where it is about one.
@@ -16,6 +18,16 @@ public struct Violation: Hashable, Sendable {
   public let window: Window?
   /// The kind of message that a restarted replica sent twice, where it is no vote.
   public let statement: Message.Kind?
+
+  /// Whether it concerns executions, results or checkpoints, which carry no view of their own.
+  var takesViewOfDetection: Bool {
+    switch invariant {
+    case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
+      .clientAgrees:
+      true
+    default: statement == .checkpoint
+    }
+  }
 
   public struct Witness: Hashable, Sendable {
     public let replica: ReplicaID

@@ -54,7 +54,7 @@ extension World {
     switch observation {
     case .requested(let request): judge.service.requested(request)
     case .accepted(let timestamp, let result, _):
-      tell(judge.service.accepted(timestamp, result, client), &happenings)
+      tell(judge.service.accepted(timestamp, result, client), at: .client(client), &happenings)
     default: break
     }
   }
@@ -68,10 +68,12 @@ extension World {
     case .executed(let n, let index, let request, let result, let skipped):
       if !skipped {
         judge.executed(request, at: n, by: replica)
-        tell(judge.service.executed(n, index, request, result, replica), &happenings)
+        tell(
+          judge.service.executed(n, index, request, result, replica), at: .replica(replica),
+          &happenings)
       }
     case .executedBatch(let n, let digest):
-      tell(judge.service.executed(n, digest, replica), &happenings)
+      tell(judge.service.executed(n, digest, replica), at: .replica(replica), &happenings)
     default: break
     }
   }
@@ -84,13 +86,16 @@ extension World {
     case .judgedLater(let message, let finding):
       judgeWindow(message, finding, replica, &happenings)
     case .phase(let phase, let view, let n, let digest, _):
-      tell(judge.reached(phase, view, n, digest, replica), &happenings)
+      tell(judge.reached(phase, view, n, digest, replica), at: .replica(replica), &happenings)
     case .executedBatch(let n, _):
-      tell(judge.uses(n, replicas[replica.index].view, replica, discards: false), &happenings)
+      tell(
+        judge.uses(n, replicas[replica.index].view, replica, discards: false),
+        at: .replica(replica), &happenings)
     case .stable(let proof, _, _):
-      tell(judge.stable(proof, at: replica), &happenings)
+      tell(judge.stable(proof, at: replica), at: .replica(replica), &happenings)
       forget()
-    case .view(_, _, let entrance?): tell(judge.entered(entrance.newView, replica), &happenings)
+    case .view(_, _, let entrance?):
+      tell(judge.entered(entrance.newView, replica), at: .replica(replica), &happenings)
     default: break
     }
   }
@@ -115,14 +120,25 @@ extension World {
     else { return }
     // Without garbage collection nothing is discarded, and what is below h can still be taken in.
     tell(
-      judge.uses(n, view, replica, discards: !rulesOff.contains(.garbageCollection)), &happenings)
+      judge.uses(n, view, replica, discards: !rulesOff.contains(.garbageCollection)),
+      at: .replica(replica), &happenings)
   }
 
-  /// Mutating, though it changes nothing: a world that is only read would be copied before the judge is asked.
+  /// Reports the violations that an action of this replica or client has revealed.
   @inline(__always)
-  mutating func tell(_ violations: [Violation], _ happenings: inout [Happening]) {
+  mutating func tell(
+    _ violations: [Violation], at owner: Principal, _ happenings: inout [Happening]
+  ) {
     if violations.isEmpty { return }
-    for violation in violations { happened(.violation(violation), &happenings) }
+    let view: View =
+      switch owner {
+      case .replica(let replica): stand(of: replica)?.view ?? View(0)
+      case .client(let client): clients[client.index].view
+      }
+    for violation in violations {
+      let complete: Violation = judge.service.detected(violation, in: view)
+      happened(.violation(complete), &happenings)
+    }
   }
 
   /// The judge may forget a number once every correct replica's h has passed it.

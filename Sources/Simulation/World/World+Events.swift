@@ -121,7 +121,7 @@ extension World {
       voteDelay = 0
       if case .checkpoint(let checkpoint) = message, records.contains(.invariants) {
         tell(
-          judge.service.took(checkpoint.sequence, checkpoint.digest, checkpoint.replica),
+          judge.service.took(checkpoint.sequence, checkpoint.digest, checkpoint.replica), at: owner,
           &happenings)
       }
     case .send(let message, let to):

@@ -33,7 +33,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(invariant.name, sequence, view, witnesses)
+    // Sessions of format 1 were hashed with view 0 for these violations.
+    fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, accepted, window?.low, window?.high)
     if let statement { fingerprint.combine(statement.rawValue) }
   }

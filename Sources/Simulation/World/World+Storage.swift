@@ -94,6 +94,6 @@ extension World {
     _ message: Message, of owner: Principal, _ happenings: inout [Happening]
   ) {
     guard judge.hasRestarted(owner), records.contains(.invariants) else { return }
-    for violation in judge.said(message, by: owner) { happened(.violation(violation), &happenings) }
+    tell(judge.said(message, by: owner), at: owner, &happenings)
   }
 }

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Export
 internal import Language
+internal import PBFT
 internal import Platform
 internal import Simulation
 
@@ -24,6 +25,11 @@ struct Run: ParsableCommand {
   @Option(help: "Write the trace, JSON Lines, to this file.", completion: .file())
   var trace: String?
 
+  @Option(
+    help: "The protocol of a `beside` scenario to trace: pbft, vr or paxos. Default: the first.",
+    completion: .list(ReplicationProtocol.allCases.map(\.rawValue)))
+  var traceProtocol: String?
+
   @Flag(help: "Play the control: every rule on, and `control` lines in place of `expect` lines.")
   var withRules = false
 
@@ -41,6 +47,9 @@ struct Run: ParsableCommand {
     guard trace == nil || files.count == 1 else {
       throw fail("--trace: a trace is of one page; expected one file, not \(files.count)")
     }
+    guard trace != nil || traceProtocol == nil else {
+      throw fail("--trace-protocol: no trace is being written; add --trace FILE")
+    }
     var worst = ExitCode.success
     for file in files {
       do { try play(file, limit) } catch let code as ExitCode {
@@ -53,12 +62,14 @@ struct Run: ParsableCommand {
   private func play(_ file: String, _ limit: Int) throws {
     var script = try readScript(file)
     try script.configuration.takeAway(without)
+    let tracedProtocol: ReplicationProtocol = try protocolToTrace(in: script, file)
     let traceFile = try trace.map { try NewFile($0, sparing: [file]) }
     // A trace that goes to stdout is alone there.
     var output = LineWriter(traceFile?.isStandardOutput == true ? STDERR_FILENO : STDOUT_FILENO)
     var player = Player(script, withRules: withRules, limit: limit, keepingPast: false)
     let configuration = player.history.world.configuration
-    traceFile?.write(Trace.header(configuration, program: PBFTScope.version) + "\n")
+    traceFile?.write(
+      Trace.header(configuration.playing(tracedProtocol), program: PBFTScope.version) + "\n")
     // A trace is one line of time: of a page that goes back, the one on which it ends.
     let tracesAtOnce = !script.needsPast
     var letters = Letterer(configuration)
@@ -81,7 +92,7 @@ struct Run: ParsableCommand {
     let traced = Result {
       guard let traceFile, case .success = result else { return }
       if !tracesAtOnce {
-        var retelling = Retelling(player.history)
+        var retelling = Retelling(try history(of: tracedProtocol, beside: player.history))
         while let happening = retelling.next() { traceFile.write(Trace.line(happening) + "\n") }
       }
       try traceFile.finishTelling()
@@ -110,6 +121,41 @@ struct Run: ParsableCommand {
     if case .failure(let error) = result { throw fail("\(file): \(error)") }
     try traced.get()
     guard player.held else { throw ExitCode(1) }
+  }
+
+  private func protocolToTrace(in script: Script, _ file: String) throws -> ReplicationProtocol {
+    let all: [ReplicationProtocol] = [script.configuration.settings.protocol] + script.beside
+    let names: String = all.map(\.rawValue).joined(separator: ", ")
+    guard let traceProtocol else {
+      if trace != nil, all.count > 1 {
+        Standard.tell(
+          "pbftscope: tracing \(all[0].rawValue); --trace-protocol selects one of \(names)")
+      }
+      return all[0]
+    }
+    guard let chosen = all.first(where: { $0.rawValue == traceProtocol.lowercased() }) else {
+      throw fail("--trace-protocol \(traceProtocol): \(file) runs only \(names)")
+    }
+    return chosen
+  }
+
+  /// The run of a protocol that receives the same commands at the same times as `main`.
+  private func history(of traced: ReplicationProtocol, beside main: History) throws -> History {
+    guard traced != main.world.settings.protocol else { return main }
+    var main: History = main
+    main.seek(main.end)
+    var mirror: Companion = Companion(of: traced, beside: main.world.configuration)
+    mirror.follow(main)
+    guard mirror.history.stepCount < mirror.history.limit else {
+      throw fail(
+        "--trace-protocol: \(traced.name) exceeds \(mirror.history.limit) steps; "
+          + "run it alone, with `world protocol=\(traced.rawValue)`")
+    }
+    for skipped in mirror.foreign {
+      Standard.tell(
+        "pbftscope: \(traced.name) skips `\(skipped.command.text)`: \(skipped.refusal.reason)")
+    }
+    return mirror.history
   }
 
   /// What a line says besides what happens in it: its narration, or where in time it goes.

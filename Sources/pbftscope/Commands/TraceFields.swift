@@ -32,8 +32,12 @@ struct TraceFields {
 
   /// The names of the fields that are not the same, in the order of the one and then of the other.
   static func differing(_ one: TraceFields, _ other: TraceFields) -> [String] {
-    one.all.filter { other[$0.name] != $0.value }.map(\.name)
+    let names: [String] =
+      one.all.filter { other[$0.name] != $0.value }.map(\.name)
       + other.all.filter { one[$0.name] == nil }.map(\.name)
+    // Earlier releases did not write this field. Other fields imply it, so its absence is no difference.
+    let added: String = one["format"] == nil ? "clock" : "quorum"
+    return names.filter { $0 != added || (one[added] != nil && other[added] != nil) }
   }
 
   /// The line for a reader: its step, its time and its kind, then the rest with what is long cut short.
