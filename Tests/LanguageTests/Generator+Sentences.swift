@@ -187,7 +187,9 @@ extension Generator {
     case 6: .accepted(request(), result: maybe { $0.text() })
     case 7: .crashed(replica())
     case 8: .faulty(replica())
-    case 9: .refused(pick(Rule.allCases), scope())
+    case 9:
+      pick([Condition.refused, Condition.notYet, Condition.nothingNew])(
+        pick(Rule.allCases), scope())
     case 10: .violated(maybe { $0.pick(Invariant.allCases) })
     case 11: .idle
     case 12:

@@ -6,8 +6,16 @@ extension Completer {
   func condition(_ words: [String], isRun: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durations }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
-    let end = words.lastIndex { ["and", "or", "not", "("].contains($0.lowercased()) }
-    let clause = words[(end.map { $0 + 1 } ?? 0)...].map { $0.lowercased() }
+    // `not yet` and `nothing new` are followed by the same words as `refused`.
+    let words: [String] = words.map { $0.lowercased() }
+      .replacing(["not", "yet"], with: ["refused"]).replacing(
+        ["nothing", "new"], with: ["refused"])
+    if words.last == "nothing" { return [Completion("new", "the verdict nothing new")] }
+    if words.last == "not", words.dropLast().last.map(context.vocabulary.looksLikeReplica) == true {
+      return [Completion("yet", "the verdict not yet")]
+    }
+    let end = words.lastIndex { ["and", "or", "not", "("].contains($0) }
+    let clause = Array(words[(end.map { $0 + 1 } ?? 0)...])
     guard let first = clause.first else { return beginnings }
     let more = operators(isRun)
     if first.contains("/") {
@@ -60,6 +68,8 @@ extension Completer {
       Completion("holds", "the key has this value: holds x ab"),
       Completion("refused", "has refused something by this rule"),
       Completion("accepted", "has accepted something by this rule"),
+      Completion("not yet", "this rule has had to wait: not yet join"),
+      Completion("nothing new", "this rule has ignored a repeated or late message"),
       Completion("sent", "has sent such messages: sent COMMIT n1, sent PREPARE <= 9"),
       Completion("disk", "its disk holds it: disk prepared 1"),
       Completion("C", "C of its last VIEW-CHANGE has this replica's CHECKPOINT: C R2"),

@@ -144,6 +144,8 @@ extension Condition {
     case .measure(let measure, let relation, let number, _):
       .measure(measure, relation, number, scope)
     case .refused(let rule, _): .refused(rule, scope)
+    case .notYet(let rule, _): .notYet(rule, scope)
+    case .nothingNew(let rule, _): .nothingNew(rule, scope)
     case .acceptedRule(let rule, _): .acceptedRule(rule, scope)
     case .contains(let set, let entry, let digest, _): .contains(set, entry, digest, scope)
     case .sent(let pattern, let relation, let number):

@@ -142,7 +142,7 @@ package struct Player: Sendable {
       outcomes.append(
         Outcome(
           line: line.number, text: line.statement.text,
-          failure: history.world.holds(condition)
+          failure: history.world.meets(expectation: condition)
             ? nil : "not true at step \(history.step), \(Speaker.seconds(history.world.now))",
           because: whyNot(condition)))
       for index in companions.indices { check(condition, line, in: index) }
@@ -156,7 +156,9 @@ package struct Player: Sendable {
   private mutating func check(_ condition: Condition, _ line: Script.Line, in index: Int) {
     companions[index].follow(history)
     let world = companions[index].world
-    guard (try? world.resolve(condition)) != nil, !world.holds(condition) else { return }
+    guard (try? world.resolve(condition)) != nil, !world.meets(expectation: condition) else {
+      return
+    }
     outcomes.append(
       Outcome(
         line: line.number, text: line.statement.text,

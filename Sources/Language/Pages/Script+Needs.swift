@@ -67,7 +67,8 @@ extension Condition {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true
     case .executed(_, nil, _), .view, .changing, .stable, .value, .crashed, .faulty, .refused,
-      .acceptedRule, .measure, .contains(_, _, nil, _), .timer, .violated, .idle, .time:
+      .notYet, .nothingNew, .acceptedRule, .measure, .contains(_, _, nil, _), .timer, .violated,
+      .idle, .time:
       false
     case .disk(let inner): inner.needsMemory
     case .not(let inner), .among(_, let inner): inner.needsMemory

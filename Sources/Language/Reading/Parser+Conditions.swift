@@ -5,7 +5,7 @@ internal import Simulation
 private let predicateWords =
   [
     "pre-prepared", "prepared", "committed", "logged", "chosen", "executed", "view", "changing",
-    "stable", "holds", "accepted", "refused", "sent", "disk",
+    "stable", "holds", "accepted", "refused", "nothing", "sent", "disk",
   ] + ViewChangeSet.allCases.map(\.rawValue)
 
 /// The words that may follow a replica's name.
@@ -54,7 +54,7 @@ extension Parser {
 
   /// `not A`, `(A)` or a plain sentence.
   private mutating func factor() throws(LanguageError) -> Condition {
-    if nextIs("not") {
+    if nextIs("not"), !nextIsNotYet {
       try countOperator()
       return .not(try factor())
     }
@@ -92,7 +92,7 @@ extension Parser {
     if take("crashed") { return .crashed(replica) }
     if take("faulty") { return .faulty(replica) }
     if take("timer") { return .timer(.replica(replica), try timer()) }
-    if let word = next, take("not") {
+    if let word = next, !nextIsNotYet, take("not") {
       throw mistake(
         "not stands before the whole condition", at: word, "such as not \(replica) prepared 1")
     }
@@ -140,6 +140,10 @@ extension Parser {
     }
     switch word {
     case "refused": return .refused(try rule(), try scope(replica))
+    case "not" where take("yet"): return .notYet(try rule(), try scope(replica))
+    case "nothing":
+      if !take("new") { throw unexpected("new, as in nothing new one-vote", among: ["new"]) }
+      return .nothingNew(try rule(), try scope(replica))
     case "accepted" where nextIsNumber:
       return .phase(.accepted, try sequence(), try digestIfAny(), try scope(replica))
     case "accepted": return .acceptedRule(try rule(), try scope(replica))
@@ -164,6 +168,9 @@ extension Parser {
         "unknown condition \(token.shown)", at: token, conditionExpected, among: words)
     }
   }
+
+  /// `not yet` is a verdict, not a negation.
+  private var nextIsNotYet: Bool { nextIs("not") && second?.text.lowercased() == "yet" }
 
   /// `accepted 1` is a phase, `accepted back-off` is about a rule.
   private var nextIsNumber: Bool {

@@ -37,7 +37,11 @@ extension Speaker {
       guard let replica = failing(condition, scope, in: world) else { return [] }
       let value = world.state(of: replica).store[key]
       return ["\(replica) holds \(value.map { "\(key) = \(written($0))" } ?? "nothing for \(key)")"]
-    case .measure, .refused, .acceptedRule, .sent, .contains, .disk, .crashed, .faulty, .timer,
+    case .refused(let rule, let scope):
+      let others: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
+      return others.filter(world.holds).map { "the verdict was not `refused`; write `\($0.text)`" }
+    case .measure, .notYet, .nothingNew, .acceptedRule, .sent, .contains, .disk, .crashed, .faulty,
+      .timer,
       .violated, .idle, .time:
       return []
     }

@@ -50,6 +50,8 @@ extension Condition {
         "\(measure.rawValue) \(relation.rawValue) "
           + (measure == .view || measure == .changing ? View(number).name : "\(number)"))
     case .refused(let rule, let scope): scope.around("refused \(rule.name)")
+    case .notYet(let rule, let scope): scope.around("not yet \(rule.name)")
+    case .nothingNew(let rule, let scope): scope.around("nothing new \(rule.name)")
     case .acceptedRule(let rule, let scope): scope.around("accepted \(rule.name)")
     case .sent(let pattern, let relation, let number):
       Self.sent(pattern)

@@ -2,6 +2,10 @@
 public struct Coverage: Hashable, Sendable {
   /// Twice as many as there are rules: accepted and held back by raw number.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
+  /// The rules that have ever given the verdict `not yet`.
+  package private(set) var notYet: RuleSet = []
+  /// The rules that have ever given the verdict `nothing new`.
+  package private(set) var nothingNew: RuleSet = []
 
   /// Nothing yet but what settings say of themselves, whether a world can be made of them or not.
   public init(of settings: Settings? = nil) {
@@ -24,7 +28,11 @@ public struct Coverage: Hashable, Sendable {
       for rule in finding.passed(Rule.path(for: kind), by: kind) { add(rule, true, off) }
     }
     // What is kept does not count yet: by this rule.
-    finding.conclusions(of: kind) { add($0.rule, $0.verdict == .accepted, off) }
+    finding.conclusions(of: kind) { conclusion in
+      add(conclusion.rule, conclusion.verdict == .accepted, off)
+      if conclusion.verdict == .notYet { notYet.insert(conclusion.rule) }
+      if conclusion.verdict == .nothingNew { nothingNew.insert(conclusion.rule) }
+    }
   }
 
   private mutating func add(_ rule: Rule, _ isAccepted: Bool, _ off: RuleSet) {
@@ -37,6 +45,8 @@ public struct Coverage: Hashable, Sendable {
   public static func merge(_ one: Coverage, _ other: Coverage) -> Coverage {
     var sum = one
     for index in sum.counts.indices { sum.counts[index] += other.counts[index] }
+    sum.notYet.formUnion(other.notYet)
+    sum.nothingNew.formUnion(other.nothingNew)
     return sum
   }
 }

@@ -100,7 +100,11 @@ public struct RuleSet: Hashable, Sendable, ExpressibleByArrayLiteral {
     }
   }
 
-  public mutating func formUnion(_ other: RuleSet) { for rule in other.rules { insert(rule) } }
+  public mutating func formUnion(_ other: RuleSet) {
+    bits = (
+      bits.first | other.bits.first, bits.second | other.bits.second, bits.third | other.bits.third
+    )
+  }
   public mutating func insert(_ rule: Rule) { change(rule) { $0 | $1 } }
   public mutating func remove(_ rule: Rule) { change(rule) { $0 & ~$1 } }
 

@@ -62,7 +62,7 @@ extension Model {
       // On the screen the page is played as it stands, not its control.
       case .control: continue
       case .expect(let condition):
-        if !world.holds(condition) { note("expected \(condition.text)", on: &way) }
+        if !world.meets(expectation: condition) { note("expected \(condition.text)", on: &way) }
         continue
       case .command(let command):
         undertaking = Undertaking(

@@ -37,6 +37,10 @@ public indirect enum Condition: Hashable, Sendable {
   case measure(Measure, Relation, Int, Scope)
   /// `R3 refused within-watermarks`: ever.
   case refused(Rule, Scope)
+  /// `R1 not yet join`: the rule has ever given the verdict `not yet`.
+  case notYet(Rule, Scope)
+  /// `R3 nothing new one-vote`: the rule has ever given the verdict `nothing new`.
+  case nothingNew(Rule, Scope)
   /// `R1 accepted state-transfer`: ever, as the catalogue of rules counts it.
   case acceptedRule(Rule, Scope)
   /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: how many copies of such messages have left, lost ones included.

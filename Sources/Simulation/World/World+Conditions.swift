@@ -31,6 +31,10 @@ extension World {
       return replica.index < settings.machineCount && (isFaulty(replica) || isCrashed(replica))
     case .refused(let rule, let scope):
       return isTrue(scope) { past.refusedRules[$0.index].contains(rule) }
+    case .notYet(let rule, let scope):
+      return isTrue(scope) { past.coverages[$0.index].notYet.contains(rule) }
+    case .nothingNew(let rule, let scope):
+      return isTrue(scope) { past.coverages[$0.index].nothingNew.contains(rule) }
     case .measure(let measure, let relation, let number, let scope):
       return isTrue(scope) {
         measure.value(of: $0, in: self).map { relation.holds($0, number) } ?? false
@@ -64,7 +68,8 @@ extension World {
     switch condition {
     case .phase(_, _, _, let scope), .executed(_, _, let scope), .view(_, let scope),
       .changing(_, let scope), .stable(_, let scope), .value(_, _, let scope),
-      .refused(_, let scope), .acceptedRule(_, let scope), .measure(_, _, _, let scope):
+      .refused(_, let scope), .notYet(_, let scope), .nothingNew(_, let scope),
+      .acceptedRule(_, let scope), .measure(_, _, _, let scope):
       if case .replica(let replica) = scope { try check(.replica(replica)) }
     case .contains(_, let entry, _, let scope):
       if case .replica(let replica) = scope { try check(.replica(replica)) }

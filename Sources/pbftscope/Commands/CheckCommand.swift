@@ -68,9 +68,13 @@ struct CheckCommand: ParsableCommand {
       found += player.outcomes.filter { !$0.held }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
+      if !player.held { found[found.count - 1].reasons += player.upgradeAdvice() }
       if found.isEmpty { found += troublesOnScreen(script) }
     } catch {
-      found.append(Problem(line: error.line, column: error.column, message: error.message))
+      found.append(
+        Problem(
+          line: error.line, column: error.column, message: error.message,
+          reasons: player.upgradeAdvice()))
     }
     return found.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
   }

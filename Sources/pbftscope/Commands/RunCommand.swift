@@ -108,6 +108,9 @@ struct Run: ParsableCommand {
           "\(file): line \(outcome.line): `\(outcome.text)` failed: \(outcome.failure ?? "")"))
       for reason in outcome.reasons { output.write("  " + Standard.readable(reason)) }
     }
+    if !player.held || (try? result.get()) == nil {
+      for line in player.upgradeAdvice() { output.write(Standard.readable("\(file): \(line)")) }
+    }
     if case .success = result {
       let held = player.outcomes.count(where: \.held)
       if withRules, player.outcomes.isEmpty {
