@@ -128,7 +128,7 @@ let package = Package(
         "PBFT", "Simulation", "Evidence", "Language", "Search", "Teaching", "Export", "Cells",
         "Screens", "SeedSupport", "GoldenSupport", "TmuxSupport", "pbftscope",
       ],
-      exclude: ["Stories", "SecondProtocol/Golden"],
+      exclude: ["Stories", "SecondProtocol/Golden", "Compatibility/engine-revision.txt"],
       swiftSettings: strict),
     .testTarget(
       name: "LanguageTests",

@@ -141,7 +141,7 @@ import Testing
       program.waitUntilExit()
       let journal = try #require(
         try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/pbftscope").first)
-      #expect(try scratch.text(of: "pbftscope/\(journal)").contains("\nstate \(steps + 1) ~"))
+      #expect(try scratch.text(of: "pbftscope/\(journal)").contains("\ncheck \(steps + 1) ~"))
     }
   }
 

@@ -108,7 +108,7 @@ import Testing
     #expect(try scratch.text(of: "mine.pbft") == Self.whole + "crash R")
     let named = try resume("\(link) --plain")
     #expect(named.output.contains("the last line of the journal was torn"), "\(named.output)")
-    #expect(try scratch.text(of: "mine.pbft") == Self.whole)
+    #expect(try scratch.text(of: "mine.pbft") == Self.whole + "crash R")
   }
 
   @Test func `neither XDG_STATE_HOME nor HOME`() throws {

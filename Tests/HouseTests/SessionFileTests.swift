@@ -35,9 +35,9 @@ import Testing
       let index: Int
       switch self {
       case .version:
-        index = try place("session 1")
-        lines[index].replace("session 1", with: "session 2")
-        return (index + 1, "this session is of version 2; this program reads version 1")
+        index = try place("session 2")
+        lines[index].replace("session 2", with: "session 3")
+        return (index + 1, "this session is of version 3; this program reads versions 1 to 2")
       case .cutOff:
         index = lines.count - 1
         lines[index] = String(lines[index].dropLast(3))
@@ -51,14 +51,14 @@ import Testing
         lines[index] = "restart R1"
         return (index + 1, "R1 is running")
       case .otherHash:
-        index = try #require(lines.lastIndex { $0.hasPrefix("state ") })
-        let hash = try #require(lines[index].split(separator: "~").last)
+        index = try #require(lines.lastIndex { $0.hasPrefix("check ") })
+        let hash = try #require(lines[index].split(separator: "~").last).prefix(16)
         lines[index].replace(hash, with: "0123456789abcdef")
-        return (index + 1, "not ~0123… as it was saved")
+        return (index + 1, "the file was edited or damaged")
       case .noHash:
-        index = try place("state")
-        lines[index].removeLast(2)
-        return (index + 1, "is no hash of a state")
+        index = try place("check ")
+        lines[index].replace("~", with: "~0")
+        return (index + 1, "is not a hash")
       case .page:
         index = try place("world")
         lines[index] += " n=5"
@@ -109,7 +109,7 @@ import Testing
 
   @Test func `a journal torn anywhere goes on, as soon as there is a session in it`() throws {
     let whole = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
-    let heading = try #require(whole.firstRange(of: Array("session 1 \"0.1\"\n".utf8)))
+    let heading = try #require(whole.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
     for count in stride(from: 0, to: whole.count, by: 11) {
       let path = "\(scratch.path)/torn.pbft"
       let torn = Data(whole[..<count])
@@ -199,7 +199,7 @@ import Testing
     for arguments in ["diff \(one) \(other)", "diff \(other) \(one)"] {
       let result = try Program.run(arguments)
       #expect(result.status == 2)
-      #expect(result.output.contains("other.pbft: line \(line): `state "), "\(result.output)")
+      #expect(result.output.contains("other.pbft: line \(line): `check "), "\(result.output)")
       #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
     }
   }

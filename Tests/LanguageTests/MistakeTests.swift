@@ -178,11 +178,12 @@ import Testing
       "expect",
       "99999999999999999999", "-1", "\u{0}", "\n", "\r", "é", "\u{301}", "say", "stop", "title",
       "back", "next", "goto", "name", "note", "break", "forget", "of", "end", "step", "12", "at",
-      "session", "state", "~0000000000000000", "reached", "load", "save", "to", "line",
+      "session", "check", "checksum", "skipped", "engine", "state", "~0000000000000000", "reached",
+      "load", "save", "to", "line",
     ]
     var random = SplitMix64(2)
     var understood = 0
-    for _ in 0..<2_000 {
+    for _ in 0..<4_000 {
       var text = ""
       for _ in 0..<Int.random(in: 0...12, using: &random) {
         text += words.randomElement(using: &random) ?? ""

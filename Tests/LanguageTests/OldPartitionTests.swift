@@ -31,7 +31,7 @@ import Testing
     for _ in 0..<2 {
       let loaded = try SessionReader.read(file)
       #expect(loaded.history.world == history.world)
-      #expect(loaded.script.session?.lines.count == 2)
+      #expect(loaded.script.session?.lines.count == 4)
       // Doing there again what was done opens no branch.
       var again = loaded.history
       again.seek(0)

@@ -97,7 +97,7 @@ import Testing
       let sliced = Result {
         var reader = SessionReader(text, limit: 3_000)
         while !(try reader.proceed(for: 1 + generator.below(200))) {
-          #expect(reader.current.position <= reader.lineCount)
+          #expect(reader.position <= reader.lineCount)
         }
         return reader.loaded
       }

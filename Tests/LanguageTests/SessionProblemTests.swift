@@ -33,63 +33,72 @@ import Testing
 
   @Test func `is as these tests take it to be`() throws {
     let lines = try Self.lines()
-    #expect(lines.count == 13 && lines[3] == "session 1 \"0.1\"")
-    #expect(lines[4] == "request alice append x 1" && lines[5] == "step 12")
-    #expect(lines[6].hasPrefix("state 13 ~") && lines[7] == "goto 5" && lines[8] == "crash R2")
-    #expect(lines[9] == "name crash-R2" && lines[10] == "step 3")
-    #expect(lines[11].hasPrefix("state 9 ~") && lines[12] == "note \"calm\"")
+    #expect(
+      lines[3...].map { String($0.split(separator: " ~")[0]) } == [
+        "session 2 \"0.1\" engine \(engineRevision)", "checksum", "request alice append x 1",
+        "step 12", "check 13", "goto 5", "crash R2", "name crash-R2", "step 3", "check 9",
+        "note \"calm\"", "checksum",
+      ])
     let loaded = try SessionReader.read(Self.text(lines))
-    #expect(loaded.history.step == 9 && loaded.linesPlayed == 9)
+    #expect(loaded.history.step == 9 && loaded.linesPlayed == 11)
   }
 
   @Test(arguments: [
     (
-      4, "session 2 \"9.9\" new",
-      "line 4, column 9: this session is of version 2; this program reads version 1; only the page can be loaded, without its session"
+      4, "session 3 \"9.9\" new",
+      "line 4, column 9: this session is of version 3; this program reads versions 1 to 2; only the page can be loaded, without its session"
     ),
     (
-      5, "crsh R2",
-      "line 5, column 1, step 0: unknown command \"crsh\"; did you mean \"crash\"? (expected a command: step, run, deliver, …); only the page can be loaded, without its session"
+      6, "crsh R2",
+      "line 6, column 1, step 0: unknown command \"crsh\"; did you mean \"crash\"? (expected a command: step, run, deliver, …); only the page can be loaded, without its session"
     ),
     (
-      9, "restart R2",
-      "line 9, step 5: `restart R2`: R2 is running; `crash R2` stops it first; the state agreed last at step 13, line 7; everything before it, 8 lines to step 5, can be loaded"
+      10, "restart R2",
+      "line 10, step 5: `restart R2`: R2 is running; `crash R2` stops it first; the file was edited or damaged in lines 6 to 15; everything before it, 9 lines to step 5, can be loaded"
     ),
     (
-      8, "goto 5 of calm",
-      "line 8, step 13: `goto 5 of calm`: there is no branch calm; there are main; the state agreed last at step 13, line 7; everything before it, 7 lines to step 13, can be loaded"
+      9, "goto 5 of calm",
+      "line 9, step 13: `goto 5 of calm`: there is no branch calm; there are main; the file was edited or damaged in lines 6 to 15; everything before it, 8 lines to step 13, can be loaded"
     ),
     (
-      11, "step 3000000",
-      "line 11, step 27: `step 3000000`: nothing is pending; submit a request, release a message or fire a timer; the state agreed last at step 13, line 7; everything before it, 10 lines to step 6, can be loaded"
+      12, "step 3000000",
+      "line 12, step 27: `step 3000000`: nothing is pending; submit a request, release a message or fire a timer; the file was edited or damaged in lines 6 to 15; everything before it, 11 lines to step 6, can be loaded"
     ),
     (
-      11, "step 4",
-      "line 12, step 10: here is step 10, not 9 as it was saved: this program behaves differently since step 5 (the last that agreed); it was saved by version 0.1, or edited since (then delete its `state` lines from here on); everything before line 8, 7 lines to step 13, can be loaded"
+      12, "step 4",
+      "line 13, step 10: the replay is at step 10, not 9 as saved; the file was edited or damaged in lines 6 to 15; to keep an edit, delete the `check` lines from here on; everything before line 9, 8 lines to step 13, can be loaded"
     ),
     (
-      6, "step 11",
-      "line 7, step 12: here is step 12, not 13 as it was saved: this program behaves differently from the start; it was saved by version 0.1, or edited since (then delete its `state` lines from here on); only the page can be loaded, without its session"
+      7, "step 11",
+      "line 8, step 12: the replay is at step 12, not 13 as saved; the file was edited or damaged in lines 6 to 15; to keep an edit, delete the `check` lines from here on; only the page can be loaded, without its session"
     ),
     (
-      13, "reached 3",
-      "line 13, step 9: there is no stop 3 on the page; its last is stop 2; everything before it, 12 lines to step 9, can be loaded"
+      6, "request alice append x 2",
+      "line 8, step 13: branch main differs from the saved run, starting at step 1; the file was edited or damaged in lines 6 to 15; to keep an edit, delete the `check` lines from here on; only the page can be loaded, without its session"
     ),
     (
-      13, "forget crash-R2",
-      "line 13, step 9: `forget crash-R2`: the present moment is on crash-R2; go to another branch first; the state agreed last at step 9, line 12; everything before it, 12 lines to step 9, can be loaded"
+      14, "reached 3",
+      "line 14, step 9: the scenario has no stop 3; its last is stop 2; the file was edited or damaged in lines 6 to 15; everything before it, 13 lines to step 9, can be loaded"
     ),
     (
-      13, "say \"calm\"",
-      "line 13, column 1, step 9: say belongs in a page, not in its session (expected lines such as these before the line `session`); everything before it, 12 lines to step 9, can be loaded"
+      14, "forget crash-R2",
+      "line 14, step 9: `forget crash-R2`: the present moment is on crash-R2; go to another branch first; the file was edited or damaged in lines 6 to 15; everything before it, 13 lines to step 9, can be loaded"
     ),
     (
-      12, "state 9 ~12",
-      "line 12, column 9, step 9: \"~12\" is no hash of a state (expected the hash of a state: ~ and 16 digits of 0-9 a-f); everything before it, 11 lines to step 9, can be loaded"
+      14, "say \"calm\"",
+      "line 14, column 1, step 9: say belongs in a page, not in its session (expected lines such as these before the line `session`); everything before it, 13 lines to step 9, can be loaded"
     ),
     (
-      12, "session 1 \"0.1\"",
-      "line 12, column 1, step 9: the session has begun already; everything before it, 11 lines to step 9, can be loaded"
+      13, "check 9 ~12",
+      "line 13, column 9, step 9: \"~12\" is not a hash (expected a hash: ~ and 16 digits of 0-9 a-f); everything before it, 12 lines to step 9, can be loaded"
+    ),
+    (
+      13, "check 1 ~0000000000000000 ab",
+      "line 13, column 27, step 9: there are more step codes than steps (expected one letter or digit for each step); everything before it, 12 lines to step 9, can be loaded"
+    ),
+    (
+      13, "session 1 \"0.1\"",
+      "line 13, column 1, step 9: the session has begun already; everything before it, 12 lines to step 9, can be loaded"
     ),
     (1, "world n=17", "line 1, column 9: n = 17 is no size of a cluster (expected 4 to 16)"),
   ])
@@ -98,26 +107,17 @@ import Testing
     #expect(problem?.description == message)
   }
 
-  @Test func `of another state names the last that agreed`() throws {
-    let hash = try Self.lines()[11].dropFirst("state 9 ".count)
-    let problem = try problem(12, "state 9 ~0000000000000000")
-    #expect(
-      problem?.description
-        == "line 12, step 9: the state is \(hash.prefix(5))…, not ~0000… as it was saved: this program behaves differently since step 5 (the last that agreed); it was saved by version 0.1, or edited since (then delete its `state` lines from here on); everything before line 8, 7 lines to step 13, can be loaded"
-    )
-    #expect(problem?.upTo == 8 && problem?.loaded?.history.step == 13)
+  @Test func `with a wrong hash is loaded up to the last check that matched`() throws {
+    let problem = try problem(13, "check 9 ~0000000000000000 a")
+    #expect(problem?.upTo == 9 && problem?.loaded?.history.step == 13)
     #expect(problem?.loaded?.history.branches.count == 1)
-    // Where the first digits are the same all are shown.
-    let near = hash.dropLast() + (hash.last == "0" ? "1" : "0")
-    let other = try self.problem(12, "state 9 \(near)")
-    #expect(other?.problem.hasPrefix("the state is \(hash), not \(near) as it was saved") == true)
   }
 
   @Test func `that the history has no room for says so`() throws {
-    let problem = try problem(1, "world seed=1 latency=60ms scheme=ideal", limit: 5)
+    let problem = try problem(7, "step 12", limit: 5)
     #expect(
       problem?.description
-        == "line 6, step 5: `step 12`: the history is full: it keeps 5 steps; forget a branch, or save the session and open it with a larger --history-limit; everything before it, 5 lines to step 1, can be loaded"
+        == "line 7, step 5: `step 12`: the history is full: it keeps 5 steps; forget a branch, or save the session and open it with a larger --history-limit; everything before it, 6 lines to step 1, can be loaded"
     )
     #expect(problem?.loaded?.history.step == 1)
   }
@@ -125,7 +125,7 @@ import Testing
   @Test func `is loaded up to a line`() throws {
     let text = try Self.text(Self.lines())
     for (line, step, played) in [
-      (1, 0, 0), (4, 0, 0), (5, 0, 0), (6, 1, 1), (9, 5, 4), (10, 6, 5), (99, 9, 9),
+      (1, 0, 0), (4, 0, 0), (5, 0, 0), (7, 1, 2), (10, 5, 5), (11, 6, 6), (99, 9, 11),
     ] {
       let loaded = try SessionReader.read(text, upTo: line)
       #expect(loaded.history.step == step && loaded.linesPlayed == played, "line \(line)")
@@ -156,7 +156,7 @@ import Testing
     }
     #expect(
       problem?.description
-        == "line 13, step 9: the last line is cut off: it has no line break; if it is complete, add a line break after it; everything before it, 12 lines to step 9, can be loaded"
+        == "line 15, step 9: the last line is cut off: it has no line break; if it is complete, add a line break after it; everything before it, 14 lines to step 9, can be loaded"
     )
   }
 
@@ -200,20 +200,22 @@ import Testing
     var lines = try Self.lines()
     var player = Player(try Script(parsing: Self.text(lines)))
     try player.play()
-    #expect(player.held && player.outcomes.map(\.line) == [7, 12])
+    #expect(player.held && player.outcomes.map(\.line) == [8, 13])
     #expect(player.history.branches.map(\.name) == ["main", "crash-R2"])
 
-    let hash = lines[11].dropFirst("state 9 ".count)
-    lines[11] = "state 9 ~0000000000000000"
+    lines[12] = "check 9 ~0000000000000000 a"
     player = Player(try Script(parsing: Self.text(lines)))
     try player.play()
-    #expect(player.outcomes.map(\.failure) == [nil, "the state is \(hash)"])
+    #expect(
+      player.outcomes.map(\.failure) == [
+        nil, "branch crash-R2 differs from the saved run, starting at step 9",
+      ])
 
-    lines[8] = "restart R2"
+    lines[9] = "restart R2"
     player = Player(try Script(parsing: Self.text(lines)))
     let error = #expect(throws: LanguageError.self) { try player.play() }
     #expect(
       error?.description
-        == "line 9, column 1: `restart R2`: R2 is running; `crash R2` stops it first")
+        == "line 10, column 1: `restart R2`: R2 is running; `crash R2` stops it first")
   }
 }

@@ -16,13 +16,16 @@ import Testing
         sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
       do {
         let loaded = try SessionReader.read(text)
+        #expect(loaded.report.lines == [])
         if let difference = sitting.difference(from: loaded.history, loaded.reached) {
           fail("\(difference)\n\(text)", seed)
         }
         let script = try Script(parsing: text)
         #expect(script == loaded.script && script.text == text)
         #expect(script.session?.lines.count == loaded.linesPlayed)
-        var again = SessionWriter(continuing: loaded.history, reached: loaded.reached)
+        var again = SessionWriter(
+          continuing: try #require(script.session), loaded.history, reached: loaded.reached,
+          program: "0.1")
         #expect(again.lines(loaded.history, reached: loaded.reached) == [])
         #expect(
           SessionWriter.file(
@@ -43,7 +46,7 @@ import Testing
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var sitting = try Sitting(seed: seed + 1_000)
       var writer = SessionWriter()
-      var text = SessionWriter.beginning(sitting.page, program: "0.1")
+      var text = writer.beginning(sitting.page, program: "0.1")
       var lengths: Set<Int> = []
       for round in 0..<100 {
         sitting.act()
@@ -57,6 +60,7 @@ import Testing
       #expect(lengths.count > 3, "PBFT_SEED=\(seed)")
       do {
         let loaded = try SessionReader.read(text)
+        #expect(loaded.report.lines == [])
         if let difference = sitting.difference(from: loaded.history, loaded.reached) {
           fail("\(difference)\n\(text)", seed)
         }
@@ -70,39 +74,43 @@ import Testing
     var history = History(Configuration(seed: 1, scheme: .ideal))
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
-    func hash() -> String { "state \(history.step) \(history.world.stateHash)" }
+    func hash() -> String { "check \(history.step)" }
+    /// The new lines, without hashes and the final checksum.
+    func written(_ stops: [ReachedStop] = []) -> [String] {
+      writer.lines(history, reached: stops).dropLast().map { String($0.split(separator: " ~")[0]) }
+    }
 
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
-    #expect(writer.lines(history) == ["request alice append x a", hash()])
+    #expect(written() == ["request alice append x a", hash()])
     try history.perform(.forward(12))
-    #expect(writer.lines(history) == ["step 12", hash()])
-    #expect(writer.lines(history) == [])
+    #expect(written() == ["step 12", hash()])
+    #expect(written() == [])
     let time = history.world.now
     let before = history.step
     try history.perform(.run(Duration(microseconds: 90_001)))
     let events = history.step - before - 1
     let waited = Duration(microseconds: 90_001 - (lastEvent(history) - time.microseconds))
-    #expect(writer.lines(history) == ["step \(events)", "run \(waited.text)", hash()])
+    #expect(written() == ["step \(events)", "run \(waited.text)", hash()])
     try history.perform(.back(9))
     try history.perform(.note("here"))
-    #expect(writer.lines(history) == ["goto \(history.step)", "note \"here\""])
+    #expect(written() == ["goto \(history.step)", "note \"here\""])
     try history.perform(.crash(ReplicaID(2)))
-    #expect(writer.lines(history) == ["crash R2", "name crash-R2", hash()])
+    #expect(written() == ["crash R2", "name crash-R2", hash()])
     try history.perform(.name("without-R2"))
     try history.perform(.breakAt(.idle))
-    #expect(writer.lines(history) == ["name without-R2", "break idle"])
+    #expect(written() == ["name without-R2", "break idle"])
     let fork = history.step - 1
     try history.perform(.goTo(step: fork, branch: "main"))
     try history.perform(.note(""))
     try history.perform(.breakOff(nil))
     try history.perform(.forget("without-R2"))
     #expect(
-      writer.lines(history)
+      written()
         == ["goto 0 of main", "forget without-R2", "goto \(fork)", "note \"\"", "break off idle"])
     let stops = [ReachedStop(1, Moment(branch: 0, step: 3))]
     #expect(
-      writer.lines(history, reached: stops) == ["goto 3", "reached 1", "goto \(fork)"])
-    #expect(writer.lines(history) == ["reached 0"])
+      written(stops) == ["goto 3", "reached 1", "goto \(fork)"])
+    #expect(written() == ["reached 0"])
   }
 
   /// When the last event before the present moment happened.
@@ -117,10 +125,11 @@ import Testing
       history.go(to: 0, step: 0)
       try history.perform(.crash(ReplicaID(replica)))
     }
-    var writer = SessionWriter(continuing: history)
     var text = SessionWriter.file(
       Script(configuration: Configuration(seed: 1, scheme: .ideal), lines: []), history,
       program: "0.1")
+    var writer = SessionWriter(
+      continuing: try #require(Script(parsing: text).session), history, program: "0.1")
     try history.perform(.name("z"))
     history.go(to: 1)
     try history.perform(.name("crash-R2"))
@@ -149,16 +158,14 @@ import Testing
     #expect(again.history.note(at: 2) == "it waited")
   }
 
-  @Test func `of several thousand steps has a state every so often`() throws {
+  @Test func `of several thousand steps has a check every so often`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))
     let page = Script(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text = SessionWriter.file(page, history, program: "0.1")
     let script = try Script(parsing: text)
-    let states = (script.session?.lines ?? []).compactMap { line in
-      if case .state(let step, _) = line.entry { step } else { nil }
-    }
+    let states = (script.session?.lines ?? []).compactMap(\.entry.checkedStep)
     #expect(states == [1_024, 2_048, 2_101])
     #expect(try SessionReader.read(text).history.world == history.world)
   }

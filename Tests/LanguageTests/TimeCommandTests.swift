@@ -74,7 +74,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     ),
     (
       "state 5 ~0000000000000000",
-      "line 1, column 1: state belongs in the session of a page (expected a line such as `session 1 \"0.1\"` before it)"
+      "line 1, column 1: state belongs in the session of a page (expected a `session` line before it)"
     ),
   ])
   func `and a mistake in it says where it is`(text: String, message: String) {

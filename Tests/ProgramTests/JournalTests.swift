@@ -10,7 +10,7 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Sessions that survive` {
     @Test(arguments: ["step 1", "crsh R0\n", "st\u{0}\u{0}\u{0}", "\u{0}\u{0}\u{0}\u{0}"])
-    func `a torn last line is cut off, and that is said`(line: String) async throws {
+    func `a torn last line is reported, and replaced by the next step`(line: String) async throws {
       var twin = try await Twin.started()
       for _ in 0..<4 { try twin.press(.right, "Right") }
       try await twin.agree()
@@ -20,10 +20,14 @@ extension RealProgram {
       #expect(whole.hasSuffix("\n"))
       try (whole + line).write(toFile: journal, atomically: false, encoding: .utf8)
 
-      let resumed = try await twin.resumed(saying: "the last line of the journal was torn")
+      var resumed = try await twin.resumed(saying: "the last line of the journal was torn")
 
-      #expect(try String(contentsOfFile: journal, encoding: .utf8) == whole)
+      #expect(try String(contentsOfFile: journal, encoding: .utf8) == whole + line)
       #expect(resumed.model.history.step == 5)
+      try resumed.press(.right, "Right")
+      try await resumed.agree()
+      #expect(try String(contentsOfFile: journal, encoding: .utf8).hasPrefix(whole + "step\n"))
+      #expect(try resumed.loadedJournal().report.lines == [])
     }
 
     @Test func `without anything done there is no journal, and with --no-journal never`()

@@ -53,7 +53,7 @@ private struct JournalledModel {
       page = Script(configuration: Configuration(clientCount: 3, scheme: .ideal), lines: [])
       model = Model(history: History(page.configuration, limit: limit))
     }
-    journal = SessionWriter.beginning(page, program: "0.1")
+    journal = writer.beginning(page, program: "0.1")
     _ = model.update(.resize(Size(columns: 100, rows: 30)))
     // Two stories, before chance has its way.
     for line in ["request alice append x 1", "step 12", "back 3", "crash R1"] { enter(line) }
@@ -155,7 +155,8 @@ private struct JournalledModel {
       loaded.script.lines.isEmpty
       ? nil : Lesson(loaded.script, reached: loaded.reached.map(\.moment))
     model.open(loaded.history, lesson)
-    writer = SessionWriter(continuing: model.history, reached: reached)
+    guard let session = loaded.script.session else { preconditionFailure("no session was saved") }
+    writer = SessionWriter(continuing: session, model.history, reached: reached, program: "0.1")
     journal = text
   }
 

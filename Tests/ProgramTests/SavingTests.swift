@@ -66,11 +66,15 @@ extension RealProgram {
       try titled.write(toFile: path, atomically: false, encoding: .utf8)
       try twin.type(":load \"\(path)\"")
       try twin.terminal.press("Enter")
-      try await twin.terminal.shows("loaded: ")
+      try await twin.terminal.shows("the file was edited or damaged in lines 1 to 4")
       try twin.type(":save \"\(path)\"")
       try twin.terminal.press("Enter")
       try await twin.terminal.shows("saved: ")
-      #expect(try String(contentsOfFile: path, encoding: .utf8) == titled)
+      let checksum = #/checksum ~\w+/#
+      #expect(
+        try String(contentsOfFile: path, encoding: .utf8).replacing(checksum, with: "")
+          == titled.replacing(checksum, with: ""))
+      #expect(try Twin.session(path).report.lines == [])
 
       try twin.type(":load \"\(path)\" to line 5")
       try twin.terminal.press("Enter")

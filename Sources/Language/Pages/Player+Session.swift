@@ -3,59 +3,69 @@ internal import Simulation
 
 /// Sessions, and whatever else goes through a history both ways.
 extension Player {
-  /// Plays what was done by hand; that the states are as they were saved is expected.
+  /// Replays a session; each of its checks counts as an expectation.
   mutating func play(
     _ session: Session, _ tell: (Script.Line, [Happening]) -> Void
   ) throws(LanguageError) {
-    for line in session.lines {
-      switch line.entry {
-      case .reached: break
-      case .state(let step, let hash):
-        // In the control everything may come out differently.
-        if !withRules { check(step, hash, line) }
-      case .command(let command):
-        let told = Script.Line(line.number, .command(command))
-        if withRules, case .rule = command {
-          tell(told, [])
-        } else {
-          try play(line.entry, told, tell)
-        }
-      case .time(let command):
-        try play(line.entry, Script.Line(line.number, .time(command)), tell)
+    var played: Script = script
+    played.configuration = history.world.configuration
+    if withRules {
+      // In the control everything may come out differently.
+      played.session?.lines.removeAll {
+        if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
       }
     }
+    var replay: SessionReplay = SessionReplay(played, plan: plan, limit: history.limit)
+    defer {
+      history = replay.history
+      if !withRules { report = ReplayReport(replay, of: session, isPartial: false) }
+    }
+    while !replay.isFinished { try playNextLine(of: &replay, tell) }
   }
 
-  private mutating func check(_ step: Int, _ hash: StateHash, _ line: Session.Line) {
-    let found = history.world.stateHash
-    var failure: String?
-    if history.step != step {
-      failure = "here is step \(history.step)"
-    } else if found != hash {
-      failure = "the state is \(found)"
+  private mutating func playNextLine(
+    of replay: inout SessionReplay, _ tell: (Script.Line, [Happening]) -> Void
+  ) throws(LanguageError) {
+    let before: Int = replay.history.stepCount
+    var steps: Int = .max
+    var failure: SessionReplay.Failure?
+    do throws(SessionReplay.Failure) { try replay.advance(for: &steps) } catch { failure = error }
+    let saved: Session.Line = replay.line
+    let line: Script.Line
+    switch saved.entry {
+    case .command(let command), .skipped(let command):
+      line = Script.Line(saved.number, .command(command))
+    case .time(let command): line = Script.Line(saved.number, .time(command))
+    case .state, .check:
+      let problem: String = failure?.text(in: replay) ?? "the replay differs from the saved run"
+      outcomes.append(
+        Outcome(
+          line: saved.number,
+          text: saved.entry.text.split(separator: " ").prefix(3).joined(separator: " "),
+          failure: replay.verifier.lastMatch == saved ? nil : problem))
+      return
+    case .reached, .checksum, .heading: return
     }
-    outcomes.append(Outcome(line: line.number, text: line.entry.text, failure: failure))
+    tell(line, [])
+    replay.history.visitSteps(addedSince: before) { tell(line, $0) }
+    if case .refused(let refusal) = failure { try refuse(refusal, line) }
   }
 
   /// Carries out a line, and tells what happened in it for the first time.
   ///
   /// Steps that are played a second time have been reported before.
   mutating func play(
-    _ entry: Session.Entry, _ line: Script.Line, _ tell: (Script.Line, [Happening]) -> Void
+    _ command: TimeCommand, _ line: Script.Line, _ tell: (Script.Line, [Happening]) -> Void
   ) throws(LanguageError) {
     tell(line, [])
     var refusal: Refusal?
     do throws(Refusal) {
-      if case .time(.forward(let count)) = entry {
+      if case .forward(let count) = command {
         for _ in 0..<count { try advance(line, tell) }
       } else {
         let before = history.stepCount
-        defer {
-          // New steps are always the last of their line, wherever one is then.
-          let new = history.stepCount - before
-          if new > 0 { history.visit((history.end - new + 1)...history.end) { tell(line, $0) } }
-        }
-        try history.carryOut(entry)
+        defer { history.visitSteps(addedSince: before) { tell(line, $0) } }
+        try history.perform(command)
       }
     } catch {
       refusal = error
@@ -90,15 +100,9 @@ extension Player {
 }
 
 extension History {
-  /// Does again what a line of a session tells; what it only states is no deed.
-  mutating func carryOut(_ entry: Session.Entry) throws(Refusal) {
-    var undertaking: Undertaking
-    switch entry {
-    case .command(let command):
-      undertaking = Undertaking(again: command.meant(clients: world.configuration.clientCount))
-    case .time(let command): undertaking = Undertaking(command)
-    case .state, .reached: return
-    }
-    try undertaking.finish(in: &self)
+  /// Visits the steps added since all branches had `count`; they are the last of the present branch.
+  fileprivate func visitSteps(addedSince count: Int, _ body: ([Happening]) -> Void) {
+    let added: Int = stepCount - count
+    if added > 0 { visit((end - added + 1)...end, body) }
   }
 }

@@ -19,8 +19,11 @@ package struct Player: Sendable {
   package internal(set) var skipped: [Outcome] = []
   /// Whether a `run until` was not met.
   var hasMissed = false
+  /// How the session is replayed, if there is one.
+  let plan: SessionReplay.Plan
+  package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// An `expect`, a `control`, a `run until` or a `state`, and whether it came true; or a command that was skipped,
+  /// An `expect`, a `control`, a `run until` or a `check`, and whether it came true; or a command that was skipped,
   /// and why.
   package struct Outcome: Hashable, Sendable {
     /// Counted from one.
@@ -56,6 +59,8 @@ package struct Player: Sendable {
       configuration.settings.rulesOff = Settings(of: configuration.settings.protocol).rulesOff
       if !configuration.settings.cluster.hasRightSize { configuration.settings.cluster = .four }
     }
+    plan = withRules ? SessionReplay.Plan() : SessionLoader.plan(for: script, limit: limit)
+    if plan.omitsReconnect { configuration.settings.rulesOff.insert(.reconnect) }
     companions = script.beside.map { Companion(of: $0, beside: configuration) }
     if keepsPast || script.needsPast {
       history = History(configuration, limit: limit)
@@ -67,7 +72,7 @@ package struct Player: Sendable {
   }
 
   /// Whether every expectation so far came true.
-  package var held: Bool { outcomes.allSatisfy(\.held) }
+  package var held: Bool { outcomes.allSatisfy(\.held) && report.matches }
 
   /// Plays the whole script, and hands on what happens as it comes, step by step.
   ///
@@ -91,7 +96,7 @@ package struct Player: Sendable {
       case .control(let condition):
         check(condition, line, unless: !withRules)
         tell(line, [])
-      case .time(let command): try play(.time(command), line, tell)
+      case .time(let command): try play(command, line, tell)
       case .command(.rule) where withRules: tell(line, [])
       case .command(let command) where withRules: playControl(command, line, tell)
       case .command(.runUntil(let condition, let limit)):

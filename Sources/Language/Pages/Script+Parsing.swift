@@ -21,6 +21,7 @@ struct PageReader {
   /// Whether there have been comments; a script does not keep them.
   private(set) var hasComments = false
   private var isWorldSet = false
+  private var checksum: TextChecksum = TextChecksum()
 
   /// The lines of a text, without what ends them.
   static func lines(of text: String) -> [String] {
@@ -30,41 +31,31 @@ struct PageReader {
     return lines.map { String(String.UnicodeScalarView($0)) }
   }
 
-  /// What a line was.
-  enum Part {
-    /// A line of the page, or none at all.
-    case page
-    /// The line with which the session begins.
-    case heading
-    case entry(Session.Entry)
-  }
-
   /// Whether the session begins with this line.
   static func isHeading(_ line: String) -> Bool {
     (try? Parser(line, in: Vocabulary()))?.nextIs("session") ?? false
   }
 
   /// Reads the next line.
-  @discardableResult
-  mutating func read(_ line: String, number: Int) throws(LanguageError) -> Part {
+  mutating func read(_ line: String, number: Int) throws(LanguageError) {
     var parser = try Parser(line, in: Vocabulary(script.configuration), line: number)
     if parser.hasComment { hasComments = true }
-    guard let first = parser.next else { return .page }
-    if parser.take("session") {
-      if script.session != nil { throw parser.mistake("the session has begun already", at: first) }
-      let session = try parser.session()
-      try parser.end()
-      script.session = session
-      return .heading
-    } else if script.session != nil {
+    guard let first = parser.next else { return }
+    defer { script.session?.checksum = checksum }
+    if script.session != nil {
       parser.isExact = true
       let entry = try parser.entry()
       try parser.end()
       script.session?.lines.append(Session.Line(number, entry))
-      return .entry(entry)
+      if case .checksum(let saved) = entry { return checksum.verify(saved, line: number) }
+    } else if parser.take("session") {
+      let heading: Session.Heading = try parser.heading()
+      try parser.end()
+      script.session = Session(heading: heading, number: number)
+    } else {
+      try readPage(&parser, first, number)
     }
-    try readPage(&parser, first, number)
-    return .page
+    checksum.add(line)
   }
 
   private mutating func readPage(

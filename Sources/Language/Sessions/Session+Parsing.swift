@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// The first words of the lines that stand only in the session of a page.
-private let sessionWords = ["state", "reached"]
+private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
 
 /// The longest text of a program's version, in bytes of UTF-8.
 private let longestVersion = 100
@@ -17,21 +17,26 @@ extension Session.Entry {
 }
 
 extension Parser {
-  /// What follows `session`: the version of the format, and that of the program.
-  mutating func session() throws(LanguageError) -> Session {
+  /// What follows `session`: the versions of the format, the program and the engine.
+  mutating func heading() throws(LanguageError) -> Session.Heading {
     let expected = "the version of the format, such as \(Session.version)"
     let token = try word(expected)
     guard let version = naturalNumber(token.text) else {
       throw mistake("\(token.shown) is no version", at: token, expected)
     }
     // Nothing behind the version is read: a later one may write what it likes there.
-    guard version == Session.version else {
+    guard (1...Session.version).contains(version) else {
       throw mistake(
-        "this session is of version \(version); this program reads version \(Session.version)",
+        "this session is of version \(version); this program reads versions 1 to \(Session.version)",
         at: token)
     }
     let program = try text(
       "the version of the program in quotation marks, such as \"0.1\"", longest: longestVersion)
+    var engine: Int?
+    if version > 1 {
+      if !take("engine") { throw unexpected("engine \(engineRevision)", among: ["engine"]) }
+      engine = try stepNumber("the engine revision, such as \(engineRevision)")
+    }
     let own = vocabulary.protocol
     let place = next ?? token
     let played = isAtEnd ? .pbft : try protocolName()
@@ -40,12 +45,20 @@ extension Parser {
         "this session was played by replicas of \(played.name), and the world of this page has some of "
           + own.name, at: place, "world protocol=\(played.rawValue)")
     }
-    return Session(program: program, of: played, number: line)
+    return Session.Heading(version: version, program: program, engine: engine, protocol: played)
   }
 
   /// One line of a session.
   mutating func entry() throws(LanguageError) -> Session.Entry {
     if take("state") { return .state(step: try stepNumber(), try stateHash()) }
+    if take("check") { return .check(try eventCheck()) }
+    if take("checksum") { return .checksum(try stateHash()) }
+    if take("skipped") { return .skipped(try command()) }
+    if let first = next, take("session") {
+      let heading: Session.Heading = try heading()
+      if heading.version == 1 { throw mistake("the session has begun already", at: first) }
+      return .heading(heading)
+    }
     if take("reached") { return .reached(try stepNumber("the number of a stop, such as 3")) }
     if nextIsTime { return .time(try timeCommand()) }
     if let next, next.kind == .word {
@@ -60,11 +73,22 @@ extension Parser {
     return .command(try command())
   }
 
+  private mutating func eventCheck() throws(LanguageError) -> EventCheck {
+    let step: Int = try stepNumber()
+    let hash: StateHash = try stateHash()
+    let expected: String = "one letter or digit for each step"
+    let codes: Token = try word(expected)
+    guard codes.text.utf8.count <= step else {
+      throw mistake("there are more step codes than steps", at: codes, expected)
+    }
+    return EventCheck(step: step, hash: hash, stepCodes: codes.text)
+  }
+
   private mutating func stateHash() throws(LanguageError) -> StateHash {
-    let expected = "the hash of a state: ~ and 16 digits of 0-9 a-f"
+    let expected = "a hash: ~ and 16 digits of 0-9 a-f"
     let token = try word(expected)
     guard let hash = StateHash(token.text) else {
-      throw mistake("\(token.shown) is no hash of a state", at: token, expected)
+      throw mistake("\(token.shown) is not a hash", at: token, expected)
     }
     return hash
   }
@@ -74,7 +98,7 @@ extension Parser {
     if sessionWords.contains(token.text.lowercased()) {
       throw mistake(
         "\(token.text.lowercased()) belongs in the session of a page", at: token,
-        "a line such as `session 1 \"0.1\"` before it")
+        "a `session` line before it")
     }
   }
 }

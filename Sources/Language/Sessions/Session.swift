@@ -1,23 +1,44 @@
-package import PBFT
+internal import PBFT
 package import Simulation
 
-/// What was done by hand, as it is kept in a file behind the page: line by line, with the hash of the state at
-/// intervals.
+/// The commands that a user gave, as a file stores them after the scenario.
 ///
-/// Played on the world of the page from its start it gives the history again, branches, names and notes
-/// included. The commands of the page are not played besides: those that were come again here.
+/// Replayed from the start they rebuild the history, with its branches, names and notes. The article
+/// *Sessions* describes the format.
 package struct Session: Hashable, Sendable {
-  /// The version of the format that this program writes and reads.
-  package static let version = 1
+  /// The format that this program writes; it reads all earlier ones too.
+  package static let version: Int = 2
+
+  /// The line `session 2 "0.1" engine 1 vr`.
+  package struct Heading: Hashable, Sendable {
+    var version: Int = Session.version
+    /// The version of the program that wrote it.
+    let program: String
+    /// Nil in format 1.
+    var engine: Int? = engineRevision
+    let `protocol`: ReplicationProtocol
+
+    var text: String {
+      "session \(version) \(quoted(program))" + (engine.map { " engine \($0)" } ?? "")
+        + (`protocol` == .pbft ? "" : " \(`protocol`.rawValue)")
+    }
+  }
 
   /// What a line of a session says.
   package enum Entry: Hashable, Sendable {
     case command(Command)
     case time(TimeCommand)
-    /// `state 57 ~a41f09c21b7733d0`: here is step 57, and this is the hash of the state.
-    case state(step: Int, StateHash)
-    /// `reached 3`: here stop 3 of the page was reached; `reached 0`: none was.
+    /// `skipped drop #12`: an empty step in place of a command that no longer applied.
+    case skipped(Command)
+    /// `reached 3`: stop 3 of the scenario was reached here; `reached 0`: none was.
     case reached(Int)
+    /// `state 57 ~a41f09c21b7733d0`: the hash of the internal state, in format 1.
+    case state(step: Int, StateHash)
+    case check(EventCheck)
+    /// `checksum ~a41f09c21b7733d0`: the hash of the text before it.
+    case checksum(StateHash)
+    /// Another format or engine revision verified the lines before it, and wrote those after it.
+    case heading(Heading)
   }
 
   /// An entry and the line that it stands in.
@@ -32,34 +53,23 @@ package struct Session: Hashable, Sendable {
     }
   }
 
-  /// The version of the program that wrote it.
-  package let program: String
-  /// The line of the file that says `session`, counted from one.
+  let heading: Heading
+  /// The line of the heading, counted from one.
   package let number: Int
-  /// What the replicas of its world go by.
-  package let `protocol`: ReplicationProtocol
-  package var lines: [Line]
+  package var lines: [Line] = []
+  /// The state of the checksum at the end of the file.
+  var checksum: TextChecksum = TextChecksum()
 
-  package init(
-    program: String, of protocol: ReplicationProtocol = .pbft, number: Int, lines: [Line] = []
-  ) {
-    self.program = program
-    self.protocol = `protocol`
-    self.number = number
-    self.lines = lines
-  }
-
-  /// The line with which a session begins: `session 1 "0.1"`, and with a protocol that is not PBFT
-  /// `session 1 "0.1" vr`.
-  package static func heading(program: String, of protocol: ReplicationProtocol) -> String {
-    "session \(version) \(quoted(program))"
-      + (`protocol` == .pbft ? "" : " \(`protocol`.rawValue)")
+  /// The heading of the program that wrote to the file last.
+  var lastHeading: Heading {
+    for line in lines.reversed() {
+      if case .heading(let later) = line.entry { return later }
+    }
+    return heading
   }
 
   /// The lines of the session as the language writes them.
-  package var text: [String] {
-    [Self.heading(program: program, of: `protocol`)] + lines.map(\.entry.text)
-  }
+  package var text: [String] { [heading.text] + lines.map(\.entry.text) }
 }
 
 extension Session.Entry {
@@ -68,8 +78,21 @@ extension Session.Entry {
     switch self {
     case .command(let command): command.text
     case .time(let command): command.text
-    case .state(let step, let hash): "state \(step) \(hash)"
+    case .skipped(let command): "skipped \(command.text)"
     case .reached(let stop): "reached \(stop)"
+    case .state(let step, let hash): "state \(step) \(hash)"
+    case .check(let check): "check \(check.step) \(check.hash) \(check.stepCodes)"
+    case .checksum(let hash): "checksum \(hash)"
+    case .heading(let heading): heading.text
+    }
+  }
+
+  /// The step at which it compares the replay with the saved run; nil if it compares nothing.
+  package var checkedStep: Int? {
+    switch self {
+    case .state(let step, _): step
+    case .check(let check): check.step
+    default: nil
     }
   }
 }

@@ -73,13 +73,14 @@ extension SessionWriter {
     if isNew { open(index, history) }
     let branch = history.branches[index]
     var told = branches[index].end
+    var checked: Int = isNew ? branch.fork : told
     go(to: Place(branch: branch.id, step: told))
     let first = (told / Self.interval + 1) * Self.interval
     for step in Array(stride(from: first, to: branch.end, by: Self.interval)) + [branch.end] {
       lines += history.deeds(of: index, after: told, upTo: step).map { $0.text(in: history) }
-      let hash = history.stateHash(at: Moment(branch: index, step: step))
-      lines.append(Session.Entry.state(step: step, hash).text)
-      told = step
+      lines.append(
+        Session.Entry.check(EventCheck((checked + 1)...step, of: index, in: history)).text)
+      (told, checked) = (step, step)
     }
     branches[index].end = branch.end
     place = Place(branch: branch.id, step: branch.end)
@@ -154,6 +155,7 @@ extension Deed {
     case .wait(let time): Command.run(time).text
     case .command(let command):
       command.told(clients: history.world.configuration.clientCount).text
+    case .skipped(let command): Session.Entry.skipped(command).text
     }
   }
 }

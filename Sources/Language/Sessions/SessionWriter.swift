@@ -18,10 +18,8 @@ package struct ReachedStop: Hashable, Sendable {
 /// A writer remembers how much it has told; the next time it tells only what is new. What a new writer tells
 /// the first time is the whole session.
 package struct SessionWriter: Sendable {
-  /// There is a `state` line at every step that is a multiple of this, and after each part of a branch.
-  ///
-  /// Of these steps the history has kept the worlds: to save half a million needs none of them done again.
-  package static let interval = History.stride
+  /// There is a `check` line at every step that is a multiple of this, and after each part of a branch.
+  package static let interval: Int = 1_024
 
   /// What the reader knows of a branch.
   struct Told: Sendable {
@@ -52,12 +50,21 @@ package struct SessionWriter: Sendable {
   var stops: [Stop] = []
   /// What is being told.
   var lines: [String] = []
+  private var checksum: TextChecksum = TextChecksum()
+  /// Written before the first new line in a file of another format or engine revision.
+  private var pendingHeading: Session.Heading?
 
   /// A writer whose reader stands at the beginning of a world and knows nothing else.
   package init() {}
 
-  /// A writer whose reader has read this history already.
-  package init(continuing history: History, reached: [ReachedStop] = []) {
+  /// A writer that appends to the file of a session, whose replay gave this history.
+  package init(
+    continuing session: Session, _ history: History, reached: [ReachedStop] = [], program: String
+  ) {
+    checksum = session.checksum
+    if session.lastHeading.engine != engineRevision {
+      pendingHeading = Session.Heading(program: program, protocol: session.heading.protocol)
+    }
     branches = history.branches.map { branch in
       Told(
         id: branch.id, parent: branch.parent.map { history.branches[$0].id }, name: branch.name,
@@ -80,7 +87,15 @@ package struct SessionWriter: Sendable {
     tellKept(\.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
     tellKept(\.watched, now: history.watched, TimeCommand.watch, TimeCommand.watchOff)
     go(to: Self.present(history))
-    return lines
+    if lines.isEmpty { return [] }
+    if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
+    pendingHeading = nil
+    return withChecksum(lines)
+  }
+
+  private mutating func withChecksum(_ lines: [String]) -> [String] {
+    for line in lines { checksum.add(line) }
+    return lines + [Session.Entry.checksum(checksum.finish()).text]
   }
 
   /// The whole file of a session: the page that was played, or nothing but its world, and all that was done.
@@ -88,19 +103,20 @@ package struct SessionWriter: Sendable {
     _ page: Script, _ history: History, reached: [ReachedStop] = [], program: String
   ) -> String {
     var writer = SessionWriter()
-    let lines = writer.lines(history, reached: reached)
-    return beginning(page, program: program) + lines.map { $0 + "\n" }.joined()
+    let beginning: String = writer.beginning(page, program: program)
+    return beginning + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
   }
 
-  /// What stands before the lines of a session: the page, and the line `session`.
-  package static func beginning(_ page: Script, program: String) -> String {
+  /// The start of a new file: the scenario, the `session` line and their checksum.
+  package mutating func beginning(_ page: Script, program: String) -> String {
     var page = page
-    page.session = nil
-    let known = page.configuration.settings.protocol
-    return page.text + Session.heading(program: program, of: known) + "\n"
+    let heading: Session.Heading = Session.Heading(
+      program: program, protocol: page.configuration.settings.protocol)
+    page.session = Session(heading: heading, number: 0)
+    return withChecksum(PageReader.lines(of: page.text).dropLast()).map { $0 + "\n" }.joined()
   }
 
-  private static func present(_ history: History) -> Place {
+  static func present(_ history: History) -> Place {
     Place(branch: history.branches[history.branch].id, step: history.step)
   }
 

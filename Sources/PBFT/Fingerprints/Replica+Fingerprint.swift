@@ -2,13 +2,14 @@ extension Replica: Fingerprintable {
   /// All that it holds but its key, which is that of its name.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, settings, Int(tells.rawValue))
-    fingerprint.combine(view, isActive, enteredView, timeoutsInVain)
+    fingerprint.combine(view, isActive, enteredView)
+    fingerprint.combine(fingerprint.usesFirstLayout ? lastExecutionView.number : timeoutsInVain)
     fingerprint.combine(log, lastExecuted, lastAssigned, state, waiting)
     fingerprint.combine(stable, undiscarded, ownCheckpoints, checkpoints)
     fingerprint.combine(viewChanges, newView, future, transfer)
     fingerprint.combine(viewChangeTimer, resendToken, idleToken, lastToken)
     fingerprint.combine(resendMark, isBehind, periodsInVain)
-    if aheadOfWindow != 0 { fingerprint.combine(Int(aheadOfWindow)) }
+    if aheadOfWindow != 0, !fingerprint.usesFirstLayout { fingerprint.combine(Int(aheadOfWindow)) }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successors) }
   }

@@ -5,9 +5,11 @@ extension TimerName: Fingerprintable {
 extension RuleSet: Fingerprintable {
   /// By name: a rule more in the catalogue changes the number of every rule after it, and no world.
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(!isEmpty)
-    if isEmpty { return }
-    for rule in Rule.allCases where contains(rule) {
+    var hashed: RuleSet = self
+    if fingerprint.usesFirstLayout { hashed.remove(.reconnect) }
+    fingerprint.combine(!hashed.isEmpty)
+    if hashed.isEmpty { return }
+    for rule in Rule.allCases where hashed.contains(rule) {
       fingerprint.combine(Self.names[Int(rule.rawValue)])
     }
   }

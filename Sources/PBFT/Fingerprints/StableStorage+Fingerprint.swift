@@ -1,7 +1,8 @@
 extension StableStorage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // Where view 0 stands the last view with progress stood once: old sessions know the hashes with it.
-    fingerprint.combine(view, isActive, viewChange, newView, View(0))
+    fingerprint.combine(view, isActive, viewChange, newView)
+    // Sessions of release 07f9d94 were hashed with a constant here.
+    fingerprint.combine(fingerprint.usesFirstLayout ? lastExecutionView : View(0))
     fingerprint.combine(stable, checkpoints, entries)
     if !epochs.isEmpty { fingerprint.combine(epochs) }
     if let benign { fingerprint.combine(benign) }

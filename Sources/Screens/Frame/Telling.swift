@@ -26,6 +26,7 @@ extension Scene {
     var command = Command.step
     switch model.history.nextDeed {
     case .wait: return "time passes"
+    case .skipped(let command): return "skipped, because it no longer applies: \(command.text)"
     case .command(let given): command = given
     case .steps: break
     case nil:

@@ -47,6 +47,9 @@ extension Model {
   package mutating func tellNotice(_ tell: (String) -> Void) {
     if let notice { tell(notice.text.visible) }
     notice = nil
+    guard case .replayReport(let lines, _) = overlay else { return }
+    for line in lines { tell(line.visible) }
+    overlay = nil
   }
 
   /// The first lines, before any input.

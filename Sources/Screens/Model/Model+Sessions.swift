@@ -8,6 +8,15 @@ extension Model {
     notice = Notice(text)
   }
 
+  /// Shows the report on a replayed session: one line as a notice, more in a window.
+  package mutating func show(report lines: [String]) {
+    if lines.count > 1 {
+      overlay = .replayReport(lines, scroll: 0)
+    } else if let line = lines.first {
+      notice = Notice(line + (notice.map { "; " + $0.text } ?? ""))
+    }
+  }
+
   /// Says why nothing was done with a file.
   ///
   /// Where it was asked for in the palette, there, so that the line can be mended.

@@ -26,6 +26,8 @@ package enum Overlay: Hashable, Sendable {
   case setting(SettingWindow)
   /// The answer to a question typed after `:`, scrolled down by some rows.
   case question(Query, scroll: Int)
+  /// How a session that was just opened differs from the saved run, scrolled down by some rows.
+  case replayReport([String], scroll: Int)
   /// The filter of the page Ladder, with the chosen line.
   case ladderFilter(choice: Int)
 }

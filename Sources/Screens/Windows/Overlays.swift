@@ -8,7 +8,8 @@ extension Scene {
   func drawOverlay(_ buffer: inout CellBuffer, _ region: Region) {
     switch model.overlay {
     case nil: break
-    case .help(let scroll), .state(let scroll), .question(_, let scroll):
+    case .help(let scroll), .state(let scroll), .question(_, let scroll),
+      .replayReport(_, let scroll):
       guard let window = scrolledWindow(region) else { return }
       drawWindow(&buffer, region, window.title, window.lines, scroll, keys: window.keys)
     case .palette: drawPalette(&buffer, region)
@@ -45,7 +46,7 @@ extension Scene {
         .action(.onPage(LadderAction.changeFilter($0)))
       }
     case .why(let cell): return whyTarget(at: position, region, cell)
-    case .help, .state, .question, .palette, .compare, nil: return nil
+    case .help, .state, .question, .replayReport, .palette, .compare, nil: return nil
     }
   }
 
@@ -65,6 +66,8 @@ extension Scene {
     case .help:
       ("Keys and marks", helpLines(width: Self.helpWidth(region)), "Tab next chapter, ")
     case .state: ("State of \(model.replica)", stateLines, "")
+    case .replayReport(let lines, _):
+      ("About this session", Array(lines.map { [[Span($0.visible)]] }.joined(separator: [[]])), "")
     case .question(let query, _):
       (query.text, speaker.answer(query, in: world).map { [Span($0)] }, "")
     default: nil

@@ -8,7 +8,7 @@ extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
     // Old sessions know the hashes without it.
-    if fromTwin { fingerprint.combine(1) }
+    if fromTwin, !fingerprint.usesFirstLayout { fingerprint.combine(1) }
   }
 }
 

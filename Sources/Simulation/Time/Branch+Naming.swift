@@ -43,6 +43,7 @@ extension History.Action {
     switch self {
     case .step: "step"
     case .wait: "wait"
+    case .skipped: "skipped"
     case .command(let command): command.word
     }
   }

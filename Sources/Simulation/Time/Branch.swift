@@ -23,6 +23,8 @@ public struct Branch: Sendable {
   private(set) var entered: [(step: Int, view: View)] = []
 
   private(set) var actions = ActionList()
+  /// The ``EventHash`` after each of its steps.
+  var eventHashes: ChunkedList<UInt64> = ChunkedList()
   /// The worlds at every multiple of the stride from ``firstSnapshot`` on.
   var snapshots: [World]
   /// What is known of its end; nil while it goes on.

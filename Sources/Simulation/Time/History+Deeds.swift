@@ -7,6 +7,8 @@ public enum Deed: Hashable, Sendable {
   /// Time passed without an event: how a run ends.
   case wait(Duration)
   case command(Command)
+  /// A command of a saved session that no longer applied when it was replayed.
+  case skipped(Command)
 }
 
 /// A history as a list of deeds, so that it can be played again.
@@ -26,6 +28,7 @@ extension History {
       case .wait(let from, let to):
         deeds.append(.wait(Duration(microseconds: to.microseconds - from.microseconds)))
       case .command(let command): deeds.append(.command(command))
+      case .skipped(let command): deeds.append(.skipped(command))
       }
     }
     return deeds
@@ -42,6 +45,7 @@ extension History {
     case .wait(let from, let to):
       return .wait(Duration(microseconds: to.microseconds - from.microseconds))
     case .command(let command): return .command(command)
+    case .skipped(let command): return .skipped(command)
     }
   }
 }

@@ -44,6 +44,8 @@ public struct History: Sendable {
     /// Time passed from an instant up to another without an event.
     case wait(from: Instant, to: Instant)
     case command(Command)
+    /// A saved command no longer applied; the step is empty.
+    case skipped(Command)
   }
 
   /// The number of steps between two snapshots: one takes 200 kB, with disks and judge, and redoing a stride takes 2
@@ -90,6 +92,12 @@ public struct History: Sendable {
   /// The last step of this branch.
   public var end: Int { keepsPast ? branches[branch].end : step }
 
+  /// Whether it has reached its limit of steps.
+  package var isFull: Bool { stepCount + (branches.count - 1) * Branch.weight >= limit }
+
+  /// Records a command as an empty step, without carrying it out.
+  package mutating func skip(_ command: Command) throws(Refusal) { _ = try act(.skipped(command)) }
+
   /// Carries out a command at the present moment and returns what happened.
   ///
   /// In the past it opens a branch, unless it is what was done there before. A run goes along what is known
@@ -132,6 +140,7 @@ public struct History: Sendable {
     if step < self.end, !onOwnWay {
       switch action(after: step) {
       case .command(let command): return .command(command)
+      case .skipped(let command): return .skipped(command)
       case .wait(let start, to: let known):
         return known <= end ? .wait(from: start, to: known) : nil
       case .step: break
@@ -148,7 +157,7 @@ public struct History: Sendable {
       branch = known
       return replayOne()
     }
-    guard stepCount + (branches.count - 1) * Branch.weight < limit else {
+    guard !isFull else {
       throw Refusal(
         "the history is full: it keeps \(limit) steps",
         help: "forget a branch, or save the session and open it with a larger --history-limit")
@@ -165,6 +174,8 @@ public struct History: Sendable {
     let marks = StepMarks(happenings, in: world)
     branches[branch].append(
       action, marks, entering: marks.contains(.view) ? world.latestView : nil)
+    let previous: UInt64 = eventHash(at: Moment(branch: branch, step: before))
+    branches[branch].eventHashes.append(EventHash.after(previous, happenings))
     stepCount += 1
     if world.step % Self.stride == 0, world.step >= branches[branch].firstSnapshot {
       branches[branch].snapshots.append(world.snapshot)
@@ -183,6 +194,7 @@ public struct History: Sendable {
       // A moment of its own, which can be gone back to.
       world.step += 1
       world.wait(until: instant)
+    case .skipped: world.step += 1
     case .command(let command): try world.performOne(command, &happenings)
     }
     return happenings

@@ -230,7 +230,7 @@ public struct Undertaking: Sendable {
 /// The verbs that may take long, a piece of each.
 extension History {
   /// Until when a run only waits; nil where something happens in it.
-  fileprivate mutating func endOfWait(_ command: Command) -> Instant? {
+  package mutating func endOfWait(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration
     if let due = world.nextDue, due <= end { return nil }

@@ -13,6 +13,14 @@ extension World {
     return StateHash(bits: fingerprint.bits)
   }
 
+  /// The state hash as release 4009fe6 computed it.
+  package var firstReleaseStateHash: StateHash {
+    var fingerprint: Fingerprint = Fingerprint()
+    fingerprint.usesFirstLayout = true
+    combine(into: &fingerprint)
+    return StateHash(bits: fingerprint.bits)
+  }
+
   private func combine(into fingerprint: inout Fingerprint) {
     // How messages are signed changes nothing that anybody says.
     fingerprint.combine(configuration.settings, configuration.seed, configuration.clientCount)
@@ -36,7 +44,7 @@ extension Violation: Fingerprintable {
     // Sessions of format 1 were hashed with view 0 for these violations.
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, accepted, window?.low, window?.high)
-    if let statement { fingerprint.combine(statement.rawValue) }
+    if let statement, !fingerprint.usesFirstLayout { fingerprint.combine(statement.rawValue) }
   }
 }
 

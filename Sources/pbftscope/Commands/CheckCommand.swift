@@ -68,7 +68,9 @@ struct CheckCommand: ParsableCommand {
       found += player.outcomes.filter { !$0.held }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
-      if !player.held { found[found.count - 1].reasons += player.upgradeAdvice() }
+      if !player.held, let last = found.indices.last {
+        found[last].reasons += player.report.lines + player.upgradeAdvice()
+      }
       if found.isEmpty { found += troublesOnScreen(script) }
     } catch {
       found.append(

@@ -63,6 +63,7 @@ struct Open: ParsableCommand {
     if keeping.journal, folder == nil {
       model.refuse("this session is not journalled: neither XDG_STATE_HOME nor HOME names a folder")
     }
+    model.show(report: story.report.lines)
     var sitting = Sitting(
       model, on: story.page, journal: journal, limit: limit, opened: file,
       ownFiles: story.isWhole && toLine == nil ? files : OwnFiles())

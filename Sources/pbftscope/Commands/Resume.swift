@@ -52,8 +52,7 @@ struct Resume: ParsableCommand {
     let limit = try checkedLimit(historyLimit)
     do {
       let (journal, recovery) = try recovered(folder, limit, preferences)
-      guard recovery.opened.session != nil else { throw nothingToGoOnWith(journal.path) }
-      // A file is not touched before it is certain that the session goes on.
+      guard let session = recovery.opened.session else { throw nothingToGoOnWith(journal.path) }
       if !plain {
         let plainly = "pbftscope resume --plain" + (file.map { " " + shellWord($0) } ?? "")
         try preferences.needTerminal(
@@ -62,13 +61,23 @@ struct Resume: ParsableCommand {
       let opened = recovery.opened
       var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
       if let torn = recovery.torn {
-        try journal.cut(at: torn.start)
-        model.refuse("the last line of the journal was torn and is cut off: \(torn.text)")
+        journal.discard(from: torn.start)
+        model.refuse("the last line of the journal was torn and is ignored: \(torn.text)")
       } else {
         model.tell("resumed where the last session ended; q leaves, it can be resumed again")
       }
       folder.prune()
-      let writer = Journal(of: model, on: opened.page, continuing: journal, in: folder)
+      let writer: Journal
+      if opened.report.matches {
+        writer = Journal(of: model, on: opened.page, continuing: session, in: journal, folder)
+        if recovery.torn == nil { model.show(report: opened.report.lines) }
+      } else {
+        // The step numbers in the file are no longer those of the history.
+        writer = Journal(of: model, from: opened, in: folder)
+        model.show(
+          report: opened.report.lines + ["the file stays as it is; new steps go into a new journal"]
+        )
+      }
       var sitting = Sitting(model, on: opened.page, journal: writer, limit: limit)
       if plain {
         try sitting.converse(telling: preferences.problems)

@@ -108,6 +108,7 @@ struct Run: ParsableCommand {
           "\(file): line \(outcome.line): `\(outcome.text)` failed: \(outcome.failure ?? "")"))
       for reason in outcome.reasons { output.write("  " + Standard.readable(reason)) }
     }
+    for line in player.report.lines { output.write(Standard.readable("\(file): \(line)")) }
     if !player.held || (try? result.get()) == nil {
       for line in player.upgradeAdvice() { output.write(Standard.readable("\(file): \(line)")) }
     }

@@ -125,6 +125,7 @@ struct Shot: ParsableCommand {
   /// The story, played as far as it is wanted.
   private func makeModel(_ theme: Theme) throws -> Model {
     let opened = try SessionFile.whole(file)
+    for line in opened.report.lines { Standard.tell("pbftscope: \(file): \(line)") }
     var model = Model(
       history: opened.history, lesson: opened.lesson, theme: theme,
       glyphs: ascii ? .ascii : .unicode)

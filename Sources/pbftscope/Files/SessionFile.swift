@@ -16,6 +16,7 @@ enum SessionFile {
     let session: Session?
     /// Whether its file would lose nothing if it were saved there.
     let isWhole: Bool
+    let report: ReplayReport
 
     /// A page on which nothing was done, or only what leads to the first picture.
     init(_ history: History, _ page: Script? = nil) {
@@ -24,13 +25,15 @@ enum SessionFile {
       lesson = page.map { Lesson($0) }
       session = nil
       isWhole = false
+      report = ReplayReport()
     }
 
     init(_ loaded: SessionReader.Loaded) {
       history = loaded.history
       session = loaded.script.session
       page = loaded.script
-      isWhole = session != nil && !loaded.hasComments
+      isWhole = session != nil && !loaded.hasComments && loaded.report.matches
+      report = loaded.report
       // A session that began without a page has no lines of one.
       // Without one of its stops the lesson goes on from the one before.
       let reached = loaded.reached.enumerated().prefix { $0.element.number == $0.offset + 1 }

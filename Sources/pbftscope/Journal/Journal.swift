@@ -8,7 +8,7 @@ internal import Screens
 /// picture is shown: whatever has been seen on the screen is in the file, after `kill -9` too. What a power
 /// cut could still take away is waited for at once where a person acts, and once a second while time runs by itself.
 ///
-/// Most of what a command costs here is the hash of the state. To wait for the disk took 0.2 ms where it was
+/// To wait for the disk took 0.2 ms where it was
 /// idle and 4 ms where it was busy; `pbftscope bench --only journal` measures both.
 struct Journal {
   /// What there is to tell of it.
@@ -21,8 +21,7 @@ struct Journal {
 
   private let folder: StateFolder
   private var writer = SessionWriter()
-  /// The page, and the line `session`.
-  private var head = ""
+  private var page: Script
   /// What stands before all that is done from now on, until there is a file.
   private var beginning: String?
   private var file: JournalFile?
@@ -40,31 +39,34 @@ struct Journal {
   /// There is no file before something is done. `opened` is what the model began with.
   init(of model: Model, from opened: SessionFile.Opened, in folder: StateFolder) {
     self.folder = folder
+    page = opened.page
     folder.prune()
     restart(with: model, from: opened)
   }
 
-  /// A journal that goes on in its file.
-  init(of model: Model, on page: Script, continuing file: JournalFile, in folder: StateFolder) {
+  /// A journal that appends to the file from which a session was read.
+  init(
+    of model: Model, on page: Script, continuing session: Session, in file: JournalFile,
+    _ folder: StateFolder
+  ) {
     self.folder = folder
     self.file = file
-    head = SessionWriter.beginning(page, program: PBFTScope.version)
-    writer = SessionWriter(continuing: model.history, reached: model.reachedStops)
+    self.page = page
+    writer = SessionWriter(
+      continuing: session, model.history, reached: model.reachedStops, program: PBFTScope.version)
   }
 
   /// Begins a new journal: another session has replaced this one, whose journal stays as it is.
   mutating func restart(with model: Model, from opened: SessionFile.Opened) {
-    file = nil
-    waiting = []
-    head = SessionWriter.beginning(opened.page, program: PBFTScope.version)
-    if let session = opened.session {
-      // What has just been read need not be found out again.
-      writer = SessionWriter(continuing: model.history, reached: model.reachedStops)
-      beginning = head + Self.text(session.lines.map(\.entry.text))
-    } else {
-      writer = SessionWriter()
-      beginning = head + Self.text(lines(model))
-    }
+    page = opened.page
+    startNewFile()
+    let past: String = Self.text(lines(model))
+    beginning?.append(past)
+  }
+
+  private mutating func startNewFile() {
+    (file, waiting, writer) = (nil, [], SessionWriter())
+    beginning = writer.beginning(page, program: PBFTScope.version)
   }
 
   /// Whether the user has done anything, and the journal holds all of it.
@@ -85,7 +87,7 @@ struct Journal {
   mutating func record(_ model: Model, isLast: Bool = false) -> News? {
     if file?.isGone == true {
       // Somebody has removed the file: a new one gets everything.
-      (file, waiting, beginning, writer) = (nil, [], head, SessionWriter())
+      startNewFile()
     }
     waiting += lines(model)
     if problem != nil, !isLast, lastTry.duration(to: .now) < .seconds(1) { return nil }

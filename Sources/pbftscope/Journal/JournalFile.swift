@@ -8,6 +8,7 @@ final class JournalFile {
   /// How long it is: as far as everything in it is whole.
   private(set) var length: Int
   private let descriptor: Int32
+  private var hasDiscardedEnd: Bool = false
 
   /// A new file, which only its owner may read.
   init(creating path: String) throws(Mistake) {
@@ -73,6 +74,10 @@ final class JournalFile {
     guard length + bytes.count <= longestPage else {
       throw Mistake("\(path) is full: no more than 64 MB can be resumed")
     }
+    if hasDiscardedEnd, ftruncate(descriptor, off_t(length)) != 0 {
+      throw Mistake("\(path) cannot be cut: \(Self.reason)")
+    }
+    hasDiscardedEnd = false
     if let problem = Standard.write(bytes, to: descriptor) {
       _ = ftruncate(descriptor, off_t(length))
       throw Mistake("\(path) cannot be written: \(problem)")
@@ -80,13 +85,8 @@ final class JournalFile {
     length += bytes.count
   }
 
-  /// Cuts off everything from a place on.
-  func cut(at length: Int) throws(Mistake) {
-    guard ftruncate(descriptor, off_t(length)) == 0 else {
-      throw Mistake("\(path) cannot be cut: \(Self.reason)")
-    }
-    self.length = length
-  }
+  /// Lets the next append replace everything from this offset on; until then the file is unchanged.
+  func discard(from offset: Int) { (length, hasDiscardedEnd) = (offset, true) }
 
   /// Waits until what was written would survive a power cut.
   func sync() throws(Mistake) {

@@ -32,7 +32,8 @@ extension StateFolder.Entry {
     }
     let step =
       String(decoding: tail, as: UTF8.self).split(separator: "\n")
-      .last { $0.hasPrefix("state ") }?.split(separator: " ").dropFirst().first ?? "0"
+      .last { $0.hasPrefix("check ") || $0.hasPrefix("state ") }?.split(separator: " ").dropFirst()
+      .first ?? "0"
     let title = lines.first { $0.hasPrefix("title ") }?.dropFirst(6) ?? "without a page"
     let held = JournalFile.isHeld(path) ? "  open now" : ""
     return "step \(step)\(held)  \(title)"

@@ -209,16 +209,18 @@ struct Sitting {
   mutating func load(
     _ path: String, toLine line: Int?, by read: ReadingToEnd = readAtOnce
   ) {
-    guard let fate = take(path, toLine: line, by: read) else { return }
+    guard let (fate, report) = take(path, toLine: line, by: read) else { return }
     model.tell("loaded: \(path), step \(model.history.step) of \(model.history.end)\(fate)")
+    model.show(report: report.lines)
   }
 
   /// A page or a session from its start, in the place of what is open.
   mutating func open(_ name: String, by read: ReadingToEnd = readAtOnce) {
     let path = placeOfPage(name)
-    guard let fate = take(path, toLine: nil, by: read) else { return }
+    guard let (fate, report) = take(path, toLine: nil, by: read) else { return }
     let next = model.lesson == nil ? "" : "; \(model.hint(.nextStop))"
     model.tell("opened: \(path)\(next)\(fate)")
+    model.show(report: report.lines)
   }
 
   /// A world of its own in the place of what is open.
@@ -247,7 +249,7 @@ struct Sitting {
   /// Nil where it cannot be, and then nothing changes.
   private mutating func take(
     _ path: String, toLine line: Int?, by read: ReadingToEnd
-  ) -> String? {
+  ) -> (fate: String, report: ReplayReport)? {
     let place = SessionFile.place(of: path)
     let source = access(place, F_OK) == 0 ? place : path
     do throws(Mistake) {
@@ -260,7 +262,7 @@ struct Sitting {
       show(opened, from: path)
       // A part of a session does not replace the whole, nor what was done on a page the page.
       ownFiles = opened.isWhole && line == nil ? file : OwnFiles()
-      return fate
+      return (fate, opened.report)
     } catch {
       model.refuse(error.line)
       return nil

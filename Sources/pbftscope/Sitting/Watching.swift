@@ -43,7 +43,7 @@ enum Watching {
   ) throws(SessionProblem) -> End {
     var model = model
     while !(try read(&reader, for: frameTime)) {
-      let shown = shown(reader.current, of: path, like: model, on: console.size)
+      let shown = shown(reader, of: path, like: model, on: console.size)
       console.present(draw(shown, console.size), theme: shown.theme)
       for input in console.wait(milliseconds: 0) {
         switch input {

@@ -85,8 +85,8 @@ import Testing
     #expect(
       [10, 40].map { loaded.history.stateHash(at: Moment(branch: 0, step: $0)) }
         == hashes.dropLast())
-    // PBFT makes something else of it, and the states say so.
-    #expect(throws: SessionProblem.self) { try SessionReader.read(text) }
+    // PBFT makes something else of it, and the checks say so.
+    #expect(try loaded.report.matches && !SessionReader.read(text).report.matches)
   }
 
   @Test func `what belongs to PBFT is refused, and by what name`() throws {

@@ -1,0 +1,106 @@
+internal import PBFT
+internal import Simulation
+
+/// Replays a session in up to three passes, and stops at the first that reaches the end.
+///
+/// 1. Exactly as written.
+/// 2. Without the `reconnect` rule, if release 4009fe6 may have written it. Only the hashes tell that
+///    release from 07f9d94.
+/// 3. Tolerating differences, if a changed engine can explain them.
+struct SessionLoader: Sendable {
+  /// A pass that stopped, and what it had found.
+  private struct FailedPass {
+    let plan: SessionReplay.Plan
+    let verifier: ReplayVerifier
+    let problem: SessionProblem
+    /// The line that it reached, and 1 if only a hash was wrong there.
+    let progress: (Int, Int)
+  }
+
+  let script: Script
+  private let session: Session
+  private let isPartial: Bool
+  private let node: (any Node.Type)?
+  private(set) var replay: SessionReplay
+  /// The pass that came closest to the saved run.
+  private var best: FailedPass?
+
+  /// Nil for a scenario without a session.
+  init?(
+    _ script: Script, limit: Int, isPartial: Bool = false, playedBy node: (any Node.Type)? = nil
+  ) {
+    guard let session = script.session else { return nil }
+    (self.script, self.session, self.isPartial, self.node) = (script, session, isPartial, node)
+    replay = SessionReplay(script, plan: SessionReplay.Plan(), limit: limit, playedBy: node)
+  }
+
+  /// The plan by which a script's session replays best.
+  static func plan(for script: Script, limit: Int) -> SessionReplay.Plan {
+    var script: Script = script
+    // Real signatures change no event, and take most of the time.
+    script.configuration.scheme = .ideal
+    var loader: SessionLoader? = SessionLoader(script, limit: limit)
+    var steps: Int = .max
+    let hasLoaded: Bool = (try? loader?.proceed(for: &steps)) == true
+    return (hasLoaded ? loader?.replay.plan : loader?.best?.plan) ?? SessionReplay.Plan()
+  }
+
+  var report: ReplayReport { ReplayReport(replay, of: session, isPartial: isPartial) }
+
+  /// Replays at most `steps` steps and subtracts them; returns whether the session is loaded.
+  mutating func proceed(for steps: inout Int) throws(SessionProblem) -> Bool {
+    while !replay.isFinished {
+      guard steps > 0 else { return false }
+      do throws(SessionReplay.Failure) {
+        try replay.advance(for: &steps)
+      } catch {
+        let plan: SessionReplay.Plan = try nextPlan(after: error)
+        replay = SessionReplay(script, plan: plan, limit: replay.history.limit, playedBy: node)
+      }
+    }
+    return true
+  }
+
+  private mutating func nextPlan(
+    after failure: SessionReplay.Failure
+  ) throws(SessionProblem) -> SessionReplay.Plan {
+    let problem: SessionProblem = SessionProblem(failure, in: replay, session, isPartial: isPartial)
+    if case .refused = failure, replay.history.isFull { throw problem }
+    guard replay.plan.toleratesAfter == .max else { throw problem }
+    let rank: Int = if case .differs = failure { 1 } else { 0 }
+    var pass: FailedPass = FailedPass(
+      plan: replay.plan, verifier: replay.verifier, problem: problem, progress: (problem.line, rank)
+    )
+    // A tie goes to the pass without `reconnect`: for such settings the protocol has been corrected
+    // since 4009fe6, but not since 07f9d94.
+    if let best, !pass.verifier.sawFirstRelease, best.progress > pass.progress {
+      pass = best
+    }
+    let isFirstPass: Bool = best == nil
+    best = pass
+    guard isChecked(pass.problem.line) else { throw pass.problem }
+    if isFirstPass, mayPredateReconnect { return SessionReplay.Plan(omitsReconnect: true) }
+    guard session.checksum.isIntact || session.lastHeading.engine != engineRevision else {
+      throw pass.problem
+    }
+    return SessionReplay.Plan(
+      omitsReconnect: pass.plan.omitsReconnect, toleratesAfter: pass.verifier.lastMatch?.number ?? 0
+    )
+  }
+
+  /// Whether a check covers a line; one without was written by hand, and its mistake is the user's.
+  private func isChecked(_ line: Int) -> Bool {
+    session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
+  }
+
+  /// Whether release 4009fe6 had these settings, and `reconnect` can matter.
+  private var mayPredateReconnect: Bool {
+    let settings: Settings = script.configuration.settings
+    return session.heading.version == 1 && settings.protocol == .pbft && settings.spare == 0
+      && settings.outstanding == 1 && settings.clockBound == nil
+      && !settings.rulesOff.contains(.reconnect)
+      && session.lines.contains {
+        if case .command(let command) = $0.entry { command.canRestoreLink } else { false }
+      }
+  }
+}

@@ -1,0 +1,46 @@
+internal import PBFT
+internal import Simulation
+
+/// The running checksum of a session's text, which tells an edited file from a changed engine.
+///
+/// Each `checksum` line covers the previous one and the lines since. Line endings, blank lines,
+/// comment lines and blanks around a line do not count.
+struct TextChecksum: Hashable, Sendable {
+  private var fingerprint: Fingerprint = Fingerprint()
+  /// The number of the last `checksum` line read; 0 if there was none.
+  private(set) var lastLine: Int = 0
+  /// Whether lines were added after the last `checksum` line.
+  private(set) var hasUncoveredLines: Bool = false
+  /// The first lines that did not match their checksum.
+  private(set) var mismatch: ClosedRange<Int>?
+
+  var isIntact: Bool { mismatch == nil && !hasUncoveredLines }
+
+  mutating func add(_ line: String) {
+    let blanks: [UInt8] = [UInt8(ascii: " "), UInt8(ascii: "\t")]
+    var bytes: Substring.UTF8View = line.utf8.drop(while: blanks.contains)
+    while let last = bytes.last, blanks.contains(last) { bytes.removeLast() }
+    fingerprint.combine(String(decoding: bytes, as: UTF8.self))
+    hasUncoveredLines = true
+  }
+
+  /// The checksum to write after the lines added so far.
+  mutating func finish() -> StateHash {
+    let value: StateHash = StateHash(bits: fingerprint.bits)
+    restart(from: value)
+    return value
+  }
+
+  /// Compares the lines added so far with a checksum that was read.
+  mutating func verify(_ saved: StateHash, line: Int) {
+    if saved.bits != fingerprint.bits, mismatch == nil { mismatch = (lastLine + 1)...line }
+    lastLine = line
+    restart(from: saved)
+  }
+
+  private mutating func restart(from previous: StateHash) {
+    fingerprint = Fingerprint()
+    fingerprint.combine(previous.bits)
+    hasUncoveredLines = false
+  }
+}

@@ -1,0 +1,67 @@
+internal import PBFT
+
+/// The revision of the simulation's observable behaviour, which sessions record.
+///
+/// Raise it whenever the same commands lead to other messages, executions or views.
+package let engineRevision: Int = 1
+
+/// A running hash of the observable events of a run: messages, executions and views.
+///
+/// What it covers is part of session format 2. It therefore names each field itself, and reads no
+/// internal state, verdict, timer or disk write.
+struct EventHash {
+  private var fingerprint: Fingerprint = Fingerprint()
+
+  /// The hash after one more step.
+  static func after(_ previous: UInt64, _ events: [Happening]) -> UInt64 {
+    var hash: EventHash = EventHash()
+    hash.fingerprint.combine(previous)
+    for index in events.indices { hash.add(events[index].kind, at: events[index].time) }
+    return hash.fingerprint.bits
+  }
+
+  private mutating func add(_ event: Happening.Kind, at time: Instant) {
+    switch event {
+    case .send(let id, let message, let from, let to, _):
+      fingerprint.combine(1, time, id, from, to)
+      add(message)
+    // The content was hashed when the message was sent.
+    case .receive(let id, _, _, let to, _): fingerprint.combine(2, time, id, to)
+    case .observed(let replica, .executed(let n, _, let request, let result, skipped: false)):
+      fingerprint.combine(3, replica, n, request.digest, result)
+    case .observed(let replica, .executedBatch(let n, let digest)):
+      fingerprint.combine(4, replica, n, digest)
+    case .observed(let replica, .view(let view, let isActive, _)):
+      fingerprint.combine(5, replica, view, isActive)
+    case .observed(let client, .accepted(let timestamp, let result, _)):
+      fingerprint.combine(6, client, timestamp, result)
+    case .ofTwin(let event): add(event, at: time)
+    default: break
+    }
+  }
+
+  private mutating func add(_ message: Message) {
+    fingerprint.combine(message.kind.rawValue, message.author, message.view, message.sequence)
+    switch message {
+    case .reply(let reply): fingerprint.combine(reply.timestamp, reply.result)
+    case .viewChange(let viewChange):
+      for proof in viewChange.prepared {
+        fingerprint.combine(proof.view, proof.sequence, proof.digest)
+      }
+    case .newView(let newView):
+      for proposal in newView.prePrepares {
+        fingerprint.combine(proposal.sequence, proposal.digest)
+      }
+    default: fingerprint.combine(message.digest)
+    }
+  }
+}
+
+extension History {
+  /// The hash of all observable events from the start up to a moment.
+  package func eventHash(at moment: Moment) -> UInt64 {
+    guard moment.step > 0 else { return 0 }
+    let owner: Int = owner(of: moment)
+    return branches[owner].eventHashes[moment.step - branches[owner].fork - 1]
+  }
+}

@@ -1,0 +1,18 @@
+import GoldenSupport
+import Language
+import Simulation
+import Testing
+
+@Suite struct `The engine revision` {
+  /// The pinned hashes may be rewritten for an edited demo; for a changed engine, raise the revision first.
+  @Test func `stands for the events of every lesson`() throws {
+    var text =
+      "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
+    for demo in try House.demos() {
+      var player = Player(try Script(parsing: House.text(of: demo)))
+      try player.play()
+      text += "\(StateHash(bits: player.history.eventHash(at: player.history.moment))) \(demo)\n"
+    }
+    try expectGolden(text, at: "Tests/HouseTests/Compatibility/engine-revision.txt")
+  }
+}

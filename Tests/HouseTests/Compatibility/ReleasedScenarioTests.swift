@@ -1,0 +1,65 @@
+import PBFT
+import Testing
+
+@Suite struct `Scenarios written for a release` {
+  private let folder = "Tests/Released/4009fe6/scenarios"
+
+  private func run(_ text: String, _ command: String = "run") throws -> (
+    status: Int32, output: String
+  ) {
+    let scratch = try Scratch()
+    return try withExtendedLifetime(scratch) { try Program.run("\(command) \(scratch.file(text))") }
+  }
+
+  @Test(arguments: ["one-vote", "late-new-view", "old-request", "made-up", "twice"])
+  func `may expect a repeated message to be refused`(name: String) throws {
+    for option in ["", "--with-rules"] {
+      let result = try Program.run("run \(folder)/\(name).pbft \(option)")
+      #expect(result.status == 0, "\(result.output)")
+    }
+  }
+
+  @Test func `are told to switch reconnect off, which works`() throws {
+    let text = try House.text(of: "\(folder)/resend.pbft")
+    for command in ["run", "check"] {
+      let result = try run(text, command)
+      #expect(result.status == 1 && result.output.contains("write `without=resend,reconnect`"))
+    }
+    #expect(try run(text.replacing("without=resend", with: "without=resend,reconnect")).status == 0)
+    #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
+  }
+
+  @Test func `are told to name the clients of a partition`() throws {
+    let result = try run(
+      "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")
+    #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
+  }
+
+  @Test(arguments: [
+    ("expect R1 nothing new one-pre-prepare", true),
+    ("expect R2 nothing new one-pre-prepare", false),
+    ("expect nothing new one-pre-prepare at any correct", true),
+    ("expect R1 refused one-pre-prepare", true), ("expect R2 refused one-pre-prepare", false),
+    ("expect refused one-pre-prepare", false), ("expect not R1 refused one-pre-prepare", true),
+    ("expect R1 not yet committed", true), ("expect not yet committed", true),
+    ("expect R1 not yet join", false), ("expect not not yet join", true),
+    ("expect R1 refused committed", false),
+  ])
+  func `tell the verdicts apart`(line: String, passes: Bool) throws {
+    let result = try run(duplicate + "run 1s\n\(line)\n")
+    #expect(result.status == (passes ? 0 : 1), "\(result.output)")
+  }
+
+  @Test func `are told which verdict to wait for`() throws {
+    let result = try run(duplicate + "run until R1 refused one-pre-prepare\n")
+    #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
+  }
+
+  @Test func `find every rule by its name`() throws {
+    let names = try House.text(of: "Tests/Released/07f9d94/rules.txt").split(separator: "\n")
+    #expect(names.count > 100 && names.filter { Rule(name: String($0)) == nil } == [])
+    #expect(Set(Rule.allCases.map(\.name)).count == Rule.allCases.count)
+  }
+
+  private let duplicate = "request alice get x\nstep\nduplicate PRE-PREPARE R0>R1\n"
+}

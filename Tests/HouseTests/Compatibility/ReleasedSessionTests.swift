@@ -1,0 +1,97 @@
+import Foundation
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@Suite struct `Sessions saved by a release` {
+  private static let releases = ["4009fe6", "07f9d94"]
+
+  private static func files(_ kind: String) -> [String] {
+    releases.map { "Tests/Released/\($0)/\(kind)" }.flatMap { folder in
+      ((try? House.folders(in: folder)) ?? []).map { "\(folder)/\($0)" }
+    }
+  }
+
+  @Test(arguments: releases)
+  func `have the messages and executions that the release recorded`(release: String) throws {
+    let folder = "Tests/Released/\(release)"
+    let replayed = try Program.shell(
+      "Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
+    let recorded = try House.text(of: "\(folder)/events.txt").split(separator: "\n")
+    #expect(recorded.count > 10)
+    #expect(Set(replayed.output.split(separator: "\n")).symmetricDifference(recorded) == [])
+  }
+
+  @Test(arguments: files("sessions") + files("corrected"))
+  func `open whole and migrate to the current format`(file: String) throws {
+    let text = try House.text(of: file)
+    let old = try SessionReader.read(text)
+    #expect(old.report.matches == file.contains("/sessions/"), "\(old.report.lines)")
+    #expect(try old.linesPlayed == Script(parsing: text).session?.lines.count)
+    let new = try SessionReader.read(
+      SessionWriter.file(old.script, old.history, reached: old.reached, program: "test"))
+    #expect(new.report.lines == [])
+    #expect(new.history.world == old.history.world && new.reached == old.reached)
+    #expect(new.history.branches.map(\.name) == old.history.branches.map(\.name))
+    #expect(new.history.branches.map(\.end) == old.history.branches.map(\.end))
+    #expect(new.history.branches.map(\.notes) == old.history.branches.map(\.notes))
+  }
+
+  @Test func `keep branches and notes that follow a heal`() throws {
+    let history = try read("4009fe6/sessions/heal-then-branch").history
+    #expect(
+      history.branches.map { "\($0.name) \($0.fork) \($0.end)" } == ["main 0 64", "no-heal 5 51"])
+    #expect(
+      history.branches.flatMap(\.notes)
+        == [Note(step: 61, text: "before"), Note(step: 51, text: "no link was touched here")])
+  }
+
+  @Test(arguments: [
+    ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
+    ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
+  ])
+  func `lose the reconnect rule only where they need to`(name: String, isOff: Bool) throws {
+    #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
+  }
+
+  @Test func `report a corrected result wherever they are opened`() throws {
+    let scratch = try Scratch()
+    let text = try House.text(of: "Tests/Released/4009fe6/corrected/demo-new-view-timer.pbft")
+    let path = try scratch.file(text)
+    for (input, arguments, status) in [
+      ("", "\(path) --plain", 0), ("request bob get x", "resume \(path) --plain", 0),
+      ("load \"\(path)\"", "--plain", 0), ("", "run \(path)", 1), ("", "shot \(path)", 0),
+    ] {
+      let result = try Program.shell("(printf '\(input)' | '\(Program.path)' \(arguments))")
+      #expect(result.status == status, "\(arguments)")
+      #expect(result.output.contains("starting at a step between 501 and 927"), "\(arguments)")
+      #expect(result.output.contains("line 32: `step 370` no longer applies"), "\(arguments)")
+    }
+    #expect(try scratch.text(of: "page.pbft") == text)
+  }
+
+  @Test(arguments: [
+    "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
+  ])
+  func `are resumed by appending, and only after a command`(name: String) throws {
+    let scratch = try Scratch()
+    let text = try House.text(of: "Tests/Released/\(name).pbft")
+    let path = try scratch.file(text + "ste")
+    func resume(_ input: String) throws -> String {
+      #expect(
+        try Program.shell("(printf '\(input)' | '\(Program.path)' resume \(path) --plain)").status
+          == 0)
+      return try scratch.text(of: "page.pbft")
+    }
+    #expect(try resume("") == text + "ste")
+    #expect(try resume("heal\nrun 1s\n").hasPrefix(text + "session 2 "))
+    let loaded = try SessionReader.read(resume("crash R1\n"))
+    #expect(loaded.report.matches && !loaded.report.lines.joined().contains("edited"))
+    #expect(loaded.history.world.isCrashed(ReplicaID(1)))
+  }
+
+  private func read(_ name: String) throws -> SessionReader.Loaded {
+    try SessionReader.read(House.text(of: "Tests/Released/\(name).pbft"))
+  }
+}

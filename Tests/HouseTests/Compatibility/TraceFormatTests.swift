@@ -1,0 +1,94 @@
+import Foundation
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@Suite struct `The trace format` {
+  private let scratch: Scratch
+
+  init() throws { scratch = try Scratch() }
+
+  private func text(_ scenario: String, _ options: String = "") throws -> String {
+    let result = try Program.run(
+      "run \(scratch.file(scenario)) --trace \(scratch.path)/out \(options)")
+    try #require(result.status == 0, "\(result.output)")
+    return try scratch.text(of: "out")
+  }
+
+  private func trace(_ scenario: String) throws -> [[String: Any]] {
+    try text(scenario).split(separator: "\n").map {
+      try #require(JSONSerialization.jsonObject(with: Data($0.utf8)) as? [String: Any])
+    }
+  }
+
+  @Test(arguments: [
+    ("n=4", 3), ("n=5", 4), ("n=7", 5), ("protocol=vr n=5", 3), ("protocol=paxos", 2),
+  ])
+  func `has the quorum size in its header`(settings: String, quorum: Int) throws {
+    let header = try trace("world \(settings)\nrun 1s\n")[0]
+    #expect(header["quorum"] as? Int == quorum)
+    #expect(header["q"] as? Int == (settings.contains("protocol") ? quorum : nil))
+  }
+
+  @Test(arguments: ["clock=300ms", ""])
+  func `has all that a batch digest covers`(settings: String) throws {
+    let scenario = "world \(settings)\nrequest alice get x\nstep\n"
+    let line = try #require(trace(scenario).first { $0["type"] as? String == "PRE-PREPARE" })
+    var player = Player(try Script(parsing: scenario))
+    try player.play()
+    let request = try #require(player.history.world.clients[0].outstanding)
+    #expect((line["clock"] == nil) == settings.isEmpty)
+    #expect(
+      Batch([request], clock: line["clock"] as? Int).digest.description == line["digest"] as? String
+    )
+  }
+
+  @Test(arguments: ["one-vote", "stable-checkpoint", "latest-normal-view", "highest-ballot-value"])
+  func `gives a violation the view in which it was detected`(rule: String) throws {
+    var views: [String: String] = [:]
+    var checked: [String] = []
+    var actor = ""
+    for line in try trace(House.text(of: "demos/rules/\(rule).pbft")) {
+      let view = line["view"].map { "\($0)" } ?? ""
+      actor = line["replica"] as? String ?? actor
+      if line["kind"] as? String == "view" { views[actor] = view }
+      guard ["agreement", "stable-held"].contains(line["invariant"] as? String) else { continue }
+      #expect(view == views[actor, default: "0"])
+      checked.append(view)
+    }
+    #expect(checked.contains { $0 != "0" })
+  }
+
+  private let failover =
+    "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
+
+  @Test(arguments: ["pbft", "vr", "paxos"])
+  func `of a protocol beside others is that of the protocol alone`(name: String) throws {
+    let beside = try text("beside pbft vr paxos\n" + failover, "--trace-protocol \(name)")
+    #expect(try beside == text("world protocol=\(name)\n" + failover))
+  }
+
+  @Test func `says which protocols can be traced`() throws {
+    let run = "run \(try scratch.file("beside vr paxos\n" + failover)) --trace /dev/null"
+    #expect(
+      try Program.run(run).output.contains("tracing vr; --trace-protocol selects one of vr, paxos"))
+    let wrong = try Program.run(run + " --trace-protocol pbft")
+    #expect(wrong.status == 2 && wrong.output.contains("runs only vr, paxos"))
+  }
+
+  @Test func `of a release equals today's, despite added fields`() throws {
+    let old = "Tests/Released/07f9d94/short"
+    #expect(try Program.run("diff \(old).jsonl \(old).pbft").output == "same: 2 steps\n")
+  }
+
+  /// If the events of a run change, raise `engineRevision` as well.
+  @Test(arguments: [
+    ("world protocol=vr", "3939950711 34383"), ("world protocol=paxos", "88808417 33817"),
+    ("world spare=2\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"),
+  ])
+  func `is pinned to the byte`(start: String, checksum: String) throws {
+    _ = try text(start + "\n" + failover)
+    #expect(try Program.shell("(tail -n +2 \(scratch.path)/out | cksum)").output == checksum + "\n")
+  }
+}

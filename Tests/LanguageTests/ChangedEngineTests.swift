@@ -1,0 +1,121 @@
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@testable import Language
+
+/// A changed engine is simulated by saving a run under settings other than those it was made with.
+@Suite struct `A session replayed by a changed engine` {
+  private func play(_ scenario: String) throws -> History {
+    var player = Player(try Script(parsing: scenario))
+    try player.play()
+    return player.history
+  }
+
+  /// An intact file of engine revision 0.
+  private func file(_ history: History, settings: String) throws -> String {
+    let page = try Script(parsing: "world \(settings)\nstop\n")
+    var checksum = TextChecksum()
+    return SessionWriter.file(page, history, program: "0.1")
+      .replacing("engine \(engineRevision)", with: "engine 0").split(separator: "\n").map { line in
+        if line.hasPrefix("checksum") { return "checksum \(checksum.finish())\n" }
+        checksum.add(String(line))
+        return line + "\n"
+      }.joined()
+  }
+
+  @Test func `says from which step it differs, and what no longer applies`() throws {
+    let history = try play(
+      "request alice get x\nrun 1s\ncut R1<>R2\nheal\ndrop STATUS R1>R2\nnote \"lost\"\nstep\n")
+    let loaded = try SessionReader.read(file(history, settings: "without=reconnect"))
+    #expect(
+      loaded.report.lines.prefix(2) == [
+        "branch main differs from the saved run, starting at step \(history.step - 2)",
+        "the engine has changed from revision 0 to \(engineRevision), and the file is intact",
+      ])
+    #expect(loaded.report.skipped.map(\.line.entry.text) == ["drop STATUS R1>R2", "step"])
+    #expect(loaded.history.note(at: history.step - 1) == "lost")
+    #expect(
+      SessionWriter.file(loaded.script, loaded.history, program: "0.1").contains(
+        "\nskipped drop STATUS R1>R2\n"))
+  }
+
+  @Test func `moves notes and branches with their commands`() throws {
+    let history = try play(
+      "world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\nnote \"down\"\nrestart R1\ngoto 4\ncrash R2\n"
+    )
+    let loaded = try SessionReader.read(file(history, settings: ""))
+    // Two STATUS messages now arrive during the wait.
+    #expect(loaded.history.branches.map(\.fork) == [0, 6] && loaded.history.note(at: 6) == "down")
+    #expect(loaded.report.differences.map(\.steps) == [2...2] && loaded.report.skipped.isEmpty)
+  }
+
+  @Test func `reports nothing if only the internal state has changed`() throws {
+    let history = try play("request alice get x\nrun 1s\n")
+    let loaded = try SessionReader.read(file(history, settings: "L=20"))
+    #expect(loaded.history.world.stateHash != history.world.stateHash && loaded.report.lines == [])
+  }
+
+  @Test(arguments: 0..<4)
+  func `keeps every command, branch and note`(part: Int) throws {
+    func commands(_ history: History) -> [[Command]] {
+      history.branches.enumerated().map { index, branch in
+        history.deeds(of: index, after: branch.fork, upTo: branch.end).compactMap {
+          switch $0 {
+          case .steps, .wait, .skipped(.step), .skipped(.run): nil
+          case .command(let command), .skipped(let command): command
+          }
+        }
+      }
+    }
+    var differing = 0
+    for seed in Seeds.part(part, of: 4, outOf: 60) {
+      var sitting = try Sitting(seed: seed)
+      for _ in 0..<80 { sitting.act() }
+      let saved = sitting.history
+      let text = try file(saved, settings: "clients=12 scheme=ideal latency=1ms..90ms T=700ms")
+      let loaded = try SessionReader.read(text)
+      let branches = loaded.history.branches
+      #expect(branches.map(\.name) == saved.branches.map(\.name), "PBFT_SEED=\(seed)")
+      #expect(branches.map(\.parent) == saved.branches.map(\.parent), "PBFT_SEED=\(seed)")
+      #expect(
+        branches.map { $0.notes.map(\.text) } == saved.branches.map { $0.notes.map(\.text) },
+        "PBFT_SEED=\(seed)")
+      #expect(commands(loaded.history) == commands(saved), "PBFT_SEED=\(seed)")
+      let again = try SessionReader.read(
+        SessionWriter.file(loaded.script, loaded.history, program: "0.1"))
+      #expect(
+        again.report.lines == [] && again.history.world == loaded.history.world, "PBFT_SEED=\(seed)"
+      )
+      var player = Player(try Script(parsing: text))
+      try player.play()
+      #expect(
+        player.report.lines == loaded.report.lines && player.held == loaded.report.matches,
+        "PBFT_SEED=\(seed)")
+      if !loaded.report.matches { differing += 1 }
+    }
+    #expect(differing > 5 || Seeds.chosen != nil)
+  }
+
+  @Test func `is told from an edited file`() throws {
+    let history = try play("request alice get x\nstep 5\nnote \"calm\"\n")
+    let text = SessionWriter.file(Script(lines: []), history, program: "0.1")
+    func report(_ text: String) throws -> [String] { try SessionReader.read(text).report.lines }
+    #expect(try report("\u{FEFF}# mine\n\n" + text.replacing("\n", with: " \r\n")) == [])
+    #expect(
+      try report(text.replacing("calm", with: "palm")) == [
+        "the file was edited or damaged in lines 4 to 8"
+      ])
+    let short = text.split(separator: "\n").dropLast(2).joined(separator: "\n") + "\n"
+    #expect(try report(short) == ["the file was edited or cut short: no checksum follows line 4"])
+    let problem = #expect(throws: SessionProblem.self) {
+      try report(text.replacing("get x", with: "get y"))
+    }
+    #expect(
+      problem?.description.contains("at step 1; the file was edited or damaged in lines 4 to 8")
+        == true)
+    let both = try report(file(history, settings: "seed=2").replacing("calm", with: "palm"))
+    #expect(both.contains { $0.contains("engine has changed") && $0.contains("edited or damaged") })
+  }
+}

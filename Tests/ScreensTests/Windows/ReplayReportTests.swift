@@ -1,0 +1,19 @@
+import Cells
+import Screens
+import Simulation
+import Testing
+
+@Suite struct `The report on a replayed session` {
+  @Test func `scrolls to its last line and closes with Esc`() {
+    let size = Size(columns: 80, rows: 24)
+    var model = Model(history: History(Configuration()))
+    _ = model.update(.resize(size))
+    func shows(_ text: String) -> Bool { draw(model, size).text.contains(text) }
+    model.show(report: (1...30).map { "line \($0) is skipped" })
+    #expect(shows("line 1 is") && !shows("line 30 is"))
+    for _ in 0..<6 { _ = model.update(.key(.pageDown)) }
+    #expect(!shows("line 1 is") && shows("line 30 is"))
+    _ = model.update(.key(.escape))
+    #expect(!shows("is skipped"))
+  }
+}
