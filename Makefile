@@ -15,6 +15,7 @@ QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope
 PREFIX = /usr/local
 
 SWIFT_FILES = Package.swift Sources Tests
+SCRIPTS = $(shell grep -rlE '^.!/bin/sh' .ci Tests) .ci/common.sh
 
 run:
 	@.ci/set-up swift ncurses sodium
@@ -61,6 +62,8 @@ format:
 	@swift format --in-place --recursive $(SWIFT_FILES)
 
 lint:
+	@.ci/set-up swift shellcheck
+	@shellcheck -x --severity=warning $(SCRIPTS)
 	@swift format lint --strict --recursive $(SWIFT_FILES)
 
 clean:

@@ -121,12 +121,6 @@ import Testing
     }
   }
 
-  @Test func `the formatter has nothing to say`() throws {
-    let result = try Program.shell(
-      "swift format lint --strict --recursive Package.swift Sources Tests")
-    #expect(result.status == 0, "make format mends most of it:\n\(result.output.prefix(2_000))")
-  }
-
   @Test func `a screen places facts, and works out none about the protocol`() throws {
     let files = try House.swiftFiles(in: "Sources/Screens")
     #expect(files.count > 100)
