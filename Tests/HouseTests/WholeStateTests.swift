@@ -32,7 +32,7 @@ import Testing
   private let outsideOfSituations: [String: [String: String]] = [
     "Replica": [
       "signer": "it is that of its name", "tells": "only observers hear it",
-      "lastExecutionView": "the protocol does not read it",
+      "lastExecutionView": "only how long it waits depends on it",
       "timeoutsInVain": "only how long it waits depends on it",
       "resendMark": "what counts is whether it has got further since",
       "lastToken": "a token only tells one timer from the next",

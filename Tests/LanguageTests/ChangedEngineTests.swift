@@ -35,6 +35,10 @@ import Testing
         "the engine has changed from revision 0 to \(engineRevision), and the file is intact",
       ])
     #expect(loaded.report.skipped.map(\.line.entry.text) == ["drop STATUS R1>R2", "step"])
+    #expect(
+      loaded.report.lines.contains {
+        $0.hasPrefix("line 10: `drop STATUS R1>R2` no longer applies: ")
+      })
     #expect(loaded.history.note(at: history.step - 1) == "lost")
     #expect(
       SessionWriter.file(loaded.script, loaded.history, program: "0.1").contains(

@@ -4,13 +4,17 @@ internal import Simulation
 extension Player {
   /// What to write in a scenario that failed only because it relies on release 4009fe6.
   ///
-  /// That release had no `reconnect` rule, and put a client that a partition does not name into the
+  /// That release had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
   /// first group. Each edit is tried, and suggested only if the scenario then passes.
   package func upgradeAdvice() -> [String] {
     guard script.session == nil, script.configuration.settings.protocol == .pbft else { return [] }
     let original: Edit = Edit(script: script)
     let partitioned: Edit? = original.namingClients
-    let edits: [Edit?] = [original.withoutReconnect, partitioned, partitioned?.withoutReconnect]
+    let edits: [Edit?] = [
+      original.withoutReconnect, partitioned, partitioned?.withoutReconnect,
+      (partitioned?.withoutReconnect ?? partitioned ?? original.withoutReconnect ?? original)
+        .withOldTimers,
+    ]
     for case let edit? in edits {
       var player: Player = Player(
         edit.script, withRules: withRules, limit: history.limit, keepingPast: false)
@@ -38,6 +42,13 @@ private struct Edit {
     edit.instructions.append(
       "in the `world` line, write `without=\(names.joined(separator: ","))`")
     return edit
+  }
+
+  var withOldTimers: Edit? {
+    var edit: Edit = self
+    edit.script.configuration.settings.followsFirstRelease = true
+    edit.instructions.append("in the `world` line, add `compat=4009fe6`")
+    return edit.script.configuration.problem == nil ? edit : nil
   }
 
   var namingClients: Edit? {

@@ -60,7 +60,7 @@ package struct Player: Sendable {
       if !configuration.settings.cluster.hasRightSize { configuration.settings.cluster = .four }
     }
     plan = withRules ? SessionReplay.Plan() : SessionLoader.plan(for: script, limit: limit)
-    if plan.omitsReconnect { configuration.settings.rulesOff.insert(.reconnect) }
+    plan.apply(to: &configuration.settings)
     companions = script.beside.map { Companion(of: $0, beside: configuration) }
     if keepsPast || script.needsPast {
       history = History(configuration, limit: limit)

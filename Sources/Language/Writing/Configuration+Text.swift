@@ -27,6 +27,7 @@ extension Configuration {
     if let idle = settings.idleInterval { words.append("idle=\(idle.text)") }
     if settings.spare > 0 { words.append("spare=\(settings.spare)") }
     words += additions
+    if settings.followsFirstRelease { words.append("compat=4009fe6") }
     if !settings.rulesOff.isEmpty {
       words.append("without=" + settings.rulesOff.rules.map(\.name).joined(separator: ","))
     }
@@ -76,6 +77,12 @@ extension Parser {
     }
     var seen: [Token] = []
     while let token = next {
+      // It is for old files only, so menus and completion do not offer it.
+      if configuration.settings.protocol == .pbft, take("compat") {
+        try need(sign: "=", "= after compat")
+        configuration.settings.followsFirstRelease = try either("4009fe6", or: "off")
+        continue
+      }
       let settingWords = Setting.all(in: configuration.settings.protocol).map(\.word)
       let expected = "a setting: \(settingWords.joined(separator: ", "))"
       guard token.kind == .word, let setting = Setting(named: token.text) else {

@@ -142,7 +142,7 @@ public struct StableStorage: Hashable, Sendable {
   public private(set) var entries: [Entry] = []
   /// What is on it where replicas trust one another; the rest is empty then.
   public private(set) var benign: BenignDisk?
-  /// The highest view in which a request committed; the protocol does not read it.
+  /// The highest view in which a request committed; it restores the replica's value of this name.
   private(set) var lastExecutionView: View = View(0)
 
   public init() {}

@@ -59,7 +59,9 @@ extension Replica {
     guard isSomethingMissing else {
       effects.observe(.held(.notYet(.resend, values)))
       // A user who fires it by hand wants its STATUS sent: others may know more.
-      if token == Self.forcedToken { effects.append(.broadcast(.status(status))) }
+      if token == Self.forcedToken, !settings.followsFirstRelease {
+        effects.append(.broadcast(.status(status)))
+      }
       return
     }
     // What it waits for has been missing since the last progress, a whole period ago.
@@ -104,6 +106,7 @@ extension Replica {
 
   /// Others speak of numbers above H: f + 1 of them, and one is correct, so this replica has been left behind.
   mutating func learnAhead(_ sender: ReplicaID) {
+    if settings.followsFirstRelease { return }
     aheadOfWindow |= 1 << UInt16(sender.index)
     if aheadOfWindow.nonzeroBitCount >= needs.vouching { isBehind = true }
   }

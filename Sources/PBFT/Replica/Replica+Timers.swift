@@ -7,7 +7,13 @@ extension Replica {
   @inline(__always)
   public var timeout: Duration {
     settings.viewChangeTimeout.doubled(
-      isOff(.backOff) ? 0 : timeoutsInVain - 1)
+      isOff(.backOff) ? 0 : failedViews - 1)
+  }
+
+  /// What the back-off counts (§4.5.2).
+  @inline(__always)
+  var failedViews: Int {
+    settings.followsFirstRelease ? view.number - lastExecutionView.number : timeoutsInVain
   }
 
   /// Sets the timer on the oldest request that waits, unless it runs or ``rest`` says why it need not (§4.4).
@@ -80,13 +86,13 @@ extension Replica {
     // The timer expires: it stops accepting messages and moves to view v + 1 (§4.4).
     effects.observe(
       .held(.accepted(.timeout, Values(.ownView, view.number, .view, view.next.number))))
-    timeoutsInVain += 1
     if !isOff(.backOff) {
-      let values = Values(.view, view.next.number, .duration, timeout.microseconds)
+      let values = Values(.view, view.next.number, .duration, nextTimeout.microseconds)
       // Only time-outs in a row wait longer (§4.5.2).
       effects.observe(
-        .held(timeoutsInVain > 1 ? .accepted(.backOff, values) : .notYet(.backOff, values)))
+        .held(failedViews > 0 ? .accepted(.backOff, values) : .notYet(.backOff, values)))
     }
+    timeoutsInVain += 1
     startViewChange(to: view.next, &effects)
   }
 }

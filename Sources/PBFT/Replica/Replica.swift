@@ -47,7 +47,7 @@ public struct Replica: Hashable, Sendable {
   /// How many of its view-change timers have run out in a row, with nothing new executed between: the back-off
   /// counts them (§4.5.2).
   public internal(set) var timeoutsInVain = 0
-  /// The last view in which it executed a new request; the protocol does not read it.
+  /// The last view in which it executed a new request; release 4009fe6 backs off from there.
   var lastExecutionView: View = View(0)
 
   /// The checkpoint that it is fetching from others.

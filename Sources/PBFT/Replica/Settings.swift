@@ -32,6 +32,8 @@ public struct Settings: Hashable, Sendable {
   public var keepsOrder = true
   /// How far the primary's clock in a proposal may be from a backup's own; nil where clocks are not agreed on.
   public var clockBound: Duration?
+  /// Whether replicas back off and catch up as in release 4009fe6, so that its sessions replay as saved.
+  package var followsFirstRelease: Bool = false
   /// How many votes each step takes.
   public private(set) var needs: Thresholds
   /// The members of now: the founders, until the state of a replica names others.

@@ -31,7 +31,7 @@ extension Replica {
   /// How long it would wait in the next view, should its timer run out now (§4.5.2).
   public var nextTimeout: Duration {
     isOff(.backOff)
-      ? timeout : settings.viewChangeTimeout.doubled(timeoutsInVain)
+      ? timeout : settings.viewChangeTimeout.doubled(failedViews)
   }
 
   /// What keeps the view-change timer from being set, or nil: whatever sets it asks this first.

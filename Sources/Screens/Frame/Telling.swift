@@ -7,6 +7,9 @@ internal import Simulation
 extension Scene {
   /// Why the last event did what it did.
   var why: String {
+    if case .skipped(let command) = model.history.deed(after: model.history.step - 1) {
+      return "`\(command.text)` was skipped: it no longer applies"
+    }
     guard let last = model.history.recent.last, !last.isEmpty else {
       return model.history.step == 0
         ? hinting("nothing has happened yet; ", .begin)
@@ -26,7 +29,7 @@ extension Scene {
     var command = Command.step
     switch model.history.nextDeed {
     case .wait: return "time passes"
-    case .skipped(let command): return "skipped, because it no longer applies: \(command.text)"
+    case .skipped(let command): return "`\(command.text)` is skipped: it no longer applies"
     case .command(let given): command = given
     case .steps: break
     case nil:

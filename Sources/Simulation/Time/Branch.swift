@@ -24,7 +24,7 @@ public struct Branch: Sendable {
 
   private(set) var actions = ActionList()
   /// The ``EventHash`` after each of its steps.
-  var eventHashes: ChunkedList<UInt64> = ChunkedList()
+  var eventHashes: [UInt64] = []
   /// The worlds at every multiple of the stride from ``firstSnapshot`` on.
   var snapshots: [World]
   /// What is known of its end; nil while it goes on.

@@ -29,6 +29,13 @@ import Testing
     #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
+  @Test func `are told to use the old timers, which works`() throws {
+    let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
+    #expect(try run(text).output.contains("add `compat=4009fe6`"))
+    #expect(try run("world compat=4009fe6\n" + text).status == 0)
+    #expect(try run("world compat=4009fe6 spare=1\n" + text).output.contains("add compat=off"))
+  }
+
   @Test func `are told to name the clients of a partition`() throws {
     let result = try run(
       "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")

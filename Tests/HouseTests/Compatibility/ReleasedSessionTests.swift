@@ -57,7 +57,7 @@ import Testing
 
   @Test func `report a corrected result wherever they are opened`() throws {
     let scratch = try Scratch()
-    let text = try House.text(of: "Tests/Released/4009fe6/corrected/demo-new-view-timer.pbft")
+    let text = try House.text(of: "Tests/Released/4009fe6/corrected/demo-stable-checkpoint.pbft")
     let path = try scratch.file(text)
     for (input, arguments, status) in [
       ("", "\(path) --plain", 0), ("request bob get x", "resume \(path) --plain", 0),
@@ -65,8 +65,8 @@ import Testing
     ] {
       let result = try Program.shell("(printf '\(input)' | '\(Program.path)' \(arguments))")
       #expect(result.status == status, "\(arguments)")
-      #expect(result.output.contains("starting at a step between 501 and 927"), "\(arguments)")
-      #expect(result.output.contains("line 32: `step 370` no longer applies"), "\(arguments)")
+      #expect(result.output.contains("starting at a step between 1 and 500"), "\(arguments)")
+      #expect(result.output.contains("format 1 cannot tell"), "\(arguments)")
     }
     #expect(try scratch.text(of: "page.pbft") == text)
   }
@@ -89,6 +89,15 @@ import Testing
     let loaded = try SessionReader.read(resume("crash R1\n"))
     #expect(loaded.report.matches && !loaded.report.lines.joined().contains("edited"))
     #expect(loaded.history.world.isCrashed(ReplicaID(1)))
+  }
+
+  @Test func `keep branches and notes when their replay changes`() throws {
+    // Another cluster size stands for a protocol fix.
+    let text = try House.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
+    let loaded = try SessionReader.read(text.replacing("n=5", with: "n=7"))
+    #expect(loaded.history.branches.map(\.name) == ["main", "split"])
+    #expect(loaded.history.note(at: loaded.history.end) == "healed")
+    #expect(loaded.report.differences.first?.branch == "main")
   }
 
   private func read(_ name: String) throws -> SessionReader.Loaded {

@@ -50,9 +50,10 @@ package struct ReplayReport: Sendable {
     } else if let damage = session.damage(isPartial: isPartial) {
       lines.append(damage)
     }
-    if replay.plan.omitsReconnect {
+    if replay.plan.followsFirstRelease {
       lines.append(
-        "the reconnect rule is off: this session \(matches ? "predates" : "seems to predate") it")
+        "\(matches ? "" : "probably ")saved by an earlier release, whose rules apply: reconnect is off"
+      )
     }
     lines += skipped.map {
       "line \($0.line.number): `\($0.line.entry.text)` no longer applies: \($0.reason)"

@@ -4,7 +4,7 @@ internal import Simulation
 /// Replays a session in up to three passes, and stops at the first that reaches the end.
 ///
 /// 1. Exactly as written.
-/// 2. Without the `reconnect` rule, if release 4009fe6 may have written it. Only the hashes tell that
+/// 2. With the rules of release 4009fe6, if that may have written it. Only the hashes tell that
 ///    release from 07f9d94.
 /// 3. Tolerating differences, if a changed engine can explain them.
 struct SessionLoader: Sendable {
@@ -71,20 +71,24 @@ struct SessionLoader: Sendable {
     var pass: FailedPass = FailedPass(
       plan: replay.plan, verifier: replay.verifier, problem: problem, progress: (problem.line, rank)
     )
-    // A tie goes to the pass without `reconnect`: for such settings the protocol has been corrected
-    // since 4009fe6, but not since 07f9d94.
-    if let best, !pass.verifier.sawFirstRelease, best.progress > pass.progress {
+    // Where both passes stop at the same line, the hashes cannot tell the releases apart. 4009fe6 is
+    // the likelier one, since the invariants that it hashed have been corrected; it is assumed if
+    // `reconnect` is at stake.
+    if let best, !pass.verifier.sawFirstRelease,
+      restoresLinks ? best.progress > pass.progress : best.progress >= pass.progress
+    {
       pass = best
     }
     let isFirstPass: Bool = best == nil
     best = pass
     guard isChecked(pass.problem.line) else { throw pass.problem }
-    if isFirstPass, mayPredateReconnect { return SessionReplay.Plan(omitsReconnect: true) }
+    if isFirstPass, mayBeOfFirstRelease { return SessionReplay.Plan(followsFirstRelease: true) }
     guard session.checksum.isIntact || session.lastHeading.engine != engineRevision else {
       throw pass.problem
     }
     return SessionReplay.Plan(
-      omitsReconnect: pass.plan.omitsReconnect, toleratesAfter: pass.verifier.lastMatch?.number ?? 0
+      followsFirstRelease: pass.plan.followsFirstRelease,
+      toleratesAfter: pass.verifier.lastMatch?.number ?? 0
     )
   }
 
@@ -93,14 +97,17 @@ struct SessionLoader: Sendable {
     session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
   }
 
-  /// Whether release 4009fe6 had these settings, and `reconnect` can matter.
-  private var mayPredateReconnect: Bool {
+  /// Whether release 4009fe6 had this format and these settings.
+  private var mayBeOfFirstRelease: Bool {
     let settings: Settings = script.configuration.settings
     return session.heading.version == 1 && settings.protocol == .pbft && settings.spare == 0
       && settings.outstanding == 1 && settings.clockBound == nil
       && !settings.rulesOff.contains(.reconnect)
-      && session.lines.contains {
-        if case .command(let command) = $0.entry { command.canRestoreLink } else { false }
-      }
+  }
+
+  private var restoresLinks: Bool {
+    session.lines.contains {
+      if case .command(let command) = $0.entry { command.canRestoreLink } else { false }
+    }
   }
 }

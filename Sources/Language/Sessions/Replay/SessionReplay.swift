@@ -5,10 +5,16 @@ internal import Simulation
 struct SessionReplay: Sendable {
   /// How the lines are replayed; ``SessionLoader`` chooses.
   struct Plan: Sendable {
-    /// Replays as release 4009fe6 did, which had no `reconnect` rule.
-    var omitsReconnect: Bool = false
+    /// Replays as release 4009fe6 did.
+    var followsFirstRelease: Bool = false
     /// After this line a difference from the saved run is reported, and does not stop the replay.
     var toleratesAfter: Int = .max
+
+    func apply(to settings: inout Settings) {
+      guard followsFirstRelease else { return }
+      settings.followsFirstRelease = true
+      settings.rulesOff.insert(.reconnect)
+    }
   }
 
   /// Why a line could not be replayed.
@@ -37,7 +43,7 @@ struct SessionReplay: Sendable {
 
   init(_ script: Script, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
     var configuration: Configuration = script.configuration
-    if plan.omitsReconnect { configuration.settings.rulesOff.insert(.reconnect) }
+    plan.apply(to: &configuration.settings)
     self.plan = plan
     lines = script.session?.lines ?? []
     stopCount = script.stopCount

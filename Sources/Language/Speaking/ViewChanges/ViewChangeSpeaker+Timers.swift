@@ -76,7 +76,9 @@ extension ViewChangeSpeaker {
       "\(patience(own)); \(own.timeoutsInVain) of its timers in a row ran out in vain; "
         + (isOff(.backOff)
           ? "no wait is longer: back-off is off"
-          : "after the first each doubles the wait: \(waits(own))")
+          : own.settings.followsFirstRelease
+            ? "each further view doubles the wait: \(waits(own))"
+            : "after the first each doubles the wait: \(waits(own))")
     ]
     if !own.waiting.isEmpty {
       texts.append("waiting there: " + own.waiting.map { "\($0.request)" }.joined(separator: ", "))
