@@ -49,7 +49,27 @@ extension Reason {
   public typealias Fate = Trace
 }
 
+extension Reason.Fact {
+  @available(*, deprecated, renamed: "flowControl(_:_:executed:assignAhead:)")
+  public static func flowControl(
+    _ replica: ReplicaID, _ sequence: SequenceNumber, executed: SequenceNumber, window: Int
+  ) -> Self {
+    .flowControl(replica, sequence, executed: executed, assignAhead: window)
+  }
+}
+
+extension Reason.Topic {
+  @available(*, deprecated, renamed: "waitsForLower")
+  public static var isNext: Self { .waitsForLower }
+}
+
 extension Reason.Trace {
+  @available(*, deprecated, message: "use .cut(ofSome:)")
+  public static var cut: Self { .cut(ofSome: false) }
+
+  @available(*, deprecated, message: "use .lossy(percent:ofSome:)")
+  public static func lossy(percent: Int) -> Self { .lossy(percent: percent, ofSome: false) }
+
   @available(*, deprecated, message: "use .copy(.onItsWay, id:)")
   public static func inFlight(id: Int, arrives: Instant) -> Self {
     .copy(.onItsWay(arrives: arrives), id: id)

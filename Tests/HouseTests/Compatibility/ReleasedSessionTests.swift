@@ -5,7 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `Sessions saved by a release` {
-  private static let releases = ["4009fe6", "07f9d94"]
+  private static let releases = ((try? House.folders(in: "Tests/Released")) ?? []).filter {
+    $0.allSatisfy(\.isHexDigit)
+  }
 
   private static func files(_ kind: String) -> [String] {
     releases.map { "Tests/Released/\($0)/\(kind)" }.flatMap { folder in
