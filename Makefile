@@ -19,7 +19,7 @@ SCRIPTS = $(shell grep -rlE '^.!/bin/sh' .ci Tests) .ci/common.sh
 
 run:
 	@.ci/set-up swift ncurses sodium
-	@[ -x .build/release/pbftscope ] || echo "pbftscope: building; the first time this takes about two minutes …"
+	@[ -x .build/release/pbftscope ] || echo "pbftscope: building; the first time this takes a few minutes …"
 	@$(QUICK_BUILD)
 	@exec .build/release/pbftscope
 
