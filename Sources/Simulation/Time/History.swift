@@ -53,7 +53,7 @@ public struct History: Sendable {
   public static let stride = 1_024
   /// How many steps before the present moment have their happenings at hand.
   static let kept = 256
-  /// How many steps are kept unless something else is asked for: about 125 MB of four replicas.
+  /// How many steps are kept unless something else is asked for: about 145 MB of four replicas.
   public static let ordinaryLimit = 1_000_000
 
   /// The beginning of a history that keeps at most `limit` steps.

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// How much of a session is kept, and where.
 struct Keeping: ParsableArguments {
-  @Option(help: "The most steps that all branches together may have; a million take about 125 MB.")
+  @Option(help: "The most steps that all branches together may have; a million take about 145 MB.")
   var historyLimit = History.ordinaryLimit
 
   @Flag(
