@@ -144,7 +144,9 @@ import Testing
     let scratch = try Scratch()
     let result = try Program.run("run '\(try scratch.file(String(session)))'")
     #expect(result.status == 0, "\(result.output)")
-    #expect(result.output.contains("20 steps"), "\(result.output)")
+    #expect(
+      result.output.contains(": 2 of 2 expectations held, 9 steps")
+        && !result.output.contains("edited"))
   }
 
   @Test func `leads only to what is there`() throws {

@@ -4,6 +4,15 @@ import Simulation
 import Testing
 
 @Suite struct `The report on a replayed session` {
+  @Test func `a skipped step says so, before and after it`() throws {
+    var history = History(Configuration())
+    try history.skip(.heal(nil))
+    try history.skip(.step)
+    history.seek(1)
+    let text = draw(Model(history: history), Size(columns: 120, rows: 36)).text
+    #expect(text.contains("`heal` was skipped") && text.contains("`step` is skipped"))
+  }
+
   @Test func `scrolls to its last line and closes with Esc`() {
     let size = Size(columns: 80, rows: 24)
     var model = Model(history: History(Configuration()))

@@ -13,8 +13,10 @@ struct SessionLoader: Sendable {
     let plan: SessionReplay.Plan
     let verifier: ReplayVerifier
     let problem: SessionProblem
-    /// The line that it reached, and 1 if only a hash was wrong there.
-    let progress: (Int, Int)
+    let failure: SessionReplay.Failure
+
+    /// Whether every command applied and the step count was right.
+    var failedOnHashOnly: Bool { if case .differs = failure { true } else { false } }
   }
 
   let script: Script
@@ -67,18 +69,9 @@ struct SessionLoader: Sendable {
     let problem: SessionProblem = SessionProblem(failure, in: replay, session, isPartial: isPartial)
     if case .refused = failure, replay.history.isFull { throw problem }
     guard replay.plan.toleratesAfter == .max else { throw problem }
-    let rank: Int = if case .differs = failure { 1 } else { 0 }
     var pass: FailedPass = FailedPass(
-      plan: replay.plan, verifier: replay.verifier, problem: problem, progress: (problem.line, rank)
-    )
-    // Where both passes stop at the same line, the hashes cannot tell the releases apart. 4009fe6 is
-    // the likelier one, since the invariants that it hashed have been corrected; it is assumed if
-    // `reconnect` is at stake.
-    if let best, !pass.verifier.sawFirstRelease,
-      restoresLinks ? best.progress > pass.progress : best.progress >= pass.progress
-    {
-      pass = best
-    }
+      plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
+    if let best, !fitsBetter(firstRelease: pass, than: best) { pass = best }
     let isFirstPass: Bool = best == nil
     best = pass
     guard isChecked(pass.problem.line) else { throw pass.problem }
@@ -90,6 +83,16 @@ struct SessionLoader: Sendable {
       followsFirstRelease: pass.plan.followsFirstRelease,
       toleratesAfter: pass.verifier.lastMatch?.number ?? 0
     )
+  }
+
+  /// Whether the rules of 4009fe6 explain the file better than today's, though neither matches it.
+  private func fitsBetter(firstRelease old: FailedPass, than current: FailedPass) -> Bool {
+    if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
+    if old.verifier.sawFirstRelease { return true }
+    if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
+    // Nothing tells the releases apart. 4009fe6 is likelier, since it hashed invariants that were
+    // corrected later; it is assumed where `reconnect` can matter.
+    return restoresLinks
   }
 
   /// Whether a check covers a line; one without was written by hand, and its mistake is the user's.
