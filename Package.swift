@@ -21,10 +21,14 @@ let strict: [SwiftSetting] =
 /// What the rooms are held to.
 ///
 /// The tests go through thousands of worlds: for them the rooms are optimised, with every assertion, and the tests
-/// themselves are left as they are written.
+/// themselves are left as they are written. SwiftPM expects an object for each file, which `-num-threads` gives it.
 let room =
   purpose == "test"
-  ? strict + [.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))]
+  ? strict + [
+    .unsafeFlags(
+      ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"],
+      .when(configuration: .debug))
+  ]
   : strict
 
 /// What the rooms are held to that only make pictures and words.
