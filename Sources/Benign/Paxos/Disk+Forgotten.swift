@@ -8,10 +8,11 @@ extension StableStorage {
     if disk.view < replica.promised {
       findings.append(.refused(.promiseDurable, Values(.view, replica.promised.number)))
     }
-    for entry in replica.accepted {
-      let isKept = disk.entries.contains {
-        $0.sequence == entry.sequence && $0.batch == entry.batch && $0.ballot >= entry.ballot
-      }
+    for entry in replica.entries {
+      let isKept =
+        disk.log.entry(at: entry.sequence).map {
+          $0.batch == entry.batch && $0.ballot >= entry.ballot
+        } ?? false
       guard !isKept else { continue }
       findings.append(
         .refused(

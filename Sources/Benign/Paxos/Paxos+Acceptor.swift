@@ -15,7 +15,7 @@ extension PaxosReplica {
     let isNew = ballot > promised
     if isNew { keep(ballot, &effects) }
     // A PROMISE names everything that has been accepted from there on, each with its ballot (PMS 2.2, 3).
-    let held = isOff(.promiseTells) ? [] : Array(accepted[firstPlace(from: start)...])
+    let held = isOff(.promiseTells) ? [] : Array(entries[firstPlace(from: start)...])
     tell(
       Finding(
         .promiseTells, held.isEmpty ? .notYet : .accepted,
@@ -86,11 +86,7 @@ extension PaxosReplica {
     _ effects: inout [Effect]
   ) {
     let entry = Accepted(n, ballot, batch, isChosen: isChosen)
-    if let place = place(of: n) {
-      accepted[place] = entry
-    } else {
-      accepted.insert(entry, at: firstPlace(from: n))
-    }
+    entries.put(entry)
     write(.entry(entry), &effects)
     guard !isChosen else { return }
     attendant.tell(

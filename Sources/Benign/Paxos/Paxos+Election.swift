@@ -15,7 +15,7 @@ extension PaxosReplica {
       .accepted(.ballotOwner, Values(.replica, id.index, .need, id.index, .view, promised.number)),
       &effects)
     effects.append(.observed(.view(promised, active: false, nil)))
-    promises = [Promise(replica: id, accepted: accepted.filter { $0.sequence > executed })]
+    promises = [Promise(replica: id, accepted: Array(open))]
     ask(&effects)
     lead(&effects)
   }
@@ -58,7 +58,7 @@ extension PaxosReplica {
       adopt(entry, &effects)
     }
     let highest = promises.flatMap(\.accepted).map(\.sequence).max() ?? executed
-    next = max(highest, accepted.last?.sequence ?? .zero, executed).next
+    next = max(highest, entries.last?.sequence ?? .zero, executed).next
     execute(&effects)
     // What is chosen already it proposes no more: who lacks it is told soon.
     announced = .zero

@@ -2,7 +2,7 @@ public import PBFT
 
 extension PaxosReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(attendant, promised, accepted, role.rawValue, round)
+    fingerprint.combine(attendant, promised, entries, role.rawValue, round)
     fingerprint.combine(promises, votes, next, announced, reminders, electionsInVain)
     fingerprint.combine(question, bells)
   }

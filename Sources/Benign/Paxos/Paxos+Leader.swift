@@ -88,7 +88,7 @@ extension PaxosReplica {
   mutating func choose(_ effects: inout [Effect]) {
     let need = settings.needs.quorum
     for vote in votes where vote.sequence > executed && vote.senders.count >= need {
-      guard let place = place(of: vote.sequence), !accepted[place].isChosen else { continue }
+      guard let place = place(of: vote.sequence), !entries[place].isChosen else { continue }
       settle(
         at: place,
         .accepted(

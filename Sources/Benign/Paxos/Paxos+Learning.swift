@@ -12,9 +12,9 @@ extension PaxosReplica {
       .n, committed.number, .executed, executed.number, .view, message.view.number)
     if message.view > promised { hear(of: message.view, &effects) }
     guard committed > executed else { return .nothingNew(.commitOwnBallot, values) }
-    for place in open.indices
-    where accepted[place].sequence <= committed && !accepted[place].isChosen
-      && (accepted[place].ballot == message.view || isOff(.commitOwnBallot))
+    for place in firstPlace(from: executed.next)..<entries.count
+    where entries[place].sequence <= committed && !entries[place].isChosen
+      && (entries[place].ballot == message.view || isOff(.commitOwnBallot))
     {
       settle(at: place, .accepted(.commitOwnBallot, values), &effects)
     }
@@ -39,7 +39,7 @@ extension PaxosReplica {
   func teach(
     from start: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
   ) -> Finding {
-    let known = accepted[firstPlace(from: start)...].filter(\.isChosen)
+    let known = entries[firstPlace(from: start)...].filter(\.isChosen)
     if !known.isEmpty {
       effects.append(.send(say(.learn(known)), to: .replica(message.replica)))
     }
@@ -72,9 +72,9 @@ extension PaxosReplica {
 
   /// What it holds there is chosen, for good.
   mutating func settle(at place: Int, _ finding: Finding, _ effects: inout [Effect]) {
-    accepted[place].isChosen = true
-    write(.entry(accepted[place]), &effects)
-    tellChosen(accepted[place], finding, &effects)
+    entries[place].isChosen = true
+    write(.entry(entries[place]), &effects)
+    tellChosen(entries[place], finding, &effects)
   }
 
   private func tellChosen(_ entry: Accepted, _ finding: Finding, _ effects: inout [Effect]) {

@@ -8,10 +8,10 @@ extension PaxosReplica {
     bells.again.settle(resendPeriod, &effects)
     bells.silence.settle(
       leads ? executed > announced ? ViewstampedReplica.pause : settings.heartbeat : nil,
-      seen: executed.number + (accepted.last?.sequence.number ?? 0), &effects)
+      seen: executed.number + (entries.last?.sequence.number ?? 0), &effects)
   }
 
-  private var hasUnexecuted: Bool { accepted.last.map { $0.sequence > executed } ?? false }
+  private var hasUnexecuted: Bool { entries.last.map { $0.sequence > executed } ?? false }
 
   /// T, and longer after elections in vain.
   public var wait: Duration {

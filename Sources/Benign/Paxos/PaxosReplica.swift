@@ -24,7 +24,9 @@ public struct PaxosReplica: Equatable, Sendable {
   /// The highest ballot that it has promised: it accepts nothing in a lower one (PMS 2.2).
   public internal(set) var promised = View(0)
   /// What it has accepted, in order of the numbers; there may be gaps.
-  public internal(set) var accepted: [Accepted] = []
+  package internal(set) var entries: SharedList<Accepted> = SharedList()
+  /// A copy of all that it has accepted.
+  public var accepted: [Accepted] { Array(entries) }
 
   // As proposer
   public internal(set) var role = Role.follower
@@ -70,7 +72,7 @@ public struct PaxosReplica: Equatable, Sendable {
     attendant = Attendant(id, settings: settings, signer: signer, telling: tells)
     promised = disk.view
     round = disk.view.epoch
-    accepted = disk.entries
+    entries = disk.log
     var forgotten: [Effect] = []
     while let entry = self[executed.next], executed < disk.executed {
       attendant.execute(entry.batch, in: promised, leads: false, &forgotten)
@@ -93,20 +95,20 @@ public struct PaxosReplica: Equatable, Sendable {
   func isOff(_ rule: Rule) -> Bool { attendant.isOff(rule) }
 
   /// What it has accepted at a number, or nil.
-  public subscript(n: SequenceNumber) -> Accepted? { place(of: n).map { accepted[$0] } }
+  public subscript(n: SequenceNumber) -> Accepted? { place(of: n).map { entries[$0] } }
 
   func place(of n: SequenceNumber) -> Int? {
     let place = firstPlace(from: n)
-    return place < accepted.count && accepted[place].sequence == n ? place : nil
+    return place < entries.count && entries[place].sequence == n ? place : nil
   }
 
-  /// The place of the first number that is not lower; mostly it is near the end.
+  /// The place of the first number that is not lower.
   func firstPlace(from n: SequenceNumber) -> Int {
-    accepted.lastIndex { $0.sequence < n }.map { $0 + 1 } ?? 0
+    entries.firstIndex(from: n)
   }
 
   /// What it has accepted and not executed.
-  var open: ArraySlice<Accepted> { accepted[firstPlace(from: executed.next)...] }
+  package var open: Slice<SharedList<Accepted>> { entries[firstPlace(from: executed.next)...] }
 
   /// Whether a number is near enough that a leader could fill what lies below it: without a liar every one is.
   func reaches(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }

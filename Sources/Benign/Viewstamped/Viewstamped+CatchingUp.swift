@@ -38,7 +38,7 @@ extension ViewstampedReplica {
       return .refused(.stateFromNormal, values(message))
     }
     tell(.accepted(.stateFromNormal, values(message)), &effects)
-    let after = log.dropFirst(max(start.number, 0))
+    let after = entries.dropFirst(max(start.number, 0))
     effects.append(
       .send(
         say(.newState(ViewLog(after: start, Array(after), committed: executed))),
@@ -64,7 +64,7 @@ extension ViewstampedReplica {
     } else {
       guard log.start <= end else { return .refused(.transferKeepsLog, values) }
       view = message.view
-      adopt(Array(self.log.prefix(log.start.number)) + log.batches, &effects)
+      adopt(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
       becomeNormal(&effects)
     }
     if !isPrimary { effects.append(.send(say(.prepareOk(end)), to: .replica(primary))) }

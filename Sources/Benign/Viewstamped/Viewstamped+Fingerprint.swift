@@ -2,7 +2,7 @@ public import PBFT
 
 extension ViewstampedReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(attendant, view, status.rawValue, lastNormal, log)
+    fingerprint.combine(attendant, view, status.rawValue, lastNormal, entries)
     fingerprint.combine(acknowledged, announced, reminders)
     fingerprint.combine(callers, offers, hasOffered, viewsInVain)
     fingerprint.combine(early, question, recovery)

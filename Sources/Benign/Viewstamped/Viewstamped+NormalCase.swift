@@ -24,7 +24,7 @@ extension ViewstampedReplica {
   ///
   /// It is looked up in the log itself: whatever replaces the log can never leave a request blocked.
   private func isOrdered(_ request: Request) -> Bool {
-    log.dropFirst(executed.number).contains { $0.orders(request) }
+    entries.dropFirst(executed.number).contains { $0.orders(request) }
   }
 
   /// The primary appends a request and sends it to all, with what has been executed so far (VRR 4.1).
@@ -48,7 +48,7 @@ extension ViewstampedReplica {
   }
 
   mutating func append(_ batch: Batch, _ effects: inout [Effect]) {
-    log.append(batch)
+    entries.append(batch)
     // The entry is on the disk before anybody hears that it is in the log.
     effects.append(
       .write(.benign(.entry(Accepted(end, view, batch, isChosen: false)))))
@@ -150,7 +150,7 @@ extension ViewstampedReplica {
   private mutating func execute(
     _ n: SequenceNumber, _ finding: Finding, _ effects: inout [Effect]
   ) {
-    let batch = log[n.number - 1]
+    let batch = entries[n.number - 1]
     attendant.tell(.committed, view, n, batch, finding, &effects)
     attendant.execute(batch, in: view, leads: leads, &effects)
     viewsInVain = 0

@@ -89,7 +89,7 @@ extension ViewstampedReplica {
     // Who was lied to may have executed more than its log holds now.
     guard end <= executed else {
       for n in executed.number..<end.number {
-        broadcast(log[n], at: SequenceNumber(n + 1), &effects)
+        broadcast(entries[n], at: SequenceNumber(n + 1), &effects)
       }
       return
     }

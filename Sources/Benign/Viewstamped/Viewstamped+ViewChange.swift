@@ -183,13 +183,13 @@ extension ViewstampedReplica {
 
   /// Its log is this from now on.
   mutating func adopt(_ batches: [Batch], _ effects: inout [Effect]) {
-    cut(after: zip(log, batches).prefix { $0 == $1 }.count, &effects)
-    for batch in batches.dropFirst(log.count) { append(batch, &effects) }
+    cut(after: zip(entries, batches).prefix { $0 == $1 }.count, &effects)
+    for batch in batches.dropFirst(entries.count) { append(batch, &effects) }
   }
 
   mutating func cut(after count: Int, _ effects: inout [Effect]) {
-    guard count < log.count else { return }
-    log.removeLast(log.count - count)
+    guard count < entries.count else { return }
+    entries.truncate(to: count)
     effects.append(.write(.benign(.end(end))))
   }
 }

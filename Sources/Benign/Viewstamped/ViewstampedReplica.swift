@@ -26,7 +26,9 @@ public struct ViewstampedReplica: Equatable, Sendable {
   /// The last view in which its status was normal: how new the whole log is (VRR 4.2).
   public internal(set) var lastNormal = View(0)
   /// The operations that it holds at 1, 2 and so on.
-  public internal(set) var log: [Batch] = []
+  package internal(set) var entries: SharedList<Batch> = SharedList()
+  /// A copy of the whole log.
+  public var log: [Batch] { Array(entries) }
 
   // As primary of this view
   /// Up to which number each backup has acknowledged the log.
@@ -104,9 +106,9 @@ public struct ViewstampedReplica: Equatable, Sendable {
     }
     status = disk.isNormal ? .normal : .viewChange
     lastNormal = disk.lastNormal
-    log = disk.entries.map(\.batch)
+    entries = SharedList(disk.log.lazy.map(\.batch))
     var forgotten: [Effect] = []
-    for batch in log.prefix(disk.executed.number) {
+    for batch in entries.prefix(disk.executed.number) {
       attendant.execute(batch, in: view, leads: false, &forgotten)
     }
     announced = attendant.executed
@@ -117,7 +119,7 @@ public struct ViewstampedReplica: Equatable, Sendable {
   /// *k*: it has executed all up to here.
   public var executed: SequenceNumber { attendant.executed }
   /// *n*, the last number of its log.
-  public var end: SequenceNumber { SequenceNumber(log.count) }
+  public var end: SequenceNumber { SequenceNumber(entries.count) }
   public var state: Snapshot { attendant.state }
   public var waiting: [Request] { attendant.waiting }
   public var primary: ReplicaID { settings.primary(of: view) }

@@ -46,7 +46,9 @@ public struct BenignDisk: Hashable, Sendable {
   public private(set) var lastNormal = View(0)
   public private(set) var executed = SequenceNumber.zero
   /// In order of the numbers.
-  public private(set) var entries: [Accepted] = []
+  package private(set) var log: SharedList<Accepted> = SharedList()
+  /// A copy of the whole log.
+  public var entries: [Accepted] { Array(log) }
   /// How often it has begun to recover: this number survives the loss of the rest.
   public private(set) var nonce = 0
   /// Everything else is lost.
@@ -57,13 +59,8 @@ public struct BenignDisk: Hashable, Sendable {
   public mutating func write(_ record: BenignRecord) {
     switch record {
     case .entry(let entry):
-      let place = entries.lastIndex { $0.sequence < entry.sequence }.map { $0 + 1 } ?? 0
-      if place < entries.count, entries[place].sequence == entry.sequence {
-        entries[place] = entry
-      } else {
-        entries.insert(entry, at: place)
-      }
-    case .end(let n): entries.removeAll { $0.sequence > n }
+      log.put(entry)
+    case .end(let n): log.truncate(to: log.firstIndex(from: n.next))
     case .view(let view, let isNormal, let lastNormal):
       (self.view, self.isNormal, self.lastNormal) = (view, isNormal, lastNormal)
       if isNormal { isEmpty = false }

@@ -42,6 +42,6 @@ extension Accepted: Fingerprintable {
 
 extension BenignDisk: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(view, isNormal, lastNormal, executed, entries, nonce, isEmpty)
+    fingerprint.combine(view, isNormal, lastNormal, executed, log, nonce, isEmpty)
   }
 }

@@ -6,15 +6,19 @@ internal import Simulation
 /// What a long run takes, with all its past and without.
 extension Bench {
   private static let lengths = [("100k", 100_000), ("1m", 1_000_000)]
+  private static let variants: [(ReplicationProtocol, keepsPast: Bool)] = [
+    (.pbft, true), (.pbft, false), (.vr, true), (.paxos, true),
+  ]
 
   /// Bytes and microseconds a step under a steady load, each length in a process of its own: what one has freed the
   /// next would use again.
   func measureLengths(_ name: String) throws {
     for (length, steps) in Self.lengths {
-      for keepsPast in [true, false] {
-        let name = "\(name)-\(length)-\(keepsPast ? "kept" : "straight")"
+      for (known, keepsPast) in Self.variants {
+        let prefix: String = known == .pbft ? name : "\(name)-\(known.rawValue)"
+        let name = "\(prefix)-\(length)-\(keepsPast ? "kept" : "straight")"
         if name == only {
-          try measureLength(name, steps, keepingPast: keepsPast)
+          try measureLength(name, steps, of: known, keepingPast: keepsPast)
         } else if isWanted(name), let process = Spawning(["bench", "--only", name]).start() {
           var status: Int32 = 0
           waitpid(process, &status, 0)
@@ -23,9 +27,11 @@ extension Bench {
     }
   }
 
-  private func measureLength(_ name: String, _ steps: Int, keepingPast: Bool) throws {
+  private func measureLength(
+    _ name: String, _ steps: Int, of known: ReplicationProtocol, keepingPast: Bool
+  ) throws {
     let page = Script(
-      configuration: Configuration(scheme: .ideal),
+      configuration: Configuration(settings: Settings(of: known), scheme: .ideal),
       statements: [.command(.load(every: .milliseconds(300))), .time(.forward(steps - 1))])
     let before = Memory.resident ?? 0
     let start = ContinuousClock.now

@@ -1,0 +1,24 @@
+import Replication
+import Testing
+
+@Suite struct `A shared list` {
+  @Test func `behaves as an array does, and leaves its copies alone`() {
+    var random = SplitMix64(1)
+    var (list, plain) = (SharedList(0..<1_000), Array(0..<1_000))
+    var copies: [(SharedList<Int>, [Int])] = []
+    // The length crosses the ends of chunks and of the first group in both directions.
+    for value in 0..<1_500 {
+      let index = plain.count - Int.random(in: 0...40, using: &random)
+      list.insert(value, at: index)
+      plain.insert(value, at: index)
+      guard value % 50 == 49 else { continue }
+      copies.append((list, plain))
+      let count = Int.random(in: 985...1_030, using: &random)
+      list.truncate(to: count)
+      plain = Array(plain.prefix(count))
+      copies.append((list, plain))
+    }
+    #expect(copies.allSatisfy { Array($0) == $1 && $0 == SharedList($1) })
+    #expect(Fingerprint.bits { $0.combine(list) } == Fingerprint.bits { $0.combine(plain) })
+  }
+}
