@@ -27,14 +27,17 @@ import Testing
     let keys = KeyPair(seed: bytes(seed))
     #expect(keys.publicKey == bytes(publicKey))
     #expect(keys.signature(over: bytes(message)) == bytes(signature))
-    #expect(keys.verifies(bytes(signature), over: bytes(message)))
-    #expect(!keys.verifies(bytes(signature), over: bytes(message) + [0]))
-    #expect(!keys.verifies(bytes(signature).dropLast(), over: bytes(message)))
-    #expect(!keys.verifies([], over: bytes(message)))
+    #expect(KeyPair.verifies(bytes(signature), over: bytes(message), under: keys.publicKey))
+    #expect(!KeyPair.verifies(bytes(signature), over: bytes(message) + [0], under: keys.publicKey))
+    #expect(
+      !KeyPair.verifies(bytes(signature).dropLast(), over: bytes(message), under: keys.publicKey))
+    #expect(!KeyPair.verifies([], over: bytes(message), under: keys.publicKey))
     for place in 0..<64 {
       var forged = bytes(signature)
       forged[place] ^= 1
-      #expect(!keys.verifies(forged, over: bytes(message)), "byte \(place) was changed")
+      #expect(
+        !KeyPair.verifies(forged, over: bytes(message), under: keys.publicKey),
+        "byte \(place) was changed")
     }
   }
 

@@ -43,22 +43,8 @@ public struct Status: Signed {
     self.lastExecuted = lastExecuted
     self.lacks = lacks
     self.replica = replica
-    signature = signer.sign {
-      var encoder = Encoder(tag: "STATUS")
-      encoder.append(view.number)
-      encoder.append(isActive ? 1 : 0)
-      encoder.append(lowWatermark.number)
-      encoder.append(lastExecuted.number)
-      encoder.append(lacks.count)
-      for lack in lacks {
-        encoder.append(lack.sequence.number)
-        encoder.append(lack.hasPrePrepare ? 1 : 0)
-        encoder.append(Int(lack.prepares))
-        encoder.append(Int(lack.commits))
-      }
-      encoder.append(periods)
-      encoder.append(replica.index)
-      return encoder
+    signature = signer.sign(as: .replica(replica), in: nil) {
+      .status(view, isActive, lowWatermark, lastExecuted, lacks, periods, replica)
     }
   }
 }
@@ -92,7 +78,7 @@ public struct Fetch: Signed {
   public init(_ item: FetchItem, replica: ReplicaID, by signer: Signer) {
     self.item = item
     self.replica = replica
-    signature = signer.sign { .item("FETCH", item, replica) }
+    signature = signer.sign(as: .replica(replica), in: nil) { .item("FETCH", item, replica) }
   }
 }
 
@@ -122,20 +108,6 @@ public struct DataMessage: Signed {
     self.item = item
     self.content = content
     self.replica = replica
-    signature = signer.sign { .item("DATA", item, replica) }
-  }
-}
-
-extension Encoder {
-  static func item(_ tag: String, _ item: FetchItem, _ replica: ReplicaID) -> Encoder {
-    var encoder = Encoder(tag: tag)
-    switch item {
-    case .batch: encoder.append("batch")
-    case .state: encoder.append("state")
-    }
-    encoder.append(item.sequence.number)
-    encoder.append(item.digest)
-    encoder.append(replica.index)
-    return encoder
+    signature = signer.sign(as: .replica(replica), in: nil) { .item("DATA", item, replica) }
   }
 }

@@ -24,7 +24,8 @@ public struct EpochProof: Hashable, Sendable {
   func signers(among before: Membership, after earlier: some Sequence<Membership>) -> Int {
     let stable = stable(after: earlier)
     let signers = checkpoints.filter {
-      $0.isOfAuthor && $0.sequence == stable.sequence && $0.digest == stable.digest
+      $0.isOfAuthor && $0.isVote(of: before) && $0.sequence == stable.sequence
+        && $0.digest == stable.digest
     }
     return before.count(of: ReplicaSet(signers.map(\.replica)))
   }
@@ -45,13 +46,6 @@ public struct Epoch: Hashable, Sendable {
     self.number = number
     self.proofs = proofs
     self.sender = sender
-    signature = signer.sign {
-      var encoder = Encoder(tag: "EPOCH")
-      encoder.append(number)
-      // What the proofs say is signed by others: here is only which they are.
-      for proof in proofs { encoder.append(proof.service) }
-      encoder.append(sender)
-      return encoder
-    }
+    signature = signer.sign(as: sender, in: nil) { .epoch(number, proofs, sender) }
   }
 }

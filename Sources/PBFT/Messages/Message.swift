@@ -121,21 +121,23 @@ public enum Message: Hashable, Sendable {
   }
 
   /// The owner of the key that really signed it, or nil.
-  public var signedBy: Principal? {
+  public var signedBy: Principal? { signature.signedBy }
+
+  package var signature: Signature {
     switch self {
-    case .request(let message): message.signature.signedBy
-    case .prePrepare(let message, _): message.signature.signedBy
-    case .prepare(let message): message.signature.signedBy
-    case .commit(let message): message.signature.signedBy
-    case .reply(let message): message.signature.signedBy
-    case .checkpoint(let message): message.signature.signedBy
-    case .viewChange(let message): message.signature.signedBy
-    case .newView(let message): message.signature.signedBy
-    case .status(let message): message.signature.signedBy
-    case .fetch(let message): message.signature.signedBy
-    case .data(let message): message.signature.signedBy
-    case .epoch(let message): message.signature.signedBy
-    case .benign(let message): message.signature.signedBy
+    case .request(let message): message.signature
+    case .prePrepare(let message, _): message.signature
+    case .prepare(let message): message.signature
+    case .commit(let message): message.signature
+    case .reply(let message): message.signature
+    case .checkpoint(let message): message.signature
+    case .viewChange(let message): message.signature
+    case .newView(let message): message.signature
+    case .status(let message): message.signature
+    case .fetch(let message): message.signature
+    case .data(let message): message.signature
+    case .epoch(let message): message.signature
+    case .benign(let message): message.signature
     }
   }
 

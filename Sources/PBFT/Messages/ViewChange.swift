@@ -44,6 +44,13 @@ public struct ViewChange: Signed {
     self.view = view
     self.evidence = evidence
     self.replica = replica
+    let content: Encoder = Self.content(view, evidence, replica)
+    digest = Digest(of: content)
+    signature = signer.sign(as: .replica(replica), in: view.epoch) { content }
+  }
+
+  /// The bytes that are digested and signed.
+  static func content(_ view: View, _ evidence: Evidence, _ replica: ReplicaID) -> Encoder {
     var encoder: Encoder
     switch evidence {
     case .claims(let claims):
@@ -58,8 +65,7 @@ public struct ViewChange: Signed {
       for proof in prepared { proof.append(to: &encoder) }
     }
     encoder.append(replica.index)
-    digest = Digest(of: encoder)
-    signature = signer.sign(in: view.epoch) { encoder }
+    return encoder
   }
 }
 

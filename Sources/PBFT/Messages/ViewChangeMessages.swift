@@ -39,7 +39,7 @@ extension StableProof {
     var proving: [Checkpoint] = []
     for one in checkpoints
     where one.sequence == sequence && one.digest == digest && one.isAuthentic(for: receiver)
-      && members.contains(one.replica)
+      && one.isVote(of: members)
       && !proving.contains(where: { $0.replica == one.replica })
     {
       proving.append(one)
@@ -66,23 +66,8 @@ public struct NewView: Signed {
     self.viewChanges = viewChanges
     self.prePrepares = prePrepares
     self.replica = replica
-    signature = signer.sign {
-      var encoder = Encoder(tag: "NEW-VIEW")
-      encoder.append(view.number)
-      encoder.append(viewChanges.count)
-      for viewChange in viewChanges {
-        encoder.append(viewChange.replica.index)
-        encoder.append(viewChange.digest)
-      }
-      encoder.append(prePrepares.count)
-      for prePrepare in prePrepares {
-        encoder.append(prePrepare.view.number)
-        encoder.append(prePrepare.sequence.number)
-        encoder.append(prePrepare.digest)
-        encoder.append(prePrepare.signature.signedBy)
-      }
-      encoder.append(replica.index)
-      return encoder
+    signature = signer.sign(as: .replica(replica), in: view.epoch) {
+      .newView(view, viewChanges, prePrepares, replica)
     }
   }
 }

@@ -16,7 +16,7 @@ public struct PrePrepare: Signed {
     self.sequence = sequence
     self.digest = digest
     self.replica = replica
-    signature = signer.sign(in: view.epoch) {
+    signature = signer.sign(as: .replica(replica), in: view.epoch) {
       Encoder.vote("PRE-PREPARE", view, sequence, digest, replica)
     }
   }
@@ -37,7 +37,7 @@ public struct Prepare: Signed {
     self.sequence = sequence
     self.digest = digest
     self.replica = replica
-    signature = signer.sign(in: view.epoch) {
+    signature = signer.sign(as: .replica(replica), in: view.epoch) {
       Encoder.vote("PREPARE", view, sequence, digest, replica)
     }
   }
@@ -71,7 +71,7 @@ public struct Commit: Signed {
     self.sequence = sequence
     self.digest = digest
     self.replica = replica
-    signature = signer.sign(in: view.epoch) {
+    signature = signer.sign(as: .replica(replica), in: view.epoch) {
       Encoder.vote("COMMIT", view, sequence, digest, replica)
     }
   }
@@ -107,9 +107,16 @@ public struct Checkpoint: Signed {
     self.digest = digest
     self.replica = replica
     self.epoch = epoch
-    signature = signer.sign(in: epoch) {
+    signature = signer.sign(as: .replica(replica), in: epoch) {
       Encoder.vote("CHECKPOINT", View(0, in: epoch), sequence, digest, replica)
     }
+  }
+}
+
+extension Checkpoint {
+  /// Whether it names one of these members and their epoch, whose key must have signed it.
+  package func isVote(of members: Membership) -> Bool {
+    epoch == members.epoch && members.contains(replica)
   }
 }
 
@@ -131,31 +138,8 @@ public struct Reply: Signed {
     self.client = client
     self.replica = replica
     self.result = result
-    signature = signer.sign {
-      var encoder = Encoder(tag: "REPLY")
-      encoder.append(view.number)
-      encoder.append(timestamp.number)
-      encoder.append(client.index)
-      encoder.append(replica.index)
-      encoder.append(result)
-      return encoder
+    signature = signer.sign(as: .replica(replica), in: view.epoch) {
+      .reply(view, timestamp, client, replica, result)
     }
-  }
-}
-
-extension Encoder {
-  /// The bytes of the messages of the three phases.
-  ///
-  /// The tag keeps a PREPARE from being a COMMIT.
-  static func vote(
-    _ tag: String, _ view: View, _ sequence: SequenceNumber, _ digest: Digest,
-    _ replica: ReplicaID
-  ) -> Encoder {
-    var encoder = Encoder(tag: tag)
-    encoder.append(view.number)
-    encoder.append(sequence.number)
-    encoder.append(digest)
-    encoder.append(replica.index)
-    return encoder
   }
 }

@@ -34,7 +34,7 @@ extension Digest: Fingerprintable {
 extension Signature: Fingerprintable {
   /// The verdict, which is all that is kept of it: whose key made it, if anybody's.
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(Int(word))
+    fingerprint.combine(Int(verdict))
   }
 }
 

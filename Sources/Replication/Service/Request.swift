@@ -37,7 +37,8 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
   ) {
     let encoded = Self.content(operation, timestamp, client)
     content = Content(
-      operation, timestamp, client, signer.sign { encoded }, Digest(of: encoded))
+      operation, timestamp, client, signer.sign(as: .client(client), in: nil) { encoded },
+      Digest(of: encoded))
   }
 
   /// The canonical bytes that are digested and signed.

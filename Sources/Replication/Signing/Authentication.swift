@@ -1,8 +1,6 @@
-internal import CSodium
-
 /// How messages are signed.
 public enum Scheme: String, Hashable, Sendable, CaseIterable {
-  /// Ed25519 signatures over the canonical bytes.
+  /// Ed25519 signatures over the canonical bytes, each verified once.
   case ed25519
   /// A mark that only the owner of a key can make; costs nothing. For search, replay and benchmarks.
   case ideal
@@ -10,13 +8,15 @@ public enum Scheme: String, Hashable, Sendable, CaseIterable {
 
 /// What is known of a message's signature: whose key really made it over exactly these bytes.
 ///
-/// A signature is made together with the message it belongs to and cannot be moved to another. So the verdict is
-/// known when it is made, and travels with every copy in place of the bytes: two messages are equal when they say
+/// A signature is made together with the message it belongs to and cannot be moved to another. So it is
+/// verified once, when it is made, and the verdict travels with every copy in place of the bytes: two messages are equal when they say
 /// the same under the same key, and convince the same receivers, and copying one costs next to nothing.
 public struct Signature: Hashable, Sendable {
   /// The owner's ``Principal/word`` in the lower half, and in the upper a bit for each replica that cannot tell.
   ///
-  /// −1: no key verifies these bytes.
+  ///
+  /// Bit 15 marks a signature that is valid for nobody: −1 for destroyed bytes, otherwise a key of the wrong epoch, with
+  /// that epoch in the upper half.
   /// Four bytes, so that a vote ends with a whole word and is copied in whole words.
   @usableFromInline let word: Int32
 
@@ -28,8 +28,26 @@ public struct Signature: Hashable, Sendable {
     word = owner.map { Int32($0.word) | Int32(bitPattern: UInt32(deaf.mask) << 16) } ?? -1
   }
 
+  /// Made with the owner's key of this epoch, for a message of an earlier one.
+  init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
+    word = Int32(owner.word) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
+  }
+
+  /// The key that made it, where that is of a later epoch than the message.
+  package var keyOfWrongEpoch: KeyName? {
+    word == -1 || word == verdict
+      ? nil : KeyName(Principal(word: Int(word & 0x7FFF)), epoch: Int(word >> 16))
+  }
+
+  /// All that a receiver learns: invalid signatures are alike.
+  @inlinable var verdict: Int32 { word & 0x8000 == 0 ? word : -1 }
+
+  @inlinable public static func == (one: Self, other: Self) -> Bool { one.verdict == other.verdict }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(verdict) }
+
   /// The owner of the key, or nil when no key verifies these bytes.
-  public var signedBy: Principal? { word == -1 ? nil : Principal(word: Int(word & 0xFFFF)) }
+  public var signedBy: Principal? { verdict == -1 ? nil : Principal(word: Int(word & 0xFFFF)) }
 
   /// Whether this replica's key has made it, and everybody can tell.
   @inlinable public func isOf(_ replica: ReplicaID) -> Bool { word == Int32(replica.number) }
@@ -41,7 +59,7 @@ public struct Signature: Hashable, Sendable {
 
   /// Whether it is good for a replica, whoever has made it.
   @inlinable func canTell(_ receiver: ReplicaID) -> Bool {
-    word != -1 && word >> (16 + Int32(receiver.number & 15)) & 1 == 0
+    verdict != -1 && word >> (16 + Int32(receiver.number & 15)) & 1 == 0
   }
 
   /// A signature that nobody's key verifies.
@@ -50,93 +68,4 @@ public struct Signature: Hashable, Sendable {
 
 extension Signature: CustomStringConvertible {
   public var description: String { signedBy.map { "signed by \($0)" } ?? "signed by nobody" }
-}
-
-/// The private key of one principal: only its holder can sign in that name.
-public struct Signer: Hashable, Sendable {
-  public let owner: Principal
-  private var key: KeyPair?
-  /// What it signs is verified by nobody's key.
-  private let isBroken: Bool
-  /// Those for whom what it signs is wrong.
-  private var deaf = ReplicaSet(mask: 0)
-  /// The epoch that it belongs to.
-  private var epoch = 0
-
-  /// No key at all: whatever is signed with it is authentic for nobody.
-  public static let broken = Signer(
-    owner: .replica(ReplicaID(0)), key: nil, isBroken: true)
-
-  private init(owner: Principal, key: KeyPair?, isBroken: Bool) {
-    self.owner = owner
-    self.key = key
-    self.isBroken = isBroken
-  }
-
-  /// The key that this principal has in a world with this seed.
-  public init(owner: Principal, seed: UInt64, scheme: Scheme) {
-    self.owner = owner
-    isBroken = false
-    switch scheme {
-    case .ideal: key = nil
-    case .ed25519:
-      var encoder = Encoder(tag: "pbftscope key")
-      encoder.append(Int(Int64(bitPattern: seed)))
-      encoder.append(owner)
-      key = KeyPair(seed: Digest(of: encoder).bytes)
-    }
-  }
-
-  /// Signs what the encoder holds.
-  ///
-  /// The bytes are only made when the scheme needs them. They are not verified here: a signature that a key has
-  /// made verifies under its public key, always (RFC 8032), and to see that takes four times as long as to sign.
-  public func sign(_ content: () -> Encoder) -> Signature {
-    if isBroken { return .invalid }
-    if key != nil { _ = signatureBytes(for: content()) }
-    return Signature(signedBy: owner, exceptFor: deaf)
-  }
-
-  /// Tells whose key was at hand, and signs nothing: for protocols whose messages carry no signature.
-  public var mark: Signature { isBroken ? .invalid : Signature(signedBy: owner) }
-
-  /// The key of the same owner for a later epoch.
-  ///
-  /// Nobody finds the way back from it to this one: who goes over to it has erased this one.
-  package func grown(to epoch: Int) -> Signer {
-    var signer = self
-    while signer.epoch < epoch {
-      signer.epoch += 1
-      signer.key = signer.key?.next
-    }
-    return signer
-  }
-
-  /// Signs what belongs to an epoch: with a key that has been erased nobody can.
-  package func sign(in epoch: Int, _ content: () -> Encoder) -> Signature {
-    epoch < self.epoch ? .invalid : sign(content)
-  }
-
-  /// The same key, whose work does not convince these replicas.
-  package func failing(for replicas: ReplicaSet) -> Signer {
-    var signer = self
-    signer.deaf = replicas
-    return signer
-  }
-
-  /// The 64 bytes of the Ed25519 signature for this content; nil under the ideal scheme, which has none.
-  public func signatureBytes(for content: Encoder) -> [UInt8]? {
-    key?.signature(over: content.bytes)
-  }
-
-  /// Whether these signature bytes verify for this content under this signer's public key; under the ideal
-  /// scheme no bytes do.
-  public func verifies(_ bytes: [UInt8], over content: Encoder) -> Bool {
-    key?.verifies(bytes, over: content.bytes) ?? false
-  }
-
-  public static func == (one: Self, other: Self) -> Bool {
-    one.owner == other.owner && one.isBroken == other.isBroken
-  }
-  public func hash(into hasher: inout Hasher) { hasher.combine(owner) }
 }

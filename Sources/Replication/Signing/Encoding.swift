@@ -22,10 +22,11 @@ public struct Encoder {
   }
 
   public mutating func append(_ digest: Digest) {
-    append(Int(Int64(bitPattern: digest.first)))
-    append(Int(Int64(bitPattern: digest.second)))
-    append(Int(Int64(bitPattern: digest.third)))
-    append(Int(Int64(bitPattern: digest.fourth)))
+    let words: (UInt64, UInt64, UInt64, UInt64) = (
+      digest.first.bigEndian, digest.second.bigEndian, digest.third.bigEndian,
+      digest.fourth.bigEndian
+    )
+    withUnsafeBytes(of: words) { bytes.append(contentsOf: $0) }
   }
 
   public mutating func append(_ principal: Principal?) { append(principal?.word ?? -1) }

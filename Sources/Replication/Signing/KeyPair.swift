@@ -16,9 +16,6 @@ struct KeyPair: Sendable {
     (self.publicKey, self.secretKey) = (publicKey, secretKey)
   }
 
-  /// The pair that comes after this one: its seed is a digest of this one's.
-  var next: KeyPair { KeyPair(seed: Digest(of: secretKey).bytes) }
-
   /// The 64 bytes of the signature over these bytes.
   func signature(over content: [UInt8]) -> [UInt8] {
     var signature = [UInt8](repeating: 0, count: Int(crypto_sign_ed25519_BYTES))
@@ -27,7 +24,9 @@ struct KeyPair: Sendable {
   }
 
   /// Whether these are the bytes of a signature over the content under the public key.
-  func verifies(_ signature: [UInt8], over content: [UInt8]) -> Bool {
+  static func verifies(_ signature: [UInt8], over content: [UInt8], under publicKey: [UInt8])
+    -> Bool
+  {
     signature.count == Int(crypto_sign_ed25519_BYTES)
       && crypto_sign_ed25519_verify_detached(
         signature, content, UInt64(content.count), publicKey) == 0

@@ -38,7 +38,7 @@ public enum ClientMisconduct: Hashable, Sendable {
     case .twoOperations: TwoOperations.outgoing(request, to: replica, from: client)
     case .hugeTimestamp: [HugeTimestamp.outgoing(request, to: replica, from: client)]
     case .impatient: Impatient.outgoing(request, to: replica, from: client)
-    case .unsigned: [Unsigned.outgoing(request, to: replica)]
+    case .unsigned: [Unsigned.outgoing(request, to: replica, by: client.signer)]
     }
   }
 

@@ -73,7 +73,9 @@ extension World {
         preconditionFailure("nothing earlier is known than \(envelope), which was checked")
       }
       replace(place, envelope, message, alteration, &happenings)
-    case .corrupt: replace(place, envelope, envelope.message.corrupted, alteration, &happenings)
+    case .corrupt:
+      let noise: Signer = configuration.signer(of: envelope.from).corrupting
+      replace(place, envelope, envelope.message.altered(nil, by: noise), alteration, &happenings)
     case .entry(let set, let entry, let inner):
       let altered = message(envelope.message, with: set, entry, inner, by: signer(of: envelope))
       replace(place, envelope, altered, alteration, &happenings)

@@ -2,10 +2,13 @@ internal import PBFT
 
 /// Sends its requests with a signature that nobody's key verifies.
 enum Unsigned {
-  static func outgoing(_ request: Request, to replica: ReplicaID) -> ClientMisconduct.Leaving {
+  static func outgoing(_ request: Request, to replica: ReplicaID, by signer: Signer)
+    -> ClientMisconduct.Leaving
+  {
     ClientMisconduct.Leaving(
       request: Request(
-        request.operation, timestamp: request.timestamp, client: request.client, by: .broken),
+        request.operation, timestamp: request.timestamp, client: request.client,
+        by: signer.corrupting),
       to: replica)
   }
 }

@@ -1,0 +1,55 @@
+/// Identifies a key pair.
+package struct KeyName: Hashable, Sendable {
+  package let owner: Principal
+  /// The epoch of a replica's voting key; nil for a long-term key.
+  package let epoch: Int?
+
+  package init(_ owner: Principal, epoch: Int?) {
+    self.owner = owner
+    self.epoch = epoch
+  }
+}
+
+/// The Ed25519 keys of one simulation, derived from its seed.
+///
+/// It stands in for the key distribution that the paper assumes: everybody knows every public key (§2).
+package struct KeyDirectory: Sendable {
+  private let seed: UInt64
+
+  package init(seed: UInt64) { self.seed = seed }
+
+  func pair(_ name: KeyName) -> KeyPair {
+    var encoder: Encoder = Encoder(tag: "pbftscope key")
+    encoder.append(Int(Int64(bitPattern: seed)))
+    encoder.append(name.owner)
+    if let epoch = name.epoch { encoder.append(epoch) }
+    return KeyPair(seed: Digest(of: encoder).bytes)
+  }
+
+  /// Repeats the check that gave a message its verdict, to show it.
+  ///
+  /// Messages do not store signature bytes. Ed25519 is deterministic, so the same key gives them again.
+  package func repeatCheck(
+    of signature: Signature, over content: Encoder, claiming claimed: KeyName
+  ) -> SignatureCheck {
+    let used: KeyName? =
+      signature.signedBy.map { KeyName($0, epoch: claimed.epoch) } ?? signature.keyOfWrongEpoch
+    return SignatureCheck(signing: content, with: used.map(pair), against: pair(claimed).publicKey)
+  }
+}
+
+/// An Ed25519 signature, and its verification under a public key.
+package struct SignatureCheck: Hashable, Sendable {
+  package let signature: [UInt8]
+  package let publicKey: [UInt8]
+  package let isValid: Bool
+
+  /// Without a key pair the signature is 64 arbitrary bytes, as after corruption in the network.
+  init(signing content: Encoder, with pair: KeyPair?, against publicKey: [UInt8]) {
+    signature =
+      pair?.signature(over: content.bytes) ?? Digest(of: content.bytes + [0]).bytes
+      + Digest(of: content.bytes + [1]).bytes
+    self.publicKey = publicKey
+    isValid = KeyPair.verifies(signature, over: content.bytes, under: publicKey)
+  }
+}

@@ -1,0 +1,110 @@
+/// The private keys of one principal: only their holder can sign in that name.
+///
+/// A replica has a long-term key and a key for each epoch. It erases an epoch's key when the next epoch begins.
+public struct Signer: Hashable, Sendable {
+  public let owner: Principal
+  /// Its signatures are destroyed bytes.
+  private var isBroken: Bool = false
+  /// The receivers for which its signatures are wrong.
+  private var deaf: ReplicaSet = ReplicaSet(mask: 0)
+  /// Nil under the ideal scheme.
+  private var keys: KeyRing?
+  /// The earliest epoch whose key it still holds.
+  package private(set) var epoch: Int = 0
+
+  /// No key at all: whatever is signed with it is authentic for nobody.
+  public static let broken: Signer = Signer(owner: .replica(ReplicaID(0)), keys: nil).corrupting
+
+  init(owner: Principal, keys: KeyRing?) {
+    self.owner = owner
+    self.keys = keys
+  }
+
+  /// The keys that this principal has in a simulation with this seed.
+  public init(owner: Principal, seed: UInt64, scheme: Scheme) {
+    let directory: KeyDirectory = KeyDirectory(seed: seed)
+    self.init(
+      owner: owner,
+      keys: scheme == .ideal
+        ? nil : KeyRing(of: owner, in: 0, issued: directory, published: directory))
+  }
+
+  /// Signs in the owner's name with the long-term key.
+  public func sign(_ content: () -> Encoder) -> Signature { sign(as: owner, in: nil, content) }
+
+  /// Signs a message that names `sender`, and verifies it under that sender's public key (§4.1).
+  ///
+  /// The result is the verdict that every receiver uses. The ideal scheme compares owner and epoch
+  /// instead, and never asks for the content.
+  @inline(__always)
+  package func sign(as sender: Principal, in messageEpoch: Int?, _ content: () -> Encoder)
+    -> Signature
+  {
+    if keys == nil, !isBroken, sender == owner, messageEpoch ?? epoch >= epoch {
+      return Signature(signedBy: sender, exceptFor: deaf)
+    }
+    return signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), content)
+  }
+
+  @inline(never)
+  private func signAndVerify(claiming claimed: KeyName, _ content: () -> Encoder) -> Signature {
+    let used: KeyName = KeyName(owner, epoch: claimed.epoch.map { max($0, epoch) })
+    if let keys {
+      let check: SignatureCheck = SignatureCheck(
+        signing: content(), with: isBroken ? nil : keys.pair(used), against: keys.publicKey(claimed)
+      )
+      if check.isValid { return Signature(signedBy: claimed.owner, exceptFor: deaf) }
+    }
+    // It is not the sender's. Which key made it is recorded for explanations.
+    if isBroken || used == claimed { return .invalid }
+    return used.epoch == claimed.epoch
+      ? Signature(signedBy: owner, exceptFor: deaf)
+      : Signature(signedBy: owner, inWrongEpoch: epoch)
+  }
+
+  /// Records whose key was at hand, and signs nothing: for protocols whose messages carry no signature.
+  public var mark: Signature { isBroken ? .invalid : Signature(signedBy: owner) }
+
+  /// The same signer after it has erased the keys of all epochs before this one.
+  package func grown(to epoch: Int) -> Signer {
+    guard epoch > self.epoch else { return self }
+    var signer: Signer = self
+    signer.epoch = epoch
+    signer.keys = keys.map {
+      KeyRing(of: owner, in: epoch, issued: $0.issued, published: $0.published)
+    }
+    return signer
+  }
+
+  /// The same signer, whose signatures are destroyed before they are verified.
+  package var corrupting: Signer {
+    var signer: Signer = self
+    signer.isBroken = true
+    return signer
+  }
+
+  /// The same signer, whose signatures do not convince these replicas.
+  package func failing(for replicas: ReplicaSet) -> Signer {
+    var signer: Signer = self
+    signer.deaf = replicas
+    return signer
+  }
+
+  /// The 64 bytes of the long-term key's signature for this content; nil under the ideal scheme.
+  public func signatureBytes(for content: Encoder) -> [UInt8]? {
+    keys?.pair(KeyName(owner, epoch: nil)).signature(over: content.bytes)
+  }
+
+  /// Whether these bytes verify for this content under the owner's long-term public key; never under the ideal scheme.
+  public func verifies(_ bytes: [UInt8], over content: Encoder) -> Bool {
+    guard let keys else { return false }
+    return KeyPair.verifies(
+      bytes, over: content.bytes, under: keys.publicKey(KeyName(owner, epoch: nil)))
+  }
+
+  public static func == (one: Self, other: Self) -> Bool {
+    one.owner == other.owner && one.isBroken == other.isBroken
+  }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(owner) }
+}

@@ -1,0 +1,19 @@
+import Testing
+
+@testable import Replication
+
+@Suite struct `The verdict on a signature` {
+  /// Names and epochs are right in both cases, so only Ed25519 verification can tell them apart.
+  @Test(arguments: [(UInt64(1), true), (2, false)])
+  func `comes from the published key`(issuer: UInt64, isValid: Bool) {
+    let owner = Principal.replica(ReplicaID(1))
+    let keys = KeyRing(
+      of: owner, in: 0, issued: KeyDirectory(seed: issuer), published: KeyDirectory(seed: 1))
+    for epoch in [nil, 0, 3] {
+      let signature = Signer(owner: owner, keys: keys).sign(as: owner, in: epoch) {
+        Encoder(tag: "test")
+      }
+      #expect(signature.isOf(ReplicaID(1), for: ReplicaID(2)) == isValid)
+    }
+  }
+}

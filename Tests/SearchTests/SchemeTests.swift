@@ -1,0 +1,45 @@
+import PBFT
+import Search
+import Simulation
+import Testing
+
+@Suite struct `Ed25519 and the ideal scheme` {
+  @Test func `give the same events in random runs, and the same verdicts on every kind of message`()
+  {
+    var samples: [Message.Kind: Message] = [:]
+    var rejected = 0
+    for seed in UInt64(1)...16 {
+      var walk = Walk(seed: seed, changingMembers: true, keepingHappenings: true)
+      walk.rage()
+      var configuration = walk.world.configuration
+      configuration.scheme = .ed25519
+      var real = Trial(configuration, keepingHappenings: true)
+      for command in walk.trial.commands { real.attempt(command) }
+      let areEqual = real.happenings == walk.trial.happenings
+      #expect(areEqual && real.world.stateHash == walk.world.stateHash, "seed \(seed)")
+      for case .receive(_, let message, _, _, let finding) in real.happenings.map(\.kind) {
+        if finding.rule == .authentic { rejected += 1 }
+        if message.keyEpoch ?? 0 == 0 { samples[message.kind] = message }
+      }
+    }
+    #expect(rejected > 20)
+    #expect(Set(samples.keys) == Set(Message.Kind.all(in: .pbft)))
+    for message in samples.values { checkVerdicts(on: message) }
+  }
+
+  /// Signs it honestly, in another's name, with destroyed bytes, and after the key of its epoch was erased.
+  private func checkVerdicts(on message: Message) {
+    let variants = Scheme.allCases.map { scheme in
+      let own = Signer(owner: message.author, seed: 1, scheme: scheme)
+      let other = Signer(owner: .replica(ReplicaID(15)), seed: 1, scheme: scheme)
+      return [own, other, own.corrupting, own.grown(to: 1)].map { message.altered(nil, by: $0) }
+    }
+    let outlivesEpochs = [.request, .status, .fetch, .data, .epoch].contains(message.kind)
+    let expected = [true, false, false, outlivesEpochs]
+    #expect(variants[0] == variants[1])
+    #expect(variants[0].map { $0.isAuthentic(for: ReplicaID(0)) } == expected, "\(message.kind)")
+    #expect(
+      variants[0].map { $0.signatureCheck(in: KeyDirectory(seed: 1))?.isValid } == expected,
+      "\(message.kind)")
+  }
+}
