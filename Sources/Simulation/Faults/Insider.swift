@@ -9,18 +9,17 @@ struct Insider {
 
   var settings: Settings { node.settings }
   var view: View { node.stand?.view ?? View(0) }
-  var leads: Bool { node.portrait.leads }
+  var leads: Bool { node.portrait(ofLast: 0).leads }
   var others: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
 
   /// What it holds above what is executed, in order, each with its number.
   var open: [(sequence: SequenceNumber, batch: Batch)] {
     if let own = node as? ViewstampedReplica {
-      return own.log.enumerated().dropFirst(own.executed.number).map {
-        (SequenceNumber($0.offset + 1), $0.element)
+      return own.entries.indices.dropFirst(own.executed.number).map {
+        (SequenceNumber($0 + 1), own.entries[$0])
       }
     }
-    let accepted = (node as? PaxosReplica)?.accepted ?? []
-    return accepted.filter { $0.sequence > node.executed }.map { ($0.sequence, $0.batch) }
+    return (node as? PaxosReplica)?.open.map { ($0.sequence, $0.batch) } ?? []
   }
 
   func say(_ content: BenignMessage.Content, in view: View) -> Message {

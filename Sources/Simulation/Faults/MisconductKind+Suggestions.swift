@@ -4,7 +4,7 @@ extension MisconductKind {
   /// A command with sensible parameters for this replica at this moment, for a menu.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
     let own = world.hasGuests ? nil : world.replicas[replica.index]
-    let isPrimary = own?.isPrimary ?? world.portrait(of: replica).leads
+    let isPrimary = own?.isPrimary ?? world.summary(of: replica).leads
     let view = world.stand(of: replica)?.view ?? View(0)
     let others = world.machines.filter { $0 != replica }
     let last = Principal.replica(others[others.count - 1])

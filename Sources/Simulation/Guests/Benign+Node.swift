@@ -24,18 +24,20 @@ extension ViewstampedReplica: Node {
     }
   }
 
-  public var portrait: Portrait {
+  public var portrait: Portrait { tail(.max) }
+
+  fileprivate func tail(_ count: Int) -> Portrait {
     Portrait(
-      leads: leads, role: role,
-      columns: ["log", "committed", "exec"],
-      numbers: log.indices.map { index in
-        let n = SequenceNumber(index + 1)
-        let tally = Portrait.Cell.tally(have: holders(of: n), need: settings.needs.prepares)
-        return Portrait.Number(
-          n, log[index].digest,
-          n <= executed
-            ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
-      })
+      leads: leads, role: role, columns: ["log", "committed", "exec"],
+      numbers: entries.indices.suffix(count).compactMap { row(SequenceNumber($0 + 1)) })
+  }
+
+  fileprivate func row(_ n: SequenceNumber) -> Portrait.Number? {
+    guard n > .zero, n <= end else { return nil }
+    let tally: Portrait.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
+    return Portrait.Number(
+      n, entries[n.number - 1].digest,
+      n <= executed ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
   }
 }
 
@@ -53,19 +55,42 @@ extension PaxosReplica: Node {
 
   public var stand: Stand? { Stand(promised, isActive: role != .candidate) }
 
-  public var portrait: Portrait {
+  public var portrait: Portrait { tail(.max) }
+
+  fileprivate func tail(_ count: Int) -> Portrait {
     Portrait(
       leads: leads, role: role.word, columns: ["accepted", "chosen", "exec"],
-      numbers: accepted.map { entry in
-        let votes = votes(for: entry.sequence)
-        let tally = votes.map { Portrait.Cell.tally(have: $0.count, need: settings.needs.quorum) }
-        return Portrait.Number(
-          entry.sequence, entry.batch.digest,
-          [
-            .reached, entry.isChosen ? .reached : tally ?? .empty,
-            entry.sequence <= executed ? .reached : .empty,
-          ])
-      })
+      numbers: entries.suffix(count).map(row))
+  }
+
+  fileprivate func row(_ entry: Accepted) -> Portrait.Number {
+    let tally: Portrait.Cell? = votes(for: entry.sequence).map {
+      .tally(have: $0.count, need: settings.needs.quorum)
+    }
+    return Portrait.Number(
+      entry.sequence, entry.batch.digest,
+      [
+        .reached, entry.isChosen ? .reached : tally ?? .empty,
+        entry.sequence <= executed ? .reached : .empty,
+      ])
+  }
+}
+
+/// Parts of a portrait, without visiting the whole log: VR and Multi-Paxos never truncate theirs.
+extension Node {
+  func portrait(ofLast count: Int) -> Portrait {
+    if let replica = self as? ViewstampedReplica { return replica.tail(count) }
+    if let replica = self as? PaxosReplica { return replica.tail(count) }
+    let whole: Portrait = portrait
+    return Portrait(
+      leads: whole.leads, role: whole.role, columns: whole.columns,
+      numbers: whole.numbers.suffix(count))
+  }
+
+  func logRow(at n: SequenceNumber) -> Portrait.Number? {
+    if let replica = self as? ViewstampedReplica { return replica.row(n) }
+    if let replica = self as? PaxosReplica { return replica[n].map(replica.row) }
+    return portrait.numbers.first { $0.sequence == n }
   }
 }
 

@@ -80,10 +80,10 @@ extension World {
     }
   }
 
-  /// What a gauge shows is worked out for replicas of PBFT.
-  func check(_ gauge: Gauge) throws(Refusal) {
+  /// A watched value must be one that the protocol has.
+  package func check(_ gauge: Gauge) throws(Refusal) {
     try check(.replica(gauge.replica))
-    guard !hasGuests else { throw Refusal(refusalForGuests) }
+    try require(gauge.quantity == .low || gauge.quantity == .high ? .checkpoints : .inspection)
   }
 
   func checkForGuests(_ command: Command) throws(Refusal) {
@@ -108,9 +108,11 @@ extension Condition {
     switch self {
     case .phase(let phase, _, _, _):
       !(world.protocol.map { Phase.all(in: $0).contains(phase) } ?? false)
-    case .view, .changing: world.protocol == nil
-    case .measure(let measure, _, _, _): world.protocol == nil || measure == .stable
-    case .stable, .contains, .disk: true
+    case .view, .changing: !world.supports(.inspection)
+    case .measure(let measure, _, _, _):
+      !world.supports(measure == .stable ? .checkpoints : .inspection)
+    case .stable: !world.supports(.checkpoints)
+    case .contains, .disk: !world.supports(.certificates)
     default: false
     }
   }
@@ -156,8 +158,8 @@ extension Command {
     case .alter(_, .corrupt): false
     case .spreadTimers, .timeout, .rule, .forge, .alter, .silence, .equivocate, .misbehave, .honest,
       .twin:
-      world.protocol == nil
-    case .corruptState: true
+      !world.supports(.faultInjection)
+    case .corruptState: !world.supports(.checkpoints)
     }
   }
 }

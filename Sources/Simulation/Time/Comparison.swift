@@ -33,7 +33,7 @@ public struct Comparison: Hashable, Sendable {
     let (one, other) = (history.world(at: left), history.world(at: right))
     summaries = Side(left: BranchSummary(one), right: BranchSummary(other))
     letters = Side(left: one.letters, right: other.letters)
-    replicas = zip(one.replicas, other.replicas).map {
+    replicas = zip(one.summaries, other.summaries).map {
       Side(left: ReplicaFacts($0, in: one), right: ReplicaFacts($1, in: other))
     }
     clients = zip(one.clients, other.clients).map {
@@ -74,10 +74,11 @@ public struct ReplicaFacts: Hashable, Sendable {
   /// Whether it is in its view; otherwise it is changing to it.
   public let isActive: Bool
   public let executed: SequenceNumber
+  /// The watermarks and the stable checkpoint; zero in a protocol without checkpoints.
   public let low: SequenceNumber
   public let high: SequenceNumber
   public let stable: SequenceNumber
-  /// The numbers with a proposal, in order.
+  /// The numbers with a proposal, in order; the last 200 of a log that is never truncated.
   public let numbers: [Number]
   public let values: [Entry]
   /// Of all that it would answer clients with.
@@ -98,27 +99,39 @@ public struct ReplicaFacts: Hashable, Sendable {
     public let value: String
   }
 
-  init(_ replica: Replica, in world: World) {
+  init(_ replica: ReplicaSummary, in world: World) {
     id = replica.id
     isCrashed = world.isCrashed(id)
     isFaulty = world.isFaulty(id)
-    leads = replica.isPrimary && replica.isActive && !isCrashed
+    leads = replica.leads && !isCrashed
     view = replica.view
     isActive = replica.isActive
     executed = replica.lastExecuted
-    low = replica.low
-    high = replica.high
-    stable = replica.stable.sequence
-    numbers = replica.log.slots.compactMap { slot in
-      slot.prePrepare.map {
-        Number(
-          sequence: slot.sequence, digest: $0.digest, phase: slot.phase(in: world.settings),
-          isExecuted: slot.sequence <= replica.lastExecuted
-            && world.executed(insteadOf: $0.digest, at: slot.sequence, by: replica.id) == nil)
-      }
-    }
+    low = replica.watermarks?.lowerBound ?? .zero
+    high = replica.watermarks?.upperBound ?? .zero
+    stable = world.pbft(id)?.stable.sequence ?? .zero
+    numbers = Self.log(of: replica, in: world)
     values = replica.state.store.entries.map { Entry(key: $0.key, value: $0.value) }
     state = replica.state.digest
+  }
+
+  private static func log(of replica: ReplicaSummary, in world: World) -> [Number] {
+    func entry(_ n: SequenceNumber, _ digest: Digest, _ phase: Phase) -> Number {
+      Number(
+        sequence: n, digest: digest, phase: phase,
+        isExecuted: n <= replica.lastExecuted
+          && world.executed(insteadOf: digest, at: n, by: replica.id) == nil)
+    }
+    if let own = world.pbft(replica.id) {
+      return own.log.slots.compactMap { slot in
+        slot.prePrepare.map { entry(slot.sequence, $0.digest, slot.phase(in: own.settings)) }
+      }
+    }
+    let phases: [Phase] = world.protocol.map(Phase.all) ?? []
+    return (world.portrait(of: replica.id, last: 200)?.numbers ?? []).compactMap { row in
+      let phase: Phase = zip(phases, row.cells).filter { $1 == .reached }.last?.0 ?? .empty
+      return row.digest.map { entry(row.sequence, $0, phase) }
+    }
   }
 }
 

@@ -33,6 +33,10 @@ public struct Gauge: Hashable, Sendable {
     /// It fetches the state of a checkpoint.
     case catchesUp = "catches up"
     case primary, backup
+    /// In VR, after it has lost its disk.
+    case recovering
+    /// The roles of Multi-Paxos.
+    case leader, candidate, follower
   }
 
   public let replica: ReplicaID
@@ -47,23 +51,23 @@ public struct Gauge: Hashable, Sendable {
 extension World {
   /// What a gauge shows at this moment; its replica must be one of this world.
   public func value(of gauge: Gauge) -> Gauge.Value {
-    let replica = replicas[gauge.replica.index]
+    let replica: ReplicaSummary = summary(of: gauge.replica)
     switch gauge.quantity {
     case .view: return .number(replica.view.number)
-    case .low: return .number(replica.low.number)
-    case .high: return .number(replica.high.number)
+    case .low: return replica.watermarks.map { .number($0.lowerBound.number) } ?? .text(nil)
+    case .high: return replica.watermarks.map { .number($0.upperBound.number) } ?? .text(nil)
     case .executed: return .number(replica.lastExecuted.number)
     case .status: return .status(status(of: replica))
     case .phase(let n):
-      return .milestone(Milestone.allCases.last { $0.isReached(n, at: replica) })
+      return .milestone(
+        Milestone.all(in: settings.protocol).last { hasReached($0, n, at: replica.id) })
     case .value(let key): return .text(replica.state.store[key])
     }
   }
 
-  private func status(of replica: Replica) -> Gauge.Status {
+  private func status(of replica: ReplicaSummary) -> Gauge.Status {
     if isCrashed(replica.id) { return .crashed }
-    if !replica.isActive { return .changesView }
-    if replica.transfer != nil { return .catchesUp }
-    return replica.isPrimary ? .primary : .backup
+    if replica.isActive, pbft(replica.id)?.transfer != nil { return .catchesUp }
+    return Gauge.Status(rawValue: replica.role) ?? (replica.leads ? .primary : .backup)
   }
 }

@@ -55,7 +55,7 @@ extension World {
     let place =
       settings.protocol.isBenign
       ? Milestone.all(in: settings.protocol).firstIndex(of: milestone) : nil
-    let number = portrait(of: replica).numbers.first { $0.sequence == n }
+    let number = logRow(at: n, of: replica)
     return place.flatMap { number?.cells[$0] } == .reached
   }
 }

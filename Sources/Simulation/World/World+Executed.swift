@@ -7,7 +7,7 @@ extension World {
   public func executed(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
-    guard let digest, n <= replicas[replica.index].lastExecuted else { return nil }
+    guard let digest, n <= lastExecuted(of: replica) else { return nil }
     let bit = UInt16(1) << UInt16(replica.index)
     let executions = judge.service.chronicle.record(of: n.number)?.executions ?? []
     let own = executions.filter { $0.replicas & bit != 0 }.map(\.digest)

@@ -1,0 +1,36 @@
+public import PBFT
+
+/// Reading replicas safely under every protocol. Modules above `Simulation` use these, never ``World/replicas``.
+extension World {
+  /// What every protocol can say of one of the ``machines``.
+  public func summary(of replica: ReplicaID) -> ReplicaSummary {
+    hasGuests
+      ? ReplicaSummary(guests[replica.index].node, as: replica)
+      : ReplicaSummary(replicas[replica.index])
+  }
+
+  /// The summaries of all machines, in order.
+  public var summaries: [ReplicaSummary] { machines.map(summary) }
+
+  /// A PBFT replica in full; nil under another protocol, or if there is no such machine.
+  public func pbft(_ replica: ReplicaID) -> Replica? {
+    replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
+  }
+
+  /// All PBFT replicas, or none under another protocol; the type allows no subscript by number.
+  package var pbftReplicas: some BidirectionalCollection<Replica> { replicas }
+
+  /// The end of the log of a replica of another protocol; nil under PBFT.
+  package func portrait(of replica: ReplicaID, last count: Int) -> Portrait? {
+    node(replica)?.portrait(ofLast: count)
+  }
+
+  /// One entry of that log; nil under PBFT, or if the replica holds nothing there.
+  package func logRow(at n: SequenceNumber, of replica: ReplicaID) -> Portrait.Number? {
+    node(replica)?.logRow(at: n)
+  }
+
+  private func node(_ replica: ReplicaID) -> (any Node)? {
+    guests.indices.contains(replica.index) ? guests[replica.index].node : nil
+  }
+}
