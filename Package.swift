@@ -68,7 +68,7 @@ let package = Package(
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: room),
     .target(name: "Benign", dependencies: ["PBFT"], swiftSettings: room),
     .target(name: "Simulation", dependencies: ["PBFT", "Benign"], swiftSettings: room),
-    .target(name: "Evidence", dependencies: ["PBFT", "Simulation"], swiftSettings: room),
+    .target(name: "Evidence", dependencies: ["PBFT", "Benign", "Simulation"], swiftSettings: room),
     .target(
       name: "Language", dependencies: ["PBFT", "Benign", "Simulation", "Evidence"],
       swiftSettings: shown),
@@ -136,7 +136,9 @@ let package = Package(
       swiftSettings: strict),
     .testTarget(
       name: "LanguageTests",
-      dependencies: ["PBFT", "Simulation", "Evidence", "Language", "SeedSupport"],
+      dependencies: [
+        "PBFT", "Simulation", "Evidence", "Language", "Cells", "Screens", "SeedSupport",
+      ],
       swiftSettings: strict),
     // Draws, echoes and crashes on demand; the tests of Terminal run it in a real terminal.
     .executableTarget(

@@ -65,7 +65,7 @@ package enum Trace {
     if configuration.timerSpread != 5 {
       fields.append(("timerSpread", .number(configuration.timerSpread)))
     }
-    if settings.followsFirstRelease { fields.append(("compat", .string("4009fe6"))) }
+    if let release = settings.compatibility { fields.append(("compat", .string(release.rawValue))) }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
     if let idle = settings.idleInterval {
       fields.append((isBenign ? "heartbeat" : "idle", .number(idle.microseconds)))

@@ -20,7 +20,8 @@ enum Stories {
     let folder = "Tests/HouseTests/Stories"
     let stories = try House.folders(in: folder).filter { $0.hasSuffix(".pbft") }
     let cousins = try House.folders(in: "\(folder)/Cousins").map { "Cousins/\($0)" }
-    return try (stories + cousins).map { "\(folder)/\($0)" } + House.demos()
+    let combined = try House.folders(in: "\(folder)/Combined").map { "Combined/\($0)" }
+    return try (stories + cousins + combined).map { "\(folder)/\($0)" } + House.demos()
   }
 
   /// Everything, played once.
@@ -100,7 +101,7 @@ enum Stories {
     guard let known = world.protocol else { return }
     let speaker = Speaker(world)
     for waiting in world.progress() { told.examples.note(waiting.reason, speaker) }
-    for replica in world.cluster.replicas {
+    for replica in world.machines {
       for n in 1...3 {
         for milestone in [Milestone.all(in: known)[0], .executed] {
           guard let reason = world.whyNot(milestone, SequenceNumber(n), at: replica) else {

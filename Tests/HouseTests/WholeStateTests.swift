@@ -16,7 +16,7 @@ import Testing
     "ViewChange": ["view", "evidence", "replica"],
     "Digest": ["second", "third", "fourth"], "Request": ["content"], "Batch": ["clock"],
     // Another property says the same.
-    "ReplicaID": ["number"], "ClientID": ["number"], "Twin": ["groups"],
+    "ReplicaID": ["number"], "ClientID": ["number"], "Twin": ["groups"], "Signature": ["word"],
     // How the same things are kept.
     "Agenda": ["heap", "lastTicket"],
   ]
@@ -115,6 +115,31 @@ import Testing
         #expect(
           Self.mentions(body, property) != (leftOut[property] != nil),
           "\(type).\(property): \(leftOut[property] ?? "no reason to leave it out")")
+      }
+    }
+  }
+
+  @Test func `the state of an epoch is hashed, and the design note covers all other fields`() throws
+  {
+    func fields(_ type: String, in folder: String) throws -> [String] {
+      let text = try House.text(of: "Sources/PBFT/\(folder)/\(type).swift")
+      return try #require(Declarations(of: text).properties[type]).map(\.name)
+    }
+    let hash = try House.text(of: "Sources/PBFT/Fingerprints/Replica+Fingerprint.swift")
+    let situation = try House.text(of: "Sources/PBFT/Fingerprints/Replica+Situation.swift")
+    for field in try fields("EpochState", in: "Replica") {
+      #expect(Self.mentions(hash, field), "\(field)")
+      #expect(
+        Self.mentions(situation, field) != (outsideOfSituations["Replica"]?[field] != nil),
+        "\(field)")
+    }
+    let note = try House.text(
+      of: "Sources/PBFT/PBFT.docc/Decisions/Members-change-at-a-checkpoint.md")
+    let tables = note.components(separatedBy: "| field of")
+    try #require(tables.count == 3)
+    for (type, table) in zip(["Replica", "Client"], tables.dropFirst()) {
+      for field in try fields(type, in: type) {
+        #expect(table.contains("`\(field)`"), "say what an epoch change does to \(type).\(field)")
       }
     }
   }

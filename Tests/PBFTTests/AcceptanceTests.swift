@@ -13,7 +13,7 @@ import Testing
 
     #expect(effects == [.observed(.judged(refused.finding))])
     // But that one other is ahead: with f + 1 of them it would know that it is left behind.
-    replica.aheadOfWindow = before.aheadOfWindow
+    replica.epochState.aheadOfWindow = before.epochState.aheadOfWindow
     #expect(replica == before)
   }
 

@@ -18,10 +18,19 @@ import Testing
     return state
   }
 
+  /// Signed for the epoch that decides on n, unless another is named.
+  private static func checkpoint(
+    _ n: Int, _ digest: Digest, from replica: Int, in epoch: Int? = nil
+  ) -> Checkpoint {
+    Checkpoint(
+      sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
+      in: epoch ?? (n > 4 ? 1 : 0), by: bench.key(replica))
+  }
+
   private static func stable(_ n: Int, from replicas: [Int]) -> StableProof {
     StableProof(
       sequence: SequenceNumber(n), digest: state.digest,
-      checkpoints: replicas.map { bench.checkpoint(n, state.digest, from: $0) })
+      checkpoints: replicas.map { checkpoint(n, state.digest, from: $0) })
   }
 
   /// R1, started from a disk that holds the state after n = 4.
@@ -71,9 +80,24 @@ import Testing
     var replica = Self.replica()
     func rule(_ message: Message) -> Rule? { replica.take(message)?.rule }
     let digest = Self.bench.a.digest
-    #expect(rule(.checkpoint(Self.bench.checkpoint(6, digest, from: 5))) == .knownSender)
-    #expect(rule(.checkpoint(Self.bench.checkpoint(4, digest, from: 4))) == .knownSender)
-    #expect(rule(.checkpoint(Self.bench.checkpoint(6, digest, from: 4))) == .checkpointCounts)
+    #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
+    #expect(rule(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
+    #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
+  }
+
+  @Test func `a CHECKPOINT counts only under the key of the epoch that decides on its number`() {
+    var replica = Self.replica()
+    #expect(
+      replica.take(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
+        == .sameEpoch)
+    for (epoch, signers) in [(0, 3), (1, 0)] {
+      let votes = (0...2).map { Self.checkpoint(4, Self.state.digest, from: $0, in: epoch) }
+      let proof = EpochProof(
+        members: Self.state.epochs[0], service: Self.state.serviceDigest, checkpoints: votes)
+      #expect(proof.signers(among: Self.bench.settings.founders, after: []) == signers)
+      let change = Self.bench.viewChange(1, from: 2, stable: proof.stable(after: []))
+      #expect(replica.refusal(of: change)?.rule == (epoch == 0 ? nil : .stableProof))
+    }
   }
 
   @Test func `a certificate is counted by those who decided on its number`() {

@@ -9,7 +9,9 @@ import Testing
     var ofClients: Set<String> = []
     var alterations: Set<String> = []
     var others: Set<String> = []
-    for seed in UInt64(1)...400 {
+    // Every fifth seed alters parts of messages, and O is rarely there to alter.
+    for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
+    where seed <= 400 || !alterations.contains("O") {
       var walk = Walk(seed: seed)
       walk.rage()
       if seed < 4 {

@@ -129,7 +129,10 @@ struct PlainAnswers {
   /// What a replica can prove above its stable checkpoint: what is prepared in its view, or was in an earlier one.
   private func proofs(_ own: Replica) -> [Proof] {
     own.log.slots.filter { $0.sequence > own.stable.sequence }.compactMap { slot in
-      if let proposal = slot.prePrepare, votes(slot.sequence, at: own).prepares >= 2 * f {
+      // Prepared needs the requests too, not only their digest (§4.2).
+      if let proposal = slot.prePrepare, slot.batch != nil,
+        votes(slot.sequence, at: own).prepares >= 2 * f
+      {
         return Proof(sequence: slot.sequence, view: proposal.view, digest: proposal.digest)
       }
       return slot.certificate.map {

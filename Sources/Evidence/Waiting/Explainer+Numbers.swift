@@ -20,9 +20,25 @@ extension Explainer {
     if world.isCrashed(id) { return down(id) }
     // Others decide on it, before this one joins or after it has left (added here).
     let members = world.settings(at: n).members
-    guard members.contains(id) else {
+    // A later member gets it with the state.
+    guard
+      members.contains(id) || (members.epoch < world.members.epoch && world.members.contains(id))
+    else {
       return Reason(
         .decidedByOthers(id, n, epoch: members.epoch, members.replicas), remedy: joining(id))
+    }
+    if members.epoch > world.members.epoch, members.epoch > own.view.epoch {
+      return whyEpochHasNotEnded(at: members.since, seenFrom: id)
+    }
+    // Votes of its own epoch that are on their way may still complete the number.
+    let canComplete: Bool =
+      own.isMember && members.epoch == own.view.epoch
+      && inFlight.contains {
+        $0.to == .replica(id) && $0.message.sequence == n && $0.message.view == own.view
+      }
+    if !canComplete, let reason = whyInEarlierEpoch(own) { return reason }
+    guard own.isMember else {
+      return Reason(.hasLeft(id, epoch: own.view.epoch), remedy: joining(id))
     }
     // A silent replica asks for nothing either; every other liar still learns like the honest ones.
     if let misbehaviour = world.misbehaviour(of: id)?.order, misbehaviour == .silence,
@@ -41,7 +57,7 @@ extension Explainer {
     }
     if let reason = whyBehind(n, own) { return reason }
     // What is committed from now on is committed in the view in which a quorum works.
-    let working = workingView.flatMap { $0 > own.view ? $0 : nil }
+    let working = workingView.flatMap { $0 > own.view && $0.epoch == own.view.epoch ? $0 : nil }
     guard own.isActive, working == nil else {
       let elsewhere = whyElsewhere(own, from: working)
       // No view brings what nobody has asked for.
@@ -60,7 +76,7 @@ extension Explainer {
   /// What makes a machine a member; nil where another change is pending.
   private func joining(_ id: ReplicaID) -> Command? {
     guard world.pendingMembers == nil, !world.members.contains(id),
-      let administrator = world.administrator
+      let administrator = world.administrator, world.clients[administrator.index].outstanding == nil
     else { return nil }
     return .request(administrator, .members(world.change(of: id)))
   }
@@ -82,9 +98,10 @@ extension Explainer {
       unsent: { explainer in
         primary.view == own.view && primary.isActive
           ? explainer.whyNothingProposed(n, primary)
-          : Reason(
-            .elsewhere(primary.id, primary.view, isActive: primary.isActive),
-            [explainer.repair(.replica(own.id), .replica(primary.id))])
+          : explainer.whyInEarlierEpoch(primary)
+            ?? Reason(
+              .elsewhere(primary.id, primary.view, isActive: primary.isActive),
+              [explainer.repair(.replica(own.id), .replica(primary.id))])
       })
     // A timer will notice that the primary does not lead.
     switch reason.fact {
@@ -115,6 +132,7 @@ extension Explainer {
     } else if n > primary.high {
       causes = whyNotStable(primary)
     }
+    if causes.isEmpty, primary.transfer != nil { causes = [transferring(primary)] }
     if causes.isEmpty, let coming = request(missedBy: primary) {
       causes = fates(of: coming, at: primary.id)
     }
@@ -136,7 +154,7 @@ extension Explainer {
   /// Whether somebody waits for an answer, or the number has been given to something.
   private func isWanted(_ n: SequenceNumber) -> Bool {
     world.clients.contains { $0.outstanding != nil }
-      || world.replicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
+      || world.pbftReplicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
   }
 
   /// A request that a client waits for, and that has not reached the primary.
@@ -178,7 +196,7 @@ extension Explainer {
       return Reason(.notYet(own.id, .prePrepared, n))
     }
     let isPrepare = kind == .prepare
-    let settings = world.settings(at: n)
+    let settings = own.settings
     let have = isPrepare ? slot.matchingPrepares(in: settings) : slot.matchingCommits()
     let need = isPrepare ? settings.needs.prepares : settings.needs.quorum
     var causes: [Reason] = []
@@ -243,7 +261,7 @@ extension Explainer {
     let held = own.checkpoints.filter { $0.sequence == taken.sequence }
     let have = held.count { $0.digest == taken.digest }
     var causes: [Reason] = []
-    for sender in members
+    for sender in own.members(at: taken.sequence).replicas.map(replica)
     where sender.id != own.id && !held.contains(where: { $0.replica == sender.id }) {
       causes.append(
         missing(

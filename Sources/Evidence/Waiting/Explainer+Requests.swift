@@ -7,12 +7,14 @@ extension Explainer {
     self.request = request
     let done = members.filter {
       !world.isFaulty($0.id)
-        && $0.state.replies[request.client]?.timestamp ?? Timestamp(0) >= request.timestamp
+        && $0.state.replies[request.client]?.hasExecuted(request.timestamp) == true
     }
     let reason =
       done.isEmpty ? whyNotExecuted(request) : whyNotAnswered(request, client, done.map(\.id))
     // f + 1 that have executed it can answer, whatever keeps them apart.
     if done.count < world.settings.needs.weak, let blamed = blamingLinks(reason) { return blamed }
+    // No view change repairs the links that a hand-over needs.
+    if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var more: [Reason] = []
     // Without 2f + 1 that run and do as they should nothing is certain to go on.
     if running.count(where: { world.misbehaviour(of: $0.id) == nil }) < world.settings.needs.quorum
@@ -58,9 +60,20 @@ extension Explainer {
     let have = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }.max()
+    let fact: Reason.Fact = .replies(
+      client.id, have: have ?? 0, need: client.settings.needs.replies)
+    if client.view.epoch < world.members.epoch, !world.rulesOff.contains(.repliesOfEpoch) {
+      // Only replies that were sent in the client's own epoch can still count.
+      let reply: Envelope? = replyInFlight(to: request) { $0.view.epoch == client.view.epoch }
+      return Reason(
+        fact,
+        [reply.map(travelling) ?? whyNoProof(at: .client(client.id), in: client.settings.members)])
+    }
     var causes: [Reason] = []
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
-      if done.contains(id) {
+      if let reason = whyInEarlierEpoch(replica(id)) {
+        causes.append(reason)
+      } else if replica(id).state.replies[request.client]?.hasExecuted(request.timestamp) == true {
         causes.append(
           missing(
             .reply, from: .replica(id), to: .client(client.id), isSent: true,
@@ -74,7 +87,18 @@ extension Explainer {
           Reason(.notYet(id, .executed, replica(id).lastExecuted.next), [reason]))
       }
     }
-    return Reason(.replies(client.id, have: have ?? 0, need: world.settings.needs.replies), causes)
+    return Reason(fact, causes)
+  }
+
+  /// The first REPLY to this request that is on its way.
+  func replyInFlight(to request: Request, where counts: (Reply) -> Bool = { _ in true })
+    -> Envelope?
+  {
+    inFlight.first {
+      guard case .reply(let reply) = $0.message else { return false }
+      return $0.to == .client(request.client) && reply.timestamp == request.timestamp
+        && counts(reply)
+    }
   }
 
   // MARK: Executed nowhere
@@ -82,7 +106,7 @@ extension Explainer {
   /// The view in which a quorum works; one that is down is where it was.
   var workingView: View? {
     var best: View?
-    for own in members where own.isActive {
+    for own in members where own.isActive && own.view.epoch == world.members.epoch {
       let count = members.count { $0.isActive && $0.view == own.view }
       if count >= world.settings.needs.quorum, own.view > best ?? View(-1) { best = own.view }
     }
@@ -90,17 +114,25 @@ extension Explainer {
   }
 
   private mutating func whyNotExecuted(_ request: Request) -> Reason {
+    let end: SequenceNumber? = world.pendingMembers?.since
+    // Once the last number of an epoch is executed, no view of it can order the request.
+    if let end, !world.rulesOff.contains(.oldVotesVoid),
+      world.correct.contains(where: { world.lastExecuted(of: $0) >= end })
+    {
+      return whyEpochHasNotEnded(at: end)
+    }
     guard let view = workingView else { return whyNoView() }
     let primary = replica(world.settings(of: view).primary(of: view))
     if let (n, id) = place(of: request, in: view), let reason = whyNot(.executed, n, id) {
       return reason
     }
+    if !world.isCrashed(primary.id), let reason = whyInEarlierEpoch(primary) { return reason }
     if let trouble = trouble(of: primary, in: view) {
       let remedy: Command? =
         switch trouble {
         case .crashed: .restart(primary.id)
         case .misbehaves: .honest(primary.id)
-        case .elsewhere: nil
+        case .elsewhere, .recovering, .steppedDown: nil
         }
       return Reason(
         .primary(primary.id, view, trouble), remedy: remedy, suspicion(in: view, request))
@@ -133,8 +165,11 @@ extension Explainer {
     var best: (phase: Phase, n: SequenceNumber, replica: ReplicaID)?
     for own in running where own.view == view && own.isActive && !world.isFaulty(own.id) {
       for slot in own.log.slots
-      where slot.batch?.requests.contains(request) == true && slot.prePrepare != nil {
-        let phase = slot.phase(in: world.settings)
+      where slot.batch?.requests.contains(request) == true && slot.prePrepare != nil
+        && slot.sequence > own.lastExecuted
+        && world.settings(at: slot.sequence).members.epoch == view.epoch
+      {
+        let phase = slot.phase(in: own.settings)
         if phase > best?.phase ?? .empty { best = (phase, slot.sequence, own.id) }
       }
     }
@@ -193,6 +228,9 @@ extension Explainer {
       return unknownRequests(slot, at: primary)
     }
     let n = max(primary.lastAssigned, primary.low).next
+    if let end = primary.pendingMembers?.since, n > end {
+      return whyEpochHasNotEnded(at: end, seenFrom: primary.id)
+    }
     if n > primary.high {
       return Reason(
         .windowFull(primary.id, n, high: primary.high), whyNotStable(primary))

@@ -6,38 +6,69 @@ extension Explainer {
   /// Why nobody has answered a client.
   mutating func whyUnanswered(_ request: Request) -> Reason {
     let client = Principal.client(request.client)
-    guard let leader else { return leaderless() }
-    let digest = Batch([request]).digest
-    guard let n = numbers(at: leader).first(where: { $0.digest == digest })?.sequence else {
+    let tooFew: Reason.Fact = .replies(request.client, have: 0, need: 1)
+    // One reply is enough, whatever has happened to its sender since.
+    if let reply = replyInFlight(to: request) { return Reason(tooFew, [travelling(reply)]) }
+    guard let leader else { return whyNoLeader(for: [request]) }
+    let own: ReplicaSummary = world.summary(of: leader)
+    if own.state.replies[request.client]?.hasExecuted(request.timestamp) == true {
+      return Reason(
+        tooFew,
+        [
+          missing(.reply, from: .replica(leader), to: client, isSent: true, where: { _ in false }) {
+            $0.down(leader)
+          }
+        ])
+    }
+    let digest: Digest = Batch([request]).digest
+    let open: Portrait? = world.portrait(
+      of: leader, last: max(0, own.lastUsed.number - own.lastExecuted.number))
+    guard let n = open?.numbers.last(where: { $0.digest == digest })?.sequence else {
       return completed(
         Reason(
           .requestMissing(RequestName(request), leader, view(of: leader)),
           arrival(of: request, at: leader)))
     }
-    if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
-    let reply = missing(.reply, from: .replica(leader), to: client) { $0.repair(client, $1) }
-    return Reason(.replies(request.client, have: 0, need: 1), [reply])
+    return whyUndecided(n, leader)
   }
 
   /// Why a replica has not executed a number, or does not even hold it.
   mutating func whyBehind(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
     guard !world.hasReached(milestone, n, at: id) else { return nil }
     if world.isCrashed(id) { return down(id) }
-    guard let leader else { return leaderless() }
+    guard let leader else { return whyNoLeader(for: world.clients.compactMap(\.outstanding)) }
+    if let reason = whyRecovering(id) { return reason }
     if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
-    return Reason(.notYet(id, milestone, n), [whyUntold(id, leader)])
+    return Reason(.notYet(id, milestone, n), [whyUninformed(id, of: n, by: leader)])
   }
 
   /// Why a follower does not know what its leader has decided.
-  private mutating func whyUntold(_ id: ReplicaID, _ leader: ReplicaID) -> Reason {
-    missing(.commit, from: .replica(leader), to: .replica(id)) { explainer, from in
-      explainer.timer(from, .idle) ?? explainer.repair(from, .replica(id))
+  private func whyUninformed(_ id: ReplicaID, of n: SequenceNumber, by leader: ReplicaID) -> Reason
+  {
+    let (from, to): (Principal, Principal) = (.replica(leader), .replica(id))
+    let (question, answer): (Message.Kind, Message.Kind) =
+      world.protocol == .vr ? (.getState, .newState) : (.catchUp, .learn)
+    let coming: Envelope? = inFlight.first {
+      ($0.to == to
+        && ($0.message.kind == answer || ($0.from == from && $0.message.sequence ?? .zero >= n)))
+        || ($0.from == to && $0.to == from && $0.message.kind == question)
     }
+    if let coming { return travelling(coming) }
+    if let order = world.misbehaviour(of: leader)?.order {
+      return Reason(.misbehaves(leader, order), remedy: .honest(leader))
+    }
+    // A follower that lacks the entry asks for it once it hears the COMMIT.
+    let fetching: Reason? =
+      world.logRow(at: n, of: id) == nil
+      ? fault(question, to, from) ?? fault(answer, from, to) : nil
+    return fault(.commit, from, to) ?? fetching ?? timer(from, .idle) ?? timer(to, .resend)
+      ?? timer(from, .resend)
+      ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
 
   /// Why the leader has not executed a number.
   private mutating func whyUndecided(_ n: SequenceNumber, _ leader: ReplicaID) -> Reason {
-    guard let number = numbers(at: leader).first(where: { $0.sequence == n }),
+    guard let number = world.logRow(at: n, of: leader),
       let proposal = kind(.propose), let vote = kind(.vote)
     else {
       let requests = world.clients.compactMap(\.outstanding)
@@ -56,64 +87,33 @@ extension Explainer {
     let causes = world.cluster.replicas.filter { $0 != leader }.compactMap { other -> Reason? in
       let (from, to) = (Principal.replica(leader), Principal.replica(other))
       if world.isCrashed(other) { return down(other) }
+      if let reason = whyRecovering(other) { return reason }
       if let stand = world.stand(of: other), stand != Stand(view(of: leader), isActive: true),
         let elect = kind(.elect)
       {
         // It takes no proposal of this view: a link may keep the two apart.
         let faults = [fault(elect, to, from), fault(proposal, from, to)].compactMap(\.self)
-        let isRecovering = !world.correct.contains(other) && !world.isFaulty(other)
         return Reason(
-          isRecovering
-            ? .recovering(other) : .elsewhere(other, stand.view, isActive: stand.isActive),
+          .elsewhere(other, stand.view, isActive: stand.isActive),
           faults + (timer(to, .resend).map { [$0] } ?? []))
       }
-      if numbers(at: other).contains(where: { $0.sequence == n && $0.digest == number.digest }) {
+      if world.logRow(at: n, of: other)?.digest == number.digest {
         // Where nothing is the matter its vote has been counted.
-        return inFlight.first { $0.from == to && $0.to == from && $0.message.kind == vote }
-          .map(travelling) ?? fault(vote, to, from)
+        return inFlight.first {
+          $0.from == to && $0.to == from && $0.message.kind == vote
+            && $0.message.sequence ?? .zero >= n
+        }
+        .map(travelling) ?? fault(vote, to, from)
       }
-      return missing(proposal, from: from, to: to) { $0.repair($1, to) }
+      return missing(proposal, from: from, to: to, isSent: false, where: { $0.sequence == n }) {
+        $0.fault(proposal, from, to) ?? $0.repair(from, to)
+      }
     }
     return completed(Reason(.votes(vote, n, at: leader, have: have, need: need), causes))
   }
 
-  /// Why nobody leads: who takes the next step, and who cannot.
-  private mutating func leaderless() -> Reason {
-    let all = world.cluster.replicas
-    let highest = all.map(view).max() ?? View(0)
-    let steps =
-      all.compactMap { timer(.replica($0), .viewChange) }
-      + world.clients.filter { $0.outstanding != nil }.compactMap { timer(.client($0.id), .retry) }
-    if let crashed = all.first(where: {
-      world.isCrashed($0) && view(of: $0) == highest && world.portrait(of: $0).leads
-    }) {
-      return completed(
-        Reason(.primary(crashed, highest, .crashed), remedy: .restart(crashed), steps))
-    }
-    let active = all.filter {
-      world.stand(of: $0) == Stand(highest, isActive: true) && !world.isCrashed($0)
-    }
-    let moving = inFlight.filter { copy in
-      if case .replica = copy.from, case .replica = copy.to {
-        copy.message.view == highest
-      } else {
-        false
-      }
-    }
-    let running = all.filter { !world.isCrashed($0) }
-    let faults = running.flatMap { from in
-      running.compactMap { to in
-        from == to ? nil : kind(.elect).flatMap { fault($0, .replica(from), .replica(to)) }
-      }
-    }
-    return completed(
-      Reason(
-        .fewActive(highest, have: active.count, need: world.settings.needs.quorum),
-        moving.prefix(1).map(travelling) + faults + all.filter(world.isCrashed).map(down) + steps))
-  }
-
   /// The first kind of message with a role in this protocol.
-  private func kind(_ role: Message.Kind.Role) -> Message.Kind? {
+  func kind(_ role: Message.Kind.Role) -> Message.Kind? {
     let known = world.settings.protocol
     return Message.Kind.all(in: known).first { $0.role(in: known) == role }
   }
@@ -124,18 +124,4 @@ extension Explainer {
   }
 
   private func view(of replica: ReplicaID) -> View { world.stand(of: replica)?.view ?? View(0) }
-
-  private func numbers(at replica: ReplicaID) -> [Portrait.Number] {
-    world.portrait(of: replica).numbers
-  }
-
-  /// What became of a message that is sent as soon as it can be.
-  private mutating func missing(
-    _ kind: Message.Kind, from: Principal, to: Principal,
-    otherwise repair: (inout Self, Principal) -> Reason
-  ) -> Reason {
-    missing(kind, from: from, to: to, isSent: false, where: { _ in true }) { explainer in
-      explainer.fault(kind, from, to) ?? repair(&explainer, from)
-    }
-  }
 }

@@ -5,7 +5,9 @@ internal import Simulation
 extension Explainer {
   /// No quorum works in one view: the change to the view that most are in, or are changing to.
   mutating func whyNoView() -> Reason {
-    var best: (view: View, count: Int) = (View(0), 0)
+    let first: View = View(0, in: world.members.epoch)
+    let running: [Replica] = running.filter { $0.view >= first }
+    var best: (view: View, count: Int) = (first, 0)
     for own in running where !world.isFaulty(own.id) {
       let count = running.count { $0.view == own.view && !world.isFaulty($0.id) }
       // A view that somebody is changing to goes before one that nobody is.
@@ -16,7 +18,8 @@ extension Explainer {
     }
     let changing = running.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
     let view = changing.contains(best.view) ? best.view : changing.max() ?? best.view
-    return change(to: view)
+    // No view change leads to the first view of an epoch.
+    return view == first && first.epoch > 0 ? others(in: view) : change(to: view)
   }
 
   /// How far the change to a view has come.
@@ -33,7 +36,10 @@ extension Explainer {
           trouble == .crashed ? .restart(primary.id) : .honest(primary.id)
         return Reason(
           .primary(primary.id, view, trouble), remedy: remedy, [impatience(with: view)])
-      case .elsewhere: break
+      case .elsewhere, .recovering, .steppedDown:
+        if let reason = whyInEarlierEpoch(primary) {
+          return Reason(reason.fact, reason.causes + [impatience(with: view)])
+        }
       }
     }
     return viewChanges(at: primary, view, whyNoViewChanges(view, at: primary))
@@ -43,7 +49,7 @@ extension Explainer {
     // The primary needs them for this view; to anybody else those for higher ones count too (§4.5.2).
     let isPrimary = own.id == world.settings(of: view).primary(of: view)
     let have = own.viewChanges.count { isPrimary ? $0.view == view : $0.view >= view }
-    let needs = world.settings.needs
+    let needs = world.settings(of: view).needs
     return Reason(
       .viewChanges(
         own.id, view, isPrimary: isPrimary, have: have,
@@ -111,6 +117,7 @@ extension Explainer {
   /// A replica is not where the others are: it has left, or has not come after.
   mutating func whyElsewhere(_ own: Replica, from working: View? = nil) -> Reason {
     if world.isCrashed(own.id) { return down(own.id) }
+    if let reason = whyInEarlierEpoch(own) { return reason }
     let wanted = max(own.view, working ?? own.view)
     let primary = replica(world.settings(of: wanted).primary(of: wanted))
     if primary.view == wanted, primary.isActive, primary.id != own.id,

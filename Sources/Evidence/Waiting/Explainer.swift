@@ -28,12 +28,16 @@ struct Explainer {
     alarms = world.alarms
   }
 
-  func replica(_ id: ReplicaID) -> Replica { world.replicas[id.index] }
+  /// For the PBFT explanations only, which `progress` and `whyNot` choose by protocol.
+  func replica(_ id: ReplicaID) -> Replica {
+    guard let replica = world.pbft(id) else { preconditionFailure("\(id) is not a PBFT replica") }
+    return replica
+  }
 
   /// The replicas that are not down.
   var running: [Replica] { members.filter { !world.isCrashed($0.id) } }
   /// The replicas that decide now.
-  var members: [Replica] { world.replicas.filter { world.members.contains($0.id) } }
+  var members: [Replica] { world.pbftReplicas.filter { world.members.contains($0.id) } }
 
   // MARK: Messages
 
@@ -120,8 +124,7 @@ struct Explainer {
 
   /// What the recipient would say against the message, found out by giving it to a copy.
   private func refusal(of message: Message, _ from: Principal, _ to: Principal) -> Finding? {
-    guard case .replica(let recipient) = to else { return nil }
-    var copy = replica(recipient)
+    guard case .replica(let recipient) = to, var copy = world.pbft(recipient) else { return nil }
     var effects: [Effect] = []
     let finding = copy.receive(message, over: from, into: &effects)
     return finding.verdict == .refused ? finding : nil
@@ -132,7 +135,10 @@ struct Explainer {
     let name: TimerName = if case .client = asker { .retry } else { .resend }
     let kind: Message.Kind = if case .client = asker { .request } else { .status }
     if case .replica(let replica) = asker, world.isCrashed(replica) { return down(replica) }
-    if let fault = fault(kind, asker, asked) { return fault }
+    // Only PBFT has STATUS.
+    if kind == .request || world.supports(.certificates), let fault = fault(kind, asker, asked) {
+      return fault
+    }
     if let held = inFlight.first(where: {
       $0.from == asker && $0.to == asked && $0.message.kind == kind
     }) {
@@ -164,6 +170,7 @@ struct Explainer {
     let owner = Principal.replica(id)
     let own = replica(id)
     if world.isCrashed(id) { return down(id) }
+    if let reason = whyInEarlierEpoch(own) { return reason }
     if world.rulesOff.contains(.timeout) { return off(.timeout) }
     if let timer = timer(owner, .viewChange) { return timer }
     var rest = TimerState.Rest.unset

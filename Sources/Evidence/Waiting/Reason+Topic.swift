@@ -18,6 +18,8 @@ extension Reason {
     case down, recovering, misbehaves, timer, next, nothingRequested, ruleOff, apart, split
     case primaryRunsNoTimer, nothingWaits, nothingProposed, fetchesState, fewViewChanges, unset
     case unaware
+    case epochUnknown, epochEnds, hasLeft, election, primaryRecovers, primarySteppedDown,
+      earlierRequestMissing
 
     /// When a chain has a link of this kind, in one plain sentence.
     public var sentence: String {
@@ -45,6 +47,15 @@ extension Reason {
       case .elsewhere: "A replica is in another view, or on its way to one."
       case .awaitsNewView: "A replica waits for the NEW-VIEW of the new primary."
       case .fewActive: "Fewer replicas work in the view than a quorum needs."
+      case .epochUnknown: "A replica or a client lacks the proof of the current epoch."
+      case .epochEnds: "The next epoch waits until the last checkpoint of this one is stable."
+      case .hasLeft: "A replica has left the cluster and executes nothing more."
+      case .election: "A future leader holds too few DO-VIEW-CHANGEs or PROMISEs."
+      case .primaryRecovers:
+        "The primary of VR has lost its disk and can recover only in a later view."
+      case .primarySteppedDown: "The owner of the highest ballot no longer leads."
+      case .earlierRequestMissing:
+        "No view-change timer runs on a request whose predecessor has not arrived."
       case .inFlight: "A message is on its way."
       case .held: "A message is held."
       case .heldOnLink: "A link holds every message."
@@ -101,6 +112,12 @@ extension Reason.Fact {
     case .elsewhere: .elsewhere
     case .awaitsNewView: .awaitsNewView
     case .fewActive: .fewActive
+    case .election: .election
+    case .epochUnknown: .epochUnknown
+    case .epochEnds: .epochEnds
+    case .hasLeft: .hasLeft
+    case .primary(_, _, .recovering): .primaryRecovers
+    case .primary(_, _, .steppedDown): .primarySteppedDown
     case .message(_, _, _, let trace): trace.topic
     case .down: .down
     case .recovering: .recovering
@@ -136,6 +153,7 @@ extension Reason.Idleness {
     case .rests(.leads): .primaryRunsNoTimer
     case .rests(.nothingWaits): .nothingWaits
     case .rests(.nothingProposed): .nothingProposed
+    case .rests(.earlierRequestMissing): .earlierRequestMissing
     case .rests(.transfers): .fetchesState
     case .rests(.fewViewChanges): .fewViewChanges
     case .rests(.unset): .unset

@@ -90,6 +90,15 @@ public struct Reason: Hashable, Sendable {
     /// Too few replicas work in the view.
     case fewActive(View, have: Int, need: Int)
 
+    /// A future leader of VR or Multi-Paxos holds too few DO-VIEW-CHANGEs or PROMISEs.
+    case election(Message.Kind, View, at: ReplicaID, have: Int, need: Int)
+    // Reconfiguration
+    /// A replica or a client lacks the proof of this epoch.
+    case epochUnknown(Principal, epoch: Int)
+    /// An epoch ends at this checkpoint, which is not stable at the replica.
+    case epochEnds(ReplicaID, epoch: Int, at: SequenceNumber)
+    /// The replica has entered this epoch, and is not one of its members.
+    case hasLeft(ReplicaID, epoch: Int)
     // What lies at the end
     case message(Message.Kind, from: Principal, to: Principal, Trace)
     case down(ReplicaID)
@@ -116,6 +125,10 @@ public struct Reason: Hashable, Sendable {
     case misbehaves(Misbehaviour.Order)
     /// It is in this view, or is changing to it.
     case elsewhere(View, isActive: Bool)
+    /// It has lost its disk, and recovery needs the primary's log (VRR 4.3).
+    case recovering
+    /// It has restarted or heard of a higher ballot, and leads no more (PMS 2.5).
+    case steppedDown
   }
 
   /// What is the matter with a message that is missed: with its copy, or with the link that it needs.
@@ -151,8 +164,8 @@ extension World {
       var explainer = Explainer(self)
       return Waiting(
         request: request,
-        reason: hasGuests
-          ? explainer.whyUnanswered(request) : explainer.whyWaits(request, client))
+        reason: supports(.certificates)
+          ? explainer.whyWaits(request, client) : explainer.whyUnanswered(request))
     }
   }
 
@@ -163,7 +176,7 @@ extension World {
   ) -> Reason? {
     guard n > .zero, replica.index < machines.count else { return nil }
     var explainer = Explainer(self)
-    if hasGuests { return explainer.whyBehind(milestone, n, replica) }
+    if !supports(.certificates) { return explainer.whyBehind(milestone, n, replica) }
     guard let reason = explainer.whyNot(milestone, n, replica) else { return nil }
     let blamed = milestone == .prePrepared ? nil : explainer.blamingLinks(reason)
     return explainer.completed(blamed ?? reason)

@@ -23,7 +23,7 @@ package struct SecondCopy: Hashable, Sendable {
 extension World {
   /// The second copies that have come farther with a request than the first.
   package func secondCopies(with request: Request) -> [SecondCopy] {
-    replicas.compactMap { first in
+    pbftReplicas.compactMap { first in
       guard let second = twin(of: first.id) else { return nil }
       let progress = progress(of: request, at: second)
       guard progress > self.progress(of: request, at: first) else { return nil }
@@ -52,7 +52,7 @@ extension World {
     let slot = own.log.slots.last {
       $0.prePrepare != nil && $0.batch?.requests.contains(request) == true
     }
-    if let slot { return .reached(slot.phase(in: settings), slot.sequence) }
+    if let slot { return .reached(slot.phase(in: own.settings), slot.sequence) }
     return own.waiting.contains { $0.request == request } ? .received : .none
   }
 }

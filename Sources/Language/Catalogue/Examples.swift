@@ -36,7 +36,10 @@ package struct Examples: Hashable, Sendable {
   /// Takes note of every link of a chain.
   package mutating func note(_ reason: Reason, _ speaker: Speaker) {
     let topic = reason.fact.topic
-    guard speaker.protocol == .pbft || topic == .recovering else {
+    let outsidePBFT: [Reason.Topic] = [
+      .recovering, .election, .primaryRecovers, .primarySteppedDown,
+    ]
+    guard speaker.protocol == .pbft || outsidePBFT.contains(topic) else {
       for cause in reason.causes { note(cause, speaker) }
       return
     }

@@ -2,19 +2,22 @@ internal import PBFT
 internal import Simulation
 
 extension Player {
-  /// What to write in a scenario that failed only because it relies on release 4009fe6.
+  /// What to write in a scenario that failed only because it relies on an earlier release.
   ///
-  /// That release had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
+  /// Release 4009fe6 had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
   /// first group. Each edit is tried, and suggested only if the scenario then passes.
   package func upgradeAdvice() -> [String] {
-    guard script.session == nil, script.configuration.settings.protocol == .pbft else { return [] }
+    guard script.session == nil else { return [] }
     let original: Edit = Edit(script: script)
     let partitioned: Edit? = original.namingClients
-    let edits: [Edit?] = [
+    let forFirstRelease: [Edit?] = [
       original.withoutReconnect, partitioned, partitioned?.withoutReconnect,
       (partitioned?.withoutReconnect ?? partitioned ?? original.withoutReconnect ?? original)
-        .withOldTimers,
+        .following(.first),
     ]
+    let edits: [Edit?] =
+      [original.following(.second)]
+      + (script.configuration.settings.existedInFirstRelease ? forFirstRelease : [])
     for case let edit? in edits {
       var player: Player = Player(
         edit.script, withRules: withRules, limit: history.limit, keepingPast: false)
@@ -44,10 +47,10 @@ private struct Edit {
     return edit
   }
 
-  var withOldTimers: Edit? {
+  func following(_ release: Release) -> Edit? {
     var edit: Edit = self
-    edit.script.configuration.settings.followsFirstRelease = true
-    edit.instructions.append("in the `world` line, add `compat=4009fe6`")
+    edit.script.configuration.settings.compatibility = release
+    edit.instructions.append("in the `world` line, add `compat=\(release.rawValue)`")
     return edit.script.configuration.problem == nil ? edit : nil
   }
 

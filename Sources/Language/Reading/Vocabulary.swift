@@ -23,7 +23,8 @@ package struct Vocabulary: Hashable, Sendable {
   package init(_ configuration: Configuration) {
     self.init(
       replicaCount: configuration.settings.machineCount,
-      clientCount: configuration.clients.count, hasAdministrator: configuration.settings.spare > 0,
+      clientCount: configuration.clients.count,
+      hasAdministrator: configuration.settings.isReconfigurable,
       of: configuration.settings.protocol)
   }
 

@@ -9,7 +9,7 @@ package struct Session: Hashable, Sendable {
   /// The format that this program writes; it reads all earlier ones too.
   package static let version: Int = 2
 
-  /// The line `session 2 "0.1" engine 1 vr`.
+  /// The line `session 2 "0.1" engine 2 vr`.
   package struct Heading: Hashable, Sendable {
     var version: Int = Session.version
     /// The version of the program that wrote it.

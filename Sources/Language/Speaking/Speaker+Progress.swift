@@ -30,6 +30,8 @@ extension Speaker {
     case .notProposed(let primary, _, let n): "primary \(primary) has proposed nothing at \(n)"
     case .viewChanges(let replica, _, isPrimary: true, let have, let need):
       "\(replica) holds \(have) of \(need) VIEW-CHANGEs"
+    case .election(let kind, _, let replica, let have, let need):
+      "\(replica) holds \(have) of \(need) \(kind.rawValue)s"
     default: clause(fact, under: nil)
     }
   }
@@ -58,7 +60,7 @@ extension Speaker {
     return found
   }
 
-  private typealias Clause = (text: String, depth: Int)
+  private typealias Clause = (text: String, depth: Int, isExplained: Bool)
 
   private func add(
     _ reason: Reason, under parent: Reason.Fact?, depth: Int, to found: inout [Clause]
@@ -71,8 +73,10 @@ extension Speaker {
     }
     var text = clause(reason.fact, under: parent) + choice(reason)
     if let remedy = reason.remedy, Self.isWorthSaying(remedy) { text += " (`\(remedy.text)`)" }
-    guard !found.contains(where: { $0.text == text }) else { return }
-    found.append((text, depth))
+    // A link that was only mentioned before is repeated with its causes.
+    guard !found.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
+    else { return }
+    found.append((text, depth, !reason.causes.isEmpty))
     for cause in reason.causes { add(cause, under: reason.fact, depth: depth + 1, to: &found) }
   }
 
@@ -136,6 +140,16 @@ extension Speaker {
     case .nothingRequested: "no client has requested anything more"
     case .ruleOff(let rule): "the rule \(rule.name) is off"
     case .apart(let replica, let peer): "\(peer) talks to the second copy of \(replica) only"
+    case .epochUnknown(.replica(let replica), let epoch):
+      "\(replica) has not heard of epoch \(epoch)"
+    case .epochUnknown(let client, let epoch):
+      "\(client) lacks the proof of epoch \(epoch), and refuses its replies"
+    case .epochEnds(let replica, let epoch, let n):
+      "epoch \(epoch) ends at \(n), whose checkpoint is not stable at \(replica)"
+    case .hasLeft(let replica, let epoch):
+      "\(replica) is not a member of epoch \(epoch), and executes nothing more"
+    case .election(let kind, let view, let replica, let have, let need):
+      "\(leads(replica, view)) and holds \(have) of \(need) \(kind.rawValue)s"
     case .split: "with these links nothing new can be committed"
     case .next(let due): "the next event is at \(seconds(due))"
     case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: view(fact)
@@ -203,9 +217,11 @@ extension Speaker {
   private func trouble(_ trouble: Reason.Trouble) -> String {
     switch trouble {
     case .crashed: "is crashed"
+    case .recovering: "is recovering, which needs the log of another primary"
+    case .steppedDown: "has stepped down"
     case .misbehaves(let misbehaviour): verb(misbehaviour)
     case .elsewhere(let view, let isActive):
-      "is \(isActive ? "in" : "changing to") view \(view.name)"
+      "is \(isActive ? "in" : "changing to") \(viewWord) \(view.name)"
     }
   }
 
@@ -224,6 +240,7 @@ extension Speaker {
     return switch rest {
     case .leads: "it leads, and has heard \(fewer) for a higher view"
     case .nothingWaits: "no request waits there"
+    case .earlierRequestMissing: "an earlier request of the same client has not arrived"
     case .nothingProposed: "nothing that waits there is proposed, and timer-on-request is off"
     case .transfers: "it fetches a state"
     case .fewViewChanges(_, let need): "it starts with \(need) VIEW-CHANGEs"

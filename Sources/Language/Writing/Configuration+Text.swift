@@ -27,7 +27,7 @@ extension Configuration {
     if let idle = settings.idleInterval { words.append("idle=\(idle.text)") }
     if settings.spare > 0 { words.append("spare=\(settings.spare)") }
     words += additions
-    if settings.followsFirstRelease { words.append("compat=4009fe6") }
+    if let release = settings.compatibility { words.append("compat=\(release.rawValue)") }
     if !settings.rulesOff.isEmpty {
       words.append("without=" + settings.rulesOff.rules.map(\.name).joined(separator: ","))
     }
@@ -46,6 +46,7 @@ extension Configuration {
     ]
     if let heartbeat = settings.heartbeat { words.append("heartbeat=\(heartbeat.text)") }
     if timerSpread != 5 { words.append("timer-spread=\(timerSpread)%") }
+    if let release = settings.compatibility { words.append("compat=\(release.rawValue)") }
     // Nothing is signed there, unless a rule says so.
     let off = settings.rulesOff.rules.filter { $0 != .authentic }
     if !off.isEmpty { words.append("without=" + off.map(\.name).joined(separator: ",")) }
@@ -78,9 +79,9 @@ extension Parser {
     var seen: [Token] = []
     while let token = next {
       // It is for old files only, so menus and completion do not offer it.
-      if configuration.settings.protocol == .pbft, take("compat") {
+      if take("compat") {
         try need(sign: "=", "= after compat")
-        configuration.settings.followsFirstRelease = try either("4009fe6", or: "off")
+        configuration.settings.compatibility = try release(having: configuration.settings.protocol)
         continue
       }
       let settingWords = Setting.all(in: configuration.settings.protocol).map(\.word)
@@ -164,6 +165,16 @@ extension Parser {
     if take(one) { return true }
     if take(other) { return false }
     throw unexpected("\(one) or \(other)", among: [one, other])
+  }
+
+  /// The value of `compat=`; release 4009fe6 had only PBFT.
+  private mutating func release(having known: ReplicationProtocol) throws(LanguageError) -> Release?
+  {
+    let releases: [Release] = known == .pbft ? Release.allCases : [.second]
+    for release in releases where take(release.rawValue) { return release }
+    if take("off") { return nil }
+    let names: [String] = releases.map(\.rawValue)
+    throw unexpected(names.joined(separator: ", ") + " or off", among: names + ["off"])
   }
 
   private mutating func primaries(seed: UInt64) throws(LanguageError) -> Primaries {

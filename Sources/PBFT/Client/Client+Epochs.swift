@@ -2,7 +2,9 @@
 extension Client {
   /// Somebody replies from a later epoch: it has the proof of it.
   mutating func askForEpoch(of reply: Reply, _ effects: inout [Effect]) {
-    guard reply.view.epoch > max(view.epoch, wantedEpoch) else { return }
+    // The first to reply may be Byzantine and never answer, so a client that keeps waiting asks each.
+    let asksEach: Bool = retries > 1 && !settings.followsEarlierRelease
+    guard reply.view.epoch > max(view.epoch, asksEach ? 0 : wantedEpoch) else { return }
     wantedEpoch = reply.view.epoch
     let question = Epoch(view.epoch, proofs: [], sender: .client(id), by: signer)
     effects.append(.send(.epoch(question), to: .replica(reply.replica)))

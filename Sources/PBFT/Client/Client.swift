@@ -93,7 +93,8 @@ public struct Client: Hashable, Sendable {
   public mutating func receive(_ message: Message, into effects: inout [Effect]) -> Finding {
     switch message {
     case .reply(let reply): receive(reply, &effects)
-    case .epoch(let epoch): receive(epoch, &effects)
+    case .epoch(let epoch):
+      message.isOfAuthor || isOff(.authentic) ? receive(epoch, &effects) : .refused(.authentic)
     default: .refused(.replyCurrent)
     }
   }

@@ -9,7 +9,11 @@ extension Replica: Fingerprintable {
     fingerprint.combine(viewChanges, newView, future, transfer)
     fingerprint.combine(viewChangeTimer, resendToken, idleToken, lastToken)
     fingerprint.combine(resendMark, isBehind, periodsInVain)
-    if aheadOfWindow != 0, !fingerprint.usesFirstLayout { fingerprint.combine(Int(aheadOfWindow)) }
+    if epochState.aheadOfWindow != 0, !fingerprint.usesFirstLayout {
+      fingerprint.combine(Int(epochState.aheadOfWindow))
+    }
+    if hasAskedForHelp { fingerprint.combine("asked") }
+    if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successors) }
   }

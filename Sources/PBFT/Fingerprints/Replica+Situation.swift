@@ -9,7 +9,7 @@ extension Replica {
     var bits = Fingerprint()
     bits.combine(id, settings, view, enteredView)
     bits.combine(lastExecuted, lastAssigned, log.low, log.window)
-    bits.combine(state, waiting, Int(aheadOfWindow))
+    bits.combine(state, waiting, Int(epochState.aheadOfWindow))
     bits.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
     // Progress since the resend timer was set makes an end of what was in vain.
     bits.combine(hasProgressed ? 0 : periodsInVain)
@@ -24,6 +24,8 @@ extension Replica {
     if let transfer { bits.combine(transfer) }
     if let newView { bits.combine(newView.situation) }
     if !epochProofs.isEmpty { bits.combine(epochProofs.count, successors) }
+    if hasAskedForHelp { bits.combine(true) }
+    if !epochState.deferredProofs.isEmpty { bits.combine(epochState.deferredProofs) }
     var sum = bits.bits
     for place in log.slots.indices {
       sum &+= Slot.situation(at: place, in: log.slots)

@@ -27,12 +27,18 @@ extension Replica {
       log.slots.last { $0.prePrepare != nil }?.sequence ?? low)
     resumeWaiting()
     // A checkpoint below which it has not executed everything is fetched, as it was before the crash.
-    if lastExecuted < low, let digest = stable.digest {
+    // So is one that differs from its own state.
+    if lastExecuted < low || holdsWrongState, let digest = stable.digest {
       let others = stable.checkpoints.map(\.replica).filter { $0 != id }
       if !others.isEmpty, !isOff(.stateTransfer) {
         transfer = Transfer(sequence: low, digest: digest, sources: others, attempt: 0)
       }
     }
+  }
+
+  private var holdsWrongState: Bool {
+    !settings.followsEarlierRelease
+      && ownCheckpoints.contains { $0.sequence == low && $0.digest != stable.digest }
   }
 
   /// The last state written, and on it everything executed since, in order.

@@ -186,7 +186,8 @@ public struct StableStorage: Hashable, Sendable {
       stable = proof
       truncate()
     case .epoch(let proof):
-      epochs.append(proof)
+      // Both copies of a twin write to one disk.
+      if epochs.last?.members.epoch ?? 0 < proof.members.epoch { epochs.append(proof) }
       // Without the rules of handing over the proof comes later than votes of the epoch.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)

@@ -4,7 +4,7 @@ extension Replica {
   @inline(__always)
   var isSomethingMissing: Bool {
     guard isMember else { return !successors.isNil }
-    if !isActive || !transfer.isNil || isBehind || !waiting.isEmpty || !future.isEmpty {
+    if !isActive || !transfer.isNil || isBehind || waitsForRequests || !future.isEmpty {
       return true
     }
     if let last = ownCheckpoints.last, last.sequence > low { return true }
@@ -60,6 +60,7 @@ extension Replica {
       effects.observe(.held(.notYet(.resend, values)))
       // A user who fires it by hand wants its STATUS sent: others may know more.
       if token == Self.forcedToken, !settings.followsFirstRelease {
+        noteAsking()
         effects.append(.broadcast(.status(status)))
       }
       return
@@ -73,6 +74,12 @@ extension Replica {
     guard isMember else { return callSuccessors(&effects) }
     isBehind = false
     periodsInVain += 1
+    noteAsking()
+    if !epochState.deferredProofs.isEmpty {
+      let before: Int = view.epoch
+      _ = follow(epochState.deferredProofs, &effects)
+      if view.epoch > before { return }
+    }
     // The VIEW-CHANGE is sent again until a NEW-VIEW for this view or a higher one has been processed.
     if !isActive, let own = viewChanges.first(where: { $0.replica == id }) {
       effects.append(.broadcast(.viewChange(own)))
@@ -101,14 +108,15 @@ extension Replica {
       return
     }
     effects.observe(.held(.accepted(.reconnect, values)))
+    noteAsking()
     effects.append(.send(.status(status), to: .replica(other)))
   }
 
   /// Others speak of numbers above H: f + 1 of them, and one is correct, so this replica has been left behind.
   mutating func learnAhead(_ sender: ReplicaID) {
     if settings.followsFirstRelease { return }
-    aheadOfWindow |= 1 << UInt16(sender.index)
-    if aheadOfWindow.nonzeroBitCount >= needs.vouching { isBehind = true }
+    epochState.aheadOfWindow |= 1 << UInt16(sender.index)
+    if epochState.aheadOfWindow.nonzeroBitCount >= needs.vouching { isBehind = true }
   }
 
   /// Where it is and what it lacks.
@@ -134,6 +142,12 @@ extension Replica {
       return .accepted(.statusHelps, Values(.replica, status.replica.index, .have, have))
     }
     let before = effects.count
+    if !settings.members.contains(status.replica), view.epoch > 0, !settings.followsEarlierRelease {
+      // A former member needs no votes; it asks whether this one holds the state.
+      if canServeEpoch { effects.append(.send(epoch, to: to)) }
+      return .accepted(
+        .statusHelps, Values(.replica, status.replica.index, .have, effects.count - before))
+    }
     if status.view < view || (status.view == view && !status.isActive) {
       if isActive {
         if let newView { effects.append(.send(.newView(newView), to: to)) }
@@ -202,7 +216,10 @@ extension Replica {
   /// Starts again: every timer is gone, and what was kept for a later view; it says where it is, and goes
   /// on from there.
   mutating func restart(_ effects: inout [Effect]) {
+    noteAsking()
     guard isMember else {
+      resendToken = nil
+      resumeServing()
       // Others may have made it a member meanwhile.
       effects.append(.broadcast(.status(status)))
       return

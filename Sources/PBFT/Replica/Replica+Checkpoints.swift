@@ -13,7 +13,7 @@ extension Replica {
     ownCheckpoints.removeAll { $0.sequence >= checkpoint.sequence }
     ownCheckpoints.append(OwnCheckpoint(message: checkpoint, snapshot: snapshot))
     if checkpoint.sequence > low {
-      checkpoints.removeAll { $0.replica == id && $0.sequence >= checkpoint.sequence }
+      checkpoints.removeAll { [id] in $0.replica == id && $0.sequence >= checkpoint.sequence }
       checkpoints.append(checkpoint)
     }
     // Stable storage: the state that it promises is on the disk before the CHECKPOINT leaves.
@@ -37,6 +37,11 @@ extension Replica {
     }
     guard n > low || isOff(.checkpointNew) else {
       return .nothingNew(.checkpointNew, Values(.n, n.number, .low, low.number))
+    }
+    // Only the epoch that decides on n has a vote on its state (added here).
+    guard checkpoint.epoch == members(at: n).epoch || isOff(.oldVotesVoid) else {
+      return .refused(
+        .sameEpoch, Values(.view, View(0, in: checkpoint.epoch).number, .ownView, view.number))
     }
     for held in checkpoints
     where held.replica == checkpoint.replica && held.sequence == n && !isOff(.oneVote)
@@ -106,7 +111,9 @@ extension Replica {
     guard matching.count >= need else {
       tell(.details, .held(.notYet(.stableCheckpoint, values)), &effects)
       // A quorum says otherwise: the own state is wrong, and is fetched (§4.3).
-      if let other = quorumDigest(at: n), other != own.digest { discard(own, other, &effects) }
+      if let other = quorumDigest(at: n), other != own.digest {
+        repairState(at: n, other, from: nil, &effects)
+      }
       return
     }
     // 2f + 1 matching CHECKPOINTs, the own one among them, are the proof (§4.3).
@@ -147,12 +154,17 @@ extension Replica {
     return nil
   }
 
-  private mutating func discard(
-    _ own: OwnCheckpoint, _ digest: Digest, _ effects: inout [Effect]
+  /// Fetches the state at n again if the own one differs from the quorum's, or rests on one that did (§4.3).
+  mutating func repairState(
+    at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]?, _ effects: inout [Effect]
   ) {
-    ownCheckpoints.removeAll { $0.sequence >= own.sequence }
-    checkpoints.removeAll { $0.replica == id && $0.sequence >= own.sequence }
-    startTransfer(own.sequence, digest, &effects)
+    guard
+      !holdsState(at: n)
+        || ownCheckpoints.contains(where: { $0.sequence == n && $0.digest != digest })
+    else { return }
+    ownCheckpoints.removeAll { $0.sequence >= n }
+    checkpoints.removeAll { [id] in $0.replica == id && $0.sequence >= n }
+    startTransfer(n, digest, from: sources, &effects)
   }
 
   /// Discards the log up to a stable checkpoint and moves h and H (§4.3).
@@ -167,7 +179,7 @@ extension Replica {
     undiscarded = nil
     stable = proof
     log.advance(to: proof.sequence)
-    aheadOfWindow = 0
+    epochState.aheadOfWindow = 0
     checkpoints.removeAll { $0.sequence <= proof.sequence }
     ownCheckpoints.removeAll { $0.sequence < proof.sequence }
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }

@@ -27,6 +27,17 @@ extension Replica {
     _ = state.store.execute(.put(key: "time", value: "\(max(clock, last.next.number))"))
   }
 
+  /// Whether correct replicas have accepted this proposal's clock already, so that its age does not matter.
+  ///
+  /// That is so if it has 2f + 1 COMMITs, or if the NEW-VIEW carried it over.
+  func isClockSettled(of batch: Batch, at n: SequenceNumber) -> Bool {
+    guard !settings.followsEarlierRelease, !isOff(.clockOnce), let slot = log[n] else {
+      return false
+    }
+    if slot.prePrepare?.digest == batch.digest, isTakenOver(slot) { return true }
+    return slot.commitBallots.count { $0.digest == batch.digest } >= needs.quorum
+  }
+
   /// Whether a slot's proposal was taken over with the view: then its clock has been judged once, and it may be committed.
   func isTakenOver(_ slot: Slot) -> Bool {
     newView?.prePrepares.contains {

@@ -7,11 +7,12 @@ extension Replica {
     if let next = pendingMembers {
       let isAtOnce = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       let values = Values(.n, next.since.number, .executed, lastExecuted.number)
-      if next.since <= (isAtOnce ? lastExecuted : low) {
+      // The proof needs the state of the checkpoint, which may still be on its way.
+      if next.since <= lastExecuted, isAtOnce || (next.since <= low && holdsState(at: next.since)) {
         effects.observe(.held(.accepted(.stableHandOver, values)))
         // On its disk before anything that is said in the new epoch.
         prove(next, &effects)
-        begin(next, &effects)
+        begin(next, from: nil, &effects)
         tellEpoch(&effects)
       } else if lastExecuted >= next.since {
         tell(.details, .held(.notYet(.stableHandOver, values)), &effects)
@@ -25,49 +26,67 @@ extension Replica {
     if isOff(.stayUntilTakenOver), successors != nil { halt() }
   }
 
-  /// Begins an epoch in its view 0, whatever it was doing: as a member, or from outside.
-  private mutating func begin(_ next: Membership, _ effects: inout [Effect]) {
-    let hasLeft = isMember && !next.contains(id)
-    voidVotes(above: next.since, &effects)
-    view = View(0, in: next.epoch)
-    enteredView = view
-    isActive = true
-    newView = nil
-    viewChanges.removeAll()
-    timeoutsInVain = 0
+  /// Begins an epoch in its view 0, as a member or from outside.
+  ///
+  /// A member adopts `checkpoint`, the last one of the previous epoch, before it proposes or votes.
+  mutating func begin(_ next: Membership, from checkpoint: StableProof?, _ effects: inout [Effect])
+  {
+    let servesState: Bool = isMember || !successors.isNil
+    let ended: EpochState = epochState
     stopTimer(&effects)
-    // Whoever goes over to the new key has the old one no longer.
+    epochState = EpochState(next, low: low, window: settings.logWindow)
+    carryOver(from: ended, endingAt: next.since, &effects)
     signer = signer.grown(to: next.epoch)
     followEpoch()
-    lastAssigned = max(low, min(lastExecuted, next.since))
     effects.observe(.held(.accepted(.oldKeysErased, Values(.view, view.number))))
     effects.observe(.held(.accepted(.sameEpoch, Values(.view, view.number))))
     effects.observe(.epoch(next))
     guard isMember else {
       for entry in waiting { relay(entry.request, &effects) }
+      // It assigns nothing, but sessions of format 1 have hashed this value.
+      lastAssigned = max(low, min(lastExecuted, next.since))
       waiting.removeAll()
       future.removeAll()
       // It votes no more, and serves the state until the new members hold it.
-      if hasLeft { successors = ReplicaSet() }
+      if servesState { successors = ReplicaSet() }
       return
     }
-    successors = nil
+    if settings.followsEarlierRelease {
+      // Release 07f9d94 sent its FETCH last. That order is safe once no message names an old number.
+      future.removeAll { $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since }
+    } else if let checkpoint {
+      adopt(checkpoint, &effects)
+    }
     resumeRequests(&effects)
     judgeFuture(&effects)
     propose(&effects)
+    if settings.followsEarlierRelease, let checkpoint { adopt(checkpoint, &effects) }
+    // A question from an earlier epoch is answered with the proof alone, so it asks again.
+    if hasAskedForHelp { effects.append(.broadcast(.status(status))) }
   }
 
-  /// What the old members have voted for above the last checkpoint of their epoch counts for nothing, however complete it
-  /// is: its requests wait again.
+  /// Requests that were proposed above the end of an epoch wait again; their votes are void.
   ///
-  /// Nobody has executed any of it: everything is executed in order, and so after the change.
-  private mutating func voidVotes(above n: SequenceNumber, _ effects: inout [Effect]) {
-    guard !isOff(.oldVotesVoid), !isOff(.changeAtCheckpoint) else { return }
-    let void = log.slots.filter { $0.sequence > n }
-    for slot in void { for request in slot.batch?.requests ?? [] { takeIn(request) } }
-    effects.observe(
-      .held(.accepted(.oldVotesVoid, Values(.n, n.number, .have, void.count))))
-    log.slots.removeAll { $0.sequence > n }
+  /// Nobody has executed them, because execution is in order. Open slots survive only where a rule is off.
+  private mutating func carryOver(
+    from ended: EpochState, endingAt end: SequenceNumber, _ effects: inout [Effect]
+  ) {
+    if isOff(.stableHandOver) || isOff(.changeAtCheckpoint) || settings.followsEarlierRelease {
+      // The last checkpoint may still have to become stable.
+      checkpoints = ended.checkpoints.filter { $0.sequence <= end }
+      log.slots = ended.log.slots.filter {
+        $0.sequence <= min(end, lastExecuted) && $0.announced == .committed
+      }
+    }
+    let above: [Slot] = ended.log.slots.filter { $0.sequence > end }
+    guard !isOff(.oldVotesVoid), !isOff(.changeAtCheckpoint) else { return log.slots += above }
+    for slot in above { for request in slot.batch?.requests ?? [] { takeIn(request) } }
+    effects.observe(.held(.accepted(.oldVotesVoid, Values(.n, end.number, .have, above.count))))
+  }
+
+  /// Whether it has reached the state at n, and is not replacing that state.
+  func holdsState(at n: SequenceNumber) -> Bool {
+    lastExecuted >= n && (transfer.map { $0.sequence > n } ?? true)
   }
 
   /// Makes the proof of an epoch, if the checkpoint before it is stable here; returns whether it is.
@@ -83,106 +102,8 @@ extension Replica {
     return true
   }
 
-  private mutating func keep(_ proof: EpochProof, _ effects: inout [Effect]) {
+  mutating func keep(_ proof: EpochProof, _ effects: inout [Effect]) {
     epochProofs.append(proof)
     if tells.contains(.writes) { effects.append(.write(.epoch(proof))) }
-  }
-
-  /// Where it is, with the proofs.
-  private var epoch: Message {
-    .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
-  }
-
-  /// It has the state that the epoch begins with: from now on others can rely on it.
-  func tellEpoch(_ effects: inout [Effect]) {
-    guard epochProofs.count == view.epoch, lastExecuted >= settings.members.since else { return }
-    effects.append(.broadcast(epoch))
-  }
-
-  /// Somebody is in another epoch: who is behind gets the proofs, who is ahead is asked for them.
-  ///
-  /// Returns how many messages that takes.
-  mutating func meet(_ number: Int, of other: Principal, _ effects: inout [Effect]) -> Int {
-    guard number > view.epoch || epochProofs.count == view.epoch else { return 0 }
-    effects.append(.send(epoch, to: other))
-    return 1
-  }
-
-  mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> Finding {
-    if message.number < view.epoch {
-      let have = meet(message.number, of: message.sender, &effects)
-      return .accepted(.statusHelps, Values(.have, have))
-    }
-    let before = view.epoch
-    for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
-      if let finding = follow(proof, &effects) { return finding }
-    }
-    if message.number == view.epoch { succeed(message.sender, &effects) }
-    let values = Values(.n, settings.members.since.number, .view, view.number)
-    return view.epoch > before
-      ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
-  }
-
-  /// Goes over to the next epoch by its proof alone; returns why it does not.
-  private mutating func follow(_ proof: EpochProof, _ effects: inout [Effect]) -> Finding? {
-    let earlier = laterMembers.prefix(view.epoch)
-    let have = proof.signers(among: settings.members, after: earlier)
-    let values = Values(
-      .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have, have,
-      .need, needs.stable)
-    guard have >= needs.stable else { return .refused(.epochProof, values) }
-    // A member that can still complete the checkpoint itself does so, unless it has waited for it in vain.
-    guard lastExecuted >= proof.members.since || !isMember || periodsInVain > 0 else {
-      isBehind = true
-      return .kept(.epochProof, values)
-    }
-    let stable = proof.stable(after: earlier)
-    keep(proof, &effects)
-    begin(proof.members, &effects)
-    if isMember { adopt(stable, &effects) }
-    tellEpoch(&effects)
-    return nil
-  }
-
-  // MARK: Leaving
-
-  private mutating func halt() {
-    successors = nil
-    ownCheckpoints.removeAll()
-  }
-
-  /// A member of the new epoch holds the state; with a quorum of them who has left is needed no more.
-  private mutating func succeed(_ sender: Principal, _ effects: inout [Effect]) {
-    guard case .replica(let replica) = sender, var held = successors else { return }
-    if settings.members.contains(replica) { held.insert(replica) }
-    successors = held
-    let values = Values(.have, held.count, .need, needs.quorum)
-    guard settings.members.isQuorum(held) else {
-      tell(.details, .held(.notYet(.stayUntilTakenOver, values)), &effects)
-      return
-    }
-    effects.observe(.held(.accepted(.stayUntilTakenOver, values)))
-    halt()
-  }
-
-  /// Who has left tells the new members again that do not hold the state yet.
-  func callSuccessors(_ effects: inout [Effect]) {
-    guard let successors else { return }
-    for member in settings.members.replicas where !successors.contains(member) {
-      effects.append(.send(epoch, to: .replica(member)))
-    }
-  }
-
-  /// What a machine that is no member makes of a message; nil where it makes of it what members do.
-  mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> Finding? {
-    switch message {
-    case .epoch, .status, .fetch, .data: return nil
-    case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil
-    case .request(let request):
-      // The client does not know yet who the members are.
-      if view.epoch > 0 { _ = meet(0, of: .client(request.client), &effects) }
-    default: break
-    }
-    return .refused(.sameEpoch, Values(.replica, id.index, .view, view.number))
   }
 }

@@ -43,6 +43,10 @@ extension Replica {
   mutating func followEpoch() {
     epochEnd =
       isOff(.oldVotesVoid) ? SequenceNumber(.max) : pendingMembers?.since ?? SequenceNumber(.max)
+    if epochEnd.number < .max {
+      // CHECKPOINTs above the end of an epoch are void, like its other votes there.
+      checkpoints.removeAll { [epochEnd] in $0.sequence > epochEnd }
+    }
     let members = view.epoch == 0 ? settings.founders : laterMembers[view.epoch - 1]
     guard members != settings.members else { return }
     settings.members = members

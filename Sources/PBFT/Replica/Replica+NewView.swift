@@ -126,7 +126,7 @@ extension Replica {
     self.newView = newView
     stopTimer(&effects)
     isBehind = false
-    aheadOfWindow = 0
+    epochState.aheadOfWindow = 0
     for place in log.slots.indices { log.slots[place].leaveView() }
     if tells.contains(.details) {
       for finding in Selection.findings(on: newView.viewChanges, selection, settings.rulesOff) {
@@ -137,6 +137,8 @@ extension Replica {
     effects.observe(
       .view(view, active: true, Observation.Entrance(newView: newView, selection: selection)))
     adopt(selection.stable, &effects)
+    // That checkpoint may have ended the epoch, and this view with it.
+    guard view == newView.view else { return }
     lastAssigned = max(selection.maxS, low)
     for proposal in newView.prePrepares
     where proposal.view == view && admits(proposal.sequence) {
@@ -175,11 +177,15 @@ extension Replica {
     // Whatever else a liar has put into C is neither passed on nor asked for the state.
     let proof =
       isOff(.stableProof) ? proof : proof.withoutPadding(by: members(at: proof.sequence), for: id)
+    let sources: [ReplicaID] = proof.checkpoints.map(\.replica)
+    if lastExecuted >= proof.sequence, !settings.followsEarlierRelease {
+      repairState(at: proof.sequence, digest, from: sources, &effects)
+    } else if lastExecuted >= proof.sequence, let transfer, transfer.sequence <= proof.sequence {
+      self.transfer = nil
+    }
     moveWatermarks(proof, &effects)
     if lastExecuted < proof.sequence {
-      startTransfer(proof.sequence, digest, from: proof.checkpoints.map(\.replica), &effects)
-    } else if let transfer, transfer.sequence <= proof.sequence {
-      self.transfer = nil
+      startTransfer(proof.sequence, digest, from: sources, &effects)
     }
   }
 

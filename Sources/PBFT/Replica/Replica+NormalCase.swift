@@ -32,7 +32,9 @@ extension Replica {
         return .refused(.requestsAuthentic, Values(.client, Int(request.client.number)))
       }
     }
-    if let batch, batch.clock != nil, let finding = judgeClock(in: batch, &effects) {
+    if let batch, batch.clock != nil, !isClockSettled(of: batch, at: n),
+      let finding = judgeClock(in: batch, &effects)
+    {
       return finding
     }
     let place = log.place(of: n)

@@ -81,6 +81,7 @@ extension Replica {
     {
       return
     }
+    if isBeforeFirst(request) { return }
     if isOff(.requestNewest) {
       if waiting.contains(where: { $0.request == request }) { return }
     } else if let index = waiting.firstIndex(where: { compete($0.request, request) }) {

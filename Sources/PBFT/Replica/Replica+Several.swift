@@ -16,9 +16,20 @@ extension Replica {
     let values = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, last.number, .need,
       settings.outstanding)
+    if isBeforeFirst(request) {
+      return .nothingNew(
+        .requestFresh, Values(.timestamp, request.timestamp.number, .lastTimestamp, last.number))
+    }
     guard isWithinReach(request.timestamp, of: last) else { return .refused(.clientWindow, values) }
     tell(.details, .held(.accepted(.clientWindow, values)), &effects)
     return nil
+  }
+
+  /// Timestamps start at 1; where they are executed in order, the turn of a lower one would never come.
+  @inline(__always)
+  func isBeforeFirst(_ request: Request) -> Bool {
+    settings.outstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
+      && !settings.followsEarlierRelease
   }
 
   /// Whether a request may be executed after what has been executed of its client.
@@ -42,9 +53,41 @@ extension Replica {
     return isBeyond || timestamp.number <= most
   }
 
+  /// Whether a correct primary could get a request executed with what this replica holds.
+  ///
+  /// It cannot if an earlier request of the client is neither executed nor waiting.
+  private func isExecutable(_ request: Request) -> Bool {
+    if settings.followsEarlierRelease { return true }
+    var last: Timestamp = state.replies[request.client]?.timestamp ?? Timestamp(0)
+    guard settings.keepsOrder else { return isWithinReach(request.timestamp, of: last) }
+    while last.next < request.timestamp, !isOff(.clientOrder) {
+      last = last.next
+      guard
+        waiting.contains(where: {
+          $0.request.client == request.client && $0.request.timestamp == last
+        })
+      else { return false }
+    }
+    return true
+  }
+
+  /// The oldest waiting request for whose delay the primary can be blamed (§4.4).
+  @inline(__always)
+  var oldestExecutable: Request? {
+    settings.outstanding == 1
+      ? waiting.first?.request : waiting.first { isExecutable($0.request) }?.request
+  }
+
+  /// Whether waiting requests are a reason to send STATUS.
+  ///
+  /// A request behind a gap is one for three periods: others may have executed the missing one.
+  @inline(__always)
+  var waitsForRequests: Bool { !waiting.isEmpty && (periodsInVain < 3 || !oldestExecutable.isNil) }
+
   /// As primary: whether the one before it has a number, so that this one may get one.
   func mayPropose(_ request: Request) -> Bool {
-    guard settings.outstanding > 1, settings.keepsOrder, !isOff(.clientOrder) else { return true }
+    guard settings.outstanding > 1 else { return true }
+    guard settings.keepsOrder, !isOff(.clientOrder) else { return isExecutable(request) }
     let last = state.replies[request.client]?.timestamp ?? Timestamp(0)
     return request.timestamp <= last.next
       || waiting.contains {

@@ -152,7 +152,7 @@ extension Replica {
         return .refused(.requestsAuthentic, Values(.client, Int(request.client.number)))
       }
       // A proposal that has come without its requests is held against the clock with them.
-      if !isOff(.clockNear), !isTakenOver(log.slots[place]),
+      if !isOff(.clockNear), !isTakenOver(log.slots[place]), !isClockSettled(of: batch, at: n),
         let finding = refusalOfClock(in: batch)
       {
         return finding
@@ -221,6 +221,8 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: signer)
     record(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { tellEpoch(&effects) }
+    // The checkpoint that ends the epoch was stable before its state arrived.
+    if epochEnd <= low { handOver(&effects) }
     execute(&effects)
     updateTimer(&effects)
     propose(&effects)

@@ -19,7 +19,7 @@ extension Replica {
   /// Sets the timer on the oldest request that waits, unless it runs or ``rest`` says why it need not (§4.4).
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, rest == nil else { return }
-    guard let oldest = isOff(.timerOnRequest) ? firstProposed : waiting.first?.request else {
+    guard let oldest = isOff(.timerOnRequest) ? firstProposed : oldestExecutable else {
       return startTimerOnChange(&effects)
     }
     startTimer(

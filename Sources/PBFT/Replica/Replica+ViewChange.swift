@@ -20,7 +20,7 @@ extension Replica {
     }
     let viewChange = ViewChange(
       view: w, stable: stable, prepared: prepared, replica: id, by: signer)
-    viewChanges.removeAll { $0.replica == id }
+    viewChanges.removeAll { [id] in $0.replica == id }
     viewChanges.append(viewChange)
     // Stable storage: the view it asks for is on its disk before the VIEW-CHANGE leaves.
     write(.durableView, .viewChange(viewChange), &effects)
@@ -87,7 +87,7 @@ extension Replica {
       for checkpoint in stable.checkpoints
       where checkpoint.isAuthentic(for: id) && checkpoint.sequence == stable.sequence
         && checkpoint.digest == stable.digest
-        && members.contains(checkpoint.replica)
+        && checkpoint.isVote(of: members) && checkpoint.epoch <= view.epoch
       {
         senders.insert(checkpoint.replica)
       }

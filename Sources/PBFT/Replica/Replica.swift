@@ -11,18 +11,10 @@ public struct Replica: Hashable, Sendable {
   /// What it reports about itself, beside its actions.
   public let tells: Tells
 
-  /// *v*: the view it is in, or is changing to.
-  public internal(set) var view = View(0)
-  /// False between its VIEW-CHANGE and the NEW-VIEW.
-  public internal(set) var isActive = true
-  /// The view that it entered last: that of its slots and votes.
-  public internal(set) var enteredView = View(0)
-  /// The log between the watermarks.
-  public internal(set) var log: Log
+  /// The view, the log and all votes: replaced whole when an epoch begins.
+  var epochState: EpochState
   /// The highest number executed, or taken over by state transfer.
   public internal(set) var lastExecuted = SequenceNumber.zero
-  /// As primary: the highest number that has been given away in this view.
-  public internal(set) var lastAssigned = SequenceNumber.zero
   /// The service's state and the last-reply table after `lastExecuted`.
   public internal(set) var state = Snapshot()
   /// The requests received and not executed, in order of receipt, the newest of each client.
@@ -34,19 +26,9 @@ public struct Replica: Hashable, Sendable {
   var undiscarded: StableProof?
   /// Its own checkpoints, from the last stable one on, in order.
   public internal(set) var ownCheckpoints: [OwnCheckpoint] = []
-  /// The CHECKPOINTs received above h, the own ones among them, in order of arrival.
-  public internal(set) var checkpoints: [Checkpoint] = []
 
-  /// The latest valid VIEW-CHANGE of each sender for a view to come, the own one among them, in order of
-  /// arrival.
-  public internal(set) var viewChanges: [ViewChange] = []
-  /// The NEW-VIEW that the current view was entered with; nil in view 0.
-  public internal(set) var newView: NewView?
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var future: [Message] = []
-  /// How many of its view-change timers have run out in a row, with nothing new executed between: the back-off
-  /// counts them (§4.5.2).
-  public internal(set) var timeoutsInVain = 0
   /// The last view in which it executed a new request; release 4009fe6 backs off from there.
   var lastExecutionView: View = View(0)
 
@@ -58,8 +40,6 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var epochProofs: [EpochProof] = []
   /// The last number that the members of now decide on, once others are to follow them.
   var epochEnd = SequenceNumber(.max)
-  /// Of one that has left: the new members that hold the state, until they are a quorum.
-  public internal(set) var successors: ReplicaSet?
   /// What its own clock shows, in milliseconds, where clocks are agreed on: its world moves it on.
   public var clock = 0
   var resendToken: Int?
@@ -67,8 +47,8 @@ public struct Replica: Hashable, Sendable {
   var idleToken: Int?
   var resendMark = ResendMark()
   var isBehind = false
-  /// Bit i: replica i has spoken of a number above H, since h moved last.
-  var aheadOfWindow: UInt16 = 0
+  /// Whether it has ever asked others for what it missed, in a cluster that can be reconfigured.
+  var hasAskedForHelp: Bool = false
   /// How many resend periods have passed without progress.
   var periodsInVain = 0
   var lastToken = 0
@@ -147,7 +127,7 @@ public struct Replica: Hashable, Sendable {
     self.settings = settings
     self.signer = signer
     self.tells = tells
-    log = Log(window: settings.logWindow)
+    epochState = EpochState(settings.founders, low: .zero, window: settings.logWindow)
   }
 
   // What follows, and all else that only reads and is asked at every message, is inlined: to call it the whole replica
@@ -174,7 +154,7 @@ public struct Replica: Hashable, Sendable {
   }
 
   /// Signs with another key of the same owner from now on (the same world under another scheme).
-  public mutating func use(_ signer: Signer) { self.signer = signer.grown(to: view.epoch) }
+  public mutating func use(_ signer: Signer) { self.signer = signer.grown(to: self.signer.epoch) }
 
   /// Takes one event and adds everything that follows from it, in order.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
@@ -232,8 +212,10 @@ public struct Replica: Hashable, Sendable {
           by: .replica(proposal.replica), at: proposal.sequence, proposal.isAuthentic(for: id))
       default: refusal(of: message)
       }
-    if let refusal { return refusal }
-    if !isMember, let finding = receiveOutside(message, &effects) { return finding }
+    if !refusal.isNil || !isMember {
+      askIfOfLaterEpoch(message, &effects)
+      if let finding = refusal ?? receiveOutside(message, &effects) { return finding }
+    }
     switch message {
     case .request(let request): return receive(request, link: link, &effects)
     case .prePrepare(let prePrepare, let batch): return receive(prePrepare, batch, &effects)

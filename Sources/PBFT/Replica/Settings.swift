@@ -16,7 +16,7 @@ public struct Settings: Hashable, Sendable {
   /// How long a client waits for f + 1 replies before it sends to all replicas (§4.1).
   public var clientTimeout: Duration
   /// The rules of the paper that this laboratory has switched off.
-  public var rulesOff: RuleSet { didSet { recount() } }
+  public var rulesOff: RuleSet { didSet { updateThresholds() } }
   /// Which replica leads which view (§4).
   public var primaries: Primaries { didSet { recount() } }
   /// How long a primary proposes nothing before it proposes the null request; nil: it never does.
@@ -32,13 +32,13 @@ public struct Settings: Hashable, Sendable {
   public var keepsOrder = true
   /// How far the primary's clock in a proposal may be from a backup's own; nil where clocks are not agreed on.
   public var clockBound: Duration?
-  /// Whether replicas back off and catch up as in release 4009fe6, so that its sessions replay as saved.
-  package var followsFirstRelease: Bool = false
+  /// The earlier release whose timers and catching up apply, if any.
+  package var compatibility: Release?
   /// How many votes each step takes.
   public private(set) var needs: Thresholds
   /// The members of now: the founders, until the state of a replica names others.
   public internal(set) var members: Membership {
-    didSet { needs = Thresholds(members.cluster, without: rulesOff) }
+    didSet { updateThresholds() }
   }
 
   public init(
@@ -90,6 +90,19 @@ public struct Settings: Hashable, Sendable {
   public var heartbeat: Duration? { `protocol`.isBenign ? idleInterval : nil }
 
   private mutating func recount() { members = founders }
+
+  private mutating func updateThresholds() {
+    needs = Thresholds(members.cluster, without: rulesOff)
+  }
+
+  /// Whether an administrator can change the members.
+  ///
+  /// That takes a spare machine, except in a cluster of 16, which has no room for one and can shrink.
+  public var isReconfigurable: Bool {
+    @inline(__always) get {
+      spare > 0 || (cluster.replicaCount == 16 && `protocol` == .pbft && !followsEarlierRelease)
+    }
+  }
 
   /// Those who begin: every replica of the cluster.
   public var founders: Membership { Membership(cluster, leading: primaries) }

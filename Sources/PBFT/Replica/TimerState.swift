@@ -19,6 +19,8 @@ public enum TimerState: Hashable, Sendable {
     case fewViewChanges(have: Int, need: Need)
     /// Nothing has set it since a rule was switched, or since it ran out while the rule `timeout` was off.
     case unset
+    /// Each waiting request follows one of its client that has not arrived.
+    case earlierRequestMissing
   }
 }
 
@@ -51,6 +53,7 @@ extension Replica {
     if !transfer.isNil { return .transfers }
     if epochEnd.number < .max, lastExecuted < epochEnd, !isOff(.pendingWaits) { return nil }
     if waiting.isEmpty { return .nothingWaits }
+    if settings.outstanding > 1, oldestExecutable.isNil { return .earlierRequestMissing }
     return isOff(.timerOnRequest) && firstProposed == nil ? .nothingProposed : nil
   }
 

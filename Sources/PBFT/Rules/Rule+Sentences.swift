@@ -152,7 +152,7 @@ extension Rule {
     case .clockNear:
       "A backup accepts a PRE-PREPARE only if the primary's clock in it is near its own."
     case .clockOnce:
-      "What a new view proposes again is not held against the clock again: it may be committed already."
+      "A proposal that a new view carries over, or that has 2f + 1 COMMITs, is not checked against the clock again."
     case .repliesOfEpoch: "A client adds up only replies of one epoch, from its members."
     default: benign.sentence
     }

@@ -116,6 +116,7 @@ extension World {
   mutating func deliverToTwin(
     _ envelope: Envelope, _ replica: ReplicaID, _ happenings: inout [Happening]
   ) {
+    moveClockOfTwin(replica)
     guard
       let finding = hasGuests
         ? twins[replica.index]?.guest?.node.receive(
@@ -136,10 +137,32 @@ extension World {
   mutating func fireTwin(_ replica: ReplicaID, _ alarm: Alarm, _ happenings: inout [Happening]) {
     actsAsTwin = true
     happened(.timerFired(alarm.owner, alarm.name), &happenings)
-    let event = Event.timer(alarm.name, token: alarm.token)
+    stepTwin(.timer(alarm.name, token: alarm.token), at: replica, &happenings)
+  }
+
+  /// The second copy, if there is one, takes new settings and acts on them.
+  mutating func updateTwin(of replica: ReplicaID, to own: Settings, _ happenings: inout [Happening])
+  {
+    guard hasTwin(replica), !settings.followsEarlierRelease else { return }
+    actsAsTwin = true
+    moveClockOfTwin(replica)
+    twins[replica.index]?.replica?.use(own, into: &answer)
+    twins[replica.index]?.guest?.node.use(own, into: &answer)
+    carryOut(of: .replica(replica), &happenings)
+    actsAsTwin = false
+  }
+
+  private mutating func moveClockOfTwin(_ replica: ReplicaID) {
+    if !skews.isEmpty, !hasGuests, !settings.followsEarlierRelease { moveClock(of: replica) }
+  }
+
+  /// The second copy handles an event other than a message.
+  mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ happenings: inout [Happening]) {
+    actsAsTwin = true
+    moveClockOfTwin(replica)
     twins[replica.index]?.replica?.step(event, into: &answer)
     twins[replica.index]?.guest?.node.step(event, into: &answer)
-    carryOut(of: alarm.owner, &happenings)
+    carryOut(of: .replica(replica), &happenings)
     actsAsTwin = false
   }
 }

@@ -129,7 +129,9 @@ struct Judge: Equatable, Sendable {
 
   /// A correct replica has executed a request: it may name other members.
   mutating func executed(_ request: Request, at n: SequenceNumber, by replica: ReplicaID) {
-    if settings.spare > 0, !isFaulty(replica) { history.executed(request, at: n, under: settings) }
+    if settings.isReconfigurable, !isFaulty(replica) {
+      history.executed(request, at: n, under: settings)
+    }
   }
 
   /// A correct replica entered a view with this NEW-VIEW.

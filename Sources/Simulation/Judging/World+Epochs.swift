@@ -4,7 +4,7 @@ public import PBFT
 extension World {
   /// Those who are to follow them: a correct member has executed the change, and it has not taken effect.
   public var pendingMembers: Membership? {
-    guard settings.spare > 0, !hasGuests else { return nil }
+    guard settings.isReconfigurable, !hasGuests else { return nil }
     let epoch = members.epoch
     return correct.lazy.compactMap { replicas[$0.index].pendingMembers }
       .first { $0.epoch > epoch }
@@ -21,7 +21,7 @@ extension World {
   }
 
   private func settings(for members: Membership) -> Settings {
-    guard settings.spare > 0, !hasGuests else { return settings }
+    guard settings.isReconfigurable, !hasGuests else { return settings }
     var settings = settings
     settings.adopt(members)
     return settings
@@ -39,7 +39,7 @@ extension World {
 
   /// How many members there were in earlier epochs.
   public var earlierClusters: [Cluster] {
-    settings.spare == 0 ? [] : judge.history.epochs.dropLast().map(\.cluster)
+    !settings.isReconfigurable ? [] : judge.history.epochs.dropLast().map(\.cluster)
   }
 
   /// Whether a machine is a member, or was one and still serves those who follow.
@@ -49,7 +49,7 @@ extension World {
 
   /// The same at an earlier step.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
-    guard settings.spare > 0 else { return true }
+    guard settings.isReconfigurable else { return true }
     let then = judge.history.members(atStep: step)
     return then.epoch == members.epoch ? takesPart(replica) : then.contains(replica)
   }

@@ -69,6 +69,24 @@ extension World {
         }
       }
     }
+    if hasTwins, !settings.followsEarlierRelease { reconnectTwins(since: before, &happenings) }
+  }
+
+  /// The same for second copies, which have links of their own.
+  private mutating func reconnectTwins(since before: Links, _ happenings: inout [Happening]) {
+    for replica in machines where hasTwin(replica) {
+      for peer in machines where peer != replica && talks(.replica(peer), to: replica, isTwin: true)
+      {
+        let both: [Link] = [
+          Link(.replica(replica), .replica(peer), fromTwin: true, toTwin: false),
+          Link(.replica(peer), .replica(replica), fromTwin: false, toTwin: true),
+        ]
+        guard both.contains(where: { before.isDown($0) && !links.isDown($0) }) else { continue }
+        stepTwin(
+          .reconnected(peer, isWhole: !both.contains { links.isDown($0) }), at: replica, &happenings
+        )
+      }
+    }
   }
 
   /// Whether a partition leaves a link alone.
@@ -94,7 +112,10 @@ extension World {
     own.viewChangeTimeout = duration
     if hasGuests {
       guests[replica.index].node.use(own, into: &answer)
-      return carryOut(of: .replica(replica), &happenings)
+      // A crashed replica keeps the setting for its restart, and sets no timer.
+      if isCrashed(replica) { answer.removeAll() }
+      carryOut(of: .replica(replica), &happenings)
+      return updateTwin(of: replica, to: own, &happenings)
     }
     replicas[replica.index].use(own)
     twins[replica.index]?.replica?.use(own)

@@ -6,7 +6,7 @@ extension World {
   mutating func broadcast(
     _ message: Message, from: Principal, _ happenings: inout [Happening]
   ) {
-    guard case .replica(let own) = from, villains == 0, !hasTwins, settings.spare == 0 else {
+    guard case .replica(let own) = from, villains == 0, !hasTwins, !settings.isReconfigurable else {
       for other in listeners(to: message, of: from) where .replica(other) != from {
         send(message, from: from, to: .replica(other), &happenings)
       }
@@ -22,7 +22,7 @@ extension World {
 
   /// Whom a principal sends what is for all: the members that it knows; that an epoch has begun, every machine.
   private func listeners(to message: Message, of from: Principal) -> [ReplicaID] {
-    if settings.spare == 0 || message.kind == .epoch { return machines }
+    if !settings.isReconfigurable || hasGuests || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): acting(replica).settings.members.replicas
     // A client that is answered by nobody it knows asks every machine.

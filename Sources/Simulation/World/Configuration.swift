@@ -36,7 +36,7 @@ public struct Configuration: Hashable, Sendable {
   /// The clients: those asked for, and the administrator where members can change.
   public var clients: [ClientID] {
     (0..<clientCount).map { ClientID($0) }
-      + (settings.spare > 0 ? [.administrator(after: clientCount)] : [])
+      + (settings.isReconfigurable ? [.administrator(after: clientCount)] : [])
   }
 
   /// What makes no sense in it, or nil.

@@ -114,7 +114,7 @@ extension World {
 
   /// What the replicas will make of a change they say themselves, in their replies.
   private func check(_ change: MembersChange) throws(Refusal) {
-    guard settings.spare > 0 else {
+    guard settings.isReconfigurable else {
       throw Refusal(
         "the members of this world never change",
         help: "`world spare=2` begins one with two machines that stand by")

@@ -44,5 +44,6 @@ extension World {
       replicas[index].use(replicas[index].settings, into: &answer)
       carryOut(of: .replica(replicas[index].id), &happenings)
     }
+    for replica in machines { updateTwin(of: replica, to: settings(of: replica), &happenings) }
   }
 }

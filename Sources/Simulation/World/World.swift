@@ -109,7 +109,7 @@ public struct World: Sendable {
       })
     links = Links(
       replicaCount: machines.count, clientCount: clients.count,
-      hasAdministrator: settings.spare > 0)
+      hasAdministrator: settings.isReconfigurable)
     chance = Chance(seed: configuration.seed)
     sharedPast = Shared(Past(configuration, observing: records))
     crashed = Array(repeating: false, count: machines.count)
@@ -242,6 +242,7 @@ public struct World: Sendable {
     }
     for index in twins.indices {
       twins[index]?.replica?.use(configuration.signer(of: .replica(ReplicaID(index))))
+      twins[index]?.guest?.node.use(configuration.signer(of: .replica(ReplicaID(index))))
     }
     for index in clients.indices {
       clients[index].use(configuration.signer(of: .client(clients[index].id)))

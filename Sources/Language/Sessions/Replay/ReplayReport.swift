@@ -1,3 +1,4 @@
+internal import PBFT
 internal import Simulation
 
 /// What a user should know about a session that has been replayed.
@@ -50,9 +51,10 @@ package struct ReplayReport: Sendable {
     } else if let damage = session.damage(isPartial: isPartial) {
       lines.append(damage)
     }
-    if replay.plan.followsFirstRelease {
+    if let release = replay.plan.release {
+      let rules: String = release == .first ? "reconnect is off" : "compat=\(release.rawValue)"
       lines.append(
-        "\(matches ? "" : "probably ")saved by an earlier release, whose rules apply: reconnect is off"
+        "\(matches ? "" : "probably ")saved by an earlier release, whose rules apply: \(rules)"
       )
     }
     lines += skipped.map {

@@ -1,11 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Replays a session in up to three passes, and stops at the first that reaches the end.
+/// Replays a session in up to four passes, and stops at the first that reaches the end.
 ///
 /// 1. Exactly as written.
-/// 2. With the rules of release 4009fe6, if that may have written it. Only the hashes tell that
-///    release from 07f9d94.
+/// 2. With the rules of each earlier release that may have written it. Only the hashes tell them apart.
 /// 3. Tolerating differences, if a changed engine can explain them.
 struct SessionLoader: Sendable {
   /// A pass that stopped, and what it had found.
@@ -71,23 +70,32 @@ struct SessionLoader: Sendable {
     guard replay.plan.toleratesAfter == .max else { throw problem }
     var pass: FailedPass = FailedPass(
       plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
-    if let best, !fitsBetter(firstRelease: pass, than: best) { pass = best }
-    let isFirstPass: Bool = best == nil
+    if let best, !fitsBetter(earlier: pass, than: best) { pass = best }
     best = pass
     guard isChecked(pass.problem.line) else { throw pass.problem }
-    if isFirstPass, mayBeOfFirstRelease { return SessionReplay.Plan(followsFirstRelease: true) }
+    if replay.plan.release == nil, mayBeOfFirstRelease {
+      return SessionReplay.Plan(release: .first)
+    }
+    if replay.plan.release != .second, session.heading.version == 1 {
+      return SessionReplay.Plan(release: .second)
+    }
     guard session.checksum.isIntact || session.lastHeading.engine != engineRevision else {
       throw pass.problem
     }
     return SessionReplay.Plan(
-      followsFirstRelease: pass.plan.followsFirstRelease,
+      release: pass.plan.release,
       toleratesAfter: pass.verifier.lastMatch?.number ?? 0
     )
   }
 
-  /// Whether the rules of 4009fe6 explain the file better than today's, though neither matches it.
-  private func fitsBetter(firstRelease old: FailedPass, than current: FailedPass) -> Bool {
+  /// Whether the rules of an earlier release explain the file better than those tried before, though neither matches it.
+  private func fitsBetter(earlier old: FailedPass, than current: FailedPass) -> Bool {
     if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
+    if old.plan.release == .second {
+      // Only that release wrote format 1 with spare machines.
+      return script.configuration.settings.spare > 0
+        || (old.failedOnHashOnly && !current.failedOnHashOnly)
+    }
     if old.verifier.sawFirstRelease { return true }
     if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
     // Nothing tells the releases apart. 4009fe6 is likelier, since it hashed invariants that were
@@ -103,8 +111,7 @@ struct SessionLoader: Sendable {
   /// Whether release 4009fe6 had this format and these settings.
   private var mayBeOfFirstRelease: Bool {
     let settings: Settings = script.configuration.settings
-    return session.heading.version == 1 && settings.protocol == .pbft && settings.spare == 0
-      && settings.outstanding == 1 && settings.clockBound == nil
+    return session.heading.version == 1 && settings.existedInFirstRelease
       && !settings.rulesOff.contains(.reconnect)
   }
 

@@ -5,15 +5,15 @@ internal import Simulation
 struct SessionReplay: Sendable {
   /// How the lines are replayed; ``SessionLoader`` chooses.
   struct Plan: Sendable {
-    /// Replays as release 4009fe6 did.
-    var followsFirstRelease: Bool = false
+    /// Replays as this earlier release did.
+    var release: Release?
     /// After this line a difference from the saved run is reported, and does not stop the replay.
     var toleratesAfter: Int = .max
 
     func apply(to settings: inout Settings) {
-      guard followsFirstRelease else { return }
-      settings.followsFirstRelease = true
-      settings.rulesOff.insert(.reconnect)
+      guard let release else { return }
+      settings.compatibility = release
+      if release == .first { settings.rulesOff.insert(.reconnect) }
     }
   }
 

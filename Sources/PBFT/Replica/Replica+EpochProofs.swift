@@ -1,0 +1,94 @@
+/// How a replica learns of a later epoch, and proves its own to others (added here).
+extension Replica {
+  /// Where it is, with the proofs.
+  var epoch: Message {
+    .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
+  }
+
+  /// It has the state that the epoch begins with: from now on others can rely on it.
+  func tellEpoch(_ effects: inout [Effect]) {
+    if canServeEpoch { effects.append(.broadcast(epoch)) }
+  }
+
+  /// The next epoch, if it holds its proof and still tries to complete its own.
+  package var provenMembers: Membership? {
+    epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
+  }
+
+  /// Whether it holds the proof of its epoch and the state that the epoch begins with.
+  var canServeEpoch: Bool {
+    epochProofs.count == view.epoch && holdsState(at: settings.members.since)
+  }
+
+  /// Asks the sender of a message of a later epoch for the proof.
+  ///
+  /// Between members of its own epoch STATUS does that. The members that it knows may all be gone.
+  mutating func askIfOfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
+    guard settings.isReconfigurable, !settings.followsEarlierRelease,
+      let number = message.keyEpoch, number > view.epoch, message.isAuthentic(for: id),
+      case .replica(let sender) = message.author, sender != id,
+      !isMember || !settings.members.contains(sender)
+    else { return }
+    _ = meet(number, of: message.author, &effects)
+  }
+
+  /// Notes that it may have missed messages, so that it sends its STATUS in each epoch that it enters.
+  mutating func noteAsking() {
+    if settings.isReconfigurable, !settings.followsEarlierRelease { hasAskedForHelp = true }
+  }
+
+  /// Somebody is in another epoch: who is behind gets the proofs, who is ahead is asked for them.
+  ///
+  /// Returns how many messages that takes.
+  mutating func meet(_ number: Int, of other: Principal, _ effects: inout [Effect]) -> Int {
+    guard number > view.epoch || epochProofs.count == view.epoch else { return 0 }
+    if number > view.epoch { noteAsking() }
+    effects.append(.send(epoch, to: other))
+    return 1
+  }
+
+  mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> Finding {
+    if message.number < view.epoch {
+      let have = meet(message.number, of: message.sender, &effects)
+      return .accepted(.statusHelps, Values(.have, have))
+    }
+    let before = view.epoch
+    if let finding = follow(message.proofs, &effects) { return finding }
+    if message.number == view.epoch { succeed(message.sender, &effects) }
+    let values = Values(.n, settings.members.since.number, .view, view.number)
+    return view.epoch > before
+      ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
+  }
+
+  /// Goes from epoch to epoch by these proofs; returns why it stops before the last.
+  mutating func follow(_ proofs: [EpochProof], _ effects: inout [Effect]) -> Finding? {
+    for proof in proofs where proof.members.epoch == view.epoch + 1 {
+      guard let finding = follow(proof, &effects) else { continue }
+      if finding.verdict == .kept, !settings.followsEarlierRelease {
+        epochState.deferredProofs = proofs
+      }
+      return finding
+    }
+    return nil
+  }
+
+  /// Goes over to the next epoch by its proof alone; returns why it does not.
+  private mutating func follow(_ proof: EpochProof, _ effects: inout [Effect]) -> Finding? {
+    let earlier = laterMembers.prefix(view.epoch)
+    let have = proof.signers(among: settings.members, after: earlier)
+    let values = Values(
+      .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have, have,
+      .need, needs.stable)
+    guard have >= needs.stable else { return .refused(.epochProof, values) }
+    // A member that can still complete the checkpoint itself does so, unless it has waited for it in vain.
+    guard lastExecuted >= proof.members.since || !isMember || periodsInVain > 0 else {
+      isBehind = true
+      return .kept(.epochProof, values)
+    }
+    let stable = proof.stable(after: earlier)
+    keep(proof, &effects)
+    begin(proof.members, from: stable, &effects)
+    tellEpoch(&effects)
+    return nil
+  }
+}

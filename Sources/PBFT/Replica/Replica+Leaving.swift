@@ -1,0 +1,53 @@
+/// What a machine does that is not a member: it serves the state until its successors hold it (added here).
+extension Replica {
+  mutating func halt() {
+    successors = nil
+    ownCheckpoints.removeAll()
+  }
+
+  /// A member of the new epoch holds the state; with a quorum of them who has left is needed no more.
+  mutating func succeed(_ sender: Principal, _ effects: inout [Effect]) {
+    guard case .replica(let replica) = sender, var held = successors else { return }
+    if settings.members.contains(replica) { held.insert(replica) }
+    successors = held
+    let values = Values(.have, held.count, .need, needs.quorum)
+    guard settings.members.isQuorum(held) else {
+      tell(.details, .held(.notYet(.stayUntilTakenOver, values)), &effects)
+      return
+    }
+    effects.observe(.held(.accepted(.stayUntilTakenOver, values)))
+    halt()
+  }
+
+  /// Who has left tells the new members again that do not hold the state yet.
+  func callSuccessors(_ effects: inout [Effect]) {
+    guard let successors else { return }
+    for member in settings.members.replicas where !successors.contains(member) {
+      effects.append(.send(epoch, to: .replica(member)))
+      // A member whose announcement was lost repeats it in answer to STATUS.
+      if !settings.followsEarlierRelease {
+        effects.append(.send(.status(status), to: .replica(member)))
+      }
+    }
+  }
+
+  /// After a restart, a former member finds out again whether its successors hold the state.
+  mutating func resumeServing() {
+    if !settings.followsEarlierRelease, successors.isNil, view.epoch > 0, !ownCheckpoints.isEmpty {
+      successors = ReplicaSet()
+    }
+  }
+
+  /// What a machine that is no member makes of a message; nil where it makes of it what members do.
+  mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> Finding? {
+    switch message {
+    case .epoch, .status, .fetch, .data: return nil
+    case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil
+    case .request(let request):
+      // The client does not know yet who the members are.
+      if view.epoch > 0 { _ = meet(0, of: .client(request.client), &effects) }
+    default: break
+    }
+    return .refused(.sameEpoch, Values(.replica, id.index, .view, view.number))
+  }
+}
