@@ -31,6 +31,9 @@ extension CopySpeaker {
       ? ", but the rule authentic is off" : ", and the rule authentic refuses it"
     let signer =
       message.signedBy.map { "it is \($0)'s key that has signed it" }
+      ?? message.signature.keyOfWrongEpoch.map {
+        "\($0.owner) has erased its key of that epoch and used a later one"
+      }
       ?? "no key verifies it: its bytes were destroyed"
     return Signature(
       isGood: false, claim: "It claims to come from \(author), but \(signer): ",
@@ -53,10 +56,35 @@ extension CopySpeaker {
   /// How messages are signed in this world.
   package var scheme: String {
     if isUnsigned { return "" }
-    return switch world.configuration.scheme {
+    return switch check == nil ? Scheme.ideal : .ed25519 {
     case .ed25519: "(Ed25519, over all fields in their canonical bytes)"
     case .ideal: "(ideal scheme: a mark that only the owner of the key can make)"
     }
+  }
+
+  /// The signature's bytes, the public key and the result of verifying them; empty under the ideal scheme.
+  package var verification: [(label: String, value: String)] {
+    guard let check else { return [] }
+    let key: String =
+      copy.message.keyEpoch.map { world.settings.isReconfigurable ? "key of epoch \($0)" : "key" }
+      ?? "long-term key"
+    return [
+      ("result", "\(check.isValid ? "valid" : "invalid") under \(copy.message.author)'s \(key)"),
+      ("public key", Self.hexadecimal(check.publicKey)),
+      ("signature", Self.hexadecimal(check.signature)),
+    ]
+  }
+
+  private var check: SignatureCheck? {
+    guard !isUnsigned, world.configuration.scheme == .ed25519 else { return nil }
+    return copy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
+  }
+
+  /// In groups of eight bytes, so that a line can break between them.
+  private static func hexadecimal(_ bytes: [UInt8]) -> String {
+    bytes.enumerated().map { index, byte in
+      (index > 0 && index % 8 == 0 ? " " : "") + (byte < 16 ? "0" : "") + String(byte, radix: 16)
+    }.joined()
   }
 
   /// The signatures of the messages that it carries; nil where it carries none.

@@ -38,6 +38,9 @@ extension Scene {
     if let inside = speaker.carriedSignatures {
       part.add([Span(inside.claim, inside.isGood ? .plain : .fault)], after: mark(inside.isGood))
     }
+    for (label, value) in speaker.verification {
+      part.add([Span(value)], after: [Span(label.left(12), .label)])
+    }
     return part
   }
 }

@@ -7,6 +7,22 @@ import Testing
 
 /// What the page Message says is what has happened.
 extension MessagePageTests {
+  @Test(arguments: [("", "valid under R1's key"), ("as R3", "invalid under R3's key")])
+  func `shows the signature, the public key and the result`(claim: String, result: String) throws {
+    var stage = try Stage()
+    stage.model = Model(history: History(Configuration(scheme: .ed25519)))
+    stage.command("forge R1>R2 \(claim) COMMIT v0 n1 null")
+    stage.press(.character("M"))
+    let text = stage.picture(200, 50).text
+    let check = try #require(
+      stage.model.world.inFlight[0].message.signatureCheck(in: KeyDirectory(seed: 1)))
+    #expect(text.told("result \(result)"), "\(text)")
+    for (label, bytes) in [("public key", check.publicKey), ("signature", check.signature)] {
+      let start = bytes.prefix(8).map { String(256 + Int($0), radix: 16).dropFirst() }.joined()
+      #expect(text.told("\(label) \(start)"), "\(text)")
+    }
+  }
+
   @Test(arguments: 1...6) func `what the rows say is what happened`(_ seed: UInt64) throws {
     var random = SplitMix64(seed)
     var stage = try Stage()
