@@ -45,7 +45,7 @@ package struct BenignWalk: Sendable {
   /// Who leads is left alone with some clients: it goes on as if it led.
   private var desertion: Command {
     mutating get {
-      let leader = world.machines.last { world.portrait(of: $0).leads } ?? ReplicaID(0)
+      let leader = world.machines.last { world.summary(of: $0).leads } ?? ReplicaID(0)
       let clients = world.clients.map { Principal.client($0.id) }.filter { _ in dice.chance(50) }
       let others = everybody.filter { $0 != .replica(leader) && !clients.contains($0) }
       return .partition([[.replica(leader)] + clients, others])

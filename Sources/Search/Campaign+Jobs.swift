@@ -11,7 +11,8 @@ extension Campaign {
     from first: UInt64, jobs: Int, until isOver: @escaping (Campaign) -> Bool = { _ in false }
   ) {
     let order = SeedOrder(first, self, isOver)
-    let kind = Campaign(of: `protocol`, rulesOff: rulesOff, changingMembers: changesMembers)
+    let kind = Campaign(
+      of: `protocol`, rulesOff: rulesOff, changingMembers: changesMembers, mixed: isMixed)
     DispatchQueue.concurrentPerform(iterations: jobs) { _ in
       while let seed = order.begin() {
         order.end(Self.outcome(of: seed, like: kind) { order.isNeedless(seed) })

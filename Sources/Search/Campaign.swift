@@ -5,6 +5,8 @@ package struct Campaign: Sendable {
   package let rulesOff: RuleSet
   /// Whether other members take over again and again.
   package let changesMembers: Bool
+  /// Whether optional features are combined, as `soak --mixed` does.
+  package let isMixed: Bool
   /// What the replicas go by.
   package let `protocol`: ReplicationProtocol
   package private(set) var tally = Tally()
@@ -14,11 +16,12 @@ package struct Campaign: Sendable {
   /// A campaign that has not begun, in clusters that do without some rules.
   package init(
     of protocol: ReplicationProtocol = .pbft, rulesOff: RuleSet = [],
-    changingMembers: Bool = false
+    changingMembers: Bool = false, mixed: Bool = false
   ) {
     self.protocol = `protocol`
     self.rulesOff = rulesOff
     changesMembers = changingMembers
+    isMixed = mixed
   }
 
   /// Walks from each of these seeds in turn, until the caller stops it.
@@ -41,7 +44,8 @@ package struct Campaign: Sendable {
     return known.isBenign
       ? BenignWalk.outcome(of: seed, in: known, rulesOff: off, until: isOver)
       : Walk.outcome(
-        of: seed, rulesOff: off, changingMembers: campaign.changesMembers, until: isOver)
+        of: seed, rulesOff: off, changingMembers: campaign.changesMembers, mixed: campaign.isMixed,
+        until: isOver)
   }
 
   mutating func take(_ outcome: Outcome) {

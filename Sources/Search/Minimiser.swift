@@ -61,7 +61,7 @@ package struct Minimiser: Sendable {
   /// Plays these commands in a new world; nil if what went wrong goes well now.
   private mutating func play(_ commands: [Command], until isOver: () -> Bool) -> Trial? {
     plays += 1
-    var trial = Trial(outcome.configuration)
+    var trial = Trial(outcome.configuration, mixed: outcome.isMixed)
     let invariant = outcome.violations.first?.invariant
     for command in commands {
       trial.attempt(command)

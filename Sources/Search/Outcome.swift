@@ -6,6 +6,8 @@ package import Simulation
 package struct Outcome: Hashable, Sendable {
   package let seed: UInt64
   package let configuration: Configuration
+  /// Whether the demands of `soak --mixed` applied.
+  let isMixed: Bool
   /// Everything that was done.
   package let commands: [Command]
   /// How many of the commands came before the faults stopped.
@@ -21,6 +23,7 @@ package struct Outcome: Hashable, Sendable {
 
   init(_ trial: Trial, seed: UInt64) {
     self.seed = seed
+    isMixed = trial.isMixed
     let world = trial.world
     configuration = world.configuration
     commands = trial.commands

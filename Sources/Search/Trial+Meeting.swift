@@ -11,6 +11,19 @@ extension Trial {
     case alone
   }
 
+  /// Whether a Byzantine primary gave it another proposal than the others executed.
+  ///
+  /// PBFT repairs that at the next checkpoint (§4.3), so it has to catch up only once requests resume.
+  private func wasMisled(_ replica: Replica) -> Bool {
+    let n: SequenceNumber = replica.lastExecuted.next
+    guard let accepted = replica.log[n]?.prePrepare, world.isFaulty(accepted.replica) else {
+      return false
+    }
+    return world.correct.contains {
+      world.executed(insteadOf: accepted.digest, at: n, by: $0) != nil
+    }
+  }
+
   /// One replica is cut off while the others go on, and its links come back when nobody waits for anything.
   mutating func part() {
     var dice = Dice(world.configuration.seed)
@@ -36,7 +49,7 @@ extension Trial {
     guard unsettled == nil, !isGivenUp, !world.rulesOff.contains(.resend) else { return }
     let end = world.now + .seconds(60)
     while world.now < end, !world.holds(.idle) {
-      if world.step >= Self.mostSteps || isOver() || !world.violations.isEmpty { return }
+      if world.step >= stepLimit || isOver() || !world.violations.isEmpty { return }
       attempt(.run(.milliseconds(500)))
     }
     let isAtWork = world.clients.contains { $0.outstanding != nil && !world.isFaulty($0.id) }
@@ -52,7 +65,7 @@ extension Trial {
         partings.insert(.alone)
       } else if hasLost(replica.id) {
         partings.insert(.byLoss)
-      } else {
+      } else if !isMixed || !wasMisled(replica) {
         unsettled = Unsettled(
           condition: .and(.executed(executed, nil, .allCorrect), .view(view, .allCorrect)),
           sentence: "\(replica.id) is left behind although every link has come back (\(world))")

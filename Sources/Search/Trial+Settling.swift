@@ -13,7 +13,8 @@ extension Trial {
   /// replica is cut off for a while.
   mutating func recover(until isOver: () -> Bool = { false }) {
     calm()
-    if world.hasGuests { return settleTogether(until: isOver) }
+    if !world.supports(.certificates) { return settleTogether(until: isOver) }
+    if isMixed { return recoverFromMixedFaults(until: isOver) }
     meet(until: isOver)
     settle(until: isOver)
     part()
@@ -39,30 +40,38 @@ extension Trial {
   /// time the others go on.
   package static let mostSteps = 100_000
 
+  /// The same for `soak --mixed`, whose larger clusters need more steps to show that they are stuck.
+  package static let mostMixedSteps: Int = 3_000_000
+
+  var stepLimit: Int { isMixed ? Self.mostMixedSteps : Self.mostSteps }
+
   /// Requests go on coming, until all that waited at the start is done everywhere and the rest is answered.
   ///
   /// It is given up after ``mostSteps``, or when it is told to end; that is asked every half second of its time.
   package mutating func settle(until isOver: () -> Bool = { false }) {
     guard unsettled == nil, world.violations.isEmpty else { return }
-    if world.hasGuests { return settleTogether(until: isOver) }
+    if !world.supports(.certificates) { return settleTogether(until: isOver) }
     let wanted = clients.map { RequestName($0.id, $0.lastTimestamp) }.filter {
       $0.timestamp.number > 0
     }
+    let furthest: SequenceNumber = isMixed ? correct.map(\.lastExecuted).max() ?? .zero : .zero
     let begin = world.now
     let end = begin + bound
     attempt(.load(every: .milliseconds(900)))
-    while world.now < end, world.violations.isEmpty, missing(wanted) != nil {
-      isGivenUp = world.step >= Self.mostSteps || isOver()
+    while world.now < end, world.violations.isEmpty,
+      missing(wanted) ?? lagging(behind: furthest, since: begin) != nil
+    {
+      isGivenUp = world.step >= stepLimit || isOver()
       if isGivenUp { return }
       attempt(.run(.milliseconds(500)))
     }
     // Where an invariant does not hold nothing else counts.
     guard world.violations.isEmpty else { return }
-    unsettled = missing(wanted, since: begin)
+    unsettled = missing(wanted, since: begin) ?? lagging(behind: furthest, since: begin)
     guard unsettled == nil else { return }
     attempt(.load(every: nil))
     while world.now < end, world.violations.isEmpty, waiting != nil {
-      isGivenUp = world.step >= Self.mostSteps || isOver()
+      isGivenUp = world.step >= stepLimit || isOver()
       if isGivenUp { return }
       attempt(.run(.milliseconds(500)))
     }
@@ -86,7 +95,7 @@ extension Trial {
   }
 
   /// The correct replicas; by now nobody is down.
-  var correct: [Replica] { world.correct.map { world.replicas[$0.index] } }
+  var correct: [Replica] { world.correct.compactMap(world.pbft) }
 
   /// The clients whose requests must be answered: those that have never misbehaved.
   private var clients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }
@@ -102,11 +111,10 @@ extension Trial {
   /// The first of these requests that is not answered, or that a correct replica has not executed.
   private func missing(_ wanted: [RequestName], since begin: Instant = .start) -> Unsettled? {
     for name in wanted {
-      let answer = world.clients[name.client.index].accepted
-      guard let answer, answer.timestamp >= name.timestamp else { return late(name, since: begin) }
+      guard world.holds(.accepted(name, result: nil)) else { return late(name, since: begin) }
       for replica in correct {
         let reply = replica.state.replies[name.client]
-        guard let reply, reply.timestamp >= name.timestamp else {
+        guard let reply, reply.hasExecuted(name.timestamp) else {
           let last = correct.map(\.lastExecuted).max() ?? .zero
           return Unsettled(
             condition: .executed(last, nil, .allCorrect),
@@ -115,6 +123,15 @@ extension Trial {
       }
     }
     return nil
+  }
+
+  /// The first correct member that has not executed this sequence number.
+  private func lagging(behind n: SequenceNumber, since begin: Instant) -> Unsettled? {
+    correct.first { $0.lastExecuted < n }.map {
+      Unsettled(
+        condition: .executed(n, nil, .allCorrect),
+        sentence: "\($0.id) has not executed \(n) \(elapsed(since: begin))")
+    }
   }
 
   private func late(_ name: RequestName, since begin: Instant) -> Unsettled {

@@ -22,8 +22,12 @@ package struct Trial: Sendable {
   var robbed: UInt16 = 0
   /// Whether it was ended before it was known if everything is done.
   var isGivenUp = false
+  /// Whether the demands of `soak --mixed` apply.
+  let isMixed: Bool
 
-  package init(_ configuration: Configuration, keepingHappenings: Bool = false) {
+  package init(_ configuration: Configuration, mixed: Bool = false, keepingHappenings: Bool = false)
+  {
+    isMixed = mixed
     world = World(configuration)
     keepsHappenings = keepingHappenings
   }

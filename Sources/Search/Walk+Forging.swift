@@ -30,7 +30,7 @@ extension Walk {
   private func fetching(
     from replica: ReplicaID
   ) -> (id: ReplicaID, wanted: Replica.Transfer)? {
-    for other in world.replicas where other.id != replica {
+    for other in world.pbftReplicas where other.id != replica {
       if let wanted = other.transfer { return (other.id, wanted) }
     }
     return nil
@@ -44,15 +44,16 @@ extension Walk {
       .forge(
         Forgery(
           from: replica, to: .client(name.client),
-          content: .reply(world.replicas[replica.index].view, name, result: "LIE"))))
+          content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
   private mutating func content(of replica: ReplicaID) -> Forgery.Content {
-    let known = world.replicas[replica.index]
+    let known = world.summary(of: replica)
+    let high: Int = known.watermarks?.upperBound.number ?? 0
     let view = View(dice.chance(80) ? known.view.number : dice.number(0...known.view.number + 3))
     let n = SequenceNumber(
       dice.chance(85)
-        ? known.lastExecuted.number + dice.number(0...2) : dice.number(-1...known.high.number + 9))
+        ? known.lastExecuted.number + dice.number(0...2) : dice.number(-1...high + 9))
     switch dice.below(16) {
     case 0..<4: return .prePrepare(view, n, digest())
     case 4..<7: return .prepare(view, n, digest())

@@ -4,7 +4,7 @@ internal import Simulation
 /// The storm: everything at once.
 extension Walk {
   /// What happens in one round.
-  private static let rounds: [Dice.Choice<Deed>] = [
+  static let rounds: [Dice.Choice<Deed>] = [
     .init(22) { $0.request() },
     .init(28) { $0.disturbMessage() },
     .init(12) { $0.disturbLink() },

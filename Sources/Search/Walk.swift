@@ -22,14 +22,15 @@ package struct Walk: Sendable {
   /// A walk that has not begun, in a cluster that does without some rules.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
-    keepingHappenings keepsHappenings: Bool = false
+    mixed isMixed: Bool = false, keepingHappenings keepsHappenings: Bool = false
   ) {
     self.seed = seed
     self.changesMembers = changesMembers
     var dice = Dice(seed)
     var configuration = Self.configuration(seed, rulesOff, &dice)
     if changesMembers { configuration.settings.spare = dice.number(1...4) }
-    trial = Trial(configuration, keepingHappenings: keepsHappenings)
+    if isMixed { Self.mixFeatures(into: &configuration, &dice) }
+    trial = Trial(configuration, mixed: isMixed, keepingHappenings: keepsHappenings)
     let cluster = configuration.settings.cluster
     let faultCount = dice.one(of: [0, 1, 1, 1]) * dice.number(1...cluster.faultsTolerated)
     var others = cluster.replicas
@@ -76,10 +77,10 @@ package struct Walk: Sendable {
 
   /// Walks to the end, or until the caller stops it, and says how it went.
   package static func outcome(
-    of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false,
+    of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
     until isOver: () -> Bool = { false }
   ) -> Outcome {
-    var walk = Walk(seed: seed, rulesOff: rulesOff, changingMembers: changingMembers)
+    var walk = Walk(seed: seed, rulesOff: rulesOff, changingMembers: changingMembers, mixed: mixed)
     walk.finish(until: isOver)
     return walk.outcome
   }
@@ -88,7 +89,7 @@ package struct Walk: Sendable {
   ///
   /// A walk that violates an invariant ends there.
   package mutating func finish(until isOver: () -> Bool = { false }) {
-    rage()
+    if trial.isMixed { injectAimedFaults() } else { rage() }
     guard world.violations.isEmpty else { return }
     trial.recover(until: isOver)
   }

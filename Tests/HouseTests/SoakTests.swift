@@ -19,6 +19,12 @@ import Testing
     #expect(result.output.hasSuffix("expect not violated\n"))
   }
 
+  @Test func `finds a missing rule of reconfiguration with --mixed`() throws {
+    let result = try Program.run("soak --mixed --seconds 60 --without old-votes-void --print")
+    #expect(
+      result.status == 1 && result.output.contains("request admin members"), "\(result.output)")
+  }
+
   @Test func `finds the same, whatever the number of jobs`() throws {
     let outputs = try [1, 3].map { jobs in
       try Program.run("soak --seconds 60 --without committed --print --jobs \(jobs)").output
@@ -38,6 +44,7 @@ import Testing
 
   @Test(arguments: [
     ("--seconds 0", "expected a number from 1"), ("--jobs 0", "expected a number from 1"),
+    ("--mixed --protocol vr", "only PBFT"), ("--mixed --members", "leave --members out"),
     ("--without comited", "unknown rule"),
   ])
   func `a mistake in the arguments exits 2, in one line`(arguments: String, part: String) throws {

@@ -16,7 +16,8 @@ struct Soak: ParsableCommand {
       invariant held and every request was done, 1 when not: the first such world is then cut down to the \
       commands that matter, for as long again at most, and written as a page of the language under a new \
       name. 2 for a mistake in the arguments. What the last worlds would have come to when the time is up is \
-      not known: they are counted as given up, as is one that takes more than \(Trial.mostSteps) steps.
+      not known: they are counted as given up, as is one that takes more than \(Trial.mostSteps) steps \
+      (\(Trial.mostMixedSteps) with --mixed).
       """)
 
   @Option(help: "How long to search, in seconds.")
@@ -43,6 +44,12 @@ struct Soak: ParsableCommand {
   @Flag(help: "Let replicas join and leave all the time.")
   var members = false
 
+  @Flag(
+    help:
+      "Combine reconfiguration, several outstanding requests, clocks and batches, with losses aimed at one replica."
+  )
+  var mixed: Bool = false
+
   @Flag(help: "Print the page of a failing world instead of writing soak-SEED.pbft.")
   var print = false
 
@@ -60,11 +67,17 @@ struct Soak: ParsableCommand {
     if members, known.isBenign {
       throw fail("--members: the members of \(known.name) never change; leave it out")
     }
+    if mixed, known.isBenign || members {
+      throw fail(
+        members
+          ? "--mixed includes reconfiguration; leave --members out"
+          : "--mixed combines features that only PBFT has; leave it or --protocol out")
+    }
     var configuration = Configuration(settings: Settings(of: known))
     try configuration.takeAway(without)
     let rulesOff = configuration.settings.rulesOff
     let start = ContinuousClock.now
-    var campaign = Campaign(of: known, rulesOff: rulesOff, changingMembers: members)
+    var campaign = Campaign(of: known, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
     var progress = Progress()
     campaign.search(from: seed, jobs: jobs) { campaign in
       let elapsed = Bench.seconds(since: start)

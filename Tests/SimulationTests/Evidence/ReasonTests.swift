@@ -1,4 +1,5 @@
 import Evidence
+import Language
 import PBFT
 import Search
 import SeedSupport
@@ -21,6 +22,23 @@ import Testing
       }
     }
     #expect(asked > 0 || Seeds.chosen != nil)
+  }
+
+  @Test func `under reconfiguration there always is a reason, and following it helps`() {
+    var helped = 0
+    for seed in Seeds.part(0, of: 1, outOf: 60) {
+      var world = FaultyCluster.reconfigured.world(seed: seed)
+      _ = examine(world, seed)
+      let wanted = world.clients.compactMap(\.outstanding).filter { !world.isFaulty($0.client) }
+      if !wanted.isEmpty { helped += 1 }
+      let commands = follow(&world, until: wanted)
+      if !isAnswered(wanted, world) {
+        fail(
+          "\(wanted) after \(commands.map(\.text)): \(world) \(world.progress().map(world.speaker.sentence))",
+          seed)
+      }
+    }
+    #expect(helped > 20 || Seeds.chosen != nil)
   }
 
   /// Asks for every request that waits and for every cell of the grid; returns how many reasons there were.

@@ -24,6 +24,15 @@ import Testing
     #expect(tried > 100 || Seeds.chosen != nil)
   }
 
+  @Test(arguments: FaultyCluster.allCases)
+  func `does so under reconfiguration, VR and Multi-Paxos too`(cluster: FaultyCluster) {
+    // With seed 185 two VR replicas recover at once.
+    let tried = (Seeds.part(0, of: 1, outOf: 30) + [185]).reduce(0) {
+      $0 + follow(cluster.world(seed: $1), $1)
+    }
+    #expect(tried > 100 || Seeds.chosen != nil)
+  }
+
   private func follow(_ world: World, _ seed: UInt64) -> Int {
     var tried = 0
     for waiting in world.progress() {
@@ -32,7 +41,7 @@ import Testing
         world.progress().first { RequestName($0.request) == name }?.reason
       }
     }
-    for replica in world.replicas {
+    for replica in world.summaries {
       let n = replica.lastExecuted.next
       guard let reason = world.whyNot(.executed, n, at: replica.id) else { continue }
       let remedies = world.remedies(for: reason, .executed, n, at: replica.id).acts
@@ -48,7 +57,7 @@ import Testing
     _ remedies: [Command], in world: World, _ question: String, _ seed: UInt64,
     ask: (World) -> Reason?
   ) -> Int {
-    let speaker = Speaker(digests: world.letters, cluster: world.cluster)
+    let speaker = Speaker(world)
     let before = ask(world).map(speaker.sentence)
     for remedy in remedies {
       var copy = world

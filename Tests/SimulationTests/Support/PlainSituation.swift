@@ -25,7 +25,7 @@ struct PlainSituation: Hashable {
     var lines = [
       "\(replica.id) \(replica.view) \(replica.isActive) \(replica.enteredView) \(timers)",
       "\(replica.lastExecuted) \(replica.lastAssigned) \(replica.low) \(replica.high)",
-      "\(text(replica.state)) \(replica.waiting.map { text($0) }) \(replica.aheadOfWindow)",
+      "\(text(replica.state)) \(replica.waiting.map { text($0) }) \(replica.epochState.aheadOfWindow)",
       "\(replica.isBehind) \(replica.hasProgressed ? 0 : replica.periodsInVain)",
       "\(text(replica.stable)) \(text(replica.transfer)) \(world.isCrashed(replica.id))",
       "\(replica.settings.rulesOff.rules) \(replica.settings.viewChangeTimeout.microseconds)",

@@ -1,0 +1,29 @@
+import PBFT
+import Search
+import SeedSupport
+import Simulation
+import Testing
+
+/// The first seeds of `soak --mixed`.
+@Suite struct `Random runs with features combined` {
+  @Test(arguments: 0..<2)
+  func `keep every invariant, and all replicas catch up`(part: Int) {
+    var changed: [(settings: Settings, size: Int)] = []
+    for seed in Seeds.part(part, of: 2, outOf: 300) {
+      var walk = Walk(seed: seed, mixed: true)
+      walk.finish()
+      for complaint in walk.outcome.complaints { fail(complaint, seed) }
+      if walk.outcome.tally.givenUp > 0 { fail("given up", seed) }
+      if walk.world.members.epoch > 0 {
+        changed.append((walk.world.settings, walk.world.cluster.replicaCount))
+      }
+    }
+    guard Seeds.chosen == nil else { return }
+    #expect(changed.count { $1 < $0.cluster.replicaCount } > 10)
+    #expect(changed.count { $1 > $0.cluster.replicaCount } > 10)
+    #expect(
+      changed.map(\.settings).contains {
+        $0.clockBound != nil && $0.outstanding > 1 && $0.batchSize > 1
+      })
+  }
+}

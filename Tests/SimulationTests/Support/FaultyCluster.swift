@@ -1,0 +1,19 @@
+import PBFT
+import Search
+import Simulation
+
+/// Random clusters in the middle of their faults, other than PBFT with fixed members.
+enum FaultyCluster: CaseIterable {
+  case reconfigured, vr, paxos
+
+  func world(seed: UInt64) -> World {
+    guard self == .reconfigured else {
+      var walk = BenignWalk(seed: seed, of: self == .vr ? .vr : .paxos)
+      walk.rage()
+      return walk.world
+    }
+    var walk = Walk(seed: seed, mixed: true)
+    walk.injectAimedFaults()
+    return walk.world
+  }
+}
