@@ -13,7 +13,7 @@ import Testing
     "PBFT": ["Replication"],
     "Benign": ["PBFT"],
     "Simulation": ["PBFT", "Benign"],
-    "Evidence": ["PBFT", "Simulation"],
+    "Evidence": ["PBFT", "Benign", "Simulation"],
     "Language": ["PBFT", "Benign", "Simulation", "Evidence"],
     "Search": ["PBFT", "Simulation", "Language", "Dispatch"],
     "Export": ["PBFT", "Simulation", "Language", "Cells"],
@@ -137,8 +137,19 @@ import Testing
     #expect(facts.joined().matches(of: reading).count > 20)
   }
 
+  @Test(arguments: ["Evidence", "Language", "Search", "Export", "Teaching", "Screens", "pbftscope"])
+  func `modules above Simulation read replicas through the checked accessors`(module: String) throws
+  {
+    for file in try House.swiftFiles(in: "Sources/\(module)") {
+      let text = try House.text(of: file)
+      for unchecked in ["replicas[", "world.replicas", ".guests", "hasGuests"] {
+        #expect(!text.contains(unchecked), "\(file): use summary(of:), pbft(_:) or supports(_:)")
+      }
+    }
+  }
+
   @Test func `every section of the paper that the code cites exists`() throws {
-    let sections = ["3", "4", "4.1", "4.2", "4.3", "4.4", "4.5", "4.5.1", "4.5.2"]
+    let sections = ["2", "3", "4", "4.1", "4.2", "4.3", "4.4", "4.5", "4.5.1", "4.5.2"]
     var cited = 0
     for file in try House.swiftFiles(in: "Sources") {
       for match in try House.text(of: file).matches(of: #/§(\d+(?:\.\d+)*)/#) {

@@ -37,7 +37,7 @@ extension Generator {
 
   private mutating func sight() -> Sight {
     pick([
-      .cluster, .ladder, .timeline, .quorums(maybe { $0.sequence() }),
+      .cluster, .ladder, .timeline, .beside, .quorums(maybe { $0.sequence() }),
       .viewChange(maybe { $0.view() }), .message(maybe { $0.message() }),
       .rules(maybe { $0.pick(Rule.allCases) }),
     ])
@@ -46,7 +46,9 @@ extension Generator {
   private mutating func pointer() -> Pointer {
     pick([
       .replica(replica()),
-      .cell(replica(), pick(Milestone.all(in: .pbft)), SequenceNumber(1 + below(20))),
+      .cell(
+        replica(), pick(machines == nil ? Milestone.all(in: .pbft) : Milestone.allCases),
+        SequenceNumber(1 + below(2))),
       .timer(.replica(replica()), .viewChange), .timer(.client(client()), .retry),
       .message(message()), .rule(pick(Rule.allCases)),
     ])
@@ -58,14 +60,15 @@ extension Generator {
   }
 
   private mutating func expression() -> Expression {
-    let n = SequenceNumber(1 + below(20))
+    let n = SequenceNumber(1 + below(machines == nil ? 20 : 2))
+    let votes = VoteKind.allCases.map(\.message) + [.prepareOk, .accepted]
     return pick([
       .whether(condition(depth: 2)),
       .who(.phase(.prepared, n, maybe { $0.digest() }, .replica(ReplicaID(0)))),
       .who(.crashed(ReplicaID(0))),
-      .gauge(Gauge(replica(), pick([.view, .low, .high, .phase(n)]))),
-      .primary(view()), .copies(link(of: .prepare)), .votes(replica(), pick(VoteKind.allCases), n),
-      .lack(replica(), pick(VoteKind.allCases), n), .digest(replica(), n), .proposals(replica()),
+      .gauge(gauge()),
+      .primary(view()), .copies(link(of: .prepare)), .votes(replica(), pick(votes), n),
+      .lack(replica(), pick(votes), n), .digest(replica(), n), .proposals(replica()),
       .size(pick(Expression.ClusterSize.allCases)),
       .stated(
         pick([

@@ -10,7 +10,8 @@ extension Generator {
     switch form {
     case 0: .step
     case 1: .run(duration())
-    case 2: .runUntil(condition(depth: 3), within: maybe { $0.duration() })
+    case 2:
+      .runUntil(condition(depth: 3), within: machines == nil ? maybe { $0.duration() } : duration())
     case 3: .deliver(message())
     case 4: .drop(message())
     case 5: .duplicate(message())
@@ -83,7 +84,7 @@ extension Generator {
   }
 
   /// A replica other than R0.
-  private mutating func replica7() -> ReplicaID { ReplicaID(1 + below(7)) }
+  private mutating func replica7() -> ReplicaID { ReplicaID(1 + below(machines == nil ? 7 : 2)) }
 
   private mutating func equivocation() -> Equivocation {
     let shares = some(3) { generator in

@@ -5,6 +5,8 @@ import Simulation
 /// Makes commands and conditions of every form.
 struct Generator {
   var random: SplitMix64
+  /// With a number of machines, values are small enough to mean something in a short run of that cluster.
+  var machines: Int?
 
   init(seed: UInt64) { random = SplitMix64(seed) }
 
@@ -21,19 +23,21 @@ struct Generator {
     coin() ? make(&self) : nil
   }
 
-  mutating func replica() -> ReplicaID { ReplicaID(below(13)) }
-  mutating func client() -> ClientID { ClientID(below(12)) }
+  mutating func replica() -> ReplicaID { ReplicaID(below(machines ?? 13)) }
+  mutating func client() -> ClientID { ClientID(below(machines == nil ? 12 : 2)) }
   mutating func principal() -> Principal { coin() ? .replica(replica()) : .client(client()) }
   mutating func view() -> View { View(below(5)) }
   mutating func sequence() -> SequenceNumber {
-    SequenceNumber(coin() ? below(20) : 1_000_000_000 - below(5))
+    if machines != nil, below(8) > 0 { return SequenceNumber(below(4)) }
+    return SequenceNumber(coin() ? below(20) : 1_000_000_000 - below(5))
   }
   mutating func duration() -> Duration {
-    Duration(
+    if machines != nil { return .milliseconds(below(300)) }
+    return Duration(
       microseconds: pick([1, 999, 1_000, 1_001, 250_000, 1_500_000, 60_000_000]) * below(99))
   }
   mutating func request() -> RequestName {
-    RequestName(client(), Timestamp(below(100)))
+    RequestName(client(), Timestamp(below(machines == nil ? 100 : 3)))
   }
 
   mutating func text() -> String {
@@ -82,7 +86,9 @@ struct Generator {
   }
 
   mutating func message() -> MessageReference {
-    coin() ? .number(below(1_000)) : .described(link(of: pick(Message.Kind.allCases)))
+    coin()
+      ? .number(below(machines == nil ? 1_000 : 40))
+      : .described(link(of: pick(Message.Kind.allCases)))
   }
 
   mutating func operation() -> Operation {

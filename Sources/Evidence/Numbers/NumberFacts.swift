@@ -55,12 +55,13 @@ package struct NumberFacts: Hashable, Sendable {
 extension World {
   /// What a replica of this world, or a second copy of one, knows of a number.
   package func facts(of n: SequenceNumber, at own: Replica) -> NumberFacts {
-    NumberFacts(n, own.log[n], settings(at: n))
+    // Votes that it holds are of its own epoch, whoever will decide on the number.
+    NumberFacts(n, own.log[n], own.log[n] == nil ? settings(at: n) : own.settings)
   }
 
   /// The numbers that a replica holds anything for, in order.
   package func numbersInUse(at own: Replica) -> [NumberFacts] {
-    own.log.slots.map { NumberFacts($0.sequence, $0, settings(at: $0.sequence)) }.filter(\.isInUse)
+    own.log.slots.map { NumberFacts($0.sequence, $0, own.settings) }.filter(\.isInUse)
   }
 
   /// How many VIEW-CHANGEs a replica holds for the view that it changes to, of how many that it takes.
@@ -71,5 +72,5 @@ extension World {
   }
 
   /// Whether any replica has entered a view by a NEW-VIEW.
-  package var hasChangedView: Bool { replicas.contains { $0.enteredView > View(0) } }
+  package var hasChangedView: Bool { pbftReplicas.contains { $0.enteredView > View(0) } }
 }

@@ -31,8 +31,7 @@ extension QuorumTable {
     let there =
       columns.first { $0.replica == lamp.sender && $0.isTwin == isTwin }
       ?? columns[lamp.sender.index]
-    let sender = world.holder(of: there)
-    if world.isCrashed(sender.id) { return .crashed }
+    guard let sender = world.holder(of: there), !world.isCrashed(sender.id) else { return .crashed }
     if world.misbehaviour(of: sender.id) != nil { return .misbehaves }
     if !world.talks(.replica(sender.id), to: column.replica, isTwin: column.isTwin) {
       return .talksToOtherCopy

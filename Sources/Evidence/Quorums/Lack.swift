@@ -28,21 +28,20 @@ package enum Lack: Hashable, Sendable {
 
 extension World {
   /// The copy of a replica that a column is of.
-  package func holder(of column: QuorumColumn) -> Replica {
-    let first = replicas[column.replica.index]
+  package func holder(of column: QuorumColumn) -> Replica? {
+    let first: Replica? = pbft(column.replica)
     return column.isTwin ? twin(of: column.replica) ?? first : first
   }
 
   /// The view that the replica of a column entered last, and the one that it is in or changes to.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
-    let own = holder(of: column)
-    return [own.view, own.enteredView]
+    return holder(of: column).map { [$0.view, $0.enteredView] } ?? []
   }
 
   /// What the replica of a column lacks of a number.
   package func lack(of n: SequenceNumber, in column: QuorumColumn) -> Lack {
-    let own = holder(of: column)
+    guard let own = holder(of: column) else { return .noMember(members) }
     if let transfer = own.transfer, n <= transfer.sequence, !column.isExecuted {
       return .state(transfer.sequence)
     }

@@ -48,10 +48,10 @@ public struct QuorumTable: Hashable, Sendable {
     self.sequence = sequence
     checkpoint = maker.checkpoint
     // Either copy of a replica has a log of its own, and hears other things.
-    let twins = world.replicas.compactMap { world.twin(of: $0.id) }
+    let twins = world.pbftReplicas.compactMap { world.twin(of: $0.id) }
     let makers = twins.map { QuorumTableMaker(sequence, world, strays, toTwin: $0.id) }
     let columns =
-      world.replicas.map { maker.column($0) } + zip(makers, twins).map { $0.column($1) }
+      world.pbftReplicas.map { maker.column($0) } + zip(makers, twins).map { $0.column($1) }
     self.columns = columns
     let replicas = world.machines
     func block(_ kind: VoteKind) -> QuorumBlock {
@@ -60,7 +60,7 @@ public struct QuorumTable: Hashable, Sendable {
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            lamps: world.replicas.map { maker.lamp(kind, from: sender, at: $0) }
+            lamps: world.pbftReplicas.map { maker.lamp(kind, from: sender, at: $0) }
               + zip(makers, twins).map { $0.lamp(kind, from: sender, at: $1) })
         }.filter { row in row.lamps.contains { $0.state != .unexpected } })
     }
@@ -98,7 +98,7 @@ public struct QuorumTable: Hashable, Sendable {
   /// known of, or else the last that anything is known of.
   public static func mostInteresting(in world: World) -> SequenceNumber {
     let used = numbers(in: world)
-    let correct = world.correct.map { world.replicas[$0.index] }
+    let correct = world.correct.map(world.summary)
     let executed = correct.map(\.lastExecuted).min() ?? .zero
     return used.first { $0 > executed } ?? used.last ?? SequenceNumber(1)
   }
@@ -106,7 +106,7 @@ public struct QuorumTable: Hashable, Sendable {
   /// The numbers that can be asked about: from the lowest h to the highest in any log.
   public static func numbers(in world: World) -> [SequenceNumber] {
     var used: [SequenceNumber] = []
-    for replica in world.replicas + world.replicas.compactMap({ world.twin(of: $0.id) }) {
+    for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
       used.append(max(replica.low, SequenceNumber(1)))
       for slot in replica.log.slots
       where slot.prePrepare != nil || !slot.prepares.isEmpty || !slot.commits.isEmpty

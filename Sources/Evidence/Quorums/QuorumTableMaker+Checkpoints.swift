@@ -21,7 +21,7 @@ extension QuorumTableMaker {
     }
     let mine = ownCheckpoint(of: own)
     guard let vote = votes.first(where: { $0.digest == mine }) ?? votes.last else {
-      let sender = world.replicas[lamp.sender.index]
+      let sender = world.summary(of: lamp.sender)
       lamp.state = .absent(isSent: sender.lastExecuted >= checkpoint)
       return
     }

@@ -18,7 +18,7 @@ extension QuorumTableMaker {
     }
     var results: [String?] = []
     var lamps: [Lamp] = []
-    for replica in world.replicas {
+    for replica in world.pbftReplicas {
       var lamp = Lamp(.reply, from: replica.id, isOwn: false, .absent(isSent: false))
       let known = replies.filter { $0.to == .client(client.id) && fits($0.message, replica.id) }
       let copy = inFlight.first { $0.to == .client(client.id) && fits($0.message, replica.id) }

@@ -117,7 +117,7 @@ struct QuorumTableMaker {
 
   func column(_ own: Replica) -> QuorumColumn {
     let slot = own.log[sequence]
-    let needs = settings.needs
+    let needs = own.log[sequence] == nil ? settings.needs : own.settings.needs
     let isStable = own.low >= checkpoint
     return QuorumColumn(
       replica: own.id, isMember: settings.members.contains(own.id), isTwin: twin != nil,
@@ -125,7 +125,7 @@ struct QuorumTableMaker {
       isDiscarded: sequence <= own.low, isExecuted: sequence <= own.lastExecuted,
       accepted: slot?.prePrepare?.digest, hasRequests: slot?.batch != nil,
       prepares: QuorumTally(
-        have: slot?.matchingPrepares(in: settings) ?? 0, need: needs.prepares),
+        have: slot?.matchingPrepares(in: own.settings) ?? 0, need: needs.prepares),
       commits: QuorumTally(have: slot?.matchingCommits() ?? 0, need: needs.quorum),
       checkpoints: QuorumTally(have: checkpointVotes(at: own), need: needs.stable),
       isStable: isStable, certificate: slot?.certificate)
@@ -277,7 +277,7 @@ struct QuorumTableMaker {
   var batches: [Batch] {
     var found: [Batch] = []
     func add(_ batch: Batch) { if !found.contains(batch) { found.append(batch) } }
-    for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.replicas) {
+    for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas) {
       if let slot = replica.log[sequence] { for batch in slot.batches { add(batch) } }
     }
     for message in inFlight.map(\.message) + strays.map(\.message) {

@@ -19,7 +19,7 @@ package enum Standing: Hashable, Sendable {
 
 extension ViewStory {
   package func standing(of id: ReplicaID, in world: World) -> Standing {
-    let own = world.replicas[id.index]
+    guard let own = world.pbft(id) else { return .waitsForNewView(nil) }
     let settings = world.settings(of: view)
     if world.isCrashed(id) { return .crashed(since: crashed[id.index]) }
     if own.view > view { return .beyond(own.view, isActive: own.isActive) }
@@ -51,7 +51,7 @@ extension ViewStory {
 
   /// Those whose VIEW-CHANGEs a replica lacks, each with where it is; nil: it has not been sent.
   package func lacks(_ id: ReplicaID, in world: World) -> [(sender: ReplicaID, arrival: Arrival?)] {
-    let own = world.replicas[id.index]
+    guard let own = world.pbft(id) else { return [] }
     let isPrimary = world.settings(of: view).primary(of: view) == id
     return world.settings(of: view).members.replicas.compactMap { sender in
       if sender == id { return nil }
@@ -68,7 +68,7 @@ extension ViewStory {
   /// had been sent.
   package func gathered(in world: World) -> [ViewChange] {
     let primary = world.settings(of: view).primary(of: view)
-    let own = world.replicas[primary.index]
+    guard let own = world.pbft(primary) else { return [] }
     var members: [ViewChange]
     if own.view <= view, !world.isCrashed(primary) {
       members = own.viewChanges.filter { $0.view == view }

@@ -195,7 +195,7 @@ package struct ViewStory: Sendable {
 
   /// VIEW-CHANGEs that never travelled by themselves: a liar's own, and what stands only in a V; and whose is whose.
   private mutating func addUntravelled(_ world: World) {
-    for replica in world.replicas {
+    for replica in world.pbftReplicas {
       guard let asking = asked[replica.id.index] else { continue }
       let own = replica.viewChanges.first { $0.replica == replica.id && $0.view == view }
       let place =

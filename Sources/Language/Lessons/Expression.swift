@@ -1,4 +1,5 @@
-package import Evidence
+internal import Benign
+internal import Evidence
 package import PBFT
 package import Simulation
 
@@ -15,9 +16,9 @@ package enum Expression: Hashable, Sendable {
   /// `copies PREPARE R1>*`: how many copies of such messages have left.
   case copies(LinkPattern)
   /// `R1 has COMMIT 1`: how many of these votes it holds that count.
-  case votes(ReplicaID, VoteKind, SequenceNumber)
+  case votes(ReplicaID, Message.Kind, SequenceNumber)
   /// `R1 lacks COMMIT 1`: how many more it needs.
-  case lack(ReplicaID, VoteKind, SequenceNumber)
+  case lack(ReplicaID, Message.Kind, SequenceNumber)
   /// `R1 request 2`: what it has accepted at a number, by its letter.
   case digest(ReplicaID, SequenceNumber)
   /// `R1 O`: what the NEW-VIEW proposes by which it entered its view.
@@ -65,19 +66,22 @@ extension Expression {
     case .who(let condition):
       try world.resolve(condition)
       return .replicas(world.members.replicas.filter { world.holds(condition.speaking(of: $0)) })
-    case .gauge(let gauge): return Fact(world.value(of: gauge))
-    case .primary(let view): return .replica(world.settings.primary(of: view))
+    case .gauge(let gauge):
+      try world.check(gauge)
+      return Fact(world.value(of: gauge))
+    case .primary(let view): return .replica(world.settings(of: view).primary(of: view))
     case .copies(let pattern): return .number(world.copiesSent(like: pattern))
     case .votes(let replica, let kind, let n):
-      return .number(world.tally(of: kind, n, at: replica).have)
+      return .number(try world.tally(of: kind, n, at: replica).have)
     case .lack(let replica, let kind, let n):
-      let tally = world.tally(of: kind, n, at: replica)
+      let tally = try world.tally(of: kind, n, at: replica)
       return .number(max(tally.need - tally.have, 0))
     case .digest(let replica, let n):
-      let digest = world.facts(of: n, at: world.replicas[replica.index]).digest
+      let digest = world.digest(at: n, of: replica)
       return .digest(digest.map(world.speaker.name) ?? "none")
     case .proposals(let replica):
-      let proposed = world.replicas[replica.index].newView?.prePrepares ?? []
+      try world.require(.certificates)
+      let proposed = world.pbft(replica)?.newView?.prePrepares ?? []
       return .proposals(
         proposed.map { Fact.Proposal($0.sequence, world.speaker.name(of: $0.digest)) })
     case .size(.n): return .number(world.cluster.replicaCount)
@@ -101,9 +105,9 @@ extension World {
 
   /// How many votes of a kind a replica holds that count, of how many that it takes.
   fileprivate func tally(
-    of kind: VoteKind, _ n: SequenceNumber, at replica: ReplicaID
-  ) -> (have: Int, need: Int) {
-    let own = replicas[replica.index]
+    of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID
+  ) throws(Refusal) -> (have: Int, need: Int) {
+    guard let own = pbft(replica) else { return try leadersTally(of: kind, n, at: replica) }
     let facts = facts(of: n, at: own)
     switch kind {
     case .prePrepare: return (facts.prePrepare == nil ? 0 : 1, 1)
@@ -112,7 +116,27 @@ extension World {
     case .checkpoint:
       let tally = checkpointTally(of: n, at: own).tally
       return (tally.have, tally.need)
+    default: throw Refusal("PBFT has no \(kind.rawValue)", help: "ask for PREPARE or COMMIT")
     }
+  }
+
+  /// The same in VR and Multi-Paxos, where only the leader counts votes.
+  private func leadersTally(of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID)
+    throws(Refusal) -> (have: Int, need: Int)
+  {
+    try require(.inspection)
+    let vote: Message.Kind = `protocol` == .vr ? .prepareOk : .accepted
+    guard kind == vote, summary(of: replica).leads else {
+      throw Refusal(
+        "in \(protocolName) only the leader counts votes, and they are \(vote.rawValue)s",
+        help: "ask the leader, as in `R0 has \(vote.rawValue) \(n.number)`")
+    }
+    if let own = viewstamped(replica) { return (own.holders(of: n), settings.needs.prepares) }
+    // The votes for a chosen value are discarded, and no more are needed.
+    return (
+      paxos(replica)?.votes(for: n)?.count ?? 0,
+      hasReached(.chosen, n, at: replica) ? 0 : settings.needs.quorum
+    )
   }
 }
 

@@ -65,7 +65,8 @@ extension Fact {
   package var text: String {
     switch self {
     case .truth(let isTrue): isTrue ? "yes" : "no"
-    case .number(let number): "\(number)"
+    // A ballot, or a view of a later epoch, is written as 1.2; other numbers are unchanged.
+    case .number(let number): View(number).name
     case .replica(let replica): "\(replica)"
     case .replicas(let replicas):
       replicas.isEmpty ? "none" : replicas.map(\.description).joined(separator: " ")
@@ -105,6 +106,9 @@ extension Parser {
       skip()
       return .truth(isTrue)
     case .number:
+      if token.text.contains("."), token.text.first?.isNumber == true {
+        return .number(try view().number)
+      }
       guard let number = naturalNumber(token.text) else { throw wrong(token, kind) }
       skip()
       return .number(number)

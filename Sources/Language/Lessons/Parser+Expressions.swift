@@ -72,12 +72,13 @@ extension Parser {
     return pattern
   }
 
-  private mutating func voteKind() throws(LanguageError) -> VoteKind {
-    let words = VoteKind.allCases.map(\.message.rawValue)
+  private mutating func voteKind() throws(LanguageError) -> Message.Kind {
+    let kinds: [Message.Kind] = VoteKind.allCases.map(\.message) + [.prepareOk, .accepted]
+    let words = kinds.map(\.rawValue)
     let expected = "a kind of vote: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)
     guard
-      let kind = VoteKind.allCases.first(where: { $0.message.rawValue == token.text.uppercased() })
+      let kind = kinds.first(where: { $0.rawValue == token.text.uppercased() })
     else { throw mistake("\(token.shown) is no kind of vote", at: token, expected, among: words) }
     return kind
   }
@@ -94,9 +95,9 @@ extension Expression {
     case .primary(let view): "primary \(view.name)"
     case .copies(let pattern): "copies \(pattern.text)"
     case .votes(let replica, let kind, let n):
-      "\(replica) has \(kind.message.rawValue) \(n.number)"
+      "\(replica) has \(kind.rawValue) \(n.number)"
     case .lack(let replica, let kind, let n):
-      "\(replica) lacks \(kind.message.rawValue) \(n.number)"
+      "\(replica) lacks \(kind.rawValue) \(n.number)"
     case .digest(let replica, let n): "\(replica) request \(n.number)"
     case .proposals(let replica): "\(replica) O"
     case .size(let size): size.rawValue

@@ -68,11 +68,14 @@ extension Pointer {
     switch self {
     case .replica, .rule: return nil
     case .cell(let replica, _, let n):
-      let own = world.replicas[replica.index]
-      guard own.low < n, n <= own.high else {
+      if let watermarks = world.summary(of: replica).watermarks,
+        n <= watermarks.lowerBound || n > watermarks.upperBound
+      {
         return "\(n) lies outside the watermarks of \(replica)"
       }
-      let isInUse = world.replicas.contains { world.facts(of: n, at: $0).isInUse }
+      let isInUse =
+        world.pbftReplicas.contains { world.facts(of: n, at: $0).isInUse }
+        || world.machines.contains { world.logRow(at: n, of: $0) != nil }
       return isInUse ? nil : "no replica holds anything for \(n) now"
     case .timer(let owner, let timer):
       return world.holds(.timer(owner, timer)) ? nil : "this timer does not run"

@@ -28,7 +28,8 @@ extension Gauge.Value {
   /// `3`, `view change`, `prepared`, `"a b"`.
   package var text: String {
     switch self {
-    case .number(let number): "\(number)"
+    // A ballot, or a view of a later epoch, is written as 1.2; other numbers are unchanged.
+    case .number(let number): View(number).name
     case .status(let status): status.rawValue
     case .milestone(let milestone): milestone?.word ?? "not proposed"
     case .text(let text): text.map(written) ?? "nothing"

@@ -6,7 +6,7 @@ package import Simulation
 extension Speaker {
   /// The answer, line by line; a cause stands further in than what it causes.
   package func answer(_ query: Query, in world: World) -> [String] {
-    guard world.protocol != nil else { return [world.refusalForGuests] }
+    guard world.supports(.inspection) else { return [world.refusalForGuests] }
     switch query {
     case .progress:
       let lines = world.progress().flatMap(lines)
@@ -18,9 +18,8 @@ extension Speaker {
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
       guard let reason = world.whyNot(milestone, n, at: replica) else {
         return [
-          world.hasGuests
-            ? "\(replica) has \(milestone.word) \(n)\(holding(n, at: replica, in: world))"
-            : reached(milestone, n, world.replicas[replica.index])
+          world.pbft(replica).map { reached(milestone, n, $0) }
+            ?? "\(replica) has \(milestone.word) \(n)\(holding(n, at: replica, in: world))"
         ]
       }
       let remedies = world.remedies(for: reason, milestone, n, at: replica)

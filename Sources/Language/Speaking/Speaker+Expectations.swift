@@ -25,13 +25,15 @@ extension Speaker {
       let reason = own.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
       return ["\(replica) \(state)"] + reason.map { "  " + $0 }
     case .stable(_, let scope):
-      guard !world.hasGuests, let replica = failing(condition, scope, in: world) else { return [] }
-      let tally = world.nextCheckpoint(at: world.replicas[replica.index])
+      guard let replica = failing(condition, scope, in: world), let own = world.pbft(replica) else {
+        return []
+      }
+      let tally = world.nextCheckpoint(at: own)
       let held = tally.map {
         "; for \($0.sequence.number) it holds \($0.tally.have) of \($0.tally.need) CHECKPOINTs"
       }
       return [
-        "\(replica) has h = \(world.replicas[replica.index].low.number)\(held ?? "")"
+        "\(replica) has h = \(own.low.number)\(held ?? "")"
       ]
     case .value(let key, _, let scope):
       guard let replica = failing(condition, scope, in: world) else { return [] }

@@ -7,7 +7,7 @@ extension Speaker {
   ///
   /// Views, last executed numbers and h never go back (§4.2, §4.3, §4.4), but by a restart with an empty disk.
   package func whyPassed(_ condition: Condition, in world: World) -> String? {
-    if world.hasGuests || world.holds(condition) { return nil }
+    if !world.supports(.inspection) || world.holds(condition) { return nil }
     switch condition {
     case .and(let one, let other):
       return whyPassed(one, in: world) ?? whyPassed(other, in: world)
@@ -20,7 +20,7 @@ extension Speaker {
           switch measure {
           case .executed: (own.lastExecuted.number, "n = \(wanted)")
           case .view, .changing: (own.view.number, "view \(View(wanted).name)")
-          case .stable: (own.low.number, "h = \(wanted)")
+          case .stable: (own.watermarks?.lowerBound.number ?? 0, "h = \(wanted)")
           }
         return now > wanted ? "\(own.id) is past \(place), and does not go back by itself" : nil
       }
@@ -32,14 +32,14 @@ extension Speaker {
 
   /// What is so at the one replica that is meant, or at those of all correct ones that it takes.
   private func passed(
-    _ scope: Scope, in world: World, _ reason: (Replica) -> String?
+    _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
   ) -> String? {
     switch scope {
-    case .replica(let id): return reason(world.replicas[id.index])
+    case .replica(let id): return reason(world.summary(of: id))
     case .allCorrect:
-      return world.correct.compactMap { reason(world.replicas[$0.index]) }.first
+      return world.correct.compactMap { reason(world.summary(of: $0)) }.first
     case .anyCorrect:
-      let reasons = world.correct.map { reason(world.replicas[$0.index]) }
+      let reasons = world.correct.map { reason(world.summary(of: $0)) }
       return reasons.contains(nil) ? nil : reasons.first ?? nil
     }
   }

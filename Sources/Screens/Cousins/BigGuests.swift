@@ -49,7 +49,7 @@ extension Scene {
 
   private func bigGuest(_ id: ReplicaID, _ n: SequenceNumber) -> BigState {
     if world.isCrashed(id) { return BigState(letters: "✗", role: .fault, words: ["CRASHED"]) }
-    let number = world.portrait(of: id).numbers.first { $0.sequence == n }
+    let number = world.logRow(at: n, of: id)
     let name = number?.digest.map(letter) ?? ""
     if n <= world.lastExecuted(of: id) {
       return BigState(letters: "✓", role: .done, words: ["executed \(name)", "executed"])

@@ -17,6 +17,14 @@ extension Scene {
     drawMore(&buffer, place, from: first, of: lines.count)
   }
 
+  /// How many rows of these tables do not fit on the screen.
+  fileprivate func hiddenRows(of all: [Tabulation]) -> Int {
+    let place: Region = strip(Layout(model.size.isEmpty ? leastSize : model.size).body).above.inset(
+      horizontally: 2)
+    return max(
+      0, all.reduce(-1) { $0 + tabulationLines($1, width: place.columns).count + 1 } - place.rows)
+  }
+
   private func tabulationLines(_ told: Tabulation, width: Int) -> [[Span]] {
     [[Span(told.title, Style(.plain, .bold))]] + tableLines(told, width: width)
       + told.remarks.flatMap { [Span($0, .label)].wrapped(width: width) }
@@ -51,5 +59,26 @@ extension Model {
     let held = speaker.heldNumbers(in: world)
     let n = (quorums.sequence ?? speaker.numberInProgress(in: world)).number + distance
     quorums.sequence = n > held.count ? nil : SequenceNumber(max(n, 1))
+    if n > held.count {
+      notice = Notice("no higher sequence number is in use; following the one in progress")
+    } else if n < 1 {
+      notice = Notice(refusal: "1 is the first sequence number")
+    }
+  }
+
+  /// Scrolls the View change tab, or says that it ends here.
+  mutating func scrollSuccession(by distance: Int) {
+    let most: Int = Scene(self).hiddenRows(of: succession)
+    let row: Int = min(tabulationRow, most) + distance
+    if (0...most).contains(row) {
+      tabulationRow = row
+    } else {
+      notice = Notice(refusal: "there is nothing more \(distance < 0 ? "above" : "below")")
+    }
+  }
+
+  mutating func refuseRowDetails() {
+    notice = Notice(
+      refusal: "this key inspects PBFT certificates, and \(world.protocolName) has none")
   }
 }

@@ -36,7 +36,7 @@ extension Scene {
     let sizes = sizes
     // Who the members are must not be missed where that can change.
     let changing =
-      world.settings.spare == 0
+      !world.settings.isReconfigurable
       ? []
       : sizes.map { [$0] + essential + [running] } + sizes.map { [$0] + essential }
         + [[sizes[sizes.count - 1], views.short]]
@@ -54,7 +54,7 @@ extension Scene {
   /// `n=4`; where the members can change, the epoch too, and how many follow from when on; the longest first.
   private var sizes: [String] {
     let size = "n=\(cluster.replicaCount)"
-    guard world.settings.spare > 0 else { return [size] }
+    guard world.settings.isReconfigurable else { return [size] }
     let epoch = world.members.epoch
     guard let next = world.pendingMembers else {
       return ["epoch \(epoch) \(size)", "e\(epoch) \(size)"]

@@ -12,7 +12,7 @@ extension Scene {
   /// What helps is never cut off from what it is for, and what comes by itself goes before it: a crashed
   /// primary need not be restarted where a timer runs.
   var waits: [String] {
-    guard world.protocol != nil else {
+    guard world.supports(.inspection) else {
       let waiting = world.clients.compactMap(\.outstanding).map { "\($0) has no answer yet" }
       return [waiting.isEmpty ? "no client waits for an answer" : waiting.joined(separator: "; ")]
     }

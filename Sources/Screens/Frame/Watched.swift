@@ -77,12 +77,13 @@ extension Scene {
 extension Model {
   /// What can be watched of the focused replica: its numbers, what is in its log, and its keys.
   private var gauges: [Gauge] {
-    let own = world.replicas[replica.index]
+    let own = world.summary(of: replica)
     let phases = world.askedNumbers(at: replica).suffix(20).map {
       Gauge.Quantity.phase(SequenceNumber($0))
     }
     let keys = own.state.store.entries.map(\.key).prefix(20).map { Gauge.Quantity.value(key: $0) }
-    return ([.status, .view, .executed, .low, .high] + phases + keys).map { Gauge(replica, $0) }
+    let watermarks: [Gauge.Quantity] = world.supports(.checkpoints) ? [.low, .high] : []
+    return ([.status, .view, .executed] + watermarks + phases + keys).map { Gauge(replica, $0) }
   }
 
   /// The line that the window begins with: the number that was asked about last, or the first.

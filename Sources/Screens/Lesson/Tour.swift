@@ -71,9 +71,9 @@ extension Model {
   }
 
   private var standing: Tour.Standing {
-    let executed = world.replicas.map(\.lastExecuted).max() ?? .zero
+    let executed = world.pbftReplicas.map(\.lastExecuted).max() ?? .zero
     var reached: [SequenceNumber: Int] = [:]
-    for replica in world.replicas {
+    for replica in world.pbftReplicas {
       for number in world.numbersInUse(at: replica) where number.sequence > executed {
         reached[number.sequence] = max(
           reached[number.sequence] ?? 0, Int(number.phase.rawValue))

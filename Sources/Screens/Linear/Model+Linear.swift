@@ -26,7 +26,7 @@ extension Model {
     let words = line.split(separator: " ").map { $0.lowercased() }
     let rest = line.split(separator: " ").dropFirst().map(String.init)
     var response = Response.none
-    if world.hasGuests, let word = PageWord(words), !world.knows(word) {
+    if let word = PageWord(words), !world.knows(word) {
       say(world.refusalForGuests)
     } else if let word = PageWord(words) {
       (word.answer(&self, rest) ?? ["expected \(word.pattern)"]).forEach(say)
@@ -81,7 +81,7 @@ extension Model {
   /// Of replicas that trust one another only what has happened tells how a number has come so far.
   private func answer(_ query: Query) -> [String] {
     let lines = plainSpeaker.answer(query, in: world)
-    guard world.hasGuests, case .cell(let replica, let milestone, let n) = query,
+    guard !world.supports(.certificates), case .cell(let replica, let milestone, let n) = query,
       replica.index < world.machines.count, world.hasReached(milestone, n, at: replica)
     else { return lines }
     var model = plain

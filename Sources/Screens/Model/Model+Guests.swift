@@ -14,19 +14,18 @@ extension Model {
 extension World {
   /// Whether an action means something for the replicas of this world.
   func knows(_ action: Action) -> Bool {
-    guard hasGuests else { return true }
-    return switch action {
+    switch action {
     case .page(let page): knows(page)
-    // Worked out from the votes and certificates of PBFT.
-    case .gauges, .tour, .compare: false
-    case .why, .state, .faults, .equivocate, .silence, .zoom, .bigger: `protocol` != nil
+    case .tour: supports(.generatedLessons)
+    case .gauges, .compare, .why, .state, .zoom, .bigger: supports(.inspection)
+    case .faults, .equivocate, .silence: supports(.faultInjection)
     default: true
     }
   }
 
   /// Whether what a word of the linear mode asks for is known of the replicas of this world.
-  func knows(_ word: PageWord) -> Bool { !hasGuests || `protocol` != nil || !word.isOfPBFT }
+  func knows(_ word: PageWord) -> Bool { supports(.inspection) || !word.isOfPBFT }
 
   /// Whether a page can show the replicas of this world.
-  func knows(_ page: Page) -> Bool { !hasGuests || `protocol` != nil || !page.entry.isOfPBFT }
+  func knows(_ page: Page) -> Bool { supports(.inspection) || !page.entry.isOfPBFT }
 }

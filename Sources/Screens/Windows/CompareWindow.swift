@@ -92,7 +92,7 @@ extension Scene {
   }
 
   private func highestView(_ summary: BranchSummary) -> String {
-    summary.view.map { "view \($0.name)" } ?? "no views"
+    summary.view.map { "\(speaker.viewWord) \($0.name)" } ?? "no views"
   }
 
   private func verdict(_ summary: BranchSummary) -> String {
@@ -127,7 +127,7 @@ extension Scene {
       if facts.isCrashed { return Span("\(text(glyphs.crashed)) down", .fault) }
       if facts.isFaulty { return Span("\(text(glyphs.faulty)) faulty", .fault) }
       if facts.leads { return Span("\(text(glyphs.primary)) leads", Style(.leader)) }
-      return Span("backup")
+      return Span(world.protocol == .paxos ? "follower" : "backup")
     }
     func view(_ facts: ReplicaFacts) -> String {
       (facts.isActive ? "" : "to ") + "v\(facts.view.name)"
@@ -136,9 +136,12 @@ extension Scene {
       ComparedFact(word(one), word(other), differs: word(one).text != word(other).text),
       ComparedFact(view(one), view(other)),
       ComparedFact("x\(one.executed.number)", "x\(other.executed.number)"),
-      ComparedFact(
-        "h\(one.low.number)-\(one.high.number)", "h\(other.low.number)-\(other.high.number)"),
     ]
+    if world.supports(.checkpoints) {
+      facts.append(
+        ComparedFact(
+          "h\(one.low.number)-\(one.high.number)", "h\(other.low.number)-\(other.high.number)"))
+    }
     // What it has told clients is a part of its state that is not listed.
     if one.state != other.state, one.executed == other.executed, one.values == other.values {
       func name(_ facts: ReplicaFacts) -> String { "state \(facts.state.description.prefix(4))" }
@@ -190,6 +193,9 @@ extension Scene {
     var there = speaker
     there.digests = letters
     let name = number.digest == Batch.null.digest ? "-" : there.name(of: number.digest)
+    guard world.supports(.certificates) else {
+      return "\(n.number)\(name) \(number.isExecuted ? "executed" : number.phase.word)"
+    }
     let missing = text(glyphs.empty)
     let isPrepared = number.phase == .prepared || number.phase == .committed
     return "\(n.number)\(name) " + (isPrepared ? "P" : missing)

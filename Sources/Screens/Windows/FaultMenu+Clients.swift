@@ -6,7 +6,9 @@ extension FaultMenu {
   /// The lines for one client.
   static func kinds(for client: ClientID, in world: World) -> [FaultKind] {
     let group = "\(client), a client"
-    let backup = world.replicas.last { !$0.isPrimary }?.id ?? ReplicaID(0)
+    let backup =
+      world.summaries.last { world.settings(of: $0.view).primary(of: $0.view) != $0.id }?.id
+      ?? ReplicaID(0)
     let misconducts: [(ClientMisconduct, title: String, sentence: String)] = [
       (
         .onlyTo(backup), "asks one backup only",

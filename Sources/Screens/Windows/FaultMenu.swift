@@ -109,14 +109,13 @@ enum FaultMenu {
           "It invents one message for one recipient, signed with its own key; : makes another one.",
         command: { replica, world in
           let other = world.machines.first { $0 != replica } ?? replica
-          if world.hasGuests {
+          guard let own = world.pbft(replica) else {
             let (view, n) = (world.stand(of: replica)?.view, world.lastExecuted(of: replica).next)
             return .forge(
               Forgery(
                 from: replica, to: .replica(other),
                 content: .told(.commit, Forgery.Told(view ?? View(0), n))))
           }
-          let own = world.replicas[replica.index]
           return .forge(
             Forgery(
               from: replica, to: .replica(other),

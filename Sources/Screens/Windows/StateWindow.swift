@@ -68,7 +68,7 @@ extension Scene {
               speaker.viewWord,
               $0.view.name
                 + (world.protocol == .paxos ? "" : ", last normal \($0.lastNormal.name)")),
-            line("entries", "\($0.entries.count)"), line("executed", "\($0.executed.number)"),
+            line("entries", "\($0.log.count)"), line("executed", "\($0.executed.number)"),
           ]
         } ?? [], none: "nothing yet"),
     ]
@@ -76,8 +76,7 @@ extension Scene {
 
   /// The same sections whatever the world.
   private func stateSections(_ world: World) -> [StateSection] {
-    if world.hasGuests { return guestSections(world) }
-    let replica = world.replicas[model.replica.index]
+    guard let replica = world.pbft(model.replica) else { return guestSections(world) }
     let (stable, low, high) = (replica.stable.sequence, replica.low, replica.high)
     let numbers = [
       line("after", "\(replica.lastExecuted) executed, view \(replica.view.name)"),

@@ -108,13 +108,13 @@ extension Scene {
   private static func tally(
     _ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, in world: World
   ) -> (have: Int, need: Int)? {
-    guard !world.hasGuests else {
-      let cells = world.portrait(of: id).numbers.first { $0.sequence == n }?.cells
+    guard let own = world.pbft(id) else {
+      let cells = world.logRow(at: n, of: id)?.cells
       let place = Milestone.all(in: world.settings.protocol).firstIndex(of: milestone)
       guard case .tally(let have, let need)? = place.flatMap({ cells?[$0] }) else { return nil }
       return (have, need)
     }
-    let number = world.facts(of: n, at: world.replicas[id.index])
+    let number = world.facts(of: n, at: own)
     guard number.prePrepare != nil else { return nil }
     let tally: QuorumTally? =
       milestone == .prepared ? number.prepares : milestone == .committed ? number.commits : nil

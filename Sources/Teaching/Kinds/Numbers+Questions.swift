@@ -83,7 +83,7 @@ extension QuizMoment {
       for envelope in inFlight.filter({ $0.to == .replica(own.id) }).prefix(12) {
         var after = world
         guard (try? after.perform(.deliver(.number(envelope.id)))) != nil else { continue }
-        let isDone = after.replicas[own.id.index].lastExecuted > own.lastExecuted
+        let isDone = after.lastExecuted(of: own.id) > own.lastExecuted
         if !isDone {
           wrong.append((envelope, own))
         } else if envelope.message.kind == .commit {

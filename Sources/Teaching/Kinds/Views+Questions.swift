@@ -175,7 +175,7 @@ extension QuizMoment {
   func joins(_ dice: inout Dice) -> Draft? {
     let active = correct.filter { $0.isActive && $0.transfer == nil && $0.viewChanges.isEmpty }
     guard let view = active.first?.view, active.allSatisfy({ $0.view == view }),
-      active.count > cluster.weak, world.replicas.allSatisfy({ $0.view <= view })
+      active.count > cluster.weak, world.pbftReplicas.allSatisfy({ $0.view <= view })
     else { return nil }
     var others = active.map(\.id)
     let own = others.remove(at: dice.below(others.count))
@@ -194,7 +194,7 @@ extension QuizMoment {
       guard let copy, (try? after.perform(.deliver(.number(copy.id)))) != nil else { return nil }
       senders.append(sender)
     }
-    let hasJoined = after.replicas[own.index].view > view
+    let hasJoined = after.summary(of: own).view > view
     let next = view.number + 1
     let texts = ["it goes on in view \(view.name)", "it asks for view \(next) as well"]
     var draft = Draft(

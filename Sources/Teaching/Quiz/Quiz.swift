@@ -18,7 +18,7 @@ package struct Quiz: Sendable {
 
   /// Why nothing can be asked about a world; nil where something can.
   package static func obstacle(in world: World) -> String? {
-    if world.hasGuests { return world.refusalForGuests }
+    if !world.supports(.generatedLessons) { return world.refusalForGuests }
     if !world.rulesOff.isEmpty || !world.cluster.hasRightSize {
       return "questions are about the whole protocol, and here a rule is off"
     }

@@ -18,7 +18,7 @@ struct QuizMoment {
   var settings: Settings { world.settings }
 
   /// The correct replicas; one of them is asked about.
-  var correct: [Replica] { world.correct.map { world.replicas[$0.index] } }
+  var correct: [Replica] { world.correct.compactMap(world.pbft) }
 
   /// A correct replica and a number that it works on, among those for which something is true.
   func place(
@@ -58,7 +58,7 @@ struct QuizMoment {
   func other<Value: Equatable>(
     than own: ReplicaID, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {
-    let here = value(world.replicas[own.index])
+    let here = world.pbft(own).flatMap(value)
     for replica in correct where replica.id != own {
       if let there = value(replica), there != here { return (replica.id, there) }
     }

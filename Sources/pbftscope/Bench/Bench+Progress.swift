@@ -20,7 +20,7 @@ extension Bench {
       try perform(.step)
       let start = ContinuousClock.now
       reasons += world.progress().count
-      for replica in world.replicas {
+      for replica in world.pbftReplicas {
         for n in replica.low.number + 1...replica.high.number {
           for milestone in Milestone.all(in: .pbft)
           where world.whyNot(milestone, SequenceNumber(n), at: replica.id) != nil { reasons += 1 }

@@ -40,7 +40,7 @@ extension Bench {
   private static func worldInAgreement() throws -> World {
     var world = World(Configuration(scheme: .ideal), observing: [])
     _ = try world.perform(.load(every: .milliseconds(300)))
-    while world.replicas[0].lastExecuted.number < 27 || world.inFlight.count != 12 {
+    while world.lastExecuted(of: ReplicaID(0)).number < 27 || world.inFlight.count != 12 {
       _ = try world.perform(.step)
     }
     return world

@@ -46,8 +46,8 @@ extension Speaker {
 
   /// The numbers at which any replica has something.
   private func heldAnywhere(in world: World) -> [SequenceNumber] {
-    guard !world.hasGuests else { return heldNumbers(in: world) }
-    let used = world.replicas.flatMap { world.numbersInUse(at: $0).map(\.sequence) }
+    guard world.supports(.certificates) else { return heldNumbers(in: world) }
+    let used = world.pbftReplicas.flatMap { world.numbersInUse(at: $0).map(\.sequence) }
     let last = max(used.max() ?? .zero, world.machines.map(world.lastExecuted).max() ?? .zero)
     return last > .zero ? (1...last.number).map { SequenceNumber($0) } : []
   }
@@ -56,14 +56,14 @@ extension Speaker {
   private func cell(_ n: SequenceNumber, _ replica: ReplicaID, in world: World) -> String {
     if let executed = world.executed(at: n, by: replica) { return "\(name(of: executed)) done" }
     if n <= world.lastExecuted(of: replica) { return "done" }
-    if world.hasGuests {
-      guard let number = world.portrait(of: replica).numbers.first(where: { $0.sequence == n }),
+    guard let own = world.pbft(replica) else {
+      guard let number = world.logRow(at: n, of: replica),
         let digest = number.digest
       else { return "" }
       let isDecided = number.cells.count > 1 && number.cells[1] == .reached
       return "\(name(of: digest)) \(isDecided ? "decided" : "held")"
     }
-    let facts = world.facts(of: n, at: world.replicas[replica.index])
+    let facts = world.facts(of: n, at: own)
     guard let digest = facts.digest else { return "" }
     switch facts.phase {
     case .prepared: return "\(name(of: digest)) prepared"

@@ -9,7 +9,7 @@ extension Speaker {
   package func heldNumbers(in world: World) -> [SequenceNumber] {
     let last =
       world.machines.map { replica in
-        world.viewstamped(replica)?.end ?? world.paxos(replica)?.accepted.last?.sequence ?? .zero
+        world.summary(of: replica).lastUsed
       }.max() ?? .zero
     return last > .zero ? (1...last.number).map { SequenceNumber($0) } : []
   }
@@ -25,7 +25,7 @@ extension Speaker {
     let isPaxos = `protocol` == .paxos
     let rows = world.machines.map { replica in
       [
-        "\(replica)", world.isCrashed(replica) ? "crashed" : world.portrait(of: replica).role,
+        "\(replica)", world.isCrashed(replica) ? "crashed" : world.summary(of: replica).role,
         held(at: n, by: replica, in: world), tally(of: n, at: replica, in: world),
         isDecided(n, at: replica, in: world) ? "yes" : "",
         n <= world.lastExecuted(of: replica) ? "yes" : "",
@@ -52,8 +52,8 @@ extension Speaker {
 
   /// `A`, and in Multi-Paxos the ballot: `A in 1.1`.
   private func held(at n: SequenceNumber, by replica: ReplicaID, in world: World) -> String {
-    if let log = world.viewstamped(replica)?.log {
-      return n.number <= log.count ? name(of: log[n.number - 1].digest) : ""
+    if let log = world.viewstamped(replica)?.entries {
+      return log.indices.contains(n.number - 1) ? name(of: log[n.number - 1].digest) : ""
     }
     return world.paxos(replica)?[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" }
       ?? ""

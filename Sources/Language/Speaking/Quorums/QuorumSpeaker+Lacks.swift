@@ -45,7 +45,8 @@ extension QuorumSpeaker {
       // While its view changes it accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
       let leaving =
         column.isActive
-        ? "" : "; it changes to \(world.holder(of: column).view) and takes no votes (4.4)"
+        ? ""
+        : "; it changes to \(world.holder(of: column)?.view ?? column.view) and takes no votes (4.4)"
       return
         "\(tally.need - tally.have) of \(need(kind == .prepare ? .prepares : .quorum).threshold) "
         + "\(kind.message.rawValue)s for \(accepted): \(reasons(table.block(kind), place))\(leaving)"

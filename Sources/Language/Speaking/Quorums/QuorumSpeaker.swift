@@ -53,7 +53,7 @@ package struct QuorumSpeaker: Sendable {
       return "\(id) has no \(lamp.kind.rawValue) of \(lamp.sender) for \(n): \(lamp.sender) \(why)"
     case .discarded:
       return
-        "\(id) has discarded its messages for \(n): h = \(world.replicas[id.index].low.number) (4.3)"
+        "\(id) has discarded its messages for \(n): h = \(world.pbft(id)?.low.number ?? 0) (4.3)"
     case .unexpected:
       let members = world.settings(at: n).members
       guard members.contains(lamp.sender) else {

@@ -114,7 +114,7 @@ extension ViewChangeSpeaker {
   /// Who has executed what O has at a number; nil where nobody has.
   package func executed(_ row: ChoiceRow) -> String? {
     let digest = row.proposed ?? row.computed?.digest
-    let those = world.replicas.filter { own in
+    let those = world.pbftReplicas.filter { own in
       own.lastExecuted >= row.sequence && !world.isCrashed(own.id)
         && world.executed(insteadOf: digest, at: row.sequence, by: own.id) == nil
     }.map(\.id)

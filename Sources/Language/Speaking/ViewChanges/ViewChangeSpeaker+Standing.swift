@@ -96,7 +96,7 @@ extension ViewChangeSpeaker {
     case .lost, .withheld: return "lost"
     case .refused: return "refused"
     default:
-      let replica = world.replicas[sender.index]
+      let replica = world.summary(of: sender)
       if world.isCrashed(sender) { return "crashed" }
       if replica.view > view { return "gone on" }
       return replica.view == view ? "not sent to it" : "not asked"

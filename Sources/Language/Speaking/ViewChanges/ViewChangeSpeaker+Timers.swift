@@ -10,7 +10,7 @@ extension ViewChangeSpeaker {
   /// When its timer runs out, how long it was set for, and what comes then.
   package func timer(_ id: ReplicaID) -> String {
     guard !world.isCrashed(id) else { return "" }
-    let own = world.replicas[id.index]
+    guard let own = world.pbft(id) else { return "" }
     guard let due = alarm(id) else {
       return whyNoTimer(own) + (hasOwnTimeout(own) ? "; \(patience(own))" : "")
     }
@@ -57,7 +57,7 @@ extension ViewChangeSpeaker {
 
   func shortTimer(_ id: ReplicaID) -> String {
     guard !world.isCrashed(id) else { return "" }
-    let own = world.replicas[id.index]
+    guard let own = world.pbft(id) else { return "" }
     guard let due = alarm(id) else {
       return "no timer" + (hasOwnTimeout(own) ? "; \(patience(own))" : "")
     }
@@ -71,7 +71,7 @@ extension ViewChangeSpeaker {
 
   /// All about its timer, and what waits there.
   package func timerDetails(_ id: ReplicaID) -> [String] {
-    let own = world.replicas[id.index]
+    guard let own = world.pbft(id) else { return [] }
     var texts = [
       "\(patience(own)); \(own.timeoutsInVain) of its timers in a row ran out in vain; "
         + (isOff(.backOff)

@@ -96,7 +96,7 @@ package struct ViewChangeSpeaker: Sendable {
       return "\(told). \(primary) holds \(held) of \(newView.now), and has sent no NEW-VIEW."
     }
     // Those who work below the view may still join.
-    let others = world.replicas.contains { !world.isCrashed($0.id) && $0.view < view }
+    let others = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
     let effect = others && !isOff(.join) ? ": \(join) are enough for the others to join" : ""
     return "\(told)\(effect). \(primary) holds \(held) of \(newView.threshold)."
   }

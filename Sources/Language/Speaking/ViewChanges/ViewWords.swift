@@ -54,7 +54,7 @@ extension World {
 
   /// Of a protocol that may have no views.
   private var leaderWords: ViewWords {
-    let leaders = machines.filter { portrait(of: $0).leads && !isCrashed($0) }
+    let leaders = machines.filter { summary(of: $0).leads && !isCrashed($0) }
     let words =
       leaders.isEmpty
       ? "nobody leads" : Speaker.list(leaders) + (leaders.count == 1 ? " leads" : " lead")

@@ -66,7 +66,7 @@ extension Model {
 
   /// The other worlds go to the moment that this one is at.
   mutating func followBeside() {
-    guard world.protocol != nil else { return beside.companions = [] }
+    guard world.supports(.inspection) else { return beside.companions = [] }
     let base = world.configuration
     let wanted = others.map(base.playing)
     if beside.companions.map(\.configuration) != wanted {

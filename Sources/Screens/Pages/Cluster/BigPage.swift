@@ -13,10 +13,10 @@ extension Scene {
     let room = Size(
       columns: (places.panes.map(\.region.columns).min() ?? 2) - 2,
       rows: (places.panes.map(\.region.rows).min() ?? 2) - 2)
-    let panes = places.panes.map { pane in
-      let id = world.replicas[pane.index].id
+    let panes = places.panes.compactMap { pane -> PicturePart? in
+      let id: ReplicaID = ReplicaID(pane.index)
+      guard let replica = world.pbft(id) else { return nil }
       return PicturePart("\(id)", pane.region, click: { _, _ in .replica(id) }) {
-        let replica = world.replicas[pane.index]
         let isLast = pane.index == places.panes.last?.index
         drawBigPane(&$0, pane.region, replica, n, room)
         drawFoot(
@@ -52,8 +52,8 @@ extension Scene {
 
   /// The lowest number that some correct replica at work has not executed yet, or else the newest in use.
   var bigNumber: SequenceNumber {
-    let working = world.replicas.filter { !world.isCrashed($0.id) && !world.isFaulty($0.id) }
-    let replicas = working.isEmpty ? Array(world.replicas) : working
+    let working = world.pbftReplicas.filter { !world.isCrashed($0.id) && !world.isFaulty($0.id) }
+    let replicas = working.isEmpty ? Array(world.pbftReplicas) : working
     let used = replicas.flatMap { world.numbersInUse(at: $0).map(\.sequence) }
     let executed = replicas.map(\.lastExecuted)
     let newest = max(used.max() ?? .zero, executed.max() ?? .zero)
@@ -63,14 +63,14 @@ extension Scene {
 
   /// What the number stands for: the first proposal that any replica has accepted for it.
   func bigDigest(_ n: SequenceNumber, in world: World) -> Digest? {
-    world.replicas.lazy.compactMap { world.facts(of: n, at: $0).digest }.first
+    world.pbftReplicas.lazy.compactMap { world.facts(of: n, at: $0).digest }.first
   }
 
   private func drawBigHeading(_ buffer: inout CellBuffer, _ region: Region, _ n: SequenceNumber) {
     guard region.rows > 0 else { return }
     let digest = bigDigest(n, in: world)
     let requests =
-      world.replicas.lazy.compactMap { world.facts(of: n, at: $0).batch }.first?.requests ?? []
+      world.pbftReplicas.lazy.compactMap { world.facts(of: n, at: $0).batch }.first?.requests ?? []
     let name = [Span("n \(n.number)", Style(.focus))]
     let shown = digest.map { [Span("  \(letter($0))", Style(.plain, .bold))] } ?? []
     let told = requests.map { "  \($0) \($0.operation.text)" }.joined(separator: ",")

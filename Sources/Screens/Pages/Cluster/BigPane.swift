@@ -27,7 +27,7 @@ extension Scene {
       lines: isFocused ? glyphs.heavy : glyphs.light, style: Style(isFocused ? .focus : .frame),
       ellipsis: glyphs.ellipsis)
     let state = bigState(replica, n, in: world)
-    let was = bigState(before.replicas[replica.id.index], n, in: before)
+    let was = bigState(before.pbft(replica.id) ?? replica, n, in: before)
     let spare = room.rows - BlockLetters.height
     var rest = inside
     func below(_ texts: [String], _ style: Style, isNew: Bool) {
@@ -74,7 +74,7 @@ extension Scene {
     let (line, rest) = region.split(top: 1)
     let view = (replica.isActive ? "" : "to ") + "view \(replica.view.name)"
     let isNew = hasChanged {
-      [$0.replicas[replica.id.index].view.number, $0.replicas[replica.id.index].isActive ? 1 : 0]
+      $0.stand(of: replica.id)
     }
     put(&buffer, view, in: line, style: Style.plain.changed(if: isNew))
     return rest

@@ -73,8 +73,8 @@ extension Model {
 extension Scene {
   /// Each replica in a line.
   fileprivate var replicaLines: [String] {
-    if world.hasGuests { return speaker.succession(in: world).first?.spoken ?? [] }
-    return world.replicas.map { replica in
+    if !world.supports(.certificates) { return speaker.succession(in: world).first?.spoken ?? [] }
+    return world.pbftReplicas.map { replica in
       let id = replica.id
       var words = [
         replica.isActive ? "view \(replica.view.name)" : "asks for view \(replica.view.name)"

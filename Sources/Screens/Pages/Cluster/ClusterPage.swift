@@ -6,18 +6,21 @@ internal import Simulation
 extension Scene {
   /// The pieces of the page: the panes, the ladder where there is room, and what is on its way.
   func clusterParts(_ strip: Strip) -> [PicturePart] {
-    if world.hasGuests { return model.isBig ? bigGuestParts(strip.rest) : guestParts(strip) }
+    if !world.supports(.certificates) {
+      return model.isBig ? bigGuestParts(strip.rest) : guestParts(strip)
+    }
     if model.isBig, !(model.isZoomed && model.focus == .messages) { return bigParts(strip.rest) }
     if model.isZoomed { return zoomParts(strip.rest) }
     let places = clusterPlaces(strip.rest)
-    let panes = places.panes.map { pane in
-      PicturePart(
-        "\(world.replicas[pane.index].id)", pane.region,
-        click: { $0.paneTarget(at: $1, pane.region, $0.world.replicas[pane.index]) }
+    let panes = places.panes.compactMap { pane -> PicturePart? in
+      guard let replica = world.pbft(ReplicaID(pane.index)) else { return nil }
+      return PicturePart(
+        "\(replica.id)", pane.region,
+        click: { $0.paneTarget(at: $1, pane.region, replica) }
       ) {
         let isLast = pane.index == places.panes.last?.index
         let kept = isLast ? shownWidth(places.panes) : 0
-        drawPane(&$0, pane.region, world.replicas[pane.index], keeping: kept)
+        drawPane(&$0, pane.region, replica, keeping: kept)
         if isLast { drawShown(&$0, places.panes) }
       }
     }
@@ -28,11 +31,12 @@ extension Scene {
 
   /// Which of the replicas are shown, in the lower edge of the last pane.
   func drawShown(_ buffer: inout CellBuffer, _ panes: [(index: Int, region: Region)]) {
-    guard let first = panes.first, let last = panes.last, panes.count < machineCount
+    guard let first = panes.first, let last = panes.last, panes.count < machineCount,
+      let replica = world.pbft(ReplicaID(last.index))
     else { return }
     let range = "R\(first.index)-R\(last.index)"
     let beside = foot(
-      world.replicas[last.index], last.region.columns - 2 - shownWidth(panes)
+      replica, last.region.columns - 2 - shownWidth(panes)
     ).columns
     let told = fitting(
       last.region.columns - 4 - beside,

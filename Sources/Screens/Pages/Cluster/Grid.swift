@@ -9,7 +9,7 @@ extension Scene {
   /// How many rows of numbers a pane shows when it has `rows` rows for them, their heading and the log.
   func gridRows(_ replica: Replica, of rows: Int) -> Int {
     // The same for every replica, so that the panes can be compared.
-    let most = world.replicas.map { activeNumbers($0).count }.max() ?? 0
+    let most = world.pbftReplicas.map { activeNumbers($0).count }.max() ?? 0
     let log = min(5, rows / 2)
     return max(0, min(max(most, 1), rows - 1 - log))
   }
@@ -24,7 +24,7 @@ extension Scene {
   func drawGrid(_ buffer: inout CellBuffer, _ region: Region, _ replica: Replica) {
     let layout = Columns(width: region.columns)
     buffer.put(layout.heading, at: region.origin, style: .label, maxWidth: region.columns)
-    let was = before.replicas[replica.id.index]
+    let was = before.pbft(replica.id) ?? replica
     for (row, number) in gridNumbers(replica, rows: region.rows - 1).enumerated() {
       let spans = gridRow(replica, was, SequenceNumber(number), layout)
       buffer.put(

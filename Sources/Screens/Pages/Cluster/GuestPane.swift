@@ -18,7 +18,9 @@ extension Scene {
   }
 
   private func drawGuest(_ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID) {
-    let (now, then) = (world.portrait(of: id), before.portrait(of: id))
+    guard let now = world.portrait(of: id, last: region.rows),
+      let then = before.portrait(of: id, last: region.rows)
+    else { return }
     let isFocused = model.focus == .replicas && model.replica == id
     let title = title(id, width: region.columns - 4)
     let inside = buffer.box(

@@ -37,7 +37,7 @@ extension Scene {
   /// none.
   func foot(_ replica: Replica, _ room: Int) -> [Span] {
     let (links, checkpoint) = (net.told(of: replica.id), checkpointWords(replica, world))
-    let was = before.replicas[replica.id.index]
+    let was = before.pbft(replica.id) ?? replica
     let areNew = links != netBefore.told(of: replica.id)
     let isNew = checkpoint != checkpointWords(was, before)
     func spans(_ link: String?, _ votes: String?, _ gap: String) -> [Span] {

@@ -79,9 +79,8 @@ extension Scene {
       return [acts.joined(separator: ", ")] + several + [first, "faulty"]
     }
     if world.isFaulty(id) { return ["was faulty", "faulty"] }
-    if world.hasGuests { return [world.portrait(of: id).role] }
+    guard let replica = world.pbft(id) else { return [world.summary(of: id).role] }
     if let words = outsideWords(id, world) { return words }
-    let replica = world.replicas[id.index]
     if !replica.isActive { return ["view change", "changing"] }
     if replica.transfer != nil { return ["catches up", "behind"] }
     let role = replica.isPrimary ? "primary" : "backup"
@@ -93,8 +92,8 @@ extension Scene {
 
   /// What is to be said of a machine that is no member, or not yet; nil of one that takes part.
   private func outsideWords(_ id: ReplicaID, _ world: World) -> [String]? {
-    guard world.settings.spare > 0 else { return nil }
-    let replica = world.replicas[id.index]
+    guard world.settings.isReconfigurable else { return nil }
+    guard let replica = world.pbft(id) else { return nil }
     if world.members.contains(id) {
       guard replica.view.epoch < world.members.epoch else { return nil }
       // Who was a member before knows less than the others; who was none is still on its way.
@@ -109,10 +108,9 @@ extension Scene {
   /// The view, what is executed, the timer and the watermarks; in one line only where there is always room for all, so
   /// that nothing moves when a timer starts.
   func statusLines(_ replica: Replica, width: Int) -> [[Span]] {
-    let index = replica.id.index
     let style = world.isCrashed(replica.id) ? Style.quiet : .plain
     func changeSpan<Value: Equatable>(_ text: String, _ look: (Replica) -> Value) -> Span {
-      Span(text, style.changed(if: hasChanged { look($0.replicas[index]) }))
+      Span(text, style.changed(if: hasChanged { $0.pbft(replica.id).map(look) }))
     }
     func view(_ word: String) -> Span {
       let text = "\(replica.isActive ? "" : "to ")\(word)\(replica.view.name)"

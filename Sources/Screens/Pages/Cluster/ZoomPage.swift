@@ -14,7 +14,7 @@ extension Scene {
         }
       ]
     }
-    let replica = world.replicas[model.replica.index]
+    guard let replica = world.pbft(model.replica) else { return [] }
     return [PicturePart("\(replica.id)", rest) { drawZoomed(&$0, rest, replica) }]
   }
 
@@ -103,7 +103,6 @@ extension Scene {
     let isSet = timers(alarms).map(\.due) != timers(alarmsBefore).map(\.due)
     let entries = replica.state.store.entries.map { "\($0.key) = \($0.value)" }
     let waiting = replica.waiting.map { "\($0.request) \($0.request.operation.text)" }
-    let index = replica.id.index
     func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
       let told = values.isEmpty ? "none" : values.joined(separator: ", ")
       let style: Style = values.isEmpty ? .quiet : .plain
@@ -111,8 +110,8 @@ extension Scene {
     }
     return [
       line("timers", running, isNew: isSet),
-      line("state", entries, isNew: hasChanged { $0.replicas[index].state.store }),
-      line("waiting", waiting, isNew: hasChanged { $0.replicas[index].waiting.map(\.request) }),
+      line("state", entries, isNew: hasChanged { $0.state(of: replica.id).store }),
+      line("waiting", waiting, isNew: hasChanged { $0.pbft(replica.id)?.waiting.map(\.request) }),
     ]
   }
 
@@ -120,7 +119,7 @@ extension Scene {
   private func numberColumns(
     _ replica: Replica, _ numbers: [SequenceNumber]
   ) -> [Table.Column] {
-    let was = before.replicas[replica.id.index]
+    let was = before.pbft(replica.id) ?? replica
     let rows = numbers.map {
       (now: world.facts(of: $0, at: replica), then: before.facts(of: $0, at: was))
     }

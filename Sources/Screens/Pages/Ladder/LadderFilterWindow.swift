@@ -118,18 +118,21 @@ extension Model {
     case .kind(let kind): switchOver(&ladder.filter.kinds, kind, distance)
     case .place(let place): switchOver(&ladder.filter.places, place, distance)
     case .sequence:
-      let highest = world.replicas.map {
-        max($0.lastExecuted, world.numbersInUse(at: $0).last?.sequence ?? .zero)
-      }
+      let highest = world.summaries.map { max($0.lastExecuted, $0.lastUsed) }
       let number = chosen(
         ladder.filter.sequence?.number, distance, 1, highest.max()?.number ?? 0, "n",
         "no number has been proposed")
       if let number { ladder.filter.sequence = number.value.map { SequenceNumber($0) } }
     case .view:
-      let highest = world.replicas.map(\.view.number).max() ?? 0
+      // The ballots of Multi-Paxos are counted round by round.
+      let perRound: Int = world.protocol == .paxos ? world.machines.count : View(0, in: 1).number
+      func index(_ view: View) -> Int { view.epoch * perRound + view.place }
+      let highest = world.summaries.map { index($0.view) }.max() ?? 0
       let number = chosen(
-        ladder.filter.view?.number, distance, 0, highest, "v", "no view has been asked for")
-      if let number { ladder.filter.view = number.value.map { View($0) } }
+        ladder.filter.view.map(index), distance, 0, highest, "v", "no view has been asked for")
+      if let number {
+        ladder.filter.view = number.value.map { View($0 % perRound, in: $0 / perRound) }
+      }
     }
   }
 

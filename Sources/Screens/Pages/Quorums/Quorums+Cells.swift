@@ -109,7 +109,7 @@ extension Scene {
     from kind: VoteKind, _ n: SequenceNumber, _ column: QuorumColumn
   ) -> (word: String, isReached: Bool) {
     func reached(_ phase: Phase) -> (String, Bool) {
-      (phase.word, world.holder(of: column).phase(of: n) >= phase)
+      (phase.word, world.holder(of: column)?.phase(of: n) ?? .empty >= phase)
     }
     switch kind {
     case .prePrepare: return reached(.prePrepared)

@@ -11,7 +11,7 @@ extension QuorumsEntry {
       "quorums", as: "quorums 2", ofPBFT: true, "the votes for one sequence number, at each replica"
     ) { model, words in
       guard let n = words.firstNumber, (1...PageWord.most).contains(n) else { return nil }
-      if model.world.hasGuests {
+      if !model.world.supports(.certificates) {
         var model = model
         model.quorums.sequence = SequenceNumber(n)
         return model.tallies.flatMap(\.spoken)

@@ -86,7 +86,7 @@ extension Scene {
     )
     if table.isDiscarded {
       // What proves the checkpoint is all that is left.
-      let stable = world.replicas.map(\.low).min() ?? number
+      let stable = world.pbftReplicas.map(\.low).min() ?? number
       let replies = table.replies
       table = QuorumTable(max(stable, SequenceNumber(1)), in: world, strays: past)
       then = QuorumTable(max(stable, SequenceNumber(1)), in: before, strays: earlier)

@@ -12,7 +12,7 @@ extension Scene {
     let title = titleLines(content, width: .max, atMost: 1).flatMap { $0 }
       .map(\.text).joined().split(separator: "   ")
     return title.map { $0.split(separator: " ").joined(separator: " ") }
-      + world.replicas.flatMap { spoken($0.id, content) }
+      + world.pbftReplicas.flatMap { spoken($0.id, content) }
       + ["messages spent: \(spent(content)[0])"]
   }
 
@@ -23,7 +23,7 @@ extension Scene {
       "\(id) lacks" + speaker.lacks(id, of: model.shownNumber).dropFirst("\(id)".count)
     guard !table.isDiscarded, table.sequence == model.shownNumber else { return [lacks] }
     let column = table.columns[id.index]
-    let phase = world.replicas[id.index].phase(of: table.sequence)
+    let phase = world.pbft(id)?.phase(of: table.sequence) ?? .empty
     let accepted = column.accepted.map { ", has accepted \(letter($0))" } ?? ""
     let lamps = [table.proposals, table.prepares, table.commits].flatMap { block in
       block.rows.map { $0.lamps[id.index] }

@@ -29,7 +29,7 @@ enum QuorumsEntry: PageEntry {
   ]
 
   static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    if scene.world.hasGuests {
+    if !scene.world.supports(.certificates) {
       return [
         PicturePart("page", strip.above) {
           scene.drawTabulations(&$0, strip.above, scene.model.tallies)
@@ -40,6 +40,6 @@ enum QuorumsEntry: PageEntry {
   }
 
   static func settle(_ model: inout Model) {
-    if !model.world.hasGuests { model.settleQuorums() }
+    if model.world.supports(.certificates) { model.settleQuorums() }
   }
 }

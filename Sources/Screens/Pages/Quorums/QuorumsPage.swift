@@ -87,8 +87,7 @@ extension Scene {
       buffer.put(
         name(column, width: places.cell - 1),
         at: Position(x: places.x(index), y: y), maxWidth: places.cell)
-      guard places.heading.rows > 1 else { continue }
-      let own = world.holder(of: column)
+      guard places.heading.rows > 1, let own = world.holder(of: column) else { continue }
       let view = column.isActive ? "\(column.view)" : "\(column.view) to \(own.view)"
       let told = self.fitting(places.cell - 1, ["in \(view)", view, "\(column.view)"])
       let isNew = hasChanged { $0.views(of: column) }

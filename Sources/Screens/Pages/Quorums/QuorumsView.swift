@@ -47,8 +47,8 @@ extension Model {
   }
 
   mutating func performOnQuorums(_ action: QuorumsAction) {
-    if world.hasGuests {
-      if case .move(let distance) = action { moveTallies(by: distance) }
+    if !world.supports(.certificates) {
+      if case .move(let distance) = action { moveTallies(by: distance) } else { refuseRowDetails() }
       return
     }
     switch action {
@@ -56,7 +56,7 @@ extension Model {
     case .nextLamp: moveLamp()
     case .lamp(let row, let id): chooseLamp(row, at: id)
     case .why:
-      let own = world.replicas[replica.index]
+      guard let own = world.pbft(replica) else { return }
       guard world.askedNumbers(at: own.id).contains(shownNumber.number) else {
         let why =
           shownNumber <= own.low

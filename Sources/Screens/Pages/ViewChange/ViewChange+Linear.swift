@@ -11,7 +11,7 @@ extension ViewChangeEntry {
       "view-change", as: "view-change [1]", ofPBFT: true,
       "who asks for a view, who waits for whom, and what the NEW-VIEW takes over"
     ) { model, words in
-      if model.world.hasGuests { return model.succession.flatMap(\.spoken) }
+      if !model.world.supports(.certificates) { return model.succession.flatMap(\.spoken) }
       let number = words.firstNumber
       guard words.isEmpty || number.map({ (0...PageWord.most).contains($0) }) == true else {
         return nil

@@ -36,7 +36,7 @@ extension ViewChangeTelling {
     } else {
       let count = members.count == 1 ? "the one" : "the \(members.count)"
       lead =
-        world.isCrashed(primary) || world.replicas[primary.index].view > view
+        world.isCrashed(primary) || world.summary(of: primary).view > view
         ? "If \(primary) had computed O from \(count) that it held"
         : "If \(primary) computed O now from \(count) that it holds"
       short = "if now"

@@ -27,7 +27,7 @@ enum ViewChangeEntry: PageEntry {
   ]
 
   static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    if scene.world.hasGuests {
+    if !scene.world.supports(.certificates) {
       return [
         PicturePart("page", strip.above) {
           scene.drawTabulations(&$0, strip.above, scene.model.succession)
@@ -40,6 +40,6 @@ enum ViewChangeEntry: PageEntry {
   }
 
   static func settle(_ model: inout Model) {
-    if !model.world.hasGuests { model.settleViewChange() }
+    if model.world.supports(.certificates) { model.settleViewChange() }
   }
 }

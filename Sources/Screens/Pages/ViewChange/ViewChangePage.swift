@@ -59,7 +59,7 @@ extension Scene {
   var viewChangeTelling: ViewChangeTelling {
     let past = past
     let view = shownView
-    let coming = world.replicas.map(\.view).max() ?? View(0)
+    let coming = world.pbftReplicas.map(\.view).max() ?? View(0)
     let story = ViewStory(of: view ?? coming.next, past, in: world)
     let then = ViewStory(of: view ?? coming.next, past, in: before)
     return ViewChangeTelling(

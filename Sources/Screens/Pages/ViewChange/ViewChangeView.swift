@@ -50,8 +50,12 @@ enum ViewChangeAction: PageAction {
 
 extension Model {
   mutating func performOnViewChange(_ action: ViewChangeAction) {
-    if world.hasGuests {
-      if case .move(let distance) = action { tabulationRow = max(0, tabulationRow + distance) }
+    if !world.supports(.certificates) {
+      if case .move(let distance) = action {
+        scrollSuccession(by: distance)
+      } else {
+        refuseRowDetails()
+      }
       return
     }
     switch action {

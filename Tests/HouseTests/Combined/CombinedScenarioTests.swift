@@ -1,0 +1,135 @@
+import Evidence
+import Language
+import PBFT
+import Simulation
+import Testing
+
+/// The results in `Stories/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
+@Suite struct `Features in combination` {
+  private static let folder = "Tests/HouseTests/Stories/Combined"
+
+  private func play(text: String) throws -> Player {
+    var script = try Script(parsing: text)
+    script.configuration.scheme = .ideal
+    var player = Player(script)
+    try player.play()
+    return player
+  }
+
+  private func play(_ name: String) throws -> Player {
+    try play(text: House.text(of: "\(Self.folder)/\(name).pbft"))
+  }
+
+  @Test(arguments: [
+    (
+      "why-epoch-not-heard", ["R4 has not heard of epoch 1", "EPOCH from R0 to R4 is lost"],
+      "primary of view 0"
+    ),
+    ("why-pending-hand-over", ["epoch 0 ends at n2", "loses 100% of such CHECKPOINTs"], "timer"),
+    (
+      "why-replies-not-lost",
+      ["alice lacks the proof of epoch 1", "EPOCH from R0 to alice is lost"], "'s is lost"
+    ),
+  ])
+  func `why names the lost message, and its remedy helps`(
+    name: String, right: [String], wrong: String
+  ) throws {
+    var world = try play(name).history.world
+    let waiting = try #require(world.progress().first)
+    let text = world.speaker.sentence(waiting)
+    #expect(right.allSatisfy { text.contains($0) } && !text.contains(wrong), "\(text)")
+    let remedy = try #require(waiting.reason.remedies.first)
+    #expect(remedy.text.hasPrefix("heal"))
+    _ = try world.perform(remedy)
+    _ = try world.perform(
+      .runUntil(.accepted(RequestName(waiting.request), result: "a"), within: .seconds(60)))
+  }
+
+  @Test(arguments: [
+    ("why-pending-hand-over", 1, 3, "(`heal`):", "epoch 0 ends at n2"),
+    (
+      "why-vr-recovering-primary", 0, 1, "(`fire R1 view-change`):",
+      "R0 is primary of view 0 and is recovering"
+    ),
+  ])
+  func `why a number is not executed`(
+    name: String, replica: Int, n: Int, remedy: String, cause: String
+  ) throws {
+    let world = try play(name).history.world
+    let lines = world.speaker.answer(
+      .cell(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
+    #expect(lines[0].hasSuffix(remedy) && lines[1].contains(cause), "\(lines)")
+  }
+
+  @Test(arguments: [
+    ("vr-wrong-wait", ["REPLY R0►alice arrives", "bob's retry timer"], "alice's retry"),
+    ("paxos-wrong-wait", ["PROMISE from R2 to R1 arrives"], "PREPARE from R1 to R0"),
+  ])
+  func `the screen names what a client waits for`(name: String, right: [String], wrong: String)
+    throws
+  {
+    let screen = try Program.run("shot \(Self.folder)/\(name).pbft --size 120x30").output
+    #expect(right.allSatisfy { screen.contains($0) } && !screen.contains(wrong), "\(screen)")
+  }
+
+  private func afterFailover(_ name: String, then more: String = "") throws -> Player {
+    try play(text: "world protocol=\(name)\ncrash R0\nrequest alice append x a\nrun 10s\n" + more)
+  }
+
+  @Test func `a VR lesson asks for a view`() throws {
+    let player = try play("vr-answer")
+    #expect(player.held && player.solutions.count == 1)
+    #expect(
+      try Expression.gauge(Gauge(ReplicaID(1), .view)).value(in: player.history.world) == .number(0)
+    )
+  }
+
+  @Test(arguments: [
+    ("pbft", "1", "primary", Message.Kind.commit, "3"), ("vr", "1", "primary", .prepareOk, "1"),
+    ("paxos", "1.1", "leader", .accepted, "2"),
+  ])
+  func `answers and watched values work in every protocol`(
+    name: String, view: String, role: String, vote: Message.Kind, votes: String
+  ) throws {
+    let history = try afterFailover(name, then: "watch R1 view\n").history
+    let (r1, n1) = (ReplicaID(1), SequenceNumber(1))
+    let gauges = [Gauge.Quantity.view, .status, .executed, .phase(n1), .value(key: "x")].map {
+      Expression.gauge(Gauge(r1, $0))
+    }
+    let answers = try (gauges + [.digest(r1, n1), .votes(r1, vote, n1), .lack(r1, vote, n1)]).map {
+      try $0.value(in: history.world)
+    }
+    #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", votes, "0"])
+    #expect(try Fact(parsing: view, as: .number, in: Vocabulary()) == answers[0])
+    var course = Course(history.watched)
+    course.follow(history)
+    #expect(course.past(of: 0, in: history).map(\.value.text) == [view, "0"])
+  }
+
+  @Test(arguments: ["pbft", "vr", "paxos"])
+  func `branches are compared in every protocol`(name: String) throws {
+    let history = try afterFailover(name, then: "goto 0\nrequest bob append x b\nrun 2s\n").history
+    let (left, right) = Comparison.moments(history, branches: 0, 1, after: nil)
+    let sides = Comparison(history, left, right).replicas
+    try #require(sides.count == history.world.machines.count)
+    #expect(sides[1].left.leads && sides[0].right.leads)
+    #expect([sides[1].left, sides[1].right].flatMap(\.values).map(\.value) == ["a", "b"])
+    #expect(sides[1].left.numbers.map(\.phase) == [name == "paxos" ? .chosen : .committed])
+  }
+
+  @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
+  func `a question that VR cannot answer is refused`(question: String) throws {
+    let player = try afterFailover("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
+    #expect(player.outcomes.contains { $0.failure?.contains("VR") == true }, "\(player.outcomes)")
+  }
+
+  /// Snapshots share their logs; a full copy in each would exceed the limit.
+  @Test(arguments: ["vr", "paxos"])
+  func `a long history fits in little memory`(name: String) throws {
+    let scratch = try Scratch()
+    let path = try scratch.file(
+      "world protocol=\(name) scheme=ideal\nload 300ms\nrun 6000s\nback 1\nexpect executed 19000\n")
+    let result = try Program.shell("(ulimit -d 250000; '\(Program.path)' run \(path))")
+    #expect(result.status == 0, "\(result.output)")
+  }
+}

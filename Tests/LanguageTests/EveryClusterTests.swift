@@ -1,0 +1,155 @@
+import Cells
+import Evidence
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@testable import Language
+@testable import Screens
+
+/// Generated input works or is refused in a sentence; a trap ends the test run.
+@Suite struct `Every input in every kind of cluster` {
+  private static let clusters = [
+    "world scheme=ideal", "world protocol=vr scheme=ideal", "world protocol=paxos scheme=ideal",
+    "beside pbft vr paxos\nworld scheme=ideal",
+    "world spare=2 K=2 L=4 scheme=ideal\nrequest admin members 0: +R4 -R0",
+    "world n=16 scheme=ideal",
+  ]
+  private let size = Size(columns: 80, rows: 24)
+
+  /// Two branches, one request executed and another under way.
+  private func opening(_ cluster: String) -> String {
+    "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
+  }
+
+  private func model(_ cluster: String) throws -> (Model, Generator) {
+    let script = try Script(parsing: opening(cluster))
+    var model = Model(history: History(script.configuration), lesson: Lesson(script))
+    _ = model.hear("next") { _ in }
+    try #require(model.history.branches.count == 2)
+    var generator = Generator(seed: Seeds.chosen ?? 1)
+    generator.machines = model.world.machines.count
+    return (model, generator)
+  }
+
+  private func expectSentence(_ text: String, _ input: String) {
+    #expect(text.split(separator: " ").count >= 3, "\(input): \(text)")
+  }
+
+  @Test(arguments: clusters)
+  func commands(cluster: String) throws {
+    var (start, generator) = try model(cluster)
+    var lines =
+      ["in vr,paxos crash R0", "why", "why bob"]
+      + PageWord.all.flatMap { $0.pattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
+    lines += Milestone.allCases.map { "why R1 \($0.word) 2" }
+    for _ in 0..<4 {
+      lines += (0..<Generator.commandForms).map { generator.command(form: $0).text }
+      lines += (0..<Generator.timeForms).map { generator.timeCommand(form: $0).text }
+    }
+    #expect(
+      Set(commandWords + timeWords).subtracting(lines.map { String($0.prefix { $0 != " " }) }) == []
+    )
+    _ = start.update(.resize(size))
+    for line in lines {
+      var (model, said) = (start, "")
+      _ = model.hear(line) { said += $0 + " " }
+      // Only a note, and a run in which nothing happens, succeed in silence.
+      let maySucceedSilently = line.hasPrefix("note") || line.hasPrefix("run ")
+      if !said.isEmpty || !maySucceedSilently { expectSentence(said, line) }
+      model.page = generator.pick(Page.allCases)
+      _ = model.update(.key(.right))
+      _ = draw(model, size)
+    }
+  }
+
+  @Test(arguments: clusters)
+  func `conditions, and commands one after another`(cluster: String) throws {
+    let (start, first) = try model(cluster)
+    var (generator, done) = (first, 0)
+    for _ in 0..<12 {
+      var world = start.world
+      for form in (0..<Generator.commandForms).shuffled(using: &generator.random) {
+        let (command, condition) = (generator.command(form: form), generator.condition(depth: 1))
+        do throws(Refusal) {
+          _ = try world.perform(command)
+          done += 1
+        } catch { expectSentence(error.description, command.text) }
+        do throws(Refusal) {
+          try world.resolve(condition)
+          #expect(world.holds(.not(condition)) != world.holds(condition))
+          _ = world.speaker.whyPassed(condition, in: world)
+          if form % 8 == 0 { _ = world.speaker.whyNot(condition, in: world) }
+        } catch { expectSentence(error.description, condition.text) }
+      }
+    }
+    #expect(done > 100)
+  }
+
+  @Test(arguments: clusters)
+  func `lesson lines`(cluster: String) throws {
+    var (generator, played) = (try model(cluster).1, Set<String>())
+    // `show`, `point` and `answer` have many forms of their own.
+    let forms = (0..<5).flatMap { _ in
+      Array(0..<Generator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
+    }
+    for (form, line) in forms.map({ ($0, generator.lessonLine(form: $0).text) }) + [
+      (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
+    ] {
+      do throws(LanguageError) {
+        let script = try Script(parsing: opening(cluster) + inContext(line, form: form))
+        var model = Model(history: History(script.configuration), lesson: Lesson(script))
+        for _ in 0..<2 {
+          _ = model.update(.key(.pageDown))
+          while model.isWorking { _ = model.proceed(until: .milliseconds(1)) { .milliseconds(0) } }
+          _ = draw(model, size)
+        }
+        var player = Player(script)
+        try player.play()
+        for failure in player.outcomes.compactMap(\.failure) { expectSentence(failure, line) }
+        played.insert(String(line.prefix { $0 != " " }))
+      } catch { expectSentence("\(error)", line) }
+    }
+    if Seeds.chosen == nil { #expect(Set(lessonWords).subtracting(played) == []) }
+  }
+
+  /// The line among those that it needs.
+  private func inContext(_ line: String, form: Int) -> String {
+    let lines: [String] =
+      switch form {
+      case 5: [line, "answer 1", "reveal"]
+      case 6: [#"ask "q""#, line, #"choice "other" right"#, "reveal"]
+      case 7: [#"ask "q""#, line, "reveal"]
+      case 8, 9: [#"ask "q""#, "answer 1", line, "reveal"]
+      case 10: [#"ask "q""#, "answer 1", line]
+      case 12: [line, "goal idle", "solution run 1s"]
+      case 13, 14: [#"free "f""#, line]
+      case 15...: [#"task "t""#, "goal idle", line, "solution run 1s"]
+      default: [line, #"stop "s""#]
+      }
+    return lines.joined(separator: "\n") + "\n"
+  }
+
+  @Test(arguments: clusters)
+  func `keys on every tab`(cluster: String) throws {
+    let start = try model(cluster).0
+    let keys = Set(Keys.table.flatMap(\.keys)).subtracting([.escape])
+    for page in Page.allCases {
+      var shown = start
+      if shown.page != page { _ = shown.update(.key(.character(page.letter))) }
+      #expect(shown.page == page || shown.notice?.isRefusal == true)
+      let before = draw(shown, size)
+      for key in keys {
+        var model = shown
+        let response = model.update(.key(key))
+        let hasChanged = draw(model, size) != before
+        #expect(hasChanged || response != .none || model.notice != nil, "\(key) on \(page)")
+        if let notice = model.notice, notice.isRefusal { expectSentence(notice.text, "\(key)") }
+        guard model.overlay != nil else { continue }
+        for key in [Key.down, .enter] { _ = model.update(.key(key)) }
+        _ = draw(model, size)
+      }
+    }
+  }
+}
