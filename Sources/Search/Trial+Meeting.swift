@@ -11,16 +11,19 @@ extension Trial {
     case alone
   }
 
-  /// Whether a Byzantine primary gave it another proposal than the others executed.
+  /// Whether a Byzantine replica gave it a proposal or a vote for another request than the others executed.
   ///
-  /// PBFT repairs that at the next checkpoint (§4.3), so it has to catch up only once requests resume.
+  /// Only the first message of each sender counts (§4.2). The next checkpoint or view change repairs that, so the
+  /// replica has to catch up only once requests resume.
   private func wasMisled(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
-    guard let accepted = replica.log[n]?.prePrepare, world.isFaulty(accepted.replica) else {
-      return false
-    }
-    return world.correct.contains {
-      world.executed(insteadOf: accepted.digest, at: n, by: $0) != nil
+    guard let slot = replica.log[n] else { return false }
+    var held: [(sender: ReplicaID, digest: Digest)] = slot.prepares.map { ($0.replica, $0.digest) }
+    held += slot.commits.map { ($0.replica, $0.digest) }
+    if let proposal = slot.prePrepare { held.append((proposal.replica, proposal.digest)) }
+    return held.contains { sender, digest in
+      world.isFaulty(sender)
+        && world.correct.contains { world.executed(insteadOf: digest, at: n, by: $0) != nil }
     }
   }
 

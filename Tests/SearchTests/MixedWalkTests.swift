@@ -9,7 +9,8 @@ import Testing
   @Test(arguments: 0..<2)
   func `keep every invariant, and all replicas catch up`(part: Int) {
     var changed: [(settings: Settings, size: Int)] = []
-    for seed in Seeds.part(part, of: 2, outOf: 300) {
+    // The last two leave a replica behind with a conflicting proposal and with a conflicting vote.
+    for seed in Seeds.part(part, of: 2, outOf: 300) + [part == 0 ? 22_038 : 5_021_215] {
       var walk = Walk(seed: seed, mixed: true)
       walk.finish()
       for complaint in walk.outcome.complaints { fail(complaint, seed) }
