@@ -12,7 +12,7 @@ extension Replica: Fingerprintable {
     if epochState.aheadOfWindow != 0, !fingerprint.usesFirstLayout {
       fingerprint.combine(Int(epochState.aheadOfWindow))
     }
-    if hasAskedForHelp { fingerprint.combine("asked") }
+    if hasAskedForHelp { fingerprint.combine("asked", epochState.askedForProofs) }
     if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successors) }

@@ -24,7 +24,7 @@ extension Replica {
     if let transfer { bits.combine(transfer) }
     if let newView { bits.combine(newView.situation) }
     if !epochProofs.isEmpty { bits.combine(epochProofs.count, successors) }
-    if hasAskedForHelp { bits.combine(true) }
+    if hasAskedForHelp { bits.combine(true, epochState.askedForProofs) }
     if !epochState.deferredProofs.isEmpty { bits.combine(epochState.deferredProofs) }
     var sum = bits.bits
     for place in log.slots.indices {

@@ -17,6 +17,8 @@ struct EpochState: Hashable, Sendable {
   var aheadOfWindow: UInt16 = 0
   /// Proofs of later epochs, which the replica follows unless it completes this epoch in time.
   var deferredProofs: [EpochProof] = []
+  /// The replicas that it has asked for such proofs since its resend timer last fired.
+  var askedForProofs: ReplicaSet = ReplicaSet()
 
   /// View 0 of these members, with an empty log above `low`.
   init(_ members: Membership, low: SequenceNumber, window: Int) {

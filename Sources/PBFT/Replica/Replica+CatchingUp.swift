@@ -3,6 +3,7 @@ extension Replica {
   /// Whether something is missing that others can send.
   @inline(__always)
   var isSomethingMissing: Bool {
+    if epochState.askedForProofs.mask != 0 { return true }
     guard isMember else { return !successors.isNil }
     if !isActive || !transfer.isNil || isBehind || waitsForRequests || !future.isEmpty {
       return true
@@ -71,6 +72,7 @@ extension Replica {
   }
 
   private mutating func askAgain(_ effects: inout [Effect]) {
+    epochState.askedForProofs = ReplicaSet()
     guard isMember else { return callSuccessors(&effects) }
     isBehind = false
     periodsInVain += 1

@@ -29,6 +29,9 @@ extension Replica {
       case .replica(let sender) = message.author, sender != id,
       !isMember || !settings.members.contains(sender)
     else { return }
+    // Once a period, or a Byzantine sender that answers with more such messages could multiply them without end.
+    guard !epochState.askedForProofs.contains(sender) else { return }
+    epochState.askedForProofs.insert(sender)
     _ = meet(number, of: message.author, &effects)
   }
 
