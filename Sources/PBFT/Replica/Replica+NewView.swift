@@ -194,8 +194,11 @@ extension Replica {
     var proposed: [Request] = []
     for slot in log.slots { proposed += slot.batch?.requests ?? [] }
     for request in proposed { takeIn(request) }
+    let pending: [Request] = log.slots.filter { !isUsedUp($0.sequence) }.flatMap {
+      $0.batch?.requests ?? []
+    }
     for index in waiting.indices {
-      waiting[index].isAssigned = isPrimary && proposed.contains(waiting[index].request)
+      waiting[index].isAssigned = isPrimary && pending.contains(waiting[index].request)
     }
     if !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
     startTimerIfNeeded(&effects)

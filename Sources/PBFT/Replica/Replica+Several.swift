@@ -96,6 +96,11 @@ extension Replica {
       }
   }
 
+  /// Whether n has been executed, so that a request that was postponed there needs another number.
+  func isUsedUp(_ n: SequenceNumber) -> Bool {
+    settings.outstanding > 1 && n <= lastExecuted && !settings.followsEarlierRelease
+  }
+
   /// Its turn has not come: n does nothing for it, at all replicas alike, and it waits for another number.
   mutating func postpone(_ request: Request) {
     takeIn(request)

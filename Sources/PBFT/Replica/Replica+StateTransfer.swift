@@ -191,7 +191,7 @@ extension Replica {
     let n = log.slots[place].sequence
     for request in batch.requests {
       takeIn(request)
-      if isPrimary, let index = waiting.firstIndex(where: { $0.request == request }) {
+      if isPrimary, !isUsedUp(n), let index = waiting.firstIndex(where: { $0.request == request }) {
         waiting[index].isAssigned = true
       }
     }
