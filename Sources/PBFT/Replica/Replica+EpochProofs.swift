@@ -83,7 +83,7 @@ extension Replica {
       .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have, have,
       .need, needs.stable)
     guard have >= needs.stable else { return .refused(.epochProof, values) }
-    // A member that can still complete the checkpoint itself does so, unless it has waited for it in vain.
+    // A member that can still complete the checkpoint itself does so, until its resend timer fires.
     guard lastExecuted >= proof.members.since || !isMember || periodsInVain > 0 else {
       isBehind = true
       return .kept(.epochProof, values)
