@@ -39,7 +39,7 @@ package struct LineGlyphs: Hashable, Sendable {
 ///
 /// The Unicode set has only what is in the common fonts of terminals and what no terminal takes for an
 /// emoji. That rules out the skull, the warning sign, the heavy check mark, the lightning, and the
-/// triangles of media players; braille is in hardly any font.
+/// triangles of media players. Slanted lines are braille (``Segment``), which terminals take from a fallback font.
 package struct Glyphs: Hashable, Sendable {
   /// Whether every glyph is below 128.
   package var isASCII: Bool

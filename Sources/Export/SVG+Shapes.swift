@@ -1,3 +1,5 @@
+internal import Cells
+
 /// A piece of a frame, a rule or a tree.
 struct LinePiece {
   struct Arms: OptionSet {
@@ -71,8 +73,20 @@ enum Shapes {
     case "▄": rectangle(left, y, width, height / 2)
     case "░": dots(left, top, every: 6)
     case "▒": dots(left, top, every: 4)
+    case _ where Braille.block.contains(glyph.value): braille(glyph.value, left, top)
     default: nil
     }
+  }
+
+  private static func braille(_ dots: UInt32, _ left: Int, _ top: Int) -> String {
+    var path: String = ""
+    for row in 0..<4 {
+      for column in 0..<2 where dots & Braille.bit(column: column, row: row) != 0 {
+        path += disc(
+          left + (2 * column + 1) * CellBox.width / 4, top + (2 * row + 1) * CellBox.height / 8, 3)
+      }
+    }
+    return path
   }
 
   private static func disc(_ x: Int, _ y: Int, _ radius: Int) -> String {

@@ -1,0 +1,92 @@
+/// A straight line from the middle of one cell to the middle of another.
+package struct Segment: Hashable, Sendable {
+  /// Which dots of a line are drawn.
+  package enum Pattern: Hashable, Sendable {
+    case solid, dashed, dotted
+  }
+
+  package let start: Position
+  package let end: Position
+
+  package init(from start: Position, to end: Position) { (self.start, self.end) = (start, end) }
+
+  /// The cell at a fraction of the way, from 0 to 1.
+  package func cell(at fraction: Double) -> Position {
+    let (x, y): (Int, Int) = dot(at: fraction)
+    return Position(x: x >> 1, y: y >> 2)
+  }
+
+  /// The part that lies outside two regions around its ends; nil if nothing does.
+  package func between(_ one: Region, and other: Region) -> Segment? {
+    let cells: [Position] = (0...dotCount).map { cell(at: Double($0) / Double(dotCount)) }
+      .filter { !one.contains($0) && !other.contains($0) }
+    guard let first = cells.first, let last = cells.last else { return nil }
+    return Segment(from: first, to: last)
+  }
+
+  /// A braille cell has two columns and four rows of dots.
+  fileprivate var dotCount: Int { max(2 * abs(end.x - start.x), 4 * abs(end.y - start.y), 1) }
+
+  fileprivate func dot(at fraction: Double) -> (x: Int, y: Int) {
+    (
+      Int((2 * (Double(start.x) + 0.5 + Double(end.x - start.x) * fraction)).rounded(.down)),
+      Int((4 * (Double(start.y) + 0.5 + Double(end.y - start.y) * fraction)).rounded(.down))
+    )
+  }
+}
+
+/// The braille block of Unicode, used as a grid of dots.
+package enum Braille {
+  package static let block: ClosedRange<UInt32> = 0x2800...0x28FF
+
+  /// The bit for a dot in column 0 or 1 and row 0 to 3.
+  package static func bit(column: Int, row: Int) -> UInt32 {
+    1 << UInt32(row < 3 ? 3 * column + row : 6 + column)
+  }
+}
+
+extension CellBuffer {
+  /// Draws a part of a line in braille dots, which add to those that are there, or else in ASCII.
+  package mutating func draw(
+    _ segment: Segment, part: ClosedRange<Double> = 0...1, _ pattern: Segment.Pattern, style: Style,
+    isASCII: Bool
+  ) {
+    if isASCII { return drawASCII(segment, part, pattern, style) }
+    for index in 0...segment.dotCount {
+      let fraction: Double = Double(index) / Double(segment.dotCount)
+      let isGap: Bool = pattern == .dashed && index % 6 >= 3 || pattern == .dotted && index % 4 != 0
+      guard part.contains(fraction), !isGap else { continue }
+      let (x, y): (Int, Int) = segment.dot(at: fraction)
+      let old: UInt32 = self[x >> 1, y >> 2].glyph.value
+      let dots: UInt32 =
+        (Braille.block.contains(old) ? old : Braille.block.lowerBound)
+        | Braille.bit(column: x & 1, row: y & 3)
+      self[x >> 1, y >> 2] = Cell(whole: Unicode.Scalar(dots) ?? "?", style)
+    }
+  }
+
+  private mutating func drawASCII(
+    _ segment: Segment, _ part: ClosedRange<Double>, _ pattern: Segment.Pattern, _ style: Style
+  ) {
+    let (width, height): (Int, Int) = (
+      segment.end.x - segment.start.x, segment.end.y - segment.start.y
+    )
+    let isSteep: Bool = abs(width) <= 2 * abs(height)
+    let count: Int = max(isSteep ? abs(height) : abs(width), 1)
+    let slant: Unicode.Scalar = 2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
+    // A flat line climbs through a row by the height of these characters.
+    let levels: [Unicode.Scalar] = ["'", "-", "-", "."]
+    for index in 0...count where part.contains(Double(index) / Double(count)) {
+      let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(count))
+      let glyph: Unicode.Scalar =
+        switch pattern {
+        case .solid: isSteep ? slant : levels[y & 3]
+        case .dashed: "~"
+        case .dotted: "."
+        }
+      if pattern != .dotted || isSteep || index % 2 == 0 {
+        self[x >> 1, y >> 2] = Cell(glyph, style)
+      }
+    }
+  }
+}
