@@ -9,6 +9,8 @@ public struct Companion: Sendable {
   public private(set) var history: History
   /// The commands that mean nothing in it, and why.
   public private(set) var foreign: [Foreign] = []
+  /// How often it has started again because the history that it follows went back.
+  package private(set) var restarts: Int = 0
   private var trail = Trail()
 
   public struct Foreign: Hashable, Sendable {
@@ -57,6 +59,7 @@ public struct Companion: Sendable {
   private mutating func begin() {
     history = History(configuration)
     (foreign, trail, last) = ([], Trail(), 0)
+    restarts += 1
   }
 
   private mutating func pass(until instant: Instant) {

@@ -1,0 +1,112 @@
+package import PBFT
+
+/// Figure 1 of the paper, computed from a run: a line for each node, time to the right, an arrow for each message.
+///
+/// It knows no cells or pixels. An arrow joins two of ``nodes``, at horizontal positions from 0 to 1.
+package struct MessageDiagram: Hashable, Sendable {
+  /// What one diagram shows.
+  package enum Subject: Hashable, Sendable {
+    /// A request that has not been proposed yet.
+    case request(ClientID, Timestamp)
+    /// The agreement on a sequence number in one view, with its requests, replies and checkpoint.
+    case sequence(SequenceNumber, View)
+    case viewChange(View)
+    /// A checkpoint whose sequence number has no diagram.
+    case checkpoint(SequenceNumber)
+  }
+
+  package enum Axis: Hashable, Sendable {
+    /// A column of equal width for each kind of message.
+    case phases
+    /// Simulated time, so that a slow message is a flat arrow.
+    case time
+  }
+
+  package struct Arrow: Hashable, Sendable {
+    /// The number of the copy in the trace.
+    package let id: Int
+    package let message: Message
+    package let from: Principal
+    package let to: Principal
+    package let sent: Instant
+    /// When it arrived or is due; nil if it is held or was lost on the way.
+    package let arrival: Instant?
+    package let fate: CopyFate
+
+    /// How much of it is drawn at an instant, from 0 to 1; one that does not arrive ends halfway.
+    package func extent(at instant: Instant) -> Double {
+      guard instant >= sent else { return 0 }
+      return arrival.map { instant.fraction(from: sent, to: $0) } ?? 0.5
+    }
+  }
+
+  package let subject: Subject
+  /// From top to bottom: the clients that take part, then all replicas.
+  package let nodes: [Principal]
+  package let columns: [Message.Kind]
+  package let arrows: [Arrow]
+  /// The requests proposed or voted for, in order of appearance; more than one is a conflict.
+  package let digests: [Digest]
+  /// What the time axis covers; never empty.
+  package let times: ClosedRange<Instant>
+  /// The length on the time axis of an arrow that does not arrive.
+  let usualLatency: Duration
+
+  /// Where the whole arrow starts and ends.
+  package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
+    guard axis == .time else {
+      return span(ofColumn: columns.firstIndex(of: arrow.message.kind) ?? 0)
+    }
+    return position(of: arrow.sent)...position(of: arrow.arrival ?? arrow.sent + usualLatency)
+  }
+
+  package func span(ofColumn index: Int) -> ClosedRange<Double> {
+    Double(index) / Double(columns.count)...Double(index + 1) / Double(columns.count)
+  }
+
+  package func position(of instant: Instant) -> Double {
+    instant.fraction(from: times.lowerBound, to: times.upperBound)
+  }
+
+  /// The request that an arrow stands for, if the diagram has a conflict.
+  package func side(of arrow: Arrow) -> Digest? {
+    digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
+  }
+}
+
+extension MessageDiagram.Subject {
+  /// Nil for the messages that no diagram shows: STATUS, state transfer and recovery.
+  init?(_ message: Message, in known: ReplicationProtocol) {
+    switch (message, message.kind.role(in: known), message.view, message.sequence) {
+    case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
+    case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
+    case (.checkpoint, _, _, let n?): self = .checkpoint(n)
+    case (_, .move, _, _): return nil
+    case (_, .elect, let view?, _): self = .viewChange(view)
+    case (_, _, let view?, let n?) where n > .zero: self = .sequence(n, view)
+    default: return nil
+    }
+  }
+
+  /// The columns that are there before any message is.
+  func columns(in known: ReplicationProtocol) -> [Message.Kind] {
+    switch (self, known) {
+    case (.checkpoint, _): [.checkpoint]
+    case (.viewChange, .pbft): [.viewChange, .newView]
+    case (.viewChange, .vr): [.startViewChange, .doViewChange, .startView]
+    case (.viewChange, .paxos): [.prepare, .promise]
+    case (_, .pbft): [.request, .prePrepare, .prepare, .commit, .reply]
+    case (_, .vr): [.request, .prepare, .prepareOk, .reply]
+    case (_, .paxos): [.request, .accept, .accepted, .reply]
+    }
+  }
+}
+
+extension Instant {
+  /// How much of an interval lies before this instant, from 0 to 1.
+  package func fraction(from start: Instant, to end: Instant) -> Double {
+    guard self < end else { return 1 }
+    guard self > start else { return 0 }
+    return Double(microseconds - start.microseconds) / Double(end.microseconds - start.microseconds)
+  }
+}

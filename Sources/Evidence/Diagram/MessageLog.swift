@@ -1,0 +1,112 @@
+internal import PBFT
+package import Simulation
+
+/// The messages of the last few thousand steps and what became of them: the input of a ``MessageDiagram``.
+///
+/// It is a cache. What it answers depends on the history's present step alone, not on the way there.
+package struct MessageLog: Sendable {
+  /// One copy of a message.
+  struct Record: Sendable {
+    /// The state of the copy from one step on.
+    struct State: Sendable {
+      let step: Int
+      let message: Message
+      let fate: CopyFate
+      /// When it arrived or is due; nil if it is held or was lost on the way.
+      let arrival: Instant?
+    }
+
+    let id: Int
+    let from: Principal
+    let to: Principal
+    let step: Int
+    let sent: Instant
+    let subject: MessageDiagram.Subject
+    /// Sent by a resend timer or in answer to a STATUS.
+    let isRepeat: Bool
+    var states: [State]
+
+    func state(at step: Int) -> State { states.last { $0.step <= step } ?? states[0] }
+  }
+
+  /// In order of their numbers; some may lie after the present step.
+  private var records: [Record] = []
+  private var trail: Trail = Trail()
+  /// The steps that `records` covers.
+  private var covered: Range<Int> = 1..<1
+  private(set) var step: Int = 0
+
+  package init() {}
+
+  /// The records up to the present step.
+  var past: ArraySlice<Record> { records[..<index { $0.step > step }] }
+
+  /// Catches up with the present step of a history.
+  package mutating func follow(_ history: History) {
+    step = history.step
+    // A request takes about 2n² steps.
+    let strides: Int = history.world.settings.machineCount > 7 ? 4 : 1
+    let first: Int = max(step / History.stride - strides, 0) * History.stride + 1
+    if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
+      (records, covered) = ([], first..<first)
+    } else if first > covered.lowerBound {
+      records.removeFirst(index { $0.step >= first })
+    }
+    if covered.upperBound <= step {
+      let known: ReplicationProtocol = history.world.settings.protocol
+      history.visit(covered.upperBound...step) { add($0, known) }
+    }
+    covered = first..<max(covered.upperBound, step + 1)
+  }
+
+  private mutating func add(_ event: [Happening], _ known: ReplicationProtocol) {
+    let isRepeat: Bool =
+      switch event.first?.kind.ofEither {
+      case .timerFired(_, .resend), .receive(_, .status, _, _, _): true
+      default: false
+      }
+    for happening in event {
+      guard let (id, message) = happening.kind.copy,
+        let subject = MessageDiagram.Subject(message, in: known)
+      else { continue }
+      func state(_ fate: CopyFate, _ arrival: Instant?) -> Record.State {
+        Record.State(step: happening.step, message: message, fate: fate, arrival: arrival)
+      }
+      func open(_ from: Principal, _ to: Principal, _ due: Instant?) {
+        records.append(
+          Record(
+            id: id, from: from, to: to, step: happening.step, sent: happening.time,
+            subject: subject,
+            isRepeat: isRepeat, states: [state(due.map(CopyFate.onItsWay) ?? .held, due)]))
+      }
+      switch happening.kind.ofEither {
+      case .send(_, _, let from, let to, let due): open(from, to, due)
+      case .duplicate(_, _, _, let from, let to, let due): open(from, to, due)
+      case .receive(_, _, _, _, let finding):
+        update(id) { _ in state(.judged(finding), happening.time) }
+      case .drop(_, _, _, _, let loss):
+        update(id) { _ in state(.lost(loss), loss == .crashed ? happening.time : nil) }
+      case .hold: update(id) { _ in state(.held, nil) }
+      case .release(_, _, _, _, let due): update(id) { _ in state(.onItsWay(arrives: due), due) }
+      case .alter: update(id) { state($0.fate, $0.arrival) }
+      default: break
+      }
+    }
+  }
+
+  private mutating func update(_ id: Int, _ next: (Record.State) -> Record.State) {
+    let place: Int = index { $0.id >= id }
+    guard place < records.count, records[place].id == id else { return }
+    records[place].states.append(next(records[place].state(at: .max)))
+  }
+
+  /// The index from which on a condition holds, by binary search.
+  private func index(where holds: (Record) -> Bool) -> Int {
+    var (low, high): (Int, Int) = (0, records.count)
+    while low < high {
+      let middle: Int = (low + high) / 2
+      if holds(records[middle]) { high = middle } else { low = middle + 1 }
+    }
+    return low
+  }
+}

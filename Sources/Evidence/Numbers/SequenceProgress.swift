@@ -1,0 +1,95 @@
+package import PBFT
+package import Simulation
+
+/// How far one replica has come with one sequence number, in any protocol.
+package struct SequenceProgress: Hashable, Sendable {
+  /// Something that the phase alone does not say.
+  package enum Remark: Hashable, Sendable {
+    /// Votes arrived before the proposal.
+    case earlyVotes(Int)
+    /// It has no proposal in this view, but a prepared certificate from that one.
+    case preparedIn(View)
+    /// It knows the digest and fetches the request.
+    case fetching
+    /// Committed, but a lower sequence number must be executed first.
+    case waitsFor(SequenceNumber)
+    /// It executed its request, and has since accepted this one in its place.
+    case replacedBy(Digest)
+    /// A faulty primary has logged its proposal and sent it to nobody.
+    case withheld
+  }
+
+  package let sequence: SequenceNumber
+  package var digest: Digest?
+  /// Nil before the first phase.
+  package var phase: Milestone?
+  /// Towards the next phase; nil if this replica is not counting.
+  package var votes: VoteCount?
+  package var remark: Remark?
+}
+
+extension World {
+  package func progress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
+    var progress: SequenceProgress =
+      pbft(id).map { self.progress(of: n, at: $0) } ?? loggedProgress(of: n, at: id)
+    if let done = executed(at: n, by: id) {
+      if let held = progress.digest, held != done { progress.remark = .replacedBy(held) }
+      progress.digest = done
+    } else if progress.votes != nil, withholds(n, id) {
+      (progress.votes, progress.remark) = (nil, .withheld)
+    }
+    return progress
+  }
+
+  /// The same for a PBFT replica, or for the second copy of one.
+  package func progress(of n: SequenceNumber, at own: Replica) -> SequenceProgress {
+    let facts: NumberFacts = facts(of: n, at: own)
+    var progress: SequenceProgress = SequenceProgress(sequence: n, digest: facts.digest)
+    let early: Int = facts.preparers.count + facts.committers.count
+    if n <= own.lastExecuted {
+      progress.phase = .executed
+    } else if facts.phase == .committed {
+      progress.phase = .committed
+      if own.lastExecuted.next < n { progress.remark = .waitsFor(own.lastExecuted.next) }
+    } else if facts.phase == .prepared {
+      (progress.phase, progress.votes) = (.prepared, VoteCount(.commit, facts.commits))
+    } else if facts.phase == .prePrepared {
+      (progress.phase, progress.votes) = (.prePrepared, VoteCount(.prepare, facts.prepares))
+    } else if facts.prePrepare != nil {
+      progress.remark = .fetching
+    } else if let proof = facts.certificate {
+      (progress.digest, progress.remark) = (proof.digest, .preparedIn(proof.view))
+    } else if early > 0 {
+      progress.remark = .earlyVotes(early)
+    }
+    // A replica accepts no votes while it changes view (§4.4).
+    if !own.isActive { progress.votes = nil }
+    return progress
+  }
+
+  private func loggedProgress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
+    let row: Portrait.Number? = logRow(at: n, of: id)
+    var progress: SequenceProgress = SequenceProgress(sequence: n, digest: row?.digest)
+    if n <= lastExecuted(of: id) {
+      progress.phase = .executed
+    } else if let row {
+      let phases: [Milestone] = `protocol`.map(Milestone.all) ?? [.logged]
+      progress.phase = zip(phases, row.cells).filter { $0.1 == .reached }.last?.0
+      for case .tally(let have, let need) in row.cells {
+        progress.votes = VoteCount(
+          `protocol` == .vr ? .prepareOk : .accepted, have: have, need: need)
+      }
+    }
+    return progress
+  }
+
+  private func withholds(_ n: SequenceNumber, _ id: ReplicaID) -> Bool {
+    guard isFaulty(id), leads(id), let view = stand(of: id)?.view,
+      machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
+      // These propose without naming a sequence number.
+      !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
+    else { return false }
+    let proposals: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
+    return copiesSent(like: LinkPattern(from: .replica(id), to: nil, only: proposals)) == 0
+  }
+}

@@ -1,0 +1,42 @@
+package import PBFT
+package import Simulation
+
+/// Which sequence numbers matter now.
+extension World {
+  /// The highest sequence number that any replica holds or has executed; zero if there is none.
+  package var lastSequence: SequenceNumber {
+    summaries.map { max($0.lastUsed, $0.lastExecuted) }.max() ?? .zero
+  }
+
+  /// The first sequence number that some correct replica has not executed, or else the last one in use.
+  package var sequenceInProgress: SequenceNumber {
+    let executed: SequenceNumber = correct.map(lastExecuted).min() ?? .zero
+    return max(min(executed.next, lastSequence), SequenceNumber(1))
+  }
+
+  /// A sequence number at which replicas have executed, hold, or are being sent different requests.
+  package var sequenceInConflict: SequenceNumber? {
+    if let violation = gravestViolation, violation.invariant == .agreement {
+      return violation.sequence
+    }
+    let first: SequenceNumber = sequenceInProgress
+    let proposed: [SequenceNumber] = machines.compactMap { conflictingProposals(of: $0)?.sequence }
+    if let n = proposed.first(where: { $0 >= first }) { return n }
+    let running: [ReplicaID] = machines.filter { !isCrashed($0) }
+    let last: SequenceNumber = min(lastSequence, first + settings.assignAhead)
+    return stride(from: first.number, through: last.number, by: 1).lazy.map(SequenceNumber.init)
+      .first { n in
+        let held: [Digest] = running.compactMap { digest(at: n, of: $0) }
+        return held.contains { $0 != held[0] }
+      }
+  }
+
+  /// The digest under which a request has been proposed; nil if no proposal of it is known.
+  package func proposal(of request: Request) -> Digest? {
+    let alone: Digest = Batch([request]).digest
+    if letters.firstIndex(of: alone) != nil { return alone }
+    return pbftReplicas.lazy.flatMap(\.log.slots).compactMap(\.batch).first {
+      $0.requests.contains(request) && letters.firstIndex(of: $0.digest) != nil
+    }?.digest
+  }
+}
