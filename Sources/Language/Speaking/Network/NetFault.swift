@@ -63,7 +63,7 @@ extension World {
 
 extension Command {
   /// What a fault does to messages on links, and to which of them where it is not to all.
-  fileprivate var effectOnLinks: String {
+  var effectOnLinks: String {
     func effectLabel(_ effect: String, _ links: LinkPattern, isNone: Bool = false) -> String {
       let words = LinkPattern(from: nil, to: nil, only: links.only).text.split(separator: " ")
       // What does nothing is an exception to a fault of more.
