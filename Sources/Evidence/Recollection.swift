@@ -25,6 +25,13 @@ public struct Recollection: Sendable {
   public private(set) var happenings: [Happening] = []
 
   private var trail = Trail()
+  /// Of stray votes: where those about one thing are in ``happenings``, so that a long run is not searched.
+  private var positions: [Topic: [Int]] = [:]
+
+  enum Topic: Hashable, Sendable {
+    case sequence(SequenceNumber)
+    case replies(RequestName)
+  }
 
   public init(of subject: Subject) { self.subject = subject }
 
@@ -43,16 +50,43 @@ public struct Recollection: Sendable {
   /// A stride takes as long as a jump to one moment, so a screen can catch up on a long line between its frames.
   public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     let common = trail.common(with: history)
-    while let last = happenings.last, last.step > common { happenings.removeLast() }
+    while let last = happenings.last, last.step > common {
+      happenings.removeLast()
+      if let topic = topic(of: last) { positions[topic]?.removeLast() }
+    }
     var trail = trail
     trail.follow(history, atMost: parts) { those in
-      happenings += those.filter { isWanted($0.kind.ofEither) }
+      for happening in those where isWanted(happening.kind.ofEither) {
+        if let topic = topic(of: happening) {
+          positions[topic, default: []].append(happenings.count)
+        }
+        happenings.append(happening)
+      }
     }
     self.trail = trail
   }
 
   /// The last step of the present line that has been visited, even after the present moment.
   public func known(of history: History) -> Int { trail.common(with: history) }
+
+  /// The stray votes about some topics up to a step, in order.
+  func strays(about topics: [Topic], upTo step: Int) -> [Happening] {
+    Set(topics).flatMap { positions[$0] ?? [] }.sorted().map { happenings[$0] }.filter {
+      $0.step <= step
+    }
+  }
+
+  private func topic(of happening: Happening) -> Topic? {
+    guard subject == .strayVotes else { return nil }
+    let message: Message? =
+      if case .observed(_, .judgedLater(let kept, _)) = happening.kind.ofEither { kept } else {
+        happening.kind.copy?.message
+      }
+    if case .reply(let reply) = message {
+      return .replies(RequestName(reply.client, reply.timestamp))
+    }
+    return message?.sequence.map(Topic.sequence)
+  }
 
   private func isWanted(_ kind: Happening.Kind) -> Bool {
     switch subject {

@@ -94,6 +94,21 @@ public struct QuorumTable: Hashable, Sendable {
     }.map(maker.replies)
   }
 
+  /// The same from only those stray votes and replies that concern the sequence number.
+  package init(_ sequence: SequenceNumber, in world: World, recalling memory: Recollection) {
+    let checkpoint: SequenceNumber = QuorumTableMaker.checkpoint(of: sequence, in: world)
+    let votes: [Happening] = memory.strays(
+      about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
+    let copies: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
+    let requests: [Request] = copies.flatMap {
+      QuorumTableMaker(sequence, world, votes, toTwin: $0).batches
+    }.flatMap(\.requests)
+    self.init(
+      sequence, in: world,
+      strays: votes
+        + memory.strays(about: requests.map { .replies(RequestName($0)) }, upTo: world.step))
+  }
+
   /// The number that one would look at first: the lowest that a correct replica has not executed and that something is
   /// known of, or else the last that anything is known of.
   public static func mostInteresting(in world: World) -> SequenceNumber {

@@ -49,10 +49,7 @@ struct QuorumTableMaker {
     self.twin = twin
     self.sequence = sequence
     self.world = world
-    // A checkpoint is taken where n is divisible by K (§4.3).
-    let interval = world.settings.checkpointInterval
-    let rest = sequence.number % interval
-    let checkpoint = rest == 0 ? sequence : sequence + (interval - rest)
+    let checkpoint = Self.checkpoint(of: sequence, in: world)
     self.checkpoint = checkpoint
     // Both belong to one epoch: it ends with a checkpoint.
     settings = world.settings(at: sequence)
@@ -80,6 +77,13 @@ struct QuorumTableMaker {
     for (place, stray) in strays.enumerated() {
       straysOf[Way(stray.message, to: stray.to), default: []].append(place)
     }
+  }
+
+  /// The checkpoint that covers a sequence number: one is taken where n is divisible by K (§4.3).
+  static func checkpoint(of sequence: SequenceNumber, in world: World) -> SequenceNumber {
+    let interval: Int = world.settings.checkpointInterval
+    let rest: Int = sequence.number % interval
+    return rest == 0 ? sequence : sequence + (interval - rest)
   }
 
   private static func stray(_ happening: Happening, of twin: ReplicaID?) -> Stray? {

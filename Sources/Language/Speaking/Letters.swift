@@ -17,16 +17,14 @@ package enum Letters {
   package static func name(of index: Int) -> String {
     var code = max(0, min(index, Int.max / 2))
     for gap in skipped where gap <= code { code += 1 }
-    var scalars: [Unicode.Scalar] = []
+    var bytes: [UInt8] = []
     var rest = code + 1
     while rest > 0 {
-      let letter = (rest - 1) % 26
-      scalars.append(Unicode.Scalar(UInt8(65 + letter)))
+      bytes.append(UInt8(65 + (rest - 1) % 26))
       rest = (rest - 1) / 26
     }
-    var text = String.UnicodeScalarView()
-    text.append(contentsOf: scalars.reversed())
-    return String(text)
+    bytes.reverse()
+    return String(decoding: bytes, as: UTF8.self)
   }
 
   /// The index of the digest with this name, or nil if the word names none.

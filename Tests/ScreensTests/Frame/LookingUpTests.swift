@@ -76,6 +76,17 @@ struct
       memory.follow(stage.model.history)
       #expect(past == Array(memory.past(of: stage.model.history)), "\(line)")
     }
+    for line in ["goto end", "goto 3020"] {
+      stage.command(line)
+      stage.model.lookUpAll()
+      let (world, strays) = (stage.model.world, stage.model.quorums.strays)
+      for n in QuorumTable.numbers(in: world) {
+        let isSame =
+          QuorumTable(n, in: world, recalling: strays)
+          == QuorumTable(n, in: world, strays: strays.past(of: stage.model.history))
+        #expect(isSame, "\(line), \(n)")
+      }
+    }
     var spending = Spending()
     stage.command("goto 2900")
     stage.model.lookUpAll()

@@ -76,20 +76,17 @@ extension Scene {
   /// What the page shows of the chosen number, now and one step before.
   var quorumsContent: QuorumsContent {
     let number = model.shownNumber
-    let past = model.quorums.strays.past(of: model.history)
-    // From the end: of a long history this visits only the last step.
-    let end = past.lastIndex { $0.step < world.step }.map { $0 + 1 } ?? past.startIndex
-    let earlier = past[..<end]
+    let strays = model.quorums.strays
     var (table, then) = (
-      QuorumTable(number, in: world, strays: past),
-      QuorumTable(number, in: before, strays: earlier)
+      QuorumTable(number, in: world, recalling: strays),
+      QuorumTable(number, in: before, recalling: strays)
     )
     if table.isDiscarded {
       // What proves the checkpoint is all that is left.
       let stable = world.pbftReplicas.map(\.low).min() ?? number
       let replies = table.replies
-      table = QuorumTable(max(stable, SequenceNumber(1)), in: world, strays: past)
-      then = QuorumTable(max(stable, SequenceNumber(1)), in: before, strays: earlier)
+      table = QuorumTable(max(stable, SequenceNumber(1)), in: world, recalling: strays)
+      then = QuorumTable(max(stable, SequenceNumber(1)), in: before, recalling: strays)
       return QuorumsContent(
         table: table, then: then, proposals: [], parts: [part(table.checkpoints, table)],
         replies: replies.map { .reply($0.request) })
