@@ -76,8 +76,13 @@ package struct Glyphs: Hashable, Sendable {
 
   /// Sent to the right; on a ladder, the head of an arrow.
   package var arrowRight: Unicode.Scalar
-  /// Sent to the left; in a log, received.
+  /// Sent to the left.
   package var arrowLeft: Unicode.Scalar
+  /// In a log.
+  package var sent: Unicode.Scalar { isASCII ? ">" : "→" }
+  package var got: Unicode.Scalar { isASCII ? "<" : "←" }
+  /// The time that a timer has left.
+  package var time: Unicode.Scalar { isASCII ? "#" : "■" }
   package var arrowUp: Unicode.Scalar
   package var arrowDown: Unicode.Scalar
   /// Held on a link until somebody releases it.
@@ -97,8 +102,6 @@ package struct Glyphs: Hashable, Sendable {
   package var here: Unicode.Scalar
   /// Another moment worth going to.
   package var mark: Unicode.Scalar
-  /// Stands before what the last step has changed.
-  package var changed: Unicode.Scalar
 
   // MARK: Writing
 
@@ -132,7 +135,7 @@ extension Glyphs {
     primary: "★", crashed: "✗", faulty: "◆", client: "□",
     arrowRight: "►", arrowLeft: "◄", arrowUp: "▲", arrowDown: "▼",
     held: "■", lost: "⊘", dashed: "╌", dashedDown: "┆",
-    running: "►", paused: "■", here: "●", mark: "•", changed: "›",
+    running: "►", paused: "■", here: "●", mark: "•",
     differs: "≠",
     ellipsis: "…", separator: "·", cursor: "█", margin: "▌", full: "█", shade: "░", tick: "▐",
     lessOrEqual: "≤", greaterOrEqual: "≥")
@@ -144,7 +147,7 @@ extension Glyphs {
     primary: "*", crashed: "x", faulty: "!", client: "c",
     arrowRight: ">", arrowLeft: "<", arrowUp: "^", arrowDown: "v",
     held: "%", lost: "/", dashed: "~", dashedDown: ":",
-    running: ">", paused: "#", here: "@", mark: ",", changed: ">",
+    running: ">", paused: "#", here: "@", mark: ",",
     differs: "!",
     ellipsis: "~", separator: ".", cursor: "_", margin: "|", full: "#", shade: ".", tick: "#",
     lessOrEqual: "<=", greaterOrEqual: ">=")
@@ -154,7 +157,7 @@ extension Glyphs {
     [light, heavy].flatMap(\.all) + [
       received, kept, empty, refused, done, primary, crashed, faulty, client,
       arrowRight, arrowLeft, arrowUp, arrowDown, held, lost, dashed, dashedDown,
-      running, paused, here, mark, changed, differs,
+      running, paused, here, mark, differs,
       ellipsis, separator, cursor, margin, full, shade, tick,
     ]
   }

@@ -18,11 +18,17 @@ package struct Segment: Hashable, Sendable {
 
   /// The part that lies outside two regions around its ends; nil if nothing does.
   package func between(_ one: Region, and other: Region) -> Segment? {
-    let cells: [Position] = (0...dotCount).map { cell(at: Double($0) / Double(dotCount)) }
-      .filter { !one.contains($0) && !other.contains($0) }
+    let cells: [Position] = cells.filter { !one.contains($0) && !other.contains($0) }
     guard let first = cells.first, let last = cells.last else { return nil }
     return Segment(from: first, to: last)
   }
+
+  /// Whether it passes through a cell, or the one to its left or right.
+  package func passes(_ position: Position) -> Bool {
+    cells.contains { $0.y == position.y && abs($0.x - position.x) <= 1 }
+  }
+
+  private var cells: [Position] { (0...dotCount).map { cell(at: Double($0) / Double(dotCount)) } }
 
   /// A braille cell has two columns and four rows of dots.
   fileprivate var dotCount: Int { max(2 * abs(end.x - start.x), 4 * abs(end.y - start.y), 1) }
@@ -54,7 +60,7 @@ extension CellBuffer {
     if isASCII { return drawASCII(segment, part, pattern, style) }
     for index in 0...segment.dotCount {
       let fraction: Double = Double(index) / Double(segment.dotCount)
-      let isGap: Bool = pattern == .dashed && index % 6 >= 3 || pattern == .dotted && index % 4 != 0
+      let isGap: Bool = pattern == .dashed && index % 5 >= 3 || pattern == .dotted && index % 3 != 0
       guard part.contains(fraction), !isGap else { continue }
       let (x, y): (Int, Int) = segment.dot(at: fraction)
       let old: UInt32 = self[x >> 1, y >> 2].glyph.value

@@ -55,7 +55,7 @@ extension Outline {
     if let question = stop.question {
       return question.choices.isEmpty
         ? ["To type: \(question.kind?.expected ?? "an answer")"]
-        : question.choices.enumerated().map { "\($0.offset + 1)) \($0.element)" }
+        : question.listedChoices
     }
     guard let assignment = stop.assignment else { return [] }
     return assignment.goals.map { "Goal: \($0.text ?? $0.condition.text)" }

@@ -18,7 +18,7 @@ import Testing
       ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
     )
     #expect(result.status == 0)
-    #expect(result.output.contains("step 2, 0.07 s: R0 receives REQUEST alice/1 append x a"))
+    #expect(result.output.contains("step 2, 0.07 s: R0 receives REQUEST from alice"))
     #expect(result.output.contains("\nyes: alice/1 accepted\n"))
     #expect(result.output.contains("\ncrsh R0\n^\ncolumn 1: unknown command"))
     #expect(!result.output.contains("> step"))
@@ -91,7 +91,7 @@ import Testing
     #expect(result.output.contains("saved already: pbftscope-main-1-cluster-2.svg and"))
     #expect(try scratch.text(of: "pbftscope-main-1-cluster-2.svg").hasPrefix("<svg "))
     #expect(
-      try scratch.text(of: "pbftscope-main-1-cluster-2.txt").contains("alice/1 append x a"))
+      try scratch.text(of: "pbftscope-main-1-cluster-2.txt").contains("alice append x a"))
     #expect(try scratch.text(of: "pbftscope-main-1-cluster.txt") == "of somebody else")
   }
 

@@ -136,8 +136,8 @@ import Testing
   }
 
   @Test func `every glyph that is not of every font is drawn`() {
-    let written: Set<Unicode.Scalar> = ["›", "≠", "…", "≤", "≥"]
-    let others = Array("⊘▪┆┊▐▀▄▒◇╸╷".unicodeScalars)
+    let written: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
+    let others = Array("⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
     for glyph in Glyphs.unicode.all + others where !written.contains(glyph) {
       #expect(!svg(buffer([String(Character(glyph))])).contains("<text"), "\(glyph)")
     }

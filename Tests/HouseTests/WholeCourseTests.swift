@@ -92,10 +92,11 @@ import TmuxSupport
 @Suite struct `Quiz and grades on the command line` {
   @Test func `a quiz is taken in a pipe`() throws {
     let told = try Program.shell(
-      "yes 1 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
+      "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
     #expect(told.status == 0 && told.output.contains("5 of 5: "))
     #expect(told.output.contains(#/\d of 5 right/#))
-    let again = try Program.shell("yes 1 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
+    let again = try Program.shell(
+      "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
     #expect(again.output == told.output)
   }
 

@@ -37,7 +37,7 @@ extension Generator {
 
   private mutating func sight() -> Sight {
     pick([
-      .cluster, .ladder, .timeline, .beside, .quorums(maybe { $0.sequence() }),
+      .cluster, .network, .diagram, .ladder, .timeline, .beside, .quorums(maybe { $0.sequence() }),
       .viewChange(maybe { $0.view() }), .message(maybe { $0.message() }),
       .rules(maybe { $0.pick(Rule.allCases) }),
     ])

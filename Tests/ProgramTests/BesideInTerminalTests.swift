@@ -14,7 +14,7 @@ extension RealProgram {
         try twin.press(.character(" "), "Space")
         let picture = try await twin.agree()
         #expect(picture.contains(" \(stop)/7 "))
-        #expect(picture.contains("─ VR ") && picture.contains("─ Multi-Paxos "))
+        #expect(picture.contains("─ VR") && picture.contains("─ Multi-Paxos"))
         if picture.contains("VIOLATED agreement") { forked += 1 }
       }
       #expect(forked >= 4)
@@ -30,7 +30,7 @@ extension RealProgram {
       try twin.press(.enter, "Enter")
       #expect(try await twin.agree().contains("R2 "))
       try twin.press(.escape, "Escape")
-      #expect(try await twin.agree().contains("─ Multi-Paxos "))
+      #expect(try await twin.agree().contains("─ Multi-Paxos"))
     }
   }
 }

@@ -16,6 +16,7 @@ extension RealProgram {
       // The lesson's commands come with space, stop by stop.
       while !twin.hasExecuted(3, at: 2, in: 1) {
         try twin.press(.character(" "), "Space")
+        if twin.model.page != .cluster { try twin.type("C") }
         twin.expectPanes(try await twin.agree())
       }
       let end = twin.model.history.step
@@ -52,29 +53,18 @@ extension Twin {
         .prefix { !$0.hasPrefix("└") && !$0.hasPrefix("┗") }.joined(separator: "\n")
       let place = "R\(index) at step \(model.history.step) of \(size.columns)x\(size.rows)"
 
-      let status = pane.firstMatch(of: #/v(?:iew )?(\d+) +(?:executed|exec|x) ?(\d+)/#)
-      #expect(status.flatMap { Int($0.output.1) } == replica.view.number, "view of \(place)")
-      #expect(status.flatMap { Int($0.output.2) } == replica.lastExecuted.number, "\(place)")
-
-      let marks = pane.firstMatch(of: #/h ?(\d+) ([▐·]+) H ?(\d+)/#)
-      #expect(marks.flatMap { Int($0.output.1) } == replica.low.number, "h of \(place)")
-      #expect(marks.flatMap { Int($0.output.3) } == replica.high.number, "H of \(place)")
-      let executed = replica.lastExecuted.number - replica.low.number
-      #expect(marks?.output.2.count { $0 == "▐" } == max(executed, 0), "window of \(place)")
-
-      let proposed = replica.log.slots.filter { $0.prePrepare != nil }
-      let numbers = pane.matches(
-        of:
-          #/[│┃›] *(\d+) +[A-Za-z-]+ *[●○] +[●○·]? ?(\d+)(?:/| of )2 +[●○·]? ?(\d+)(?:/| of )3 +([✓·])/#
-      )
-      #expect(numbers.isEmpty == proposed.isEmpty, "numbers of \(place)")
+      let view = pane.firstMatch(of: #/view (\d+)/#)
+      #expect(view.flatMap { Int($0.output.1) } == replica.view.number, "view of \(place)")
+      #expect(pane.contains("watermarks \(replica.low.number)-\(replica.high.number)"), "\(place)")
+      let numbers = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
+      #expect(
+        numbers.isEmpty == replica.log.slots.allSatisfy { $0.prePrepare == nil }
+          || replica.lastExecuted > .zero, "\(place)")
       for match in numbers {
         let n = SequenceNumber(Int(match.output.1) ?? 0)
-        let slot = replica.log[n]
-        let settings = model.world.settings
-        #expect(Int(match.output.2) == slot?.matchingPrepares(in: settings), "\(n) at \(place)")
-        #expect(Int(match.output.3) == slot?.matchingCommits(), "\(n) at \(place)")
-        #expect((match.output.4 == "✓") == (n <= replica.lastExecuted), "\(n) at \(place)")
+        #expect(
+          match.output.2 == (n <= replica.lastExecuted ? "executed" : replica.phase(of: n).word),
+          "\(n) at \(place)")
       }
     }
   }

@@ -164,7 +164,7 @@ extension RealProgram {
       try terminal.runProgram()
       try await terminal.shows("q quit")
       for step in 2...30 {
-        try terminal.press("Right")
+        try terminal.press("l")
         try await terminal.shows("step \(step)/\(step) ")
       }
       try terminal.press("q")

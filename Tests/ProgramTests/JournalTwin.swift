@@ -21,9 +21,10 @@ struct Twin {
   ) async throws -> Twin {
     let terminal = try Tmux(columns: columns, rows: rows, environment: environment)
     let path = demo.map { checkedOut($0.contains("/") ? $0 : "demos/\($0)") }
-    try terminal.runProgram(path.map { "'\($0)'" } ?? "")
+    try terminal.runProgram("--no-motion " + (path.map { "'\($0)'" } ?? ""))
     let size = Size(columns: columns, rows: rows)
     var twin = Twin(terminal: terminal, model: try model(path, glyphs), size: size)
+    twin.model.hasMotion = false
     _ = twin.model.update(.resize(size))
     try await twin.agree()
     return twin

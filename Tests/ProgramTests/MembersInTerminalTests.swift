@@ -16,7 +16,7 @@ extension RealProgram {
       try await twin.agree()
       try twin.type(":back view")
       try twin.press(.enter, "Enter")
-      #expect(try await twin.agree().contains(after))
+      #expect(try await twin.agree().replacing("e1 ", with: "epoch 1 ").contains(after))
       for _ in 0..<12 {
         try twin.press(.left, "Left")
         try await twin.agree()
@@ -26,7 +26,7 @@ extension RealProgram {
         try twin.press(.right, "Right")
         try await twin.agree()
       }
-      #expect(try await twin.agree().contains(after))
+      #expect(try await twin.agree().replacing("e1 ", with: "epoch 1 ").contains(after))
     }
   }
 }

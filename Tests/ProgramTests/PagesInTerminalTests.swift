@@ -70,10 +70,13 @@ extension RealProgram {
       var twin = try await twin(80, 24)
       // The bar names Beside only where a page has several worlds.
       for page in Page.allCases where page != .beside {
-        let row = twin.picture.split(separator: "\n", omittingEmptySubsequences: false)[1]
-        let name = try #require(row.firstRange(of: String(page.letter)))
-        try twin.click(row.distance(from: row.startIndex, to: name.lowerBound), 1)
-        try await twin.agree()
+        // At this width two tabs are behind "more", which shows them in turn.
+        for _ in 0..<2 where twin.model.page != page {
+          let row = twin.picture.split(separator: "\n", omittingEmptySubsequences: false)[1]
+          let name = try #require(row.firstRange(of: page.title) ?? row.firstRange(of: "more"))
+          try twin.click(row.distance(from: row.startIndex, to: name.lowerBound), 1)
+          try await twin.agree()
+        }
         #expect(twin.model.page == page)
         for y in [3, 6, 10, 14, 18] {
           for button in [0, 64, 65] {

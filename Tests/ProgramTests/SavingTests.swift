@@ -14,7 +14,7 @@ extension RealProgram {
       try twin.press(.character(" "), "Space")
       try twin.press(.character(" "), "Space")
       for _ in 0..<5 { try twin.press(.left, "Left") }
-      try twin.type("2c")
+      try twin.type("C2c")
       try twin.press(.right, "Right")
       try await twin.agree()
       let path = try twin.scratchFile("session.pbft")

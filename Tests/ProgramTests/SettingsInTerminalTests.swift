@@ -17,7 +17,7 @@ extension RealProgram {
       let terminal = try terminal(
         "theme light\nascii on\nmouse off\npace x2\nkey F6 step\nkey F7 faster\n")
       try terminal.runProgram()
-      let screen = try await terminal.shows("F6 step")
+      let screen = try await terminal.shows("Right step")
       #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
       #expect(try terminal.colouredScreen().contains("48;5;231m"))
       #expect(try terminal.value("#{mouse_any_flag}") == "0")
@@ -30,7 +30,7 @@ extension RealProgram {
     @Test func `the command line counts for more`() async throws {
       let terminal = try terminal("theme light\nascii on\nmouse off\n")
       try terminal.runProgram("--theme dark --no-ascii --mouse")
-      try await terminal.shows("━ R0 ★ primary")
+      try await terminal.shows("┏ R0 ★ primary")
       #expect(try terminal.colouredScreen().contains("48;5;234m"))
       #expect(try terminal.value("#{mouse_any_flag}") == "1")
     }

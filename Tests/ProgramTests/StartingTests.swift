@@ -10,14 +10,15 @@ extension RealProgram {
 
       let screen = try twin.terminal.screen()
 
-      for words in ["R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "why", "next", "q quit"]
-      {
+      for words in [
+        "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "y why", "Waiting for", "q quit",
+      ] {
         #expect(screen.contains(words))
       }
     }
 
     @Test(arguments: [
-      ("NO_COLOR=1", "[1m"), ("TERM=xterm", "[32m"), ("TERM=vt100", "[1m"),
+      ("NO_COLOR=1", "[1m"), ("TERM=xterm", "[33m"), ("TERM=vt100", "[1m"),
       ("TERM=screen-256color", "38;5;"),
     ])
     func `any terminal shows the same picture in its own colours`(
@@ -30,7 +31,7 @@ extension RealProgram {
       let screen = try twin.terminal.colouredScreen()
 
       #expect(screen.contains(sequence))
-      if sequence == "[1m" { #expect(!screen.contains("[38;5;") && !screen.contains("[32m")) }
+      if sequence == "[1m" { #expect(!screen.contains("[38;5;") && !screen.contains("[33m")) }
     }
 
     @Test(arguments: ["LC_ALL=C", "LANG=POSIX", "TERM=linux"])

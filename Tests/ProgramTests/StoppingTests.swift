@@ -32,7 +32,7 @@ extension RealProgram {
       let loaded = try twin.loadedJournal()
       #expect(loaded.history.step == (try step(screen)) && loaded.history.branches.count == 1)
       #expect(loaded.script.session?.commands == ["request alice append x a", "load 300ms"])
-      try twin.terminal.press("Right")
+      try twin.terminal.press("l")
       try await twin.terminal.shows("step \(loaded.history.step + 1)/")
     }
 

@@ -38,7 +38,7 @@ extension RealProgram {
       #expect(comparison.contains("crash-R1 and main, parted after step \(fork)"))
       #expect(comparison.contains("≠"))
       try twin.type("vC")
-      for _ in 0..<3 { try twin.press(.left, "Left") }
+      for _ in 0..<3 { try twin.type("h") }
       try await twin.agree()
       let path = "\(twin.terminal.stateHome)/story.pbft"
       try twin.type(":save \"\(path)\"")

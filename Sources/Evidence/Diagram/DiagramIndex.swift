@@ -7,7 +7,7 @@ package struct DiagramIndex: Sendable {
 
   /// In the order in which they began.
   package private(set) var subjects: [Subject] = []
-  /// The oldest subject that still has traffic, or else the newest; nil before the first message.
+  /// A view change with traffic, else the oldest sequence number with traffic, else the newest subject; nil before the first message.
   package private(set) var current: Subject?
   /// For each subject, the indices of its records.
   private var members: [Subject: [Int]] = [:]
@@ -19,7 +19,7 @@ package struct DiagramIndex: Sendable {
     // The sequence number whose diagram takes a request, its replies, or a checkpoint.
     var owners: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
-    var active: Set<Subject> = []
+    var (active, replying): (Set<Subject>, Set<Subject>) = ([], [])
     for index in records.indices {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
@@ -51,20 +51,20 @@ package struct DiagramIndex: Sendable {
       members[subject, default: []].append(index)
       if state.step == step || state.fate.mark == .onItsWay {
         if case .replica(let id) = record.to, world.isCrashed(id) { continue }
-        active.insert(subject)
+        if state.message.kind == .reply { replying.insert(subject) } else { active.insert(subject) }
       }
     }
     subjects = subjects.filter { members[$0] != nil }
-    current = Self.choose(among: subjects, active: active)
+    current =
+      Self.choose(among: subjects.filter(active.contains)) ?? subjects.first(
+        where: replying.contains) ?? subjects.last
   }
 
-  private static func choose(among subjects: [Subject], active: Set<Subject>) -> Subject? {
-    let busy: [Subject] = subjects.filter(active.contains)
+  private static func choose(among busy: [Subject]) -> Subject? {
     if let change = busy.last(where: { if case .viewChange = $0 { true } else { false } }) {
       return change
     }
-    let proposed: Subject? = busy.first { if case .request = $0 { false } else { true } }
-    return proposed ?? subjects.last
+    return busy.first { if case .request = $0 { false } else { true } }
   }
 
   /// The diagram of a subject; without messages it has only its lines and columns.

@@ -33,10 +33,10 @@ package struct MessageDiagram: Hashable, Sendable {
     package let arrival: Instant?
     package let fate: CopyFate
 
-    /// How much of it is drawn at an instant, from 0 to 1; one that does not arrive ends halfway.
+    /// How much of it is drawn at an instant, from 0 to 1; one that does not arrive ends short of its recipient.
     package func extent(at instant: Instant) -> Double {
       guard instant >= sent else { return 0 }
-      return arrival.map { instant.fraction(from: sent, to: $0) } ?? 0.5
+      return arrival.map { instant.fraction(from: sent, to: $0) } ?? 0.85
     }
   }
 

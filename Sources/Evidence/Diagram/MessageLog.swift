@@ -1,7 +1,7 @@
 internal import PBFT
 package import Simulation
 
-/// The messages of the last few thousand steps and what became of them: the input of a ``MessageDiagram``.
+/// The recent messages of a run and what became of them: the input of a ``MessageDiagram``.
 ///
 /// It is a cache. What it answers depends on the history's present step alone, not on the way there.
 package struct MessageLog: Sendable {
@@ -44,9 +44,11 @@ package struct MessageLog: Sendable {
   /// Catches up with the present step of a history.
   package mutating func follow(_ history: History) {
     step = history.step
-    // A request takes about 2n² steps.
-    let strides: Int = history.world.settings.machineCount > 7 ? 4 : 1
-    let first: Int = max(step / History.stride - strides, 0) * History.stride + 1
+    // Between one and two windows are kept; a request takes about 2n² steps in PBFT, and 3n elsewhere.
+    let count: Int = history.world.settings.machineCount
+    let window: Int =
+      history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
+    let first: Int = max(step / window - 1, 0) * window + 1
     if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
       (records, covered) = ([], first..<first)
     } else if first > covered.lowerBound {

@@ -15,6 +15,8 @@ package struct SequenceProgress: Hashable, Sendable {
     case waitsFor(SequenceNumber)
     /// It executed its request, and has since accepted this one in its place.
     case replacedBy(Digest)
+    /// A stable checkpoint covers it, so its messages are gone (§4.3).
+    case discarded
     /// A faulty primary has logged its proposal and sent it to nobody.
     case withheld
   }
@@ -48,6 +50,7 @@ extension World {
     let early: Int = facts.preparers.count + facts.committers.count
     if n <= own.lastExecuted {
       progress.phase = .executed
+      if n <= own.low { progress.remark = .discarded }
     } else if facts.phase == .committed {
       progress.phase = .committed
       if own.lastExecuted.next < n { progress.remark = .waitsFor(own.lastExecuted.next) }

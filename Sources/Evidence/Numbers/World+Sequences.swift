@@ -5,7 +5,12 @@ package import Simulation
 extension World {
   /// The highest sequence number that any replica holds or has executed; zero if there is none.
   package var lastSequence: SequenceNumber {
-    summaries.map { max($0.lastUsed, $0.lastExecuted) }.max() ?? .zero
+    let used: [SequenceNumber] = summaries.map { max($0.lastUsed, $0.lastExecuted) }
+    // After a view change a replica may hold nothing but a certificate.
+    let certified: [SequenceNumber] = pbftReplicas.compactMap {
+      $0.log.slots.last { $0.certificate != nil }?.sequence
+    }
+    return (used + certified).max() ?? .zero
   }
 
   /// The first sequence number that some correct replica has not executed, or else the last one in use.

@@ -9,8 +9,6 @@ package struct SecondCopy: Hashable, Sendable {
   package let progress: Progress
   /// It leads its view.
   package let isPrimary: Bool
-  /// What arrives next of all that tells of the request on the links of the second copy.
-  package let coming: Reason.Fact?
 
   /// How far a copy has come with a request.
   package enum Progress: Hashable, Comparable, Sendable {
@@ -27,21 +25,7 @@ extension World {
       guard let second = twin(of: first.id) else { return nil }
       let progress = progress(of: request, at: second)
       guard progress > self.progress(of: request, at: first) else { return nil }
-      let number = if case .reached(_, let n) = progress { n } else { SequenceNumber?.none }
-      let next = inFlight.first { copy in
-        copy.due != nil && (copy.fromTwin || copy.toTwin)
-          && (copy.message == .request(request)
-            || (number != nil && copy.message.sequence == number))
-      }
-      let coming = next.flatMap { copy in
-        copy.due.map {
-          Reason.Fact.message(
-            copy.message.kind, from: copy.from, to: copy.to,
-            .copy(.onItsWay(arrives: $0), id: copy.id))
-        }
-      }
-      return SecondCopy(
-        replica: first.id, progress: progress, isPrimary: second.isPrimary, coming: coming)
+      return SecondCopy(replica: first.id, progress: progress, isPrimary: second.isPrimary)
     }
   }
 

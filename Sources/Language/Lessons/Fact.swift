@@ -41,7 +41,7 @@ extension Fact {
       case .replica: "a replica, such as R2"
       case .replicas: "replicas, such as R1 R3, or none"
       case .digest: "the letter of a request, such as A, or null, or none"
-      case .proposals: "numbers with their requests, such as 1:A 2:null, or empty"
+      case .proposals: "numbers with their requests, such as {1: A, 2: null}, or {}"
       case .rule: "the name of a rule, such as within-watermarks"
       case .word: "a word, such as backup"
       }

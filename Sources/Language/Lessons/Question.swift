@@ -36,25 +36,6 @@ package enum Guess: Hashable, Sendable {
 }
 
 extension Question {
-  /// Reads an answer: the number of a choice, or a value.
-  ///
-  /// - Throws: `LanguageError` for an answer of another kind; it says what was expected.
-  package func guess(
-    parsing text: String, in vocabulary: Vocabulary
-  ) throws(LanguageError) -> Guess {
-    if let kind { return .fact(try Fact(parsing: text, as: kind, in: vocabulary)) }
-    let wanted = text.lowercased()
-    if let number = naturalNumber(text), (1...max(choices.count, 1)).contains(number) {
-      return .choice(number - 1)
-    }
-    if let place = choices.firstIndex(where: { $0.lowercased() == wanted }) {
-      return .choice(place)
-    }
-    throw LanguageError(
-      line: 1, column: 1, problem: "\"\(text.visible)\" is none of the choices",
-      expected: "a number from 1 to \(choices.count)")
-  }
-
   /// How an answer is told.
   package func text(of guess: Guess) -> String {
     switch guess {

@@ -33,10 +33,4 @@ extension Script {
     }
     return stage
   }
-
-  /// Whether the answer to a question is told before anything else happens.
-  package func isToldAtOnce(_ asked: Asked) -> Bool {
-    guard let reveal = asked.reveal else { return false }
-    return lines[(asked.ask + 1)..<reveal].allSatisfy { $0.statement.isPart }
-  }
 }

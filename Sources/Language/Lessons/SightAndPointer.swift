@@ -4,7 +4,7 @@ package import Simulation
 
 /// What a lesson turns to: a page of the screen, and what of it.
 package enum Sight: Hashable, Sendable {
-  case cluster, ladder, timeline, beside
+  case cluster, network, diagram, ladder, timeline, beside
   /// `quorums 2`: the votes of this number.
   case quorums(SequenceNumber?)
   /// `view-change 1`: the change to this view.
@@ -18,7 +18,8 @@ package enum Sight: Hashable, Sendable {
 extension Sight {
   /// The names of the pages, as they are typed.
   static let words = [
-    "cluster", "ladder", "quorums", "view-change", "message", "rules", "timeline", "beside",
+    "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
+    "timeline", "beside",
   ]
 
   /// As the language writes it, without `show`.
@@ -26,6 +27,8 @@ extension Sight {
     func words(_ page: String, _ part: String?) -> String { part.map { "\(page) \($0)" } ?? page }
     return switch self {
     case .cluster: "cluster"
+    case .network: "network"
+    case .diagram: "diagram"
     case .ladder: "ladder"
     case .timeline: "timeline"
     case .beside: "beside"
@@ -95,6 +98,8 @@ extension Parser {
     let token = try word(expected, among: Sight.words)
     switch token.text.lowercased() {
     case "cluster": return .cluster
+    case "network": return .network
+    case "diagram": return .diagram
     case "ladder": return .ladder
     case "timeline": return .timeline
     case "beside": return .beside

@@ -4,7 +4,7 @@ package enum Wish: Hashable, Sendable {
   case theme(String)
   /// `ascii on`: only plain ASCII characters.
   case ascii(Bool)
-  /// `motion off`: messages do not travel along their lanes.
+  /// `motion off`: nothing moves between events.
   case motion(Bool)
   /// `mouse off`: the terminal selects text.
   case mouse(Bool)

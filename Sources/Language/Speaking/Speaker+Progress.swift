@@ -15,9 +15,9 @@ extension Speaker {
   }
 
   /// The first link of a chain, with the first command that helps anywhere in it.
-  package func head(_ reason: Reason, withRemedy: Bool = true) -> String {
+  package func head(_ reason: Reason) -> String {
     let head = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
-    let remedy = withRemedy ? reason.remedies.first(where: Self.isWorthSaying) : nil
+    let remedy = reason.remedies.first(where: Self.isWorthSaying)
     return head + (remedy.map { " (`\($0.text)`)" } ?? "")
   }
 

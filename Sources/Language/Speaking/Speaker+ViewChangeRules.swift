@@ -1,4 +1,4 @@
-package import PBFT
+import PBFT
 
 extension Speaker {
   /// The rules of timers.
@@ -79,20 +79,6 @@ extension Speaker {
         accepted: "\(tally) ask for a higher view: \(facts.assurance)",
         refused: "\(tally) ask for a higher view: all of them may be faulty")
     }
-  }
-
-  /// Why a VIEW-CHANGE makes its recipient join, and, where its own is the last that it takes as the new primary,
-  /// send the NEW-VIEW (§4.4, §4.5.2).
-  package func joining(_ join: Finding, _ newView: Finding?) -> String {
-    func count(_ finding: Finding, _ step: Need.Step) -> String {
-      let facts = Facts(values: finding.values, speaker: self)
-      let need = facts.need(step)
-      return facts[.have] == need.now ? "\(need)" : "\(facts.have) where \(need) are enough"
-    }
-    let joins =
-      "\(count(join, .join)) of others: it joins \(Facts(values: join.values, speaker: self).view)"
-    let sends = newView.map { "; with its own \(count($0, .newView)): it sends the NEW-VIEW" }
-    return joins + (sends ?? "")
   }
 
   /// The rules of NEW-VIEW messages.

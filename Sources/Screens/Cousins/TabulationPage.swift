@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Cells
 internal import Language
 internal import PBFT
@@ -30,7 +31,7 @@ extension Scene {
       + told.remarks.flatMap { [Span($0, .label)].wrapped(width: width) }
   }
 
-  func tableLines(_ told: Tabulation, width: Int) -> [[Span]] {
+  private func tableLines(_ told: Tabulation, width: Int) -> [[Span]] {
     guard !told.rows.isEmpty else { return [] }
     let columns = told.headings.indices.map { index in
       Table.Column(
@@ -38,7 +39,9 @@ extension Scene {
         spare: index == 0 ? 0 : index)
     }
     let table = Table(columns, width: width)
-    return [table.heading] + told.rows.indices.map(table.row)
+    let recent: [Digest] = speaker.digests.suffix(32)
+    return [table.heading]
+      + told.rows.indices.map { table.row($0).flatMap { colouring(recent, in: $0) } }
   }
 }
 
@@ -46,7 +49,7 @@ extension Model {
   /// What the page Quorums shows of replicas that trust one another.
   var tallies: [Tabulation] {
     let speaker = Speaker(world, rounds: true)
-    let n = quorums.sequence ?? speaker.numberInProgress(in: world)
+    let n = quorums.sequence ?? world.sequenceInProgress
     return speaker.tallies(of: n, in: world)
   }
 
@@ -55,11 +58,9 @@ extension Model {
 
   /// To the next number that anybody holds something at; behind the last one it follows the number in progress.
   mutating func moveTallies(by distance: Int) {
-    let speaker = Speaker(world)
-    let held = speaker.heldNumbers(in: world)
-    let n = (quorums.sequence ?? speaker.numberInProgress(in: world)).number + distance
-    quorums.sequence = n > held.count ? nil : SequenceNumber(max(n, 1))
-    if n > held.count {
+    let n = (quorums.sequence ?? world.sequenceInProgress).number + distance
+    quorums.sequence = n > world.lastSequence.number ? nil : SequenceNumber(max(n, 1))
+    if n > world.lastSequence.number {
       notice = Notice("no higher sequence number is in use; following the one in progress")
     } else if n < 1 {
       notice = Notice(refusal: "1 is the first sequence number")

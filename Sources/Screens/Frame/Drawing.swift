@@ -14,7 +14,7 @@ package func draw(_ model: Model, _ size: Size) -> CellBuffer {
   }
   let parts = parts(of: model, size)
   for part in parts { part.draw(&buffer) }
-  Scene(model).drawPointers(&buffer, parts)
+  if model.lesson != nil { Scene(model).drawPointers(&buffer, parts) }
   if model.glyphs.isASCII { buffer.keepASCII() }
   return buffer
 }

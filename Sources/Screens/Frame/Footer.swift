@@ -17,23 +17,20 @@ extension Scene {
     }
     let help = [Span(firstKey(.help) + " ", Style(.key)), Span("help")]
     let quit = [Span(firstKey(.quit) + " ", Style(.key)), Span("quit")]
-    let end = region.endX - quit.columns - 1
-    place(.quit, quit, at: end)
+    // On the narrowest screens the fault keys need the room.
+    let end: Int = region.endX - (region.columns < leastSize.columns ? -1 : quit.columns + 1)
+    if end < region.endX { place(.quit, quit, at: end) }
     place(.help, help, at: end - help.columns - 2)
-    var x = region.x + 1
-    if let posed = model.posed {
-      let spans = hint(posed)
-      place(.ask, spans, at: x)
-      x += spans.isEmpty ? 0 : spans.columns + 2
+    var free: Int = end - help.columns - 3 - region.x
+    var chosen: [(order: Int, action: Action, spans: [Span])] = []
+    for hint in hints where hint.spans.columns + 2 <= free {
+      chosen.append(hint)
+      free -= hint.spans.columns + 2
     }
-    for entry in hints where entry.action != .ask || model.posed == nil {
-      let hint =
-        entry.action == .advance && (model.lesson != nil || model.tour != nil)
-        ? "next" : entry.action == .advance && model.isRunning ? "pause" : entry.hint
-      let spans = [Span(ascii(entry.firstLabel) + " ", Style(.key)), Span(hint)]
-      guard x + spans.columns + 2 <= end - help.columns - 2 else { break }
-      place(entry.action, spans, at: x)
-      x += spans.columns + 2
+    var x: Int = region.x + 1
+    for hint in chosen.sorted(by: { $0.order < $1.order }) {
+      place(hint.action, hint.spans, at: x)
+      x += hint.spans.columns + 2
     }
     return places
   }
@@ -45,7 +42,7 @@ extension Scene {
         ? [] : [Span(firstKey(.ask) + " ", Style(.key)), Span("next one")]
     }
     let count = posed.question.choices.count
-    let keys = count == 0 ? firstKey(.ask) : count == 1 ? "1" : "1-\(count)"
+    let keys: String = !posed.question.hasLabels ? "type" : count == 1 ? "1" : "1-\(count)"
     return [Span(keys + " ", Style(.key)), Span("answer")]
   }
 
@@ -53,26 +50,46 @@ extension Scene {
     model.keys.entry(action)?.firstLabel ?? ""
   }
 
-  /// The entries that want a place, in order.
-  private var hints: [KeyEntry] {
-    let isOnMessages = model.focus == .messages
-    func rank(_ entry: KeyEntry) -> Int {
-      guard let rank = entry.rank else { return .max }
-      if entry.group.page != nil { return rank - 20 }
-      // What acts on the focus comes first.
-      return isOnMessages && entry.group == .message ? rank - 10 : rank
-    }
-    return model.keys.table.enumerated()
-      .filter {
-        guard $0.element.rank != nil, let key = $0.element.keys.first,
-          world.knows($0.element.action)
-        else { return false }
-        // What a key means elsewhere is not offered where it means something else.
-        return ($0.element.group.page ?? model.page) == model.page
-          && model.keys.action(for: key, on: model.page) == $0.element.action
+  /// The hints that want a place, the most important first; `order` is their place from the left.
+  private var hints: [(order: Int, action: Action, spans: [Span])] {
+    let answering: [Span] = model.posed.map(hint) ?? []
+    let isLed: Bool = (model.lesson != nil || model.tour != nil) && !model.isSolving
+    var found: [(priority: Int, order: Int, action: Action, spans: [Span])] =
+      answering.isEmpty ? [] : [(-50, -1, .ask, answering)]
+    for entry in model.keys.table {
+      // What a key means elsewhere is not offered where it means something else.
+      guard let rank = entry.rank, (entry.group.page ?? model.page) == model.page,
+        let key = entry.keys.first,
+        world.knows(entry.action), model.keys.action(for: key, on: model.page) == entry.action
+      else { continue }
+      var (priority, order, word): (Int, Int, String) = (rank, 10 * rank, entry.hint)
+      switch entry.action {
+      case .ask where !answering.isEmpty: continue
+      case .crash, .delay, .equivocate: priority = -60
+      case .advance where isLed: (priority, word) = (-40, "next")
+      case .advance where model.isRunning: (priority, word) = (-40, "pause")
+      case .skip(1): (priority, word) = (-30, "step")
+      case .skip: word = "back"
+      default:
+        // The keys of the tab and of the selected message follow the fault keys.
+        if entry.group.page != nil || model.focus == .messages && entry.group == .message {
+          (priority, order) = (rank - 20, 21)
+        }
       }
-      .sorted { (rank($0.element), $0.offset) < (rank($1.element), $1.offset) }
-      .map(\.element)
+      found.append(
+        (
+          priority, order, entry.action,
+          [Span(ascii(entry.firstLabel) + " ", Style(.key)), Span(word)]
+        ))
+    }
+    return found.sorted { $0.priority < $1.priority }.map { ($0.order, $0.action, $0.spans) }
+  }
+
+  /// Keys with what they do, for the caption of a tab; an action without a key is left out.
+  func keyHints(_ hints: some Sequence<(Action, String)>) -> [Span] {
+    let bound: [(Action, String)] = hints.filter { model.keys.entry($0.0)?.keys.isEmpty == false }
+    return Array(
+      bound.map { [Span(key($0) + " ", Style(.key)), Span($1, .quiet)] }.joined(separator: ["  "]))
   }
 
   /// The name of a key in the characters that may be used.

@@ -32,7 +32,7 @@ extension Scene {
       case .backwards: "\(text(glyphs.arrowLeft)) back \(model.speed.word)"
       case nil: "\(text(glyphs.paused)) paused"
       }
-    let essential = [views.change, views.leader, "t \(time(world.now))"]
+    let essential = [views.change, views.leader, "\(time(now)) s"]
     let sizes = sizes
     // Who the members are must not be missed where that can change.
     let changing =
@@ -43,8 +43,8 @@ extension Scene {
     let candidates: [[String]] =
       [["PBFTScope \(sizes[0])"] + essential + [running], [sizes[0]] + essential + [running]]
       + changing + [
-        essential + [running], essential,
-        [views.short, "t \(time(world.now))"],
+        essential + [running], essential, [views.change, views.leader],
+        [views.short, "\(time(now)) s"],
         [views.short],
       ]
     let fitting = candidates.first { $0.reduce(0) { $0 + $1.columns + 2 } <= room }
@@ -136,6 +136,10 @@ extension Scene {
     if let violation = world.gravestViolation {
       let name = shortness == 0 ? " \(violation.invariant.name)" : ""
       spans.append(Span(" VIOLATED\(name) ", Style(.alarm)))
+    } else if !model.violatedProtocols.isEmpty {
+      let names = model.violatedProtocols.map(\.name).joined(separator: ", ")
+      spans.append(
+        Span(shortness < 3 ? " VIOLATED in \(names) " : " VIOLATED ", Style(.alarm)))
     } else {
       spans.append(Span("safe \(text(glyphs.done))", plain))
     }

@@ -51,7 +51,7 @@ package func parts(of model: Model, _ size: Size) -> [PicturePart] {
   guard model.hasRoom(in: size) else { return [] }
   // The lesson, branches and the line of time are those of the world that all pages show.
   let frame = Scene(model)
-  let scene = Scene(model.inOpenedWorld)
+  let scene = model.inOpenedWorld.map(Scene.init) ?? frame
   let layout = Layout(size)
   let strip = frame.strip(layout.body)
   let above = strip.above
@@ -59,5 +59,5 @@ package func parts(of model: Model, _ size: Size) -> [PicturePart] {
     "window", above, isOver: true, click: { $0.overlayTarget(at: $1, above) }
   ) { frame.drawOverlay(&$0, above) }
   return frame.frameParts(layout, of: scene) + model.page.entry.parts(scene, strip)
-    + frame.storyParts(strip, of: scene) + (model.overlay == nil ? [] : [window])
+    + frame.commentaryParts(strip, of: scene) + (model.overlay == nil ? [] : [window])
 }

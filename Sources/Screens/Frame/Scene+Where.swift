@@ -21,6 +21,9 @@ extension Scene {
         ?? "safe: no invariant is violated")
     if let note = history.note(at: history.step) { lines.append("note: \(note)") }
     lines += watchedLines
-    return lines + ["last: \(why)", "next: \(next)", "waits: \(waits[0])"]
+    return lines + [
+      "last: \(lastEvent[0])", "next: \(nextEvent[0])",
+      "waits: \(Narrator(world).reasonsForWaiting)",
+    ]
   }
 }

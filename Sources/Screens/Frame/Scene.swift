@@ -11,12 +11,15 @@ struct Scene {
   /// The world one step before; at the beginning the same, so that nothing is new.
   let before: World
   let glyphs: Glyphs
-  let speaker: Speaker
+  var speaker: Speaker
   let inFlight: [Envelope]
   let alarms: [Alarm]
   let alarmsBefore: [Alarm]
-  /// The faults of the network, now and one step before.
-  let net, netBefore: Net
+  /// The faults of the network.
+  let net: Net
+  let linkConditions: [LinkCondition]
+  /// The instant on the screen, which lies between two events while something moves.
+  let now: Instant
 
   init(_ model: Model) {
     self.model = model
@@ -27,7 +30,8 @@ struct Scene {
     inFlight = world.inFlight
     alarms = world.alarms
     alarmsBefore = before.alarms
-    (net, netBefore) = (Net(world), Net(before))
+    (net, linkConditions) = (Net(world), world.linkConditions)
+    now = model.shownInstant ?? world.now
   }
 
   var settings: Settings { world.settings }
@@ -83,6 +87,15 @@ struct Scene {
   /// The same with styles.
   func fitting(_ width: Int, _ texts: [[Span]]) -> [Span] {
     texts.first { $0.columns <= width } ?? texts.last ?? []
+  }
+
+  /// Writes lines from the top of a region; one that is too long ends in an ellipsis.
+  func put(_ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region) {
+    for (row, line) in lines.prefix(region.rows).enumerated() {
+      buffer.put(
+        line, at: region.origin.moved(down: row), maxWidth: region.columns,
+        ellipsis: glyphs.ellipsis)
+    }
   }
 
   /// The mark of what was made of a message: it counts, it is kept, it was not needed, it is refused.

@@ -2,7 +2,7 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// The row that is always there: the branch, the step, the whole line of time, the state and the seed.
+/// The row that is always there: the branch, the step, the whole line of time; given room, the state hash and the seed.
 extension Scene {
   /// Where its parts are, for drawing and for clicking alike.
   func timelinePlaces(_ region: Region) -> (left: [Span], bar: Region, right: [Span]) {
@@ -21,10 +21,13 @@ extension Scene {
       Span(place, Style(.plain, .bold)),
       Span(" "),
     ]
-    let right = [
-      Span(" \(stateHash)", .quiet), Span(seed.columns > 8 ? " s" : " seed ", .quiet),
-      Span(seed + " ", .quiet),
-    ]
+    let right: [Span] =
+      !(model.wantsDetails ?? (region.columns >= 100 || model.showsDetails))
+      ? [" "]
+      : [
+        Span(" \(stateHash)", .quiet), Span(seed.columns > 8 ? " s" : " seed ", .quiet),
+        Span(seed + " ", .quiet),
+      ]
     let rest = region.split(left: left.columns).rest
     return (left, rest.split(right: right.columns).rest, right)
   }

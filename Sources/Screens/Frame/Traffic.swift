@@ -1,9 +1,10 @@
+internal import Evidence
 internal import Cells
 internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The rows of a page that tell what is on its way, and what the clients have got.
+/// The list of the messages in flight.
 extension Scene {
   /// The room at the left of the list of what is on its way.
   private static let listIndent = 14
@@ -11,7 +12,7 @@ extension Scene {
   func trafficParts(_ strip: Strip) -> [PicturePart] {
     let region = strip.inFlight
     return [
-      PicturePart("clients", strip.clients) { drawClients(&$0, strip.clients) },
+
       PicturePart(
         "in flight", region,
         click: { scene, position in
@@ -20,7 +21,7 @@ extension Scene {
           }
           .map { .message($0.envelope.id) }
         }
-      ) { drawInFlight(&$0, region) },
+      ) { drawInFlight(&$0, region) }
     ]
   }
 
@@ -41,7 +42,6 @@ extension Scene {
       let item = changed(place.item, place.envelope, earlier)
       buffer.put(
         item, at: place.region.origin, maxWidth: place.region.columns, ellipsis: glyphs.ellipsis)
-      if item.haveChanged { mark(&buffer, place.region.x - 1, place.region.y) }
       if isFocused, place.envelope.id == model.selected?.id {
         buffer.restyle(place.region) { $0.reverse }
       }
@@ -104,65 +104,10 @@ extension Scene {
     return [
       Span("#\(envelope.id)", .quiet),
       Span(" \(envelope.link.ends.from)\(arrow)\(envelope.link.ends.to) "),
-      Span("\(message.kind.short) \(subject(message))", style), Span(" "), Span(due, .quiet),
+      Span(message.kind.rawValue, style),
+      Span(
+        message.requestDigest.map { " " + letter($0) } ?? "", Style(role(of: message.requestDigest))
+      ), Span(" "), Span(due, .quiet),
     ]
-  }
-
-  private func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
-    let variants = [2, 1, 0].map { clientSpans(detail: $0) }
-    let room = region.columns - 8
-    let spans = variants.first { $0.columns <= room } ?? variants[2]
-    drawNamed(&buffer, region, "who", spans)
-    markRows(&buffer, region, at: region.x)
-  }
-
-  /// What each client waits for or has got; with less detail it takes less room.
-  private func clientSpans(detail: Int) -> [Span] {
-    var spans: [Span] = []
-    for client in world.clients {
-      if !spans.isEmpty { spans.append(Span("   ")) }
-      func add<Value: Equatable>(
-        _ text: String, _ style: Style = .plain, _ look: (Client) -> Value
-      ) {
-        let isNew = hasChanged { look($0.clients[client.id.index]) }
-        spans.append(Span(text, style.changed(if: isNew)))
-      }
-      spans.append(Span("\(text(glyphs.client)) ", Style(.client)))
-      if let request = client.outstanding {
-        add("\(request)", Style(.client, .bold)) { $0.outstanding?.timestamp }
-        spans.append(Span(" \(request.operation.text) ", Style(.client)))
-        // Answers to the request before are not fewer answers to this one.
-        add("\(client.bestTally)") {
-          $0.outstanding?.timestamp == request.timestamp ? $0.bestTally : 0
-        }
-        spans.append(
-          Span(
-            detail > 0
-              ? " of \(settings.need(.replies).now) replies" : "/\(settings.need(.replies).now)"))
-        if client.retries > 0, detail > 1 {
-          spans.append(Span(" sent ", .quiet))
-          add("\(client.retries + 1)x", .quiet) { $0.retries }
-        }
-      } else if let accepted = client.accepted {
-        spans.append(Span("\(client.id)/\(accepted.timestamp.number) ", Style(.client, .bold)))
-        add("accepted \(accepted.result)", Style(.client)) { $0.accepted?.timestamp }
-        spans.append(Span(" "))
-        spans.append(Span(text(glyphs.done), .done))
-      } else {
-        spans.append(Span("\(client.id) idle", .quiet))
-      }
-      if !client.queue.isEmpty {
-        spans.append(Span(" "))
-        add("+\(client.queue.count)", .quiet) { $0.queue.count }
-      }
-    }
-    return spans
-  }
-}
-
-extension Client {
-  /// How many replies to its request agree at best.
-  var bestTally: Int {
-    replies.map { reply in replies.count { $0.result == reply.result } }.max() ?? 0
   }
 }

@@ -20,7 +20,6 @@ extension Scene {
       if more > 0 {
         buffer.put([Span("+\(more) more", .quiet)], endingAt: region.endX, y: line.rest.y)
       }
-      if changes.first?.step == world.step, world.step > 0 { mark(&buffer, region.x, line.rest.y) }
     }
   }
 

@@ -17,7 +17,6 @@ extension Scene {
         line, at: Position(x: inside.x + 1, y: inside.y + row), maxWidth: inside.columns - 2,
         ellipsis: glyphs.ellipsis)
     }
-    markRows(&buffer, inside, at: inside.x)
   }
 
   /// Where a window is, its lines broken to its width, and how far they can be scrolled.

@@ -3,7 +3,10 @@ package import Simulation
 /// What a key can do.
 package enum Action: Hashable, Sendable {
   // Time
+  /// One event.
   case forward, back
+  /// To the next event that is not housekeeping, or with -1 to the previous one.
+  case skip(Int)
   /// To where the world opened, or from there to its start; to the end of what is known.
   case first, last
   /// To the lesson's next stop, or with -1 to the one before; without a lesson one event forward or back.
@@ -59,6 +62,8 @@ package enum Action: Hashable, Sendable {
   case bigger, smaller
   /// One line for the STATUS messages that follow one another and what answers them, or a line each.
   case foldStatus
+  /// The messages in flight, the next event, the state hash and the seed.
+  case details
   case theme, glyphs
   // The program
   /// Saves what is on the screen as a picture.

@@ -70,13 +70,15 @@ extension KeyMap {
         table[index].remove(key)
       }
     }
-    standing[key] = model
+    // In a window, a key for single events moves like the arrow of its direction.
+    standing[key] = entry.action == .forward ? .right : entry.action == .back ? .left : model
     settle()
   }
 
   /// What had only this key, and has none now, as it stands in the table.
   func orphans(of key: Key) -> [KeyEntry] {
-    zip(Keys.table, table).filter { $0.keys.contains(key) && $1.keys.isEmpty }.map(\.0)
+    zip(Keys.table, table).filter { !$0.isOptional && $0.keys.contains(key) && $1.keys.isEmpty }
+      .map(\.0)
   }
 
   /// A key that does nothing yet; where it can be, the same letter in the other case.

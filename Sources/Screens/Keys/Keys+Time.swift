@@ -6,15 +6,20 @@ extension Keys {
   static let time = [
     KeyEntry(
       [.character(" ")], "space", .advance, "run",
-      "leads to the lesson's next stop; without a lesson runs or pauses", in: .time, rank: 0),
+      "leads to the lesson's next stop; without a lesson, and in an exercise, runs or pauses",
+      in: .time, rank: 1),
     KeyEntry(
       [.backspace], "Bksp", .retreat, "stop back", "back to the lesson's previous stop", in: .time),
     KeyEntry(
-      [.right, .character("l")], "→ l", .forward, "step", "one event forward", in: .time,
-      command: "step 1", rank: 1),
+      [.right], "→", .skip(1), "forward", "to the next event that changes protocol state",
+      "skips STATUS, repeats and deliveries to a crashed replica", in: .time, rank: 0),
     KeyEntry(
-      [.left, .character("h")], "← h", .back, "back", "one event back", in: .time,
-      command: "back", rank: 5),
+      [.left], "←", .skip(-1), "backward", "back to the previous such event", in: .time, rank: 5),
+    KeyEntry(
+      [.character("l")], "l", .forward, "step", "one event forward", in: .time, command: "step 1"
+    ).optional,
+    KeyEntry([.character("h")], "h", .back, "back", "one event back", in: .time, command: "back")
+      .optional,
     KeyEntry(
       [.pageDown], "PgDn", .turn(1), "next page",
       "on a presenter's remote: to the lesson's next stop; without a lesson one event forward",
@@ -24,7 +29,7 @@ extension Keys {
       "back to the lesson's previous stop; without a lesson one event back", in: .time),
     KeyEntry(
       [.character("]")], "]", .next(.phase), "phase",
-      "on to where a number reaches its next phase", in: .time, command: "next phase", rank: 3),
+      "on to where a number reaches its next phase", in: .time, command: "next phase", rank: 7),
     KeyEntry(
       [.character("[")], "[", .previous(.phase), "phase back", "back to the previous such moment",
       in: .time, command: "back phase", rank: 15),

@@ -44,6 +44,14 @@ package struct KeyEntry: Hashable, Sendable {
   package let command: String?
   /// The lower, the earlier it gets a place in the footer; nil never.
   package let rank: Int?
+  /// A user's own binding may take its last key without a warning, so that older settings files stay valid.
+  private(set) var isOptional: Bool = false
+
+  var optional: KeyEntry {
+    var entry: KeyEntry = self
+    entry.isOptional = true
+    return entry
+  }
 
   init(
     _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ effect: String,
@@ -72,30 +80,30 @@ package enum Keys {
   private static let replica = [
     KeyEntry(
       [.character("b")], "b", .faults, "faults",
-      "opens the menu of faults for it; a fault that cannot happen now says why",
-      in: .replica, rank: 4),
+      "opens the menu of faults for it; a fault that cannot happen now says why", in: .replica,
+      rank: 6),
     KeyEntry(
       (0...9).map { .character(Character(String($0))) }, "0-9", .focus(0), "focus",
       "focuses replica R0 to R9; Tab reaches all of them", in: .replica),
     KeyEntry(
       [.character("c")], "c", .crash, "crash", "crashes it", "press again: restarts it",
-      in: .replica, command: "crash R0", rank: 5),
+      in: .replica, command: "crash R0", rank: 2),
     KeyEntry(
       [.character("r")], "r", .restart, "restart", "restarts it from its stable storage",
       in: .replica, command: "restart R0"),
     KeyEntry(
+      [.character("d")], "d", .delay, "delay",
+      "delays everything it sends by 500 ms", "press again: heals its links", in: .replica,
+      command: "delay R0>* 500ms", rank: 2),
+    KeyEntry(
       [.character("e")], "e", .equivocate, "equivocate",
       "makes it tell half the others one thing and half another",
-      "press again: honest; b offers variants",
-      in: .replica, command: "equivocate R0", rank: 8),
+      "a primary is sent the requests that it needs; press again: honest; b offers variants",
+      in: .replica, command: "equivocate R0", rank: 2),
     KeyEntry(
       [.character("u")], "u", .silence, "silence",
       "makes it send nothing but still receive", "press again: honest", in: .replica,
       command: "silence R0", rank: 11),
-    KeyEntry(
-      [.character("d")], "d", .delay, "delay",
-      "delays everything it sends by 500 ms", "press again: heals its links", in: .replica,
-      command: "delay R0>* 500ms", rank: 7),
     KeyEntry(
       [.character("f")], "f", .fire, "fire timer", "its view-change timer runs out now",
       in: .replica, command: "fire R0 view-change"),
@@ -105,8 +113,8 @@ package enum Keys {
       command: "request admin members 0: +R0"),
     KeyEntry(
       [.character("y")], "y", .why, "why",
-      "why the last event happened, and how far each number has come and why", in: .replica,
-      rank: 4),
+      "why the last event happened, and how far each number has come and why", in: .replica, rank: 3
+    ),
     KeyEntry(
       [.character("k")], "k", .state, "state",
       "shows its key-value state, disk, last replies and waiting requests",
@@ -135,11 +143,12 @@ package enum Keys {
   ]
 
   private static let look =
-    Page.allCases.map { page in
-      KeyEntry(
+    Page.allCases.map { page -> KeyEntry in
+      let entry = KeyEntry(
         [.character(page.letter)], String(page.letter), .page(page),
         page.title, "the page \(page.title): \(page.entry.purpose)", in: .look,
         rank: page == .ladder ? 17 : nil)
+      return page == .network || page == .diagram ? entry.optional : entry
     } + [
       KeyEntry(
         [.tab], "Tab", .nextPane, "pane", "the next replica, then the messages in flight",
@@ -162,6 +171,11 @@ package enum Keys {
         "in logs and on the ladder: shows STATUS messages and their answers in one line, or each alone",
         in: .look),
       KeyEntry(
+        [.character("#")], "#", .details, "details",
+        "shows or hides the messages in flight, the next event, the state hash and the seed",
+        in: .look, rank: 10
+      ).optional,
+      KeyEntry(
         [.character("t")], "t", .theme, "theme", "dark, light, high contrast, no colour",
         in: .look, rank: 18),
       KeyEntry(
@@ -180,14 +194,14 @@ package enum Keys {
   private static let program = [
     KeyEntry(
       [.character("n")], "n", .request, "request", "a client asks for something new", in: .program,
-      command: "request alice append x a", rank: 6),
+      command: "request alice append x a", rank: 4),
     KeyEntry(
       [.character("a")], "a", .load, "auto",
       "sends requests at regular intervals", "press again: stops",
       in: .program, command: "load 300ms", rank: 19),
     KeyEntry(
       [.character(":")], ":", .palette, "cmd", "a line for any command, with completion",
-      in: .program, rank: 3),
+      in: .program, rank: 6),
     KeyEntry(
       [.character("A")], "A", .ask, "ask",
       "asks a question about this moment; where one is asked, a line for the answer", in: .program,

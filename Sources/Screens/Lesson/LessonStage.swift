@@ -22,6 +22,8 @@ extension Model {
     isZoomed = false
     switch sight {
     case .cluster: page = .cluster
+    case .network: page = .network
+    case .diagram: (page, diagram.subject) = (.diagram, nil)
     case .ladder: page = .ladder
     case .timeline: page = .timeline
     case .beside: page = .beside

@@ -12,7 +12,7 @@ extension Scene {
       switch pointer {
       case .cell(let replica, let milestone, let n):
         for part in parts where part.name == replica.description {
-          markCell(&buffer, part, n, milestone)
+          markSequence(&buffer, part, n)
         }
         if model.page == .quorums, model.shownNumber == n {
           markTally(&buffer, parts, replica, milestone)
@@ -44,6 +44,8 @@ extension Scene {
   /// Where a page shows a copy: at the end of its arrow, or in the column of its recipient.
   private func placeOnPage(ofCopy id: Int, _ region: Region) -> Region? {
     switch model.page {
+    case .network:
+      networkPicture(region).labels.first { $0.messages.contains { $0.id == id } }?.region
     case .ladder: ladderPlace(ofCopy: id, region)
     case .viewChange: viewChangePlace(ofCopy: id, region)
     default: nil
@@ -51,17 +53,15 @@ extension Scene {
   }
 
   /// Marks how far a number has come, in the pane of a replica.
-  private func markCell(
-    _ buffer: inout CellBuffer, _ part: PicturePart, _ n: SequenceNumber, _ milestone: Milestone
-  ) {
-    // The last column tells of every number, too: so one look finds the row.
+  private func markSequence(_ buffer: inout CellBuffer, _ part: PicturePart, _ n: SequenceNumber) {
     let row = (part.region.y..<part.region.endY).first { y in
       let target = part.target(at: Position(x: part.region.endX - 3, y: y), self)
       return if case .why(_, let cell) = target { cell.sequence == n } else { false }
     }
-    guard let row else { return }
-    mark(&buffer, part, rows: row..<row + 1) { target in
-      if case .why(_, let cell) = target { cell.milestone == milestone } else { false }
+    // A replica without a card has a single row, which shows that sequence number.
+    guard let row = part.region.rows == 1 ? part.region.y : row else { return }
+    buffer.restyle(part.region.row(row - part.region.y).inset(horizontally: 1)) {
+      $0.reverse.underline
     }
   }
 
@@ -114,7 +114,7 @@ extension Scene {
 
   /// What stands around every page, and tells of everything.
   private static let frame = [
-    "header", "pages", "lesson", "next", "why", "waits", "timeline", "footer",
+    "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]
 
   /// Where a row has a name as a word of its own.

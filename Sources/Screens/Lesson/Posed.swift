@@ -1,3 +1,4 @@
+internal import Cells
 package import Language
 internal import PBFT
 internal import Simulation
@@ -45,7 +46,7 @@ extension Model {
     return lesson.posed(at: stop)
   }
 
-  /// Takes an answer; where it is told at once what is right, that follows.
+  /// Takes an answer, and goes on to reveal what is right.
   mutating func answer(_ guess: Guess) {
     if quizzing != nil {
       quizzing?.take(guess)
@@ -62,21 +63,23 @@ extension Model {
       return
     }
     self.lesson?.answers[asked.ask, default: Answered()].guess = guess
-    if lesson.script.isToldAtOnce(asked) {
-      nextStop()
+    nextStop()
+  }
+
+  /// Takes a key that picks a choice or starts a typed answer; false if it has its usual meaning.
+  mutating func beginAnswer(with key: Key) -> Bool {
+    guard case .character(let character) = key, let posed, !posed.isRevealed,
+      keys.action(for: key, on: page) != .quit
+    else { return false }
+    if let choice = posed.question.choice(for: character) {
+      answer(.choice(choice))
+    } else if posed.question.canBegin(with: character, letters: world.letters.count) {
+      open("answer \(character)")
     } else {
-      notice = Notice("your answer: \(posed.question.text(of: guess)); \(hint(.nextStop))")
+      return false
     }
+    return true
   }
-
-  /// Whether a digit chooses an answer here, rather than a replica.
-  func isChoice(_ number: Int) -> Bool {
-    guard let posed, !posed.isRevealed else { return false }
-    return number > 0 && number <= posed.question.choices.count
-  }
-
-  /// Takes the choice with this number, counted from one.
-  mutating func chooseAnswer(_ number: Int) { answer(.choice(number - 1)) }
 
   mutating func carryOut(_ command: ClassCommand) throws(LanguageError) -> Response {
     switch command {

@@ -30,7 +30,7 @@ extension Scene {
       return [Span("type `answer` and on the same line \(kind.expected)")]
     }
     guard let guess = posed.answered.guess else {
-      return [Span(key(.ask), Style(.key)), Span(" answers: \(kind.expected)", .label)]
+      return [Span("type \(kind.expected)", .label)]
     }
     return [Span("your answer: ", .label), Span(posed.question.text(of: guess))]
   }
@@ -42,9 +42,10 @@ extension Scene {
       let isTaken = answered.guess == .choice(place)
       let isRight = answered.solution?.right.contains(place) == true
       return [
-        Span("\(place + 1)) ", Style(.key)),
+        Span(question.hasLabels ? "\(place + 1)) " : "[", Style(.key)),
         Span(isRight ? "\(text(glyphs.done)) " : "", .done),
         Span(choice, isTaken ? Style(.plain, [.bold, .underline]) : .plain),
+        Span(question.hasLabels ? "" : "]", Style(.key)),
       ]
     }
     guard answered.hands.isEmpty else { return bars(spans, answered.hands, width: width) }

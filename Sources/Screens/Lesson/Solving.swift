@@ -27,6 +27,12 @@ extension Model {
     lesson?.attempt.map { $0.attempt.assignment.isTask && $0.attempt.isSolved } == true
   }
 
+  /// An exercise waits for its solution, so Space runs and pauses; in plain mode nothing runs by itself.
+  var isSolving: Bool {
+    !isSpoken
+      && lesson?.attempt.map { $0.attempt.assignment.isTask && !$0.attempt.isSolved } == true
+  }
+
   /// The exercise that is open.
   private var openExercise: DemoFile? {
     demos.first { $0.path == openFile && $0.kind == .exercise }

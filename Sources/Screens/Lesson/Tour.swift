@@ -14,18 +14,17 @@ package struct Tour: Hashable, Sendable {
   /// What the steps of the tour are about.
   struct Standing: Hashable, Sendable {
     var step = 0
-    /// How many phases the numbers have reached, each where it is farthest.
-    var phases = 0
+
     var requests = 0
   }
 
   /// What is said at each step.
   static let texts = [
-    "Press → (the right arrow): one event happens, and the line \"why\" says why. ← takes it back.",
-    "Press ]: on to where a number reaches its next phase: PP, prepared (P), committed (C), executed (X).",
-    "Break something: c crashes the replica in the heavy frame. Then n: a new request. Who orders it now?",
-    "Capitals choose pages. Press V: it shows which timers run, for what, and when one will notice the crash.",
-    "Press ): on to where the next view begins. O lists what its primary proposes again, and why.",
+    "Press → (the right arrow): the next event happens, and the bold line describes it. ← takes it back.",
+    "Capitals select tabs. Press N, then →: the messages travel between the replicas.",
+    "Press D, then ] for the next phase: the figure of the PBFT paper grows as the run goes on.",
+    "Break something: c crashes the primary. Then n sends a new request. Who orders it now?",
+    "Press V to see which timers will notice the crash, then ) to jump to the next view.",
   ]
 }
 
@@ -71,16 +70,8 @@ extension Model {
   }
 
   private var standing: Tour.Standing {
-    let executed = world.pbftReplicas.map(\.lastExecuted).max() ?? .zero
-    var reached: [SequenceNumber: Int] = [:]
-    for replica in world.pbftReplicas {
-      for number in world.numbersInUse(at: replica) where number.sequence > executed {
-        reached[number.sequence] = max(
-          reached[number.sequence] ?? 0, Int(number.phase.rawValue))
-      }
-    }
-    return Tour.Standing(
-      step: history.step, phases: executed.number * 4 + reached.values.reduce(0, +),
+    Tour.Standing(
+      step: history.step,
       requests: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
   }
 
@@ -88,10 +79,11 @@ extension Model {
     guard let tour else { return false }
     return switch tour.step {
     case 0: history.step > tour.start.step
-    case 1: standing.phases > tour.start.phases
-    case 2:
+    case 1: page == .network && history.step > tour.start.step
+    case 2: page == .diagram && history.step > tour.start.step
+    case 3:
       standing.requests > tour.start.requests && cluster.replicas.contains(where: world.isCrashed)
-    case 3: page == .viewChange
+
     default: world.hasChangedView
     }
   }

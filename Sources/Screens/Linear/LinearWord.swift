@@ -8,6 +8,8 @@ internal import Simulation
 enum LinearWord: String, CaseIterable {
   case next
   case previous
+  case forward
+  case backward
   case phase
   case event
   case start
@@ -37,6 +39,8 @@ enum LinearWord: String, CaseIterable {
     case .next:
       "to the lesson's next stop; without a lesson one event on; an empty line does the same"
     case .previous: "back to the lesson's previous stop"
+    case .forward: "to the next event that changes protocol state, skipping STATUS and repeats"
+    case .backward: "back to the previous such event"
     case .phase: "on to where a number reaches its next phase; next phase does the same"
     case .event: "on to the next view change, crash, timeout, refusal or violation"
     case .start: "to step 0"
@@ -61,7 +65,8 @@ enum LinearWord: String, CaseIterable {
     guard let word = Self.named[first] ?? Self(rawValue: first) else { return nil }
     switch word {
     // `next view` is of the language.
-    case .next, .phase, .event, .start, .end: guard words.count == 1 else { return nil }
+    case .next, .forward, .backward, .phase, .event, .start, .end:
+      guard words.count == 1 else { return nil }
     // So are `open "FILE"`, `open again` and the name of a demo; a path needs no quotation marks here.
     case .open where words.count > 1:
       guard !words[1].hasPrefix("\""), words.contains(where: { $0.contains(#/[\/.]/#) }) else {

@@ -21,8 +21,7 @@ extension Model {
     }
     var line = line.replacing("\t", with: " ").visible.trimmed
     guard !line.hasPrefix("#") else { return .none }
-    // Where a question stands, its number is enough.
-    if posed?.isRevealed == false, Int(line) != nil { line = "answer \(line)" }
+    if isBareAnswer(line) { line = "answer \(line)" }
     let words = line.split(separator: " ").map { $0.lowercased() }
     let rest = line.split(separator: " ").dropFirst().map(String.init)
     var response = Response.none
@@ -38,6 +37,15 @@ extension Model {
     overlay = nil
     tellNotice(tell)
     return response
+  }
+
+  /// Whether a line answers the open question without the word `answer`; a free word could be a command.
+  private func isBareAnswer(_ line: String) -> Bool {
+    guard let posed, !posed.isRevealed, !line.isEmpty else { return false }
+    if Int(line) != nil { return true }
+    return posed.question.kind != .word && posed.question.kind != .digest
+      && LinearWord([line]) == nil
+      && (try? posed.question.guess(parsing: line, in: Vocabulary(world.configuration))) != nil
   }
 
   /// Twice what the longest name of a file takes, in bytes of UTF-8.
@@ -201,7 +209,7 @@ extension Model {
           for happening in those { say(speaker.plain(happening)) }
         } else if let first = those.first {
           say(
-            "step \(first.step), \(scene.time(first.time)) s: \(scene.eventSentence(those, by: speaker))"
+            "step \(first.step), \(scene.time(first.time)) s: \(Narrator(world).sentences(those)[0])"
           )
         }
       }

@@ -15,6 +15,14 @@ extension Model {
       let response = follow(say) { $0.update(.key(.backspace)) }
       if notice == nil { sayNarration(say) }
       return response
+    case .forward, .backward:
+      skipped = 0
+      _ = performAndSettle(.skip(word == .forward ? 1 : -1))
+      guard notice?.isRefusal != true else { break }
+      say(
+        "step \(history.step), \(world.now.rounded) s: \(Scene(plain).lastEvent[0])"
+          + (skipped > 0 ? " (\(skippedText))" : ""))
+      skipped = 0
     case .phase: return follow(say) { $0.perform(.next(.phase)) }
     case .event: return follow(say) { $0.perform(.next(.event)) }
     case .start: return jump("goto 0", say)
@@ -37,9 +45,15 @@ extension Model {
     return .none
   }
 
+  private mutating func performAndSettle(_ action: Action) -> Response {
+    let start = start
+    defer { settle(start) }
+    return perform(action)
+  }
+
   /// To the lesson's next stop, or one event on.
   private mutating func advanceInLines(_ say: (String) -> Void) -> Response {
-    guard lesson != nil else { return follow(say) { $0.update(.key(.right)) } }
+    guard lesson != nil else { return follow(say) { $0.performAndSettle(.forward) } }
     let known = lesson?.reached.count
     let response = follow(say) { $0.update(.key(.character(" "))) }
     if lesson?.reached.count != known || notice == nil { sayNarration(say) }

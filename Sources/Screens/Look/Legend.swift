@@ -79,9 +79,9 @@ extension Scene {
       (word("n3"), "sequence number 3"),
       (
         word("A B C"),
-        "digests, in the order in which they were seen; null, or - in a narrow place: the null request"
+        "requests, in the order in which they were proposed; null, or - in a narrow place: the null request"
       ),
-      (word("PP P C X"), "pre-prepared, prepared, committed, executed"),
+
       (
         word("2/2"),
         "has 2 of the 2 votes that are needed: \(settings.need(.prepares)) PREPAREs, or "
@@ -96,15 +96,6 @@ extension Scene {
         word(text(glyphs.tick) + text(glyphs.empty)),
         "between h and H: executed, and not yet; when a checkpoint becomes stable, h moves up to it"
       ),
-      (
-        word("CK n5 2/3"), cluster.counted("has 2 of the 2f + 1 CHECKPOINTs that make n5 stable")
-      ),
-      (
-        word("net R0 | R1"),
-        "faults of the network: which parts are cut off from each other, or how many links are faulty"
-      ),
-      (word("exec x"), "the last number that was executed"),
-      (word("T1.94"), "the view-change timer runs out in 1.94 s"),
       (word("T=500ms"), "a replica with a view-change timeout of its own"),
       (word("alice/3"), "alice's request with timestamp 3"),
       (word("#31"), "a copy of a message on its way to one recipient"),

@@ -32,13 +32,11 @@ extension Role {
   package static let lesson = Role(17)
   /// What the program answers to a key or a command.
   package static let notice = Role(18)
-  /// What the last step has changed.
-  package static let changed = Role(19)
-  /// The digests that one number has seen, in order; a fifth looks like the first.
-  package static let digestA = Role(20)
-  package static let digestB = Role(21)
-  package static let digestC = Role(22)
-  package static let digestD = Role(23)
+  /// Requests, in the order of their letters; the fifth looks like the first.
+  package static let digestA = Role(19)
+  package static let digestB = Role(20)
+  package static let digestC = Role(21)
+  package static let digestD = Role(22)
 
   /// Every meaning with its name, in order.
   package static let named: [(name: String, role: Role)] = [
@@ -46,7 +44,7 @@ extension Role {
     ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),
     ("commit", .commit), ("view-change", .viewChange), ("fault", .fault), ("client", .client),
     ("upkeep", .upkeep), ("done", .done), ("leader", .leader), ("label", .label), ("key", .key),
-    ("lesson", .lesson), ("notice", .notice), ("changed", .changed),
+    ("lesson", .lesson), ("notice", .notice),
     ("digest-a", .digestA), ("digest-b", .digestB), ("digest-c", .digestC), ("digest-d", .digestD),
   ]
 

@@ -26,8 +26,7 @@ package enum Themes {
         plain: 252, quiet: 246, headerText: 255, headerPaper: 24, frame: 243, focus: 255,
         prePrepare: 75, prepare: 178, commit: 49, viewChange: 225, fault: 167, client: 250,
         upkeep: 147, leader: 220, label: 110, key: 222, lesson: 230,
-        changed: 231, changedPaper: 94,
-        digests: [33, 154, 225, 101])),
+        digests: [51, 208, 135, 230])),
     sixteen: sixteen, monochrome: monochrome)
 
   package static let light = Theme(
@@ -38,7 +37,6 @@ package enum Themes {
         plain: 234, quiet: 241, headerText: 231, headerPaper: 24, frame: 244, focus: 16,
         prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
         upkeep: 60, leader: 94, label: 24, key: 94, lesson: 18,
-        changed: 16, changedPaper: 172,
         digests: [26, 131, 52, 17])),
     sixteen: sixteen, monochrome: monochrome)
 
@@ -50,7 +48,6 @@ package enum Themes {
         plain: 231, quiet: 251, headerText: 16, headerPaper: 231, frame: 250, focus: 231,
         prePrepare: 75, prepare: 226, commit: 49, viewChange: 225, fault: 203, client: 231,
         upkeep: 189, leader: 220, label: 231, key: 228, lesson: 231,
-        changed: 16, changedPaper: 226,
         digests: [51, 178, 141, 230])),
     sixteen: sixteen, monochrome: monochrome)
 
@@ -64,9 +61,7 @@ package enum Themes {
     let plain, quiet, headerText, headerPaper, frame, focus: UInt8
     let prePrepare, prepare, commit, viewChange, fault, client: UInt8
     let upkeep, leader, label, key, lesson: UInt8
-    /// Text gone over with a marker.
-    let changed, changedPaper: UInt8
-    /// Four, one for each digest that a number has seen.
+    /// Four, which requests take in turn.
     let digests: [UInt8]
   }
 
@@ -84,7 +79,7 @@ package enum Themes {
       ink(colours.viewChange), ink(colours.fault, .bold), ink(colours.client),
       ink(colours.upkeep), ink(colours.commit), ink(colours.leader, .bold),
       ink(colours.label), ink(colours.key, .bold), ink(colours.lesson, .bold),
-      ink(colours.key), Ink(.index(colours.changed), on: .index(colours.changedPaper)),
+      ink(colours.key),
     ] + colours.digests.map { ink($0, .bold) }
   }
 
@@ -96,7 +91,7 @@ package enum Themes {
     Ink(.index(5), emphasis: .bold),
     Ink(.index(1), emphasis: .bold), Ink(), Ink(.index(4)), Ink(.index(2)),
     Ink(.index(3), emphasis: .bold), Ink(.index(6)), Ink(emphasis: .bold), Ink(emphasis: .bold),
-    Ink(.index(3)), Ink(emphasis: .reverse),
+    Ink(.index(3)),
     Ink(.index(6), emphasis: .bold), Ink(.index(3), emphasis: .bold),
     Ink(.index(5), emphasis: .bold), Ink(.index(2), emphasis: .bold),
   ]
@@ -105,7 +100,6 @@ package enum Themes {
   private static let monochrome: [Emphasis] = [
     [], [], [.reverse, .bold], [.reverse, .bold, .underline], [], .bold,
     [], [], [], [], .bold, [], [], [], .bold, .underline, .bold, .bold, .bold,
-    .reverse,
-    .bold, .underline, [.bold, .underline], [],
+    .bold, .bold, .bold, .bold,
   ]
 }

@@ -7,7 +7,7 @@ package struct Wishes: Sendable {
   package var theme: Theme?
   /// Only plain ASCII characters.
   package var ascii: Bool?
-  /// Messages travel along their lanes while time runs.
+  /// Messages and timer bars move between events.
   package var motion: Bool?
   /// The program hears the mouse; otherwise the terminal selects text with it.
   package var mouse: Bool?

@@ -43,12 +43,7 @@ extension Model {
         act(.honest(replica))
         return
       }
-      let isLeader = world.leads(replica)
-      act(
-        .equivocate(replica, Equivocation()),
-        explaining: isLeader
-          ? "it tells two stories once it has two requests; n makes one; b: to one backup only"
-          : "it votes one way to one half and another way to the rest")
+      equivocate()
     case .delay:
       let links = LinkPattern(from: name, to: nil)
       let isDelayed = world.linkFaults.contains { $0.from == name && $0.state.delay > .seconds(0) }
@@ -99,8 +94,13 @@ extension Model {
         (one.queue.count, one.outstanding == nil ? 0 : 1, one.lastTimestamp.number)
           < (other.queue.count, other.outstanding == nil ? 0 : 1, other.lastTimestamp.number)
       } ?? first
-    let number = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
-    act(.request(client.id, .append(key: "x", value: "\(number + 1)")))
+    act(newRequest(of: client.id))
+  }
+
+  /// A request that differs from all earlier ones.
+  func newRequest(of client: ClientID) -> Command {
+    let number: Int = world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
+    return .request(client, .append(key: "x", value: "\(number + 1)"))
   }
 
   mutating func toggleLoad() {

@@ -26,7 +26,7 @@ extension Model {
   private mutating func tellFocus(isSame: Bool) {
     if isSame {
       notice = Notice(refusal: "\(replica) has the focus")
-    } else if page != .cluster {
+    } else if ![.cluster, .network, .diagram].contains(page) {
       let name = focus == .messages ? "the list of messages" : "\(replica)"
       notice = Notice(
         "\(name) has the focus: the keys of \(focus == .messages ? "messages" : "replicas") act there"

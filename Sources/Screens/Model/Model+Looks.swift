@@ -3,6 +3,8 @@ internal import PBFT
 
 /// How much is shown at once.
 extension Model {
+  var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBig) }
+
   /// One pane alone, or all of them again.
   mutating func zoom() {
     guard overlay == nil else {

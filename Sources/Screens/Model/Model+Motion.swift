@@ -1,78 +1,107 @@
-internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// Messages that travel along their lanes while time runs.
-///
-/// Between two events nothing happens, so nothing else moves: the frames between them show the same state, and the
-/// messages on their way where they are by then.
-package struct Motion: Hashable, Sendable {
-  /// Which of the frames between this moment and the next event is shown; 0 is this moment.
-  var frame = 0
-  /// When the next event will happen.
-  var next: Instant?
+/// The way from one event that matters to the next, spread over real time.
+struct Motion: Hashable, Sendable {
+  /// Thirty frames a second.
+  static let frame: Duration = .milliseconds(33)
+
+  let firstStep: Int
+  let start: Instant
+  /// When each event happens; all but the last are housekeeping.
+  let times: [Instant]
+  /// A message arrives at the end; otherwise the cluster is idle until a timer fires.
+  let endsWithDelivery: Bool
+  /// The step that the run has reached; at any other one this motion is out of date.
+  var reached: Moment
+  /// From 0 to 1.
+  var progress: Double = 0
+
+  var end: Instant { times.last ?? start }
+
+  var instant: Instant { start.moved(to: end, by: progress) }
+
+  /// How much real time it takes, in microseconds.
+  ///
+  /// Messages fly in slow motion, 20 ms for each interval of the speed. Every event stays for at least one interval,
+  /// and a long wait is compressed: an idle one most, so that a slow message still looks slow.
+  func length(at speed: Speed) -> Double {
+    let intervals: Double = Double(end.microseconds - start.microseconds) / 20_000
+    return min(max(intervals, 1), endsWithDelivery ? 10 : 4) * Double(speed.interval.microseconds)
+  }
 }
 
-extension Speed {
-  /// How many frames there are from one event to the next.
-  fileprivate var frames: Int {
-    switch self {
-    case .slowest: 15
-    case .slow: 8
-    case .normal: 4
-    case .fast: 2
-    case .faster, .fastest: 1
-    }
+/// After a step by hand, messages move to their new places; the replicas are already in their new state.
+struct Glide: Hashable, Sendable {
+  static let frames: Int = 6
+
+  let start: Instant
+  /// What was in flight before the step.
+  let inFlight: [Envelope]
+  var frame: Int = 1
+}
+
+extension Instant {
+  fileprivate func moved(to end: Instant, by fraction: Double) -> Instant {
+    self + Duration(microseconds: Int(Double(end.microseconds - microseconds) * fraction))
   }
 }
 
 extension Model {
-  /// How many frames there are from this event to the next; one where nothing travels that could be seen.
-  var frames: Int { motion.next == nil ? 1 : speed.frames }
-
-  /// The instant that is shown of what travels; nil while nothing moves.
+  /// The instant between two events that is on the screen; nil if that is the instant of the last event.
   var shownInstant: Instant? {
-    guard hasMotion, run == .forwards, frames > 1, let next = motion.next else { return nil }
-    let way = next.microseconds - world.now.microseconds
-    return world.now + Duration(microseconds: way * motion.frame / frames)
-  }
-
-  /// Whether the tick was for a frame between two events.
-  mutating func takeFrame() -> Bool {
-    guard run == .forwards, motion.frame + 1 < frames else {
-      motion.frame = 0
-      return false
+    if let glide {
+      return glide.start.moved(to: world.now, by: Double(glide.frame) / Double(Glide.frames))
     }
-    motion.frame += 1
-    return true
+    return isAnimated ? motion?.instant : nil
   }
 
-  /// After every input: whether something travels, and until when.
+  private var isAnimated: Bool {
+    hasMotion && [.cluster, .network, .diagram, .ladder].contains(page)
+  }
+
+  /// The real time until the next tick of a run.
+  var motionInterval: Duration {
+    guard let motion else { return speed.interval }
+    let rest: Duration = Duration(
+      microseconds: Int((motion.length(at: speed) * (1 - motion.progress)).rounded(.up)))
+    return isAnimated ? min(rest, Motion.frame) : rest
+  }
+
+  /// Moves on by one tick, and returns how many events are due.
+  mutating func takeFrame() -> Int {
+    guard var next = motion else { return speed.stepsPerTick }
+    next.progress += Double(motionInterval.microseconds) / next.length(at: speed)
+    let isOver: Bool = next.progress > 0.9999
+    motion = isOver ? nil : next
+    let due: Int = isOver ? next.times.count : next.times.dropLast().count { $0 <= next.instant }
+    return next.firstStep + due - history.step
+  }
+
+  /// After every input: drops a motion that is out of date, and plans the next one of a run.
   mutating func settleMotion() {
-    guard hasMotion, run == .forwards, speed.frames > 1, showsLadder,
-      world.inFlight.contains(where: { !$0.isHeld })
-    else {
-      motion = Motion()
-      return
+    if motion?.reached != moment(history.step) || run == .backwards || speed.stepsPerTick > 1 {
+      motion = nil
     }
-    // Between the frames of one step nothing has to be found out again.
-    if motion.next != nil, motion.frame > 0 { return }
-    motion.next = nextEvent
+    guard run == .forwards, motion == nil, speed.stepsPerTick == 1 else { return }
+    var ahead: Model = self
+    let times: [Instant] = ahead.advanceOverHousekeeping()
+    guard !times.isEmpty else { return }
+    motion = Motion(
+      firstStep: history.step, start: world.now, times: times,
+      endsWithDelivery: ahead.history.recent.last?.first?.kind.copy != nil,
+      reached: moment(history.step))
   }
 
-  /// Whether a ladder is on the screen.
-  private var showsLadder: Bool {
-    guard page == .cluster else { return page == .ladder }
-    let scene = Scene(self)
-    let strip = scene.strip(Layout(size).body)
-    return scene.clusterPlaces(strip.rest).ladder.rows >= 3
+  mutating func beginGlide(from start: Instant, _ inFlight: [Envelope]) {
+    let showsMessages: Bool =
+      page == .network || page == .diagram || page == .cluster && hasRoomForPictures
+    guard hasMotion, showsMessages, !isSpoken, start != world.now else { return }
+    glide = Glide(start: start, inFlight: inFlight)
   }
 
-  /// When the next event on this line happens, known already or not.
-  private var nextEvent: Instant? {
-    guard history.step < history.end else { return world.next?.due }
-    var ahead = history
-    ahead.seek(history.step + 1)
-    return ahead.world.now
+  mutating func continueGlide() {
+    glide?.frame += 1
+    if glide?.frame == Glide.frames { glide = nil }
   }
 }

@@ -4,6 +4,7 @@ internal import Simulation
 /// What the mouse does.
 extension Model {
   mutating func take(_ mouse: Mouse) -> Response {
+    if mouse.action == .press { skipped = 0 }
     // The terminal may never report a release; whatever was held before counts as released.
     if mouse.button == .left, mouse.action != .drag { isScrubbing = false }
     guard overlay != .palette else { return .none }
@@ -23,10 +24,10 @@ extension Model {
     let part = parts(of: self, size).last { $0.region.contains(position) }
     switch part?.target(at: position, Scene(self)) {
     case .replica(let id):
-      replica = id
+      (replica, link) = (id, nil)
       focus = .replicas
     case .message(let id):
-      message = id
+      (message, link) = (id, nil)
       focus = .messages
     case .moment(let step):
       isScrubbing = true

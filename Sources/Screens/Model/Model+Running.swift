@@ -44,19 +44,21 @@ extension Model {
 
   mutating func tick() {
     switch run {
-    case nil: break
-    case .forwards: if !takeFrame() { tickForwards() }
+    case nil: continueGlide()
+    case .forwards: tickForwards()
     case .backwards: tickBackwards()
     }
   }
 
   private mutating func tickForwards() {
-    for _ in 0..<speed.stepsPerTick {
+    for _ in 0..<takeFrame() {
       let step = history.step
       guard advance() else { return }
+      let reached = moment(history.step)
+      motion?.reached = reached
       keepNote(leaving: step, for: history.step)
       if history.stoppedAt != nil {
-        run = nil
+        (run, motion) = (nil, nil)
         tellStop()
       }
       // What must never happen is looked at before anything else does.

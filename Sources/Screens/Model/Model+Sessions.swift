@@ -42,6 +42,7 @@ extension Model {
     model.hasMotion = hasMotion
     model.hasMouse = hasMouse
     model.isLarge = isLarge
+    (model.wantsDetails, model.prefersDiagram) = (wantsDetails, prefersDiagram)
     model.demos = demos
     model.solved = solved
     model.isKept = isKept

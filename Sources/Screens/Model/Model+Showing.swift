@@ -7,10 +7,15 @@ internal import Simulation
 extension Model {
   /// Shows a page at a size, with nothing over it and nothing answered.
   package mutating func show(_ page: Page, at size: Size) {
-    overlay = nil
+    (overlay, hasMotion) = (nil, false)
     _ = perform(.page(page))
     notice = nil
     _ = update(.resize(size))
+  }
+
+  /// Starts on a tab, unless the protocol has none of that kind.
+  package mutating func start(on page: Page) {
+    if page != self.page { _ = perform(.page(page)) }
   }
 
   /// Plays the lesson to one of its stops, or to its end (nil).
@@ -44,8 +49,10 @@ extension Model {
 
   /// What there is to see, in sentences.
   package var pictureDescription: String {
-    Scene(self).whereLines.map { $0.prefix(1).uppercased() + $0.dropFirst() + "." }
-      .joined(separator: " ")
+    Scene(self).whereLines.map {
+      $0.prefix(1).uppercased() + $0.dropFirst() + ($0.hasSuffix(".") ? "" : ".")
+    }
+    .joined(separator: " ")
   }
 
   /// What the files of a picture are called, without their endings: `pbftscope-main-57-ladder`.

@@ -50,11 +50,6 @@ extension Model {
     }
   }
 
-  mutating func forward() {
-    isRunning = false
-    if advance() { tellStop() }
-  }
-
   /// One event forward: what is known already, or something new.
   ///
   /// False, with the reason as the notice, if there is none.

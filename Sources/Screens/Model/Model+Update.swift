@@ -9,6 +9,8 @@ extension Model {
   package mutating func update(_ input: Input) -> Response {
     let start = start
     defer { settle(start) }
+    // A movement never delays a key.
+    if input != .tick { glide = nil }
     if isWorking, let response = takeWhileWorking(input) { return response }
     switch input {
     case .tick:
@@ -51,9 +53,10 @@ extension Model {
   }
 
   private mutating func take(_ key: Key) -> Response {
-    notice = nil
+    (notice, skipped) = (nil, 0)
     if key != .function(5) { lesson?.asksToBegin = false }
     if takeInWindow(isTyping ? key : keys.standard(key)) { return .none }
+    if overlay == nil, beginAnswer(with: key) { return .none }
     guard let action = keys.action(for: key, on: page) else {
       if case .character(let character) = key {
         notice = Notice(refusal: "\"\(character)\" does nothing; ? shows the keys")
@@ -133,10 +136,11 @@ extension Model {
 
   /// Does what a key stands for.
   mutating func perform(_ action: Action) -> Response {
-    if refuseForGuests(action) || refuseWhileWatching(action) { return .none }
+    if refuseForGuests(action) || refuseWhileWatching(action) || actOnLink(action) { return .none }
     switch action {
     case .forward: forward()
     case .back: act(.back(1))
+    case .skip(let direction): if direction > 0 { skipForward() } else { skipBack() }
     // A presenter's remote has no other key that could lead through a lesson.
     case .turn(let distance) where lesson != nil:
       if distance > 0 { nextStop() } else { previousStop() }
@@ -149,7 +153,7 @@ extension Model {
     case .advance where hasSolvedTask:
       if let next = nextExercise { return .open(next.path) }
       showExercises()
-    case .advance where lesson != nil: nextStop()
+    case .advance where lesson != nil && !isSolving: nextStop()
     case .advance where tour != nil: turnTour(by: 1)
     case .retreat where tour != nil: turnTour(by: -1)
     // Whichever way it runs, the great key pauses.
@@ -177,7 +181,7 @@ extension Model {
     case .faster: change(speed.next, "this is as fast as it goes")
     case .slower: change(speed.previous, "this is as slow as it goes")
     case .nextBranch: goToNextBranch()
-    case .focus(let number) where isChoice(number): chooseAnswer(number)
+
     case .focus(let number): focus(on: number)
     case .ask: askOrAnswer()
     case .hands: open("hands ")
@@ -210,6 +214,7 @@ extension Model {
     case .request: request()
     case .load: toggleLoad()
     case .drop, .deliver, .hold: actOnMessage(action)
+    case .details: wantsDetails = !showsDetails
     case .theme: nextTheme()
     case .glyphs: glyphs = glyphs.isASCII ? .unicode : .ascii
     case .palette: open("")

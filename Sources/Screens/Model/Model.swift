@@ -44,9 +44,21 @@ package struct Model: Sendable {
   var answered: (question: WhyQuestion, answer: Answer)?
   /// STATUS messages and what answers them are one line wherever they follow one another.
   package internal(set) var foldsStatus = true
-  /// Messages travel along their lanes while time runs.
+  /// Messages and timer bars move between events.
   package var hasMotion = true
-  var motion = Motion()
+  /// The way to the next event while time runs; after a pause, how far it had got.
+  var motion: Motion?
+  /// The short movement after a step by hand.
+  var glide: Glide?
+  /// How many housekeeping events the last key has passed over.
+  var skipped: Int = 0
+  /// The user's choice; without one, details are shown where there is room.
+  var wantsDetails: Bool?
+  /// The link that is selected on the Network tab.
+  var link: NodePair?
+  var diagram: DiagramView = DiagramView()
+  /// A large Cluster tab with room for one picture shows the diagram instead of the network.
+  var prefersDiagram: Bool = false
   /// The mouse is ours; the terminal selects no text.
   package var hasMouse = true
   /// Whether the linear mode answers a step with one sentence.
@@ -126,7 +138,8 @@ package struct Model: Sendable {
   /// How long to wait for the next ``Input/tick``; nil while nothing moves by itself.
   package var tickInterval: Duration? {
     if isWorking { return .seconds(0) }
-    if isRunning { return Duration(microseconds: speed.interval.microseconds / frames) }
+    if isRunning { return motionInterval }
+    if glide != nil { return Motion.frame }
     return isLookingUp ? .milliseconds(1) : nil
   }
 
@@ -163,7 +176,7 @@ package struct Notice: Hashable, Sendable {
 package enum Speed: Int, Hashable, Sendable, CaseIterable {
   case slowest, slow, normal, fast, faster, fastest
 
-  /// Real time between two ticks.
+  /// The least real time between two events.
   var interval: Duration {
     switch self {
     case .slowest: .milliseconds(1_500)

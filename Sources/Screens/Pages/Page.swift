@@ -3,6 +3,8 @@
 /// A new one is a folder beside this file, and a line here.
 private let entries: [any PageEntry.Type] = [
   ClusterEntry.self,
+  NetworkEntry.self,
+  DiagramEntry.self,
   LadderEntry.self,
   QuorumsEntry.self,
   ViewChangeEntry.self,

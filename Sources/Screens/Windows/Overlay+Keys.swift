@@ -11,7 +11,7 @@ extension Overlay {
     case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .picture: true
     case .faults, .why, .state, .places, .compare, .note, .gauges, .invariants: !isHelp
     case .focus, .nextPane, .previousPane: tellsOfReplica
-    case .forward, .back, .first, .last, .turn, .next, .previous, .scrub, .advance, .retreat,
+    case .forward, .back, .skip, .first, .last, .turn, .next, .previous, .scrub, .advance, .retreat,
       .runOrPause, .runBackOrPause, .runFromStart, .faster, .slower, .nextBranch:
       tellsOfMoment
     default: false

@@ -73,7 +73,9 @@ extension Scene {
       buffer.put(
         [
           Span("n\(number)".right(4) + "  "),
-          Span(String(digest.prefix(3)), .plain.changed(if: isProposed)),
+          Span(
+            String(digest.prefix(3)),
+            Style(role(of: world.digest(at: n, of: replica))).changed(if: isProposed)),
         ], at: Position(x: region.x, y: y), maxWidth: region.columns)
       for (column, milestone) in milestones.enumerated() {
         let isChosen = n == cell.sequence && milestone == cell.milestone
@@ -88,7 +90,6 @@ extension Scene {
           ], at: Position(x: x(column), y: y), maxWidth: width)
       }
     }
-    markRows(&buffer, region, at: region.x - 1)
     drawMore(&buffer, region.split(top: 1).rest, from: first, of: numbers.count)
   }
 
@@ -100,7 +101,8 @@ extension Scene {
       [$0.hasReached(milestone, n, at: id) ? 1 : 0, Self.tally(n, milestone, id, in: $0)?.have]
     }
     return Span(
-      text(isReached ? glyphs.done : glyphs.empty) + (now.map { " \($0.have)/\($0.need)" } ?? ""),
+      text(isReached ? glyphs.done : glyphs.empty)
+        + (now.map { " \(min($0.have, $0.need))/\($0.need)" } ?? ""),
       (isReached ? Style.done : .plain).changed(if: isNew))
   }
 

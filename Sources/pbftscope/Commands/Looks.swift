@@ -15,7 +15,7 @@ struct Looks: ParsableArguments {
   @Flag(inversion: .prefixedNo, help: "Take mouse clicks; without, the terminal selects text.")
   var mouse: Bool?
 
-  @Flag(inversion: .prefixedNo, help: "Let messages travel along their lanes while time runs.")
+  @Flag(inversion: .prefixedNo, help: "Move messages and timer bars between events.")
   var motion: Bool?
 
   /// What is said here, and for the rest what the settings file says.

@@ -103,7 +103,7 @@ struct SpeakerNotes {
     var lines = stop.text.isEmpty ? [] : ["\"\(stop.text)\""]
     lines += stop.notes.map { "* \($0)" }
     if let question = stop.question {
-      lines += question.choices.enumerated().map { "\($0.offset + 1)) \($0.element)" }
+      lines += question.listedChoices
       let solution = stop.solution ?? answer(to: question)
       if let solution {
         lines.append("answer: \(question.answer(solution))")

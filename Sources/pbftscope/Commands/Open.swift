@@ -39,11 +39,15 @@ struct Open: ParsableCommand {
   )
   var plain = false
 
+  @Option(help: ArgumentHelp("The tab to start on: \(Page.words)."), completion: .screen)
+  var page: String?
+
   @OptionGroup var looks: Looks
   @OptionGroup var keeping: Keeping
 
   func run() throws {
     let preferences = try looks.preferences()
+    let tab = try self.page.map(Page.init(option:))
     let limit = try keeping.limit()
     // As it is before it is read: what somebody writes there meanwhile is not ours.
     let files = OwnFiles([file].compactMap { $0 }.map(SessionFile.place))
@@ -58,6 +62,7 @@ struct Open: ParsableCommand {
     let folder = keeping.journal ? StateFolder() : nil
     // A new user who asks for nothing else gets the tour.
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
+    if let tab { model.start(on: tab) }
     let journal = folder.map { Journal(of: model, from: story, in: $0) }
     model.isKept = folder != nil
     if keeping.journal, folder == nil {

@@ -140,15 +140,14 @@ struct QuizCommand: ParsableCommand {
     var (right, asked) = (0, 0)
     asking: for (number, item) in items.enumerated() {
       output.write("\(number + 1) of \(items.count): \(item.question.text)")
-      for (place, choice) in item.question.choices.enumerated() {
-        output.write("  \(place + 1)) \(choice)")
-      }
+      for choice in item.question.listedChoices { output.write("  \(choice)") }
       while true {
         output.flush()
         if isTyped { Standard.send("answer> ", on: STDOUT_FILENO) }
         guard let line = readLine() else { break asking }
         do throws(LanguageError) {
-          let guess = try item.question.guess(parsing: line, in: Vocabulary())
+          let guess = try item.question.guess(
+            parsing: line, in: Vocabulary(), acceptsPlace: !isTyped)
           asked += 1
           let isRight = item.solution.isRight(guess)
           if isRight { right += 1 }

@@ -53,10 +53,7 @@ struct Shot: ParsableCommand {
   func run() throws {
     let format = try makeFormat()
     let size = try makeSize()
-    let chosen = page.flatMap { Page(word: $0) }
-    if let page, chosen == nil {
-      throw fail("--page \(page): there is no such page; there are \(Page.words)")
-    }
+    let chosen = try page.map(Page.init(option:))
     guard let theme = Themes.named(theme) else {
       throw fail(
         "--theme \(theme): there is no such theme; there are "
@@ -151,5 +148,15 @@ struct Shot: ParsableCommand {
       throw fail("--at \(at): expected a step from 0 to \(end), or end")
     }
     model.goTo(step: step)
+  }
+}
+
+extension Page {
+  /// The tab that `--page` names.
+  init(option word: String) throws {
+    guard let page = Page(word: word) else {
+      throw fail("--page \(word): there is no such page; there are \(Page.words)")
+    }
+    self = page
   }
 }

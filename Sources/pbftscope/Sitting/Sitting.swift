@@ -84,10 +84,13 @@ struct Sitting {
     console.present(picture, theme: model.theme)
     lookForDemos()
     while true {
+      let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.theme)
       // A journal that cannot be written is tried again, whether anybody types or not.
       let pause = journal?.problem == nil ? nil : 1_000
-      let wait = model.tickInterval.map { $0.microseconds / 1_000 } ?? pause
+      // Drawing is part of the interval, so that a slow build keeps the pace.
+      let drawing: Int = Int(frameStart.duration(to: .now) / .microseconds(1))
+      let wait = model.tickInterval.map { max($0.microseconds - drawing, 0) / 1_000 } ?? pause
       // Everything that has come is taken in before the next frame, so that held keys cost one.
       for input in console.wait(milliseconds: wait) {
         // Ctrl-C ends first what is under way, and then the program.

@@ -62,13 +62,13 @@ import Testing
   }
 
   @Test(arguments: [
-    ("vr-wrong-wait", ["REPLY R0►alice arrives", "bob's retry timer"], "alice's retry"),
-    ("paxos-wrong-wait", ["PROMISE from R2 to R1 arrives"], "PREPARE from R1 to R0"),
+    ("vr-wrong-wait", ["REPLY from R0 reaches alice", "bob retries"], "alice retries"),
+    ("paxos-wrong-wait", ["PROMISE from R2 reaches R1"], "reaches R0"),
   ])
   func `the screen names what a client waits for`(name: String, right: [String], wrong: String)
     throws
   {
-    let screen = try Program.run("shot \(Self.folder)/\(name).pbft --size 120x30").output
+    let screen = try Program.run("shot \(Self.folder)/\(name).pbft --size 200x30").output
     #expect(right.allSatisfy { screen.contains($0) } && !screen.contains(wrong), "\(screen)")
   }
 

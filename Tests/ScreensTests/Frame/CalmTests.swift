@@ -7,43 +7,6 @@ import Simulation
 import Testing
 
 @Suite struct `One style for one thing, and nothing done unseen` {
-  @Test(arguments: [4, 7])
-  func `the letters of all large panes have one size, whatever the moment`(_ count: Int) throws {
-    var stage = try Stage(replicas: count)
-    stage.press(.character("+"))
-    for line in ["run 400ms", "crash R0", "request bob append x b", "run 4s"] {
-      stage.command(line)
-    }
-    for step in stride(from: 0, through: stage.model.history.end, by: 7) {
-      stage.model.goTo(step: step)
-      for (columns, rows) in BigTests.sizes {
-        let picture = stage.picture(columns, rows)
-        let panes = stage.model.world.replicas.compactMap { stage.pane(of: $0.id, columns, rows) }
-        // The thinnest stroke of a letter is as wide as a dot.
-        let dots = panes.map { pane in
-          picture.lines(of: pane.inset(by: 1)).flatMap { line in
-            line.split { $0 != "█" }.map(\.count)
-          }.min() ?? 0
-        }
-        #expect(Set(dots).count == 1, "step \(step) at \(columns)x\(rows): \(dots)")
-      }
-    }
-  }
-
-  @Test func `a new view without a proposal is told by its name and its leader`() throws {
-    var stage = try Stage(request: false)
-    for replica in 1...3 { stage.command("fire R\(replica) view-change") }
-    stage.command("run 1s")
-    stage.press(.character("+"))
-    #expect(stage.model.world.leads(ReplicaID(1)))
-    #expect(stage.picture(100, 28).text.contains("leads view 1"))
-    let scene = Scene(stage.model)
-    for replica in stage.model.world.replicas {
-      let state = scene.bigState(replica, scene.bigNumber, in: stage.model.world)
-      #expect(state.letters == "NV")
-    }
-  }
-
   @Test
   func `where only large panes have room they come by themselves, and go`() throws {
     var stage = try Moment.changed.stage()
@@ -57,6 +20,8 @@ import Testing
         #expect(stage.picture(columns, rows) == large.picture(columns, rows), "\(page)")
       }
     }
+    stage.type("C")
+    large.type("C")
     #expect(stage.picture(60, 18) != large.picture(60, 18) && !stage.model.isBig)
   }
 
@@ -82,7 +47,9 @@ import Testing
         var rowsInReverse = 0
         for y in 2..<rows - 2 {
           let reversed = (0..<columns).filter { picture[$0, y].style.emphasis.contains(.reverse) }
-          guard reversed.count > 4, let first = reversed.first else { continue }
+          // The badge of a request is in reverse too, and shorter.
+          guard let first = reversed.first(where: { ($0..<$0 + 5).allSatisfy(reversed.contains) })
+          else { continue }
           rowsInReverse += 1
           #expect(
             picture[first - 1, y].glyph == "►", "\(place) \(keys) at \(columns)x\(rows), row \(y)")
@@ -131,12 +98,14 @@ import Testing
     stage.model.toggleTour()
     stage.command("step 1")
     #expect(stage.model.tour?.step == 1)
+    stage.type("N")
     stage.command("run until R1 prepared 1")
     #expect(stage.model.tour?.step == 2)
+    stage.type("Dl")
     stage.press(.character("b"), .enter)
-    #expect(stage.model.tour?.step == 2 && stage.model.world.isCrashed(ReplicaID(0)))
+    #expect(stage.model.tour?.step == 3 && stage.model.world.isCrashed(ReplicaID(0)))
     stage.command("request bob append x b")
-    #expect(stage.model.tour?.step == 3)
+    #expect(stage.model.tour?.step == 4)
     _ = stage.model.update(.resize(Size(columns: 80, rows: 24)))
     let bar = stage.text.split(separator: "\n")[1]
     let x = try #require(bar.firstRange(of: "View change")).lowerBound

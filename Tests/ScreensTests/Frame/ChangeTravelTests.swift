@@ -27,13 +27,13 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
     stage.press(.home)
     var forward = [Self.pictures(stage)]
     while stage.model.history.step < end {
-      stage.press(.right)
+      stage.press(.step)
       forward.append(Self.pictures(stage))
     }
     #expect(forward.count > 50)
-    #expect(forward.dropFirst().contains { !$0[0].marks.isEmpty })
+    #expect(forward.dropFirst().contains { !$0[0].panes(4).flatMap($0[0].newLogLines).isEmpty })
     for step in stride(from: end - 1, through: 0, by: -1) {
-      stage.press(.left)
+      stage.press(.stepBack)
       try #require(stage.model.history.step == step)
       #expect(Self.pictures(stage) == forward[step], "step \(step)")
     }
@@ -58,14 +58,14 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
       // With signatures that are computed, which a replay does not do again.
       let lesson = try demo.lesson
       var model = Model(history: History(lesson.script.configuration), lesson: lesson)
-      var seen: [(step: Int, marks: [Mark])] = []
+      var seen: [(step: Int, marks: [String])] = []
       for _ in 0..<30 {
         _ = model.update(.key(.character(" ")))
         seen.append((model.history.step, Self.paneMarks(model)))
       }
       for (step, marks) in seen {
         _ = model.update(.key(.home))
-        while model.history.step < step { _ = model.update(.key(.right)) }
+        while model.history.step < step { _ = model.update(.key(.step)) }
         #expect(Self.paneMarks(model) == marks, "\(demo) step \(step)")
       }
     }
@@ -76,7 +76,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
     var random = SplitMix64(seed)
     var stage = try Moment.request.stage()
     let keys: [Key] = [
-      .right, .right, .right, .left, .left, .character("]"), .character("["), .character("}"),
+      .step, .step, .step, .stepBack, .stepBack, .character("]"), .character("["), .character("}"),
       .character("{"), .character("o"), .home, .end, .character("c"), .character("n"),
     ]
     var (branches, marked) = (0, 0)
@@ -98,11 +98,11 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
     stage.press(.home)
     var (quiet, marked) = (0, 0)
     while stage.model.history.step < stage.model.history.end {
-      stage.press(.right)
+      stage.press(.step)
       let picture = stage.picture(80, 24)
       let happenings = stage.model.history.recent.last ?? []
       for (pane, id) in zip(picture.panes(4), stage.model.cluster.replicas) {
-        let marks = picture.marks(in: pane)
+        let marks = picture.newLogLines(in: pane)
         if happenings.contains(where: { $0.touches(id) }) {
           marked += marks.isEmpty ? 0 : 1
         } else {
@@ -114,66 +114,12 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
     #expect(quiet > 100 && marked > 50, "\(quiet) quiet, \(marked) marked")
   }
 
-  @Test(arguments: Demo.allCases)
-  func `a row of numbers or phases is marked exactly when it tells something else`(_ demo: Demo)
-    throws
-  {
-    var stage = try demo.played()
-    stage.press(.home)
-    var then = Self.told(stage)
-    var (changed, kept) = (0, 0)
-    while stage.model.history.step < stage.model.history.end {
-      stage.press(.right)
-      let now = Self.told(stage)
-      for (index, rows) in now.enumerated() {
-        for (name, row) in rows {
-          // A row that appears empty says nothing; a timer may be restarted.
-          let old = then[index][name]?.text ?? Self.empty(name)
-          let isSame = old == row.text
-          if isSame { kept += 1 } else { changed += 1 }
-          let isTimerOnly = name == "view" && row.marks.allSatisfy { $0.hasPrefix("T") }
-          #expect(
-            isSame ? row.marks.isEmpty || isTimerOnly : !row.marks.isEmpty,
-            "step \(stage.model.history.step), R\(index): \(old) → \(row.text), \(row.marks)")
-        }
-      }
-      then = now
-    }
-    #expect(changed > 40 && kept > 400, "\(changed) changed, \(kept) kept")
-  }
-
-  private struct Row {
-    let text: String
-    let marks: [String]
-  }
-
-  private static func empty(_ name: String) -> String { name + " · ·" }
-
-  /// The rows of numbers and phases of each pane by what they begin with, without timers and blanks.
-  private static func told(_ stage: Stage) -> [[String: Row]] {
-    let picture = stage.picture(160, 45)
-    return picture.panes(4).map { pane in
-      var rows: [String: Row] = [:]
-      let inside = pane.inset(by: 1)
-      for (place, line) in picture.lines(of: inside).enumerated() {
-        var words = line.split(separator: " ").map(String.init)
-        if words.last?.hasPrefix("T") == true { words.removeLast() }
-        guard let first = words.first, words.count > 1 else { continue }
-        let name = first == "to" ? "view" : first
-        guard name == "view" || name == "h" || Int(name) != nil else { continue }
-        // The bar between h and H grows with what is executed, which is marked above it.
-        if name == "h" { words.removeAll { $0.allSatisfy("▐·".contains) } }
-        let marks = picture.marks(in: inside.row(place)).map(\.text)
-        rows[name] = Row(text: words.joined(separator: " "), marks: marks)
-      }
-      return rows
-    }
-  }
-
   /// What is marked in the panes, whatever has the focus.
-  private static func paneMarks(_ model: Model) -> [Mark] {
+  private static func paneMarks(_ model: Model) -> [String] {
+    var model = model
+    _ = model.update(.key(.character("C")))
     let picture = draw(model, Size(columns: 100, rows: 28))
-    return picture.panes(4).flatMap { picture.marks(in: $0) }
+    return picture.panes(4).flatMap { picture.newLogLines(in: $0) }
   }
 }
 

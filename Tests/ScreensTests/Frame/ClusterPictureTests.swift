@@ -24,7 +24,7 @@ import Testing
   @Test(arguments: [7, 13])
   func `seven and thirteen replicas`(_ count: Int) throws {
     var stage = try Stage(replicas: count)
-    stage.press(.right, times: 60)
+    stage.press(.step, times: 60)
     stage.press(.character("5"))
     try expectGolden(stage.picture(80, 24), "cluster-\(count)-80x24")
   }
@@ -117,24 +117,10 @@ import Testing
     try expectGolden(stage.picture(80, 24), "violated-80x24")
   }
 
-  @Test(arguments: [7, 10, 13])
-  func `seven replicas: the focused one is always seen`(_ count: Int) throws {
-    for number in 0..<min(count, 10) {
-      var stage = try Stage(replicas: count)
-      stage.press(.character(Character(String(number))))
-      for (columns, rows) in Self.sizes {
-        let heavy =
-          stage.picture(columns, rows).text.contains("━ R\(number)")
-          || stage.picture(columns, rows).text.contains("━R\(number)")
-        #expect(heavy, "R\(number) of \(count) at \(columns)x\(rows)")
-      }
-    }
-  }
-
   @Test(arguments: [4, 7, 13])
   func `right at every size`(_ count: Int) throws {
     var stage = try Stage(replicas: count)
-    stage.press(.right, times: 20)
+    stage.press(.step, times: 20)
     stage.press(.character("c"))
     var stages = [stage]
     for keys: [Key] in [
@@ -187,12 +173,14 @@ import Testing
     }
   }
 
-  @Test func `why and next are always there`() throws {
+  @Test func `the last event and what is awaited are always there`() throws {
     let stage = try Moment.changed.stage()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {
         let text = stage.picture(columns, rows).text
-        #expect(text.contains(" why ") && text.contains(" next "), "at \(columns)x\(rows)")
+        #expect(
+          text.contains("accepts the result") && text.contains(#/[Ww]aiting/#),
+          "at \(columns)x\(rows)")
       }
     }
   }

@@ -40,7 +40,7 @@ import Testing
 
     private func large(_ replicas: Int, steps: Int) throws -> Stage {
       var stage = try Stage(replicas: replicas)
-      stage.press(.right, times: steps)
+      stage.press(.step, times: steps)
       stage.press(.character("5"))
       return stage
     }
@@ -127,11 +127,15 @@ import Testing
     var wanted: [String] = []
     if isCrashed { wanted.append("✗") }
     if model.world.leads(id) { wanted.append("★") }
-    if !isCrashed, !model.world.misbehaviours(of: id).isEmpty { wanted.append("◆") }
+    if !isCrashed, !model.world.misbehaviours(of: id).isEmpty {
+      wanted.append(model.world.leads(id) ? "★" : "◆")
+    }
     let marks = wanted.filter { !lines[0].contains($0) }
     // The first word of a row of the grid, behind the frame.
     let shown = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
-    let numbers = model.world.numbersInUse(at: replica).map { "\($0.sequence.number)" }
+    let numbers = model.world.numbersInUse(at: replica).filter {
+      model.world.progress(of: $0.sequence, at: id).remark != .withheld
+    }.map { "\($0.sequence.number)" }
     return (marks + numbers.filter { !shown.contains($0) }).map { "\(id) \($0)" }
   }
 }

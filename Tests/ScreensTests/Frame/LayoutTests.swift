@@ -128,10 +128,10 @@ enum RandomStage {
           "run until \(other) changing 1", "run 900ms", "load 200ms", "rule one-vote off",
           "note \"somebody has much to say about this moment, more than fits on one row\"",
         ]))
-      stage.press(.right, times: dice.below(25))
+      stage.press(.step, times: dice.below(25))
       if dice.below(3) == 0 { stage.press(.character("w")) }
     }
-    if dice.below(2) == 0 { stage.press(.left, times: 4) }
+    if dice.below(2) == 0 { stage.press(.stepBack, times: 4) }
     return stage
   }
 

@@ -10,7 +10,7 @@ import Testing
   private func running() throws -> Stage {
     var stage = try Moment.request.stage()
     stage.press(.home, .character("L"), .right)
-    stage.press(.right, times: 3)
+    stage.press(.step, times: 3)
     stage.press(.character("."))
     return stage
   }
@@ -22,7 +22,7 @@ import Testing
     let (moving, resting) = (stage.picture(160, 45), still.picture(160, 45))
     var places: [Int: [Int]] = [:]
     for y in 0..<45 {
-      for x in 0..<160 where moving[x, y] != resting[x, y] {
+      for x in 0..<160 where y > 0 && moving[x, y] != resting[x, y] {
         #expect(moving[x, y].glyph == "•")
         places[y, default: []].append(x)
       }
@@ -32,7 +32,7 @@ import Testing
 
   /// Where the messages on their way have to be by now.
   private func expected(_ stage: Stage) throws -> [Int: Set<Int>] {
-    let scene = Scene(stage.model)
+    let scene = Scene(stage.model.shown(at: Size(columns: 160, rows: 45)))
     let now = try #require(stage.model.shownInstant)
     let body = Layout(Size(columns: 160, rows: 45)).body
     let places = LadderPlaces(scene.strip(body).rest, hasHeading: false)
@@ -66,15 +66,13 @@ import Testing
     var stage = try running()
     var seen: Set<[Int: [Int]]> = []
     for _ in 0..<40 {
-      let step = stage.model.history.step
       if stage.model.shownInstant != nil {
         let travellers = travellers(stage)
         #expect(travellers.mapValues { Set($0) } == (try expected(stage)))
         seen.insert(travellers)
       }
-      let (frame, frames) = (stage.model.motion.frame, stage.model.frames)
+
       _ = stage.model.update(.tick)
-      #expect((stage.model.history.step == step) == (frame + 1 < frames))
     }
     // Frame after frame something has moved.
     #expect(seen.count > 25)
@@ -86,7 +84,7 @@ import Testing
     for _ in 0..<40 {
       let now = stage.model.shownInstant ?? stage.model.world.now
       #expect(now >= stage.model.world.now)
-      if let next = stage.model.motion.next { #expect(now <= next) }
+      if let next = stage.model.motion?.end { #expect(now <= next) }
       for envelope in stage.model.world.inFlight {
         let gone = now.microseconds - envelope.sent.microseconds
         #expect(gone >= last[envelope.id] ?? 0)
@@ -98,40 +96,67 @@ import Testing
     #expect(last.count > 5)
   }
 
-  @Test func `the pace is the same with and without motion`() throws {
-    for speed in Speed.allCases {
-      var stage = try running()
-      stage.model.speed = speed
-      _ = stage.model.update(.resize(Size(columns: 80, rows: 24)))
-      let interval = try #require(stage.model.tickInterval)
-      #expect(interval.microseconds * stage.model.frames <= speed.interval.microseconds)
-      let (step, frames) = (stage.model.history.step, stage.model.frames)
-      for _ in 0..<frames - 1 { _ = stage.model.update(.tick) }
-      #expect(stage.model.history.step == step)
-      _ = stage.model.update(.tick)
-      #expect(stage.model.history.step == step + speed.stepsPerTick)
+  @Test(arguments: Speed.allCases)
+  func `the pace is the same with and without motion`(_ speed: Speed) throws {
+    let times = try [true, false].map { hasMotion in
+      var stage = try Stage("")
+      (stage.model.speed, stage.model.hasMotion) = (speed, hasMotion)
+      stage.type("Nc ")
+      return stage.seconds { $0.model.history.step >= 62 }
     }
+    #expect(times[0] > 0 && abs(times[0] - times[1]) < 0.01)
   }
 
-  @Test
-  func `paused, stepped by hand, without motion and where no ladder is, nothing moves`() throws {
-    var stage = try running()
-    _ = stage.model.update(.tick)
-    #expect(stage.model.shownInstant != nil)
-    var quiet = stage
-    quiet.model.hasMotion = false
-    _ = quiet.model.update(.tick)
-    #expect(quiet.model.shownInstant == nil && quiet.model.frames == 1)
-    var rules = stage
-    rules.press(.character("R"))
-    #expect(rules.model.shownInstant == nil && rules.model.frames == 1)
-    stage.press(.character("."))
-    #expect(stage.model.tickInterval == nil && stage.model.shownInstant == nil)
-    #expect(travellers(stage).isEmpty)
-    let picture = stage.picture(160, 45)
-    _ = stage.model.update(.tick)
-    #expect(stage.picture(160, 45) == picture)
-    stage.press(.right)
-    #expect(travellers(stage).isEmpty && stage.model.tickInterval == nil)
+  @Test func `a pause keeps every message where it is, and asks for no tick`() throws {
+    var stage = try Stage("", "step 1")
+    stage.model.hasMotion = true
+    stage.type("N ")
+    let start = stage.lines(of: "page")
+    for _ in 0..<10 {
+      #expect(stage.model.tickInterval == .milliseconds(33))
+      _ = stage.model.update(.tick)
+    }
+    let moving = stage.lines(of: "page")
+    stage.type(" ")
+    #expect(moving != start && stage.lines(of: "page") == moving && stage.model.tickInterval == nil)
+  }
+
+  @Test func `a step moves messages briefly, and the next key acts at once`() throws {
+    var (stage, still) = (try Stage("", "step 1"), try Stage("", "step 1"))
+    stage.model.hasMotion = true
+    for key in [Key.character("N"), .right, .right, .right, .left] {
+      stage.press(key)
+      still.press(key)
+      #expect(
+        stage.model.history.step == still.model.history.step && still.model.tickInterval == nil)
+    }
+    #expect(stage.text != still.text)
+    #expect(stage.seconds { _ in false } < 0.25)
+    #expect(stage.text == still.text)
+  }
+
+  @Test func `timer bars drain while a run passes an idle wait`() throws {
+    var stage = try Stage("", "crash R0", "run 1200ms")
+    stage.model.hasMotion = true
+    stage.type(" ")
+    var lengths: [Int] = []
+    let seconds = stage.seconds {
+      lengths.append($0.words(of: "R1").count { $0 == "■" })
+      return $0.model.world.now > Instant(microseconds: 3_000_000)
+    }
+    #expect(seconds < 1.5 && lengths == lengths.sorted(by: >) && Set(lengths).count >= 6)
+  }
+
+  @Test func `a run makes the same history as single steps`() throws {
+    var (running, stepped) = (try Stage("", "crash R0"), try Stage("", "crash R0"))
+    running.model.hasMotion = true
+    running.type(" ")
+    _ = running.seconds { $0.model.history.step >= 20 }
+    stepped.press(.step, times: running.model.history.step - 2)
+    running.type("n ")
+    stepped.type("n")
+    _ = running.seconds { $0.model.history.step >= 90 }
+    stepped.press(.step, times: running.model.history.step - stepped.model.history.step)
+    #expect(running.model.history.step >= 90 && running.model.world == stepped.model.world)
   }
 }

@@ -66,7 +66,7 @@ import Testing
         let (columns, rows) = Self.sizes[(round / 2 + place) % Self.sizes.count]
         let picture = shown.picture(columns, rows)
         let header = picture.lines(of: Region(x: 0, y: 0, columns: columns, rows: 1))[0]
-        #expect(header.contains("net ") == !faults.isEmpty, "round \(round): \(header)")
+        #expect(header.contains(#/link|partition/#) == !faults.isEmpty, "round \(round): \(header)")
         #expect(header.contains(#/\bT\b/#) == !patient.isEmpty, "round \(round): \(header)")
       }
       let scene = Scene(stage.model)
@@ -75,7 +75,7 @@ import Testing
         let isConcerned = faults.contains { $0.from == own || $0.to == own }
         #expect(scene.laneCell(own, atStep: 0).glyph == (isConcerned ? "┆" : "│"), "round \(round)")
         for room in [10, 18, 28, 40] {
-          let foot = scene.foot(replica, room)
+          let foot = scene.linkLabel(replica.id, width: room)
           let isToBeTold = isConcerned || patient.contains(replica.id)
           #expect(foot.isEmpty != isToBeTold && foot.columns <= room, "\(foot.text)")
           #expect(foot.text.contains(#/\bT\b/#) == patient.contains(replica.id), "\(foot.text)")
@@ -168,11 +168,11 @@ import Testing
   @Test func `a partition stands in the header as it was typed`() throws {
     var stage = try Stage()
     stage.command("partition R0 R1 alice bob | R2 R3")
-    #expect(stage.shows("net R0 R1 | R2 R3  faulty 0/1"))
+    #expect(stage.picture(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
     stage.command("heal")
     stage.command("delay R2>* 500ms")
-    #expect(stage.shows("net R2>* +500ms  faulty 0/1") && stage.shows("+500ms to all"))
+    #expect(stage.shows("link R2>* +500ms  faulty 0/1") && stage.shows("+500ms to all"))
     stage.command("heal R2>R0")
-    #expect(stage.picture(160, 45).text.contains("net R2>R1 +500ms, R2>R3 +500ms"))
+    #expect(stage.picture(160, 45).text.contains("link R2>R1 +500ms, R2>R3 +500ms"))
   }
 }

@@ -8,12 +8,13 @@ import Testing
 @Suite struct `The row that is always there, and what can be done with its bar` {
   @Test
   func
-    `step, branch, state hash and seed are on screen at every size, on every page, under every window`()
+    `with details, step, branch, state hash and seed are on screen at every size, on every page, under every window`()
     throws
   {
     var stage = try Moment.changing.stage()
-    stage.press(.left, times: 7)
+    stage.press(.stepBack, times: 7)
     let (step, end) = (stage.model.history.step, stage.model.history.end)
+    stage.type("#")
     let hash = stage.model.world.stateHash.short
     for keys: [Key] in [
       [], [.character("L")], [.character("R")], [.character("?")], [.escape, .character("p")],
@@ -39,6 +40,7 @@ import Testing
     try history.perform(TimeCommand.name("a-name-that-is-too-long"))
     var stage = try Stage()
     stage.model = Model(history: history)
+    stage.type("#")
     let row = stage.timeline(60, 18)
     #expect(row.contains("s18446744073709551615") && row.contains(history.world.stateHash.short))
     #expect(row.contains("├━━━━") && row.contains(" a-name-th… "), "\(row)")
@@ -61,15 +63,15 @@ import Testing
 
   @Test func `where several things fall into one cell the gravest is seen`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 8)
-    stage.press(.left, times: 4)
+    stage.press(.step, times: 8)
+    stage.press(.stepBack, times: 4)
     try stage.note("look here")
     stage.press(.character("c"))
     // A fork and a note after step 5, a fault at step 6.
     stage.press(.home, .home)
     let row = stage.timeline(60, 18)
     #expect(row.contains("\"") && !row.contains("┬"), "\(row)")
-    stage.press(.right, times: 5)
+    stage.press(.step, times: 5)
     try stage.note("")
     stage.press(.home, .home)
     #expect(stage.timeline(60, 18).contains("┬"), "\(stage.timeline(60, 18))")
@@ -133,7 +135,7 @@ import Testing
   ) throws {
     for long in [false, true] {
       var stage = long ? try Moment.changed.stage() : try Stage()
-      if !long { stage.press(.right, times: 5) }
+      if !long { stage.press(.step, times: 5) }
       stage.resize(columns, rows)
       stage.press(.home, .home)
       let end = stage.model.history.end

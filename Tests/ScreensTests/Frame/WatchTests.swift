@@ -93,7 +93,7 @@ import Testing
     var stage = try Stage()
     let opened = stage.model.history.step
     try #require(opened > 0)
-    stage.press(.right, times: 9)
+    stage.press(.step, times: 9)
     stage.press(.home)
     #expect(stage.model.history.step == opened)
     stage.press(.home)
@@ -102,7 +102,7 @@ import Testing
     #expect(stage.shows("this is the start"))
     // On a line that parts before, there is only the start.
     stage.command("crash R2")
-    stage.press(.right, times: 3)
+    stage.press(.step, times: 3)
     stage.press(.home)
     #expect(stage.model.history.step == 0)
   }

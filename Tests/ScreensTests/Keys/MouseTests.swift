@@ -20,6 +20,7 @@ import Testing
   func `a click selects a message on its way`(_ columns: Int, _ rows: Int) throws {
     var stage = try Moment.request.stage()
     stage.resize(columns, rows)
+    if rows < 44 { stage.type("#") }
     for envelope in stage.model.world.inFlight.prefix(3).reversed() {
       guard let place = stage.place(of: "#\(envelope.id) ") else { continue }
       stage.click(place)
@@ -30,7 +31,7 @@ import Testing
 
   @Test func `a click presses what the footer offers`() throws {
     var stage = try Stage()
-    stage.resize(80, 24)
+    stage.resize(100, 24)
     let step = stage.model.history.step
     stage.click(try #require(stage.place(of: "step", row: 23)))
     #expect(stage.model.history.step == step + 1)

@@ -21,7 +21,7 @@ import Testing
       stage.press(.up)
       #expect(stage.picture(columns, rows).text != end, "\(open)")
     }
-    // The help is longer than any of these screens, the state of a replica than all but the highest.
-    #expect(scrolled == (rows < 45 ? ["?", "k"] : ["?"]))
+    // The help is longer than any of these screens, the state of a replica than all but the two highest.
+    #expect(scrolled == (rows < 36 ? ["?", "k"] : ["?"]))
   }
 }

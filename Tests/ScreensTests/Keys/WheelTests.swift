@@ -16,9 +16,7 @@ import Testing
   private func log(_ stage: Stage, _ replica: Int) throws -> (region: Region, lines: [String]) {
     let scene = Scene(stage.model)
     let strip = scene.strip(Layout(stage.model.size).body)
-    let pane = try #require(scene.shownPanes(strip).first { $0.index == replica })
-    let own = stage.model.world.replicas[replica]
-    let region = scene.paneParts(pane.region.inset(by: 1), own).log
+    let region = scene.cards(in: scene.clusterPlaces(strip.rest).cards)[replica].log
     let picture = draw(stage.model, stage.model.size)
     return (region, picture.lines(of: region))
   }
@@ -93,7 +91,7 @@ import Testing
   }
 
   @Test
-  func `over the list of messages it chooses, over the ladder it tells where to scroll`() throws {
+  func `over the list of messages it chooses, over the pictures it tells where to scroll`() throws {
     var stage = try Moment.request.stage()
     stage.resize(160, 45)
     let scene = Scene(stage.model)
@@ -102,7 +100,7 @@ import Testing
     stage.wheel(.wheelDown, strip.inFlight.origin)
     stage.wheel(.wheelDown, strip.inFlight.origin)
     #expect(stage.model.focus == .messages && stage.model.message != first)
-    let ladder = scene.clusterPlaces(strip.rest).ladder
+    let ladder = scene.clusterPlaces(strip.rest).pictures
     #expect(ladder.rows > 3)
     let chosen = stage.model.message
     stage.wheel(.wheelDown, ladder.origin)

@@ -44,7 +44,7 @@ import Testing
     var stage = try stage()
     stage.press(.character(" "))
     #expect(stage.model.page.word == "quorums" && stage.model.replica == ReplicaID(1))
-    #expect(stage.shows("1) 1   2) 2   3) 3"))
+    #expect(stage.shows("[1]   [2]   [3]"))
     // What happens next would tell the answer.
     #expect(!stage.text.contains("\n next"))
     stage.press(.character("2"))
@@ -80,8 +80,7 @@ import Testing
     stage.press(.control("u"))
     stage.type("answer R3, R1, R2")
     stage.press(.enter)
-    #expect(stage.shows("your answer: R1 R2 R3") && !stage.shows("✓ R1"))
-    stage.press(.character(" "))
+
     #expect(stage.shows("These.") && stage.shows("✓ R1 R2 R3"))
   }
 
@@ -89,9 +88,9 @@ import Testing
     var stage = try stage()
     stage.press(.character(" "))
     stage.command("hands 12 3 5")
-    #expect(stage.shows("1) 1") && stage.shows("█ 12") && stage.shows("█ 5"))
+    #expect(stage.shows("[1]") && stage.shows("█ 12") && stage.shows("█ 5"))
     stage.press(.character(" "))
-    #expect(stage.shows("1) ✓ 1") && stage.shows("█ 12"))
+    #expect(stage.shows("[✓ 1]") && stage.shows("█ 12"))
     stage.command("hands 1 2 3 4")
     #expect(stage.shows("there are 3 choices"))
   }
@@ -117,7 +116,9 @@ import Testing
   func `goes its own way, whatever is done at a stop`(stop: Int) throws {
     var (plain, busy) = (try stage(), try stage())
     for number in 0..<6 {
-      if number == stop { for key in "3cn" { busy.press(.character(key)) } }
+      if number == stop { for key in "c3cn" { busy.press(.character(key)) } }
+      // At a question the keys have begun an answer.
+      if busy.model.overlay != nil { busy.press(.escape) }
       plain.press(.character(" "))
       busy.press(.character(" "))
     }
@@ -252,7 +253,7 @@ import Testing
     stage.press(.character("A"))
     let posed = try #require(stage.model.posed)
     #expect(stage.shows("0/0") && posed.question.choices.count > 1)
-    stage.press(.character("1"))
+    stage.command("answer " + posed.question.choices[0])
     let solution = try #require(stage.model.posed?.answered.solution)
     let isRight = solution.right == [0]
     #expect(stage.shows(isRight ? "1/1" : "0/1") && stage.shows("✓ "))

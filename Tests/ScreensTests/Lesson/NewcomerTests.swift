@@ -24,22 +24,24 @@ import Testing
     }
   }
 
-  @Test func `a request is stepped to execution: ] until X is checked everywhere`()
+  @Test func `a request is stepped to execution: ] until it is executed everywhere`()
     throws
   {
     var stage = try Stage()
-    #expect(stage.shows("] phase") && stage.shows("→ step"))
+    #expect(stage.picture(120, 36).text.contains("] phase") && stage.shows("→ step"))
     var presses = 0
-    while !stage.shows("accepted a"), presses < 20 {
+    while !stage.shows("has the result"), presses < 20 {
       stage.press(.character("]"))
       presses += 1
     }
     // Pre-prepared, then prepared, committed and executed for the first time, and accepted: what is new each.
-    #expect(stage.shows("alice/1 accepted a"), "\(presses) times ]:\n\(stage.text)")
+    #expect(stage.shows("alice has the result \"a\""), "\(presses) times ]:\n\(stage.text)")
     for number in 0..<4 { #expect(replica(stage, number).lastExecuted == SequenceNumber(1)) }
-    #expect(stage.text.split(separator: "exec 1").count == 5, "\(stage.text)")
+    #expect(stage.text.split(separator: "executed ✓").count == 5, "\(stage.text)")
     stage.press(.character("]"))
-    #expect(stage.shows("no such moment follows") && stage.shows("a new request"))
+    #expect(
+      stage.shows("no such moment follows")
+        && stage.words(of: "commentary").contains("a new request"))
   }
 
   @Test func `why R3 has not prepared number 2: 3 y, and the arrows to its cell`() throws {
@@ -70,7 +72,7 @@ import Testing
 
   @Test func `the primary crashes, and the timer that will notice is told: c V`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 4)
+    stage.press(.step, times: 4)
     stage.press(.character("c"))
     #expect(stage.model.world.isCrashed(ReplicaID(0)))
     #expect(stage.shows("R0 crashed") && stage.shows("c again restarts it"))
@@ -94,14 +96,16 @@ import Testing
     while !(1...3).allSatisfy({ timer(stage, of: $0) != nil }) { stage.press(.right) }
     let first = try #require(
       (1...3).compactMap { timer(stage, of: $0) }.min { $0.due < $1.due })
-    let line = try #require(stage.text.split(separator: "\n").first { $0.hasPrefix(" waits ") })
-    #expect(line.contains("primary R0 is crashed"), "\(line)")
-    #expect(line.contains("timer") && line.contains("\(time(first.due)) s"), "\(line)")
+    let line = try #require(
+      stage.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
+    #expect(line.contains("primary R0 has crashed"), "\(line)")
+    #expect(line.contains("times out") && line.contains("\(time(first.due)) s"), "\(line)")
     #expect(!line.contains("…") && !line.contains("restart"), "\(line)")
     // With two requests, too.
     stage.press(.character("n"), .right)
-    let both = try #require(stage.text.split(separator: "\n").first { $0.hasPrefix(" waits ") })
-    #expect(both.contains("bob/1 waits too") && !both.contains("…"), "\(both)")
+    let both = try #require(
+      stage.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
+    #expect(stage.words(of: "clients").contains("bob") && !both.contains("…"), "\(both)")
   }
 
   @Test func `what the new primary proposes again and why: c n V )`() throws {
@@ -115,12 +119,12 @@ import Testing
     let members = newView.viewChanges.map { "\($0.replica)" }.sorted().joined(separator: " ")
     #expect(stage.shows("NEW-VIEW of R1") && stage.shows("V = {\(members)}"), "\(stage.text)")
     #expect(stage.shows("1  A v0 \(members)  A  the only digest proved"), "\(stage.text)")
-    #expect(stage.shows("view 1  R1 leads"))
+    #expect(stage.shows("view 1  primary R1"))
   }
 
   @Test func `R0 tells R3 alone something else: b, down to it, Enter, n`() throws {
     var stage = try Stage()
-    #expect(stage.shows("b faults"))
+    #expect(stage.picture(120, 36).text.contains("b faults"))
     stage.press(.character("b"))
     var presses = 0
     while !stage.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3"), presses < 20 {
@@ -139,11 +143,12 @@ import Testing
     #expect(told[0] != nil && told[0] == told[1])
     #expect(told[2] != nil && told[2] != told[0])
     // The panes show it: a at R1 and R2, b at R3, under the same number.
-    let row = try #require(stage.text.split(separator: "\n").first { $0.contains("1 B ●") })
+    let row = try #require(stage.text.split(separator: "\n").first { $0.contains("1  B  pre") })
     #expect(
-      row.split(separator: "1 A ●").count - 1 == 3 && row.split(separator: "1 B ●").count == 2,
+      row.split(separator: "1  A  pre").count - 1 == 2
+        && row.split(separator: "1  B  pre").count == 2,
       "\(row)")
-    #expect(stage.shows("R0 ★ ◆ faulty"))
+    #expect(stage.shows("R0 ★ EQUIVOCATES"))
     stage.press(.character("b"))
     for _ in 0..<presses { stage.press(.down) }
     #expect(stage.shows("another story (now)"), "\(stage.text)")
@@ -169,9 +174,9 @@ import Testing
     throws
   {
     var stage = try Stage()
-    stage.press(.right, times: 14)
+    stage.press(.step, times: 14)
     let future = stage.model.history.end
-    stage.press(.left, times: 10)
+    stage.press(.stepBack, times: 10)
     #expect(stage.model.history.step == future - 10)
     stage.press(.character("x"))
     #expect(stage.model.history.branches.count == 2)
@@ -185,21 +190,21 @@ import Testing
 
   @Test func `a view that is asked for is not one that anybody leads`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 5)
+    stage.press(.step, times: 5)
     stage.press(.character("c"), .character("n"))
     var seen: [String] = []
-    while seen.last != "view 1  R1 leads", stage.model.history.step < 300 {
+    while seen.last != "view 1  primary R1", stage.model.history.step < 300 {
       stage.press(.right)
       let world = stage.model.world
       let live = (1...3).map { world.replicas[$0] }
       let entered = live.contains { $0.view == View(1) && $0.isActive }
       let asked = live.contains { $0.view == View(1) }
       let said =
-        entered ? "view 1  R1 leads" : asked ? "1  R1 to lead" : "view 0  R0 crashed"
+        entered ? "view 1  primary R1" : asked ? "1  next primary R1" : "view 0  primary R0 crashed"
       #expect(stage.shows(said), "step \(stage.model.history.step): \(said)\n\(stage.text)")
       if seen.last != said { seen.append(said) }
     }
-    #expect(seen == ["view 0  R0 crashed", "1  R1 to lead", "view 1  R1 leads"])
+    #expect(seen == ["view 0  primary R0 crashed", "1  next primary R1", "view 1  primary R1"])
   }
 
   @Test func `a presenter's remote leads through a lesson and back`() throws {

@@ -49,8 +49,8 @@ import Testing
 
   @Test func `acting in the past keeps the old future`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 8)
-    stage.press(.left, times: 4)
+    stage.press(.step, times: 8)
+    stage.press(.stepBack, times: 4)
     stage.press(.character("c"))
     #expect(stage.shows(" crash-R0 step 6/6 ") && stage.shows("the old future is kept"))
     stage.press(.character("o"))
@@ -61,8 +61,8 @@ import Testing
   @Test
   func `what was done here before is not called new, and a run says where it stopped`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 8)
-    stage.press(.left, times: 4)
+    stage.press(.step, times: 8)
+    stage.press(.stepBack, times: 4)
     stage.press(.character("c"), .left)
     #expect(stage.model.history.branches.count == 2)
     stage.command("goto 5 of main")
@@ -122,7 +122,7 @@ import Testing
     stage.press(.character("."))
     #expect(stage.model.tickInterval != nil)
     let step = stage.model.history.step
-    _ = stage.model.update(.tick)
+    stage.tickToNextEvent()
     #expect(stage.model.history.step == step + 1)
     stage.press(.character(" "))
     #expect(stage.model.tickInterval == nil)
@@ -161,7 +161,7 @@ import Testing
     stage.press(.character(" "))
     #expect(stage.shows("2/3 The primary proposes it. Look at R0."))
     stage.press(.character(" "))
-    #expect(stage.shows("3/3 Done.") && stage.shows("accepted a"))
+    #expect(stage.shows("3/3 Done.") && stage.shows("has the result"))
     stage.press(.character(" "))
     #expect(stage.shows("the lesson is over"))
     stage.press(.backspace)

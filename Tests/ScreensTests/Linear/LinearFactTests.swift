@@ -88,7 +88,7 @@ import Testing
     #expect(talk.stage.model.world.clients[0].queue.count == 1)
     #expect(
       told == [
-        "step 2, 0.00 s: alice will request append x b once its previous request is answered (4.1)"
+        "step 2, 0.00 s: alice will request append x b once its previous request is answered."
       ])
   }
 

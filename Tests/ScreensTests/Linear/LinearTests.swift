@@ -109,7 +109,7 @@ import Testing
     let told = talk.hear("step 12").told
     #expect(told.count == 12)
     for (line, step) in zip(told, 2...) { #expect(line.hasPrefix("step \(step), ")) }
-    #expect(told[0].contains("R0 receives REQUEST alice/1 append x a from alice"))
+    #expect(told[0].contains("R0 receives REQUEST from alice, proposes A as seq 1"))
     #expect(talk.hear("full").told.count == 1)
     #expect(talk.hear("step 12").told.count > 12)
     #expect(talk.hear("brief").told.count == 1)

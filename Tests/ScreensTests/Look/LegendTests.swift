@@ -71,7 +71,7 @@ import Testing
   /// Letters, digits, punctuation, the names of keys and the lines of frames need no telling.
   static func isMark(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
-    case ..<0x80, 0x2190...0x2193, 0x2500...0x257F: false
+    case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.block: false
     default: !scalar.properties.isAlphabetic
     }
   }

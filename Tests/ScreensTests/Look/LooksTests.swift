@@ -19,22 +19,6 @@ import Testing
     }
   }
 
-  @Test(arguments: ["dark", "light", "high-contrast"])
-  func `what has changed stands out from the paper`(_ name: String) throws {
-    let theme = try #require(Themes.named(name))
-    let (plain, changed) = (
-      theme.ink(for: .plain, depth: .indexed256),
-      theme.ink(for: Style(.changed), depth: .indexed256)
-    )
-    guard case .index(let paper) = plain.background, case .index(let marker) = changed.background
-    else {
-      Issue.record("\(name) does not paint its paper")
-      return
-    }
-    let ratio = contrast(RGB(paletteIndex: paper), RGB(paletteIndex: marker))
-    #expect(ratio >= 2.8, "\(name) has \(ratio)")
-  }
-
   @Test func `without colour no colour is used`() throws {
     for theme in Themes.all {
       for (_, role) in Role.named {
@@ -122,7 +106,7 @@ import Testing
   @Test func `without colour what must be seen stands out from plain text`() {
     for theme in Themes.all {
       let plain = theme.ink(for: .plain, depth: .none)
-      for role: Role in [.alarm, .fault, .changed, .focus, .key, .header, .notice] {
+      for role: Role in [.alarm, .fault, .focus, .key, .header, .notice] {
         #expect(theme.ink(for: Style(role), depth: .none) != plain)
       }
     }

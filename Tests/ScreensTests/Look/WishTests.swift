@@ -96,16 +96,16 @@ import Testing
   }
 
   @Test func `do it, and stand in the footer, in the help and in the palette`() throws {
-    var stage = try stage("key F6 step")
+    var stage = try stage("key F6 forward")
     #expect(stage.shows("F6 step") && !stage.shows("→ step"))
     let step = stage.model.history.step
     stage.press(.function(6), .right, .character("l"))
     #expect(stage.model.history.step == step + 3)
     stage.press(.character("?"))
-    #expect(stage.shows("F6 → l"))
+    #expect(stage.shows("F6 →"))
     stage.press(.escape)
-    stage.type(":step")
-    #expect(stage.shows("step  F6"))
+    stage.type(":forward")
+    #expect(stage.text.contains(#/forward +F6/#))
   }
 
   @Test func `do no more what they did`() throws {
@@ -154,10 +154,10 @@ import Testing
   @Test func `are in the sentences that tell of keys`() throws {
     var stage = try stage("key n down\nkey N request\nkey ] step\nkey P phase")
     stage.model.toggleTour()
+    stage.press(.character(" "), times: 2)
+    #expect(stage.shows("then P for the next phase"))
     stage.press(.character(" "))
-    #expect(stage.shows("Press P: on to where"))
-    stage.press(.character(" "))
-    #expect(stage.shows("c crashes the replica") && stage.shows("Then N:"))
+    #expect(stage.shows("c crashes the primary") && stage.shows("Then N sends"))
     let map = stage.model.keys
     #expect(
       map.translated("at n = 1, n = 2; n sends a new request")
@@ -175,7 +175,7 @@ import Testing
   }
 
   @Test func `stay when another page is opened`() throws {
-    var stage = try stage("key F6 step\ntheme light")
+    var stage = try stage("key F6 forward\ntheme light")
     stage.model.open(stage.model.history, nil)
     #expect(stage.shows("F6 step") && stage.model.theme == Themes.light)
   }

@@ -8,7 +8,7 @@ import Testing
 @Suite struct `Sentences attached to moments, and stops of lessons that survive` {
   @Test func `a note is seen at its moment and nowhere else, at every size`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 5)
+    stage.press(.step, times: 5)
     try stage.note("R2 votes first")
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       #expect(stage.picture(columns, rows).text.contains(" note  \"R2 votes first\""))
@@ -28,15 +28,15 @@ import Testing
         var stage = try Moment.changed.stage()
         let end = stage.model.history.end
         stage.press(.home, .home)
-        stage.press(.right, times: 45)
+        stage.press(.step, times: 45)
         try stage.note("R2 votes first")
         stage.press(key == .character(".") ? .home : .end, key == .character(".") ? .home : .end)
         for _ in 0..<speed { stage.press(.character("+")) }
         stage.press(key)
         for _ in 0..<end where stage.model.isRunning && !stage.shows("R2 votes first") {
-          _ = stage.model.update(.tick)
+          stage.tickToNextEvent()
         }
-        for _ in 0..<3 { _ = stage.model.update(.tick) }
+        for _ in 0..<3 { stage.tickToNextEvent() }
         #expect(abs(stage.model.history.step - 45) >= 3 && stage.model.isRunning)
         #expect(stage.shows("step 45: \"R2 votes first\""), "\(key) \(speed)")
         stage.press(key)
@@ -52,12 +52,12 @@ import Testing
     try stage.note("now R1 has lost its patience")
     try stage.perform(.breakAt(condition))
     stage.press(.home, .character("."))
-    while stage.model.isRunning { _ = stage.model.update(.tick) }
+    while stage.model.isRunning { stage.tickToNextEvent() }
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       let text = stage.picture(columns, rows).text
       let told = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(
-        told.contains("breakpoint: R1 changing 1 \"now R1 has lost its patience\""), "\(text)")
+        told.contains("breakpoint: R1 changing 1 note \"now R1 has lost its patience\""), "\(text)")
     }
   }
 
@@ -89,7 +89,7 @@ import Testing
     let sentence =
       "R2 votes before the others, for its link is faster; look at R1, which will lack a vote."
     var stage = try Stage()
-    stage.press(.right, times: 5)
+    stage.press(.step, times: 5)
     try stage.note(sentence)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       let text = stage.picture(columns, rows).text
@@ -100,12 +100,14 @@ import Testing
     for replicas in [4, 13] {
       for (columns, rows) in PictureTests.sizes + [(60, 18)] {
         let text = stage.picture(columns, rows).text
-        #expect(text.contains(" why ") && text.contains(" next ") && text.contains(" who "))
-        #expect(text.contains("R0 ") && text.contains(" nd ") || text.contains(" n d "), "\(text)")
+        #expect(
+          text.contains("a word") && text.contains("…")
+            && text.contains(#/receives|sends|requests/#))
+        #expect(text.contains("R0 ") && text.contains("seq"), "\(text)")
       }
       guard replicas == 4 else { break }
       stage = try Stage(replicas: 13)
-      stage.press(.right, times: 5)
+      stage.press(.step, times: 5)
       try stage.note(String(repeating: "a word ", count: 142) + "end.")
     }
   }
@@ -113,10 +115,10 @@ import Testing
   @Test func `the longest note can be typed, and time stands still meanwhile`() throws {
     var stage = try Stage()
     stage.press(.character("."))
-    _ = stage.model.update(.tick)
+    stage.tickToNextEvent()
     let step = stage.model.history.step
     stage.press(.character("\""))
-    for _ in 0..<5 { _ = stage.model.update(.tick) }
+    for _ in 0..<5 { stage.tickToNextEvent() }
     let note = String(repeating: "n", count: Note.longestText)
     _ = stage.model.update(.paste(note))
     stage.press(.character("\""), .enter)
@@ -136,7 +138,7 @@ import Testing
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       let text = stage.picture(columns, rows).text
       let told = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      #expect(told.contains(page) && text.contains(" why "), "\(text)")
+      #expect(told.contains(page) && text.contains("alice requests"), "\(text)")
     }
   }
 
@@ -205,7 +207,7 @@ import Testing
   @Test
   func `what is done with the history by a line is told, and so is why it cannot be`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 6)
+    stage.press(.step, times: 6)
     stage.command("note \"look\"")
     #expect(stage.shows(" note  \"look\"") && stage.model.overlay == nil)
     stage.command("break R1 prepared 1")
@@ -215,7 +217,7 @@ import Testing
     stage.command("forget calm")
     #expect(stage.model.overlay == .palette && stage.shows("the first branch holds the beginning"))
     stage.press(.escape, .home, .character("."))
-    for _ in 0..<60 where stage.model.isRunning { _ = stage.model.update(.tick) }
+    for _ in 0..<60 where stage.model.isRunning { stage.tickToNextEvent() }
     #expect(stage.shows("stopped at a breakpoint: R1 prepared 1"))
     stage.command("break off")
     #expect(stage.shows("there are no breakpoints now"))

@@ -86,11 +86,11 @@ import Testing
     let truth = try #require(stage.model.history.latestMoment(becoming: [condition], before: end))
     stage.press(.end, .character(","))
     #expect(stage.model.isRunning)
-    for _ in 0..<end where stage.model.isRunning { _ = stage.model.update(.tick) }
+    for _ in 0..<end where stage.model.isRunning { stage.tickToNextEvent() }
     #expect(stage.model.history.step == truth.step)
     #expect(stage.shows("stopped at a breakpoint: R1 changing 1"))
     stage.press(.home, .character("."))
-    for _ in 0..<end where stage.model.isRunning { _ = stage.model.update(.tick) }
+    for _ in 0..<end where stage.model.isRunning { stage.tickToNextEvent() }
     #expect(stage.model.history.step == truth.step)
     #expect(stage.shows("stopped at a breakpoint: R1 changing 1"))
     stage.press(.home, .character("p"))
@@ -110,15 +110,15 @@ import Testing
     var stage = try Moment.request.stage()
     let step = stage.model.history.step
     stage.press(.character(","))
-    _ = stage.model.update(.tick)
+    stage.tickToNextEvent()
     #expect(stage.model.history.step == step - 1 && stage.shows("◄ back x1"))
     stage.press(.character(","))
     #expect(!stage.model.isRunning)
     stage.press(.character(","), .character("."))
-    _ = stage.model.update(.tick)
+    stage.tickToNextEvent()
     #expect(stage.model.history.step == step)
     stage.press(.character(","))
-    for _ in 0..<step { _ = stage.model.update(.tick) }
+    for _ in 0..<step { stage.tickToNextEvent() }
     #expect(stage.model.history.step == 0 && !stage.model.isRunning)
     stage.press(.character(","))
     #expect(stage.shows("this is the start; nothing comes before it"))
@@ -134,7 +134,7 @@ import Testing
       var stops: [Int] = []
       for _ in 0..<most {
         stage.press(.character(key))
-        for _ in 0..<200 where stage.model.isRunning { _ = stage.model.update(.tick) }
+        for _ in 0..<200 where stage.model.isRunning { stage.tickToNextEvent() }
         guard stage.shows("✗ paused: ") else { break }
         stops.append(stage.model.history.step)
       }

@@ -24,8 +24,7 @@ extension CellBuffer {
       var text = ""
       for x in region.x...region.endX {
         if x < region.endX,
-          self[x, y].style.role == .changed
-            || self[x, y].style.emphasis.contains(.fresh)
+          self[x, y].style.emphasis.contains(.fresh)
         {
           text.unicodeScalars.append(self[x, y].glyph)
         } else if !text.isEmpty {
@@ -42,6 +41,16 @@ extension CellBuffer {
     let corners: [Unicode.Scalar] = ["└", "┗", "+", "#"]
     let end = (2..<size.rows).first { corners.contains(self[0, $0].glyph) } ?? size.rows - 1
     return Region(x: 0, y: 1, columns: size.columns, rows: end).columns(count)
+  }
+
+  /// The lines of a card's log that are marked as new; a rejection always has a colour.
+  func newLogLines(in card: Region) -> [String] {
+    let inside = card.inset(by: 1)
+    return lines(of: inside).enumerated().drop { !$0.element.hasPrefix(" log ") }.filter {
+      row, text in
+      self[inside.x, inside.y + row].style.emphasis.contains(.bold) && !text.hasPrefix("✗")
+        && !text.hasPrefix(" ")
+    }.map { $0.element.split(separator: " ").joined(separator: " ") }
   }
 
   /// The lines of a region.

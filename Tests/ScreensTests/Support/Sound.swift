@@ -26,10 +26,13 @@ func expectSound(
   #expect(
     header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"), "\(name): \(header)",
     sourceLocation: sourceLocation)
-  if model.page == .cluster, model.focus == .replicas {
-    let pane = all.first { $0.name == "\(model.replica)" }?.region
+  #expect(
+    footer.contains("c crash  d delay  e equivocate"), "\(name): \(footer)",
+    sourceLocation: sourceLocation)
+  if model.page == .cluster, !model.isZoomed {
+    let shown = all.filter { !$0.region.isEmpty }.map(\.name)
     #expect(
-      pane.map { $0.columns >= (model.isBig ? 11 : 15) && $0.rows >= 6 } == true, "\(name)",
+      model.world.machines.allSatisfy { shown.contains("\($0)") }, "\(name)",
       sourceLocation: sourceLocation)
   }
 }

@@ -71,10 +71,10 @@ enum Moment: String, CaseIterable {
     var stage = try Stage()
     switch self {
     case .start: break
-    case .request: stage.press(.right, times: 12)
+    case .request: stage.press(.step, times: 12)
     case .changing, .changed:
       // The primary crashes; the next request brings view 1.
-      stage.press(.right, times: 12)
+      stage.press(.step, times: 12)
       stage.command("crash R0")
       stage.command("request bob append x b")
       stage.command("run until " + (self == .changing ? "R1 changing 1" : "bob/1 accepted"))
@@ -82,4 +82,10 @@ enum Moment: String, CaseIterable {
     }
     return stage
   }
+}
+
+extension Key {
+  /// Single events.
+  static let step = Key.character("l")
+  static let stepBack = Key.character("h")
 }

@@ -21,7 +21,7 @@ import Testing
     let step = stage.model.history.end
     stage.press(.enter)
     #expect(stage.model.history.end == step && stage.model.overlay == .faults(choice: 1))
-    #expect(stage.shows("note") && stage.shows("`crash R0` stops it first"))
+    #expect(stage.showsNotice && stage.shows("`crash R0` stops it first"))
   }
 
   @Test func `a digit turns the menu to another replica`() throws {
@@ -58,7 +58,7 @@ import Testing
   {
     for (columns, rows) in PictureTests.sizes {
       var stage = try Stage()
-      stage.press(.right, times: 9)
+      stage.press(.step, times: 9)
       stage.press(.character("b"))
       var seen: Set<String> = []
       for _ in 0..<200 {
@@ -91,7 +91,7 @@ import Testing
         let note = other.model.notice?.text ?? ""
         #expect(
           other.model.overlay == nil || !note.isEmpty, "R\(replica), \(String(describing: last))")
-        if replica == 1 { #expect(other.shows("note")) }
+        if replica == 1 { #expect(other.showsNotice) }
         stage.press(.down)
       }
     }

@@ -34,7 +34,7 @@ import Testing
   @Test func `every action of the key table can be reached`() throws {
     var stage = try Stage()
     stage.type(":")
-    let onPages = Page.allCases.map(KeyEntry.Group.page)
+    let onPages = Page.allCases.filter { $0 != .cluster }.map(KeyEntry.Group.page)
     let offered = Keys.table.filter {
       $0.action != .palette && $0.action != .close && !onPages.contains($0.group)
     }

@@ -9,7 +9,7 @@ import Testing
     try history.skip(.heal(nil))
     try history.skip(.step)
     history.seek(1)
-    let text = draw(Model(history: history), Size(columns: 120, rows: 36)).text
+    let text = draw(Model(history: history), Size(columns: 120, rows: 45)).text
     #expect(text.contains("`heal` was skipped") && text.contains("`step` is skipped"))
   }
 

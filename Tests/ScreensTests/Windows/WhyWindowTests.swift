@@ -92,7 +92,7 @@ import Testing
       stage.press(.character(Character(String(replica))), .character("y"))
       stage.press(.up, times: 12)
       for _ in 0..<4 {
-        stage.press(.left, times: 4)
+        stage.press(.stepBack, times: 4)
         for _ in 0..<4 {
           for (columns, rows) in PictureTests.sizes {
             let text = stage.picture(columns, rows).text
@@ -116,7 +116,7 @@ import Testing
     var stage = try Moment.request.stage()
     stage.command("twin R2 R1 alice | R0 R3")
     stage.press(.character("2"))
-    #expect(stage.picture(120, 36).text.contains("R2 ◆ two copies"))
+    #expect(stage.picture(120, 36).text.contains("R2 ◆ TWO COPIES"))
     stage.press(.character("k"))
     let text = stage.picture(120, 50).text
     #expect(text.contains("second copy") && text.contains("0 executed, view 0"))

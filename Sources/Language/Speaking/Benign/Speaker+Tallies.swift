@@ -5,22 +5,6 @@ package import Simulation
 
 /// How far a number has come where replicas trust one another: who leads counts, and the others are told.
 extension Speaker {
-  /// The numbers that any replica holds something at.
-  package func heldNumbers(in world: World) -> [SequenceNumber] {
-    let last =
-      world.machines.map { replica in
-        world.summary(of: replica).lastUsed
-      }.max() ?? .zero
-    return last > .zero ? (1...last.number).map { SequenceNumber($0) } : []
-  }
-
-  /// The number that one would look at first: the first that a correct replica has not executed, or else the last.
-  package func numberInProgress(in world: World) -> SequenceNumber {
-    let held = heldNumbers(in: world)
-    let executed = world.correct.map(world.lastExecuted).min() ?? .zero
-    return held.first { $0 > executed } ?? held.last ?? SequenceNumber(1)
-  }
-
   package func tallies(of n: SequenceNumber, in world: World) -> [Tabulation] {
     let isPaxos = `protocol` == .paxos
     let rows = world.machines.map { replica in
@@ -63,10 +47,11 @@ extension Speaker {
   private func tally(of n: SequenceNumber, at replica: ReplicaID, in world: World) -> String {
     guard world.leads(replica) else { return "" }
     if let own = world.viewstamped(replica), n <= own.end {
-      return "\(own.holders(of: n)) of \(world.settings.needs.prepares)"
+      return
+        "\(min(own.holders(of: n), world.settings.needs.prepares)) of \(world.settings.needs.prepares)"
     }
     return world.paxos(replica)?.votes(for: n).map {
-      "\($0.count) of \(world.settings.needs.quorum)"
+      "\(min($0.count, world.settings.needs.quorum)) of \(world.settings.needs.quorum)"
     } ?? ""
   }
 

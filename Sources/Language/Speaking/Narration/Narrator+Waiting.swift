@@ -9,7 +9,20 @@ extension Narrator {
     guard world.supports(.inspection) else {
       return world.clients.compactMap(\.outstanding).prefix(1).map { "a reply to \($0.client)" }
     }
-    guard let waiting = world.progress().first else { return awaitedByReplicas }
+    // Sequence numbers are executed in order, so the lowest matters most.
+    func order(_ waiting: Waiting) -> Int {
+      switch waiting.reason.fact {
+      case .replies: 0
+      case .votes(_, let n, _, _, _), .notYet(_, _, let n): n.number
+      default: .max
+      }
+    }
+    let all: [[String]] = world.progress().sorted { order($0) < order($1) }.prefix(2).map(variants)
+    guard let first = all.first else { return awaitedByReplicas }
+    return all.dropFirst().filter { $0 != first }.map { "\(first[0]). Also for \($0[0])" } + first
+  }
+
+  private func variants(_ waiting: Waiting) -> [String] {
     if let copy = world.secondCopies(with: waiting.request).first {
       return [
         "a reply to \(waiting.request.client); \(speaker.sentence(copy))",
@@ -81,10 +94,13 @@ extension Narrator {
     case .requestMissing(let request, let id, _):
       return ["\(request.client)'s request at the \(primary) \(id)", "the request at \(id)"]
     case .primary(let id, _, .crashed):
+      guard next(in: reason) != nil else { return reason.causes.first.flatMap(missing) }
+
       return ["a timeout, as the \(primary) \(id) has crashed", "a timeout"]
     case .primary(let id, _, .misbehaves):
       return ["the faulty \(primary) \(id), or a timeout", "\(id) or a timeout"]
-    case .fewActive(let view, _, _): return ["the others to enter \(speaker.viewWord) \(view.name)"]
+    case .fewActive(let view, _, _):
+      return ["more replicas to enter \(speaker.viewWord) \(view.name)"]
     case .awaitsNewView(let id, _, let sender): return ["\(sender)'s NEW-VIEW at \(id)"]
     case .notProposed(let id, _, let n): return ["\(id) to propose seq \(n.number)"]
     case .notYet(let id, let phase, let n):
@@ -97,23 +113,40 @@ extension Narrator {
 
   private func more(_ kind: Message.Kind, _ have: Int, _ need: Int) -> String {
     let count: Int = max(need - have, 1)
-    return "\(count) \(have > 0 ? "more " : "")\(kind.rawValue)\(count == 1 ? "" : "s")"
+    return "\(count) \(have > 0 ? "more " : "")\(count == 1 ? kind.rawValue : kind.plural)"
   }
 
   /// What will end the wait: a link that must be healed, else the next message or timer, else a command.
   private func endings(_ reason: Reason) -> [String] {
     let remedy: Command? = reason.remedies.first { if case .run = $0 { false } else { true } }
-    let advice: [String] = remedy.map { ["; try :\($0.text)"] } ?? []
+    let advice: [String] = remedy.map { ["; type :\($0.text)"] } ?? []
+    if case .heal? = remedy, !canStillCome(reason) {
+      let cause: String =
+        Net(world).groups.isEmpty ? "; a link blocks it" : "; the partition blocks it"
+      return advice.map { cause + $0 } + [cause] + advice
+    }
     guard let (due, fact) = next(in: reason) else { return advice }
+    if case .votes(_, world.sequenceInConflict, _, _, _) = reason.fact, case .message = fact,
+      !canStillCome(reason)
+    {
+      return [", but too few replicas agree", ", but too few agree"]
+    }
     let time: String = speaker.seconds(due)
     switch fact {
     case .message(let kind, let from, let to, _):
+      // A message further down the chain comes before the votes that are awaited.
+      if case .votes(let vote, _, _, _, _) = reason.fact, vote != kind {
+        return [
+          "; \(to) first needs \(from)'s \(kind.rawValue), due at \(time)",
+          "; \(to) first needs \(kind.rawValue)",
+        ]
+      }
       return [
         "; \(kind.rawValue) from \(from) reaches \(to) at \(time)",
-        "; \(from)'s \(kind.rawValue) is due at \(time)",
+        "; \(kind.rawValue) reaches \(to) at \(time)",
       ]
     case .timer(let owner, let name, _):
-      if case .heal? = remedy { return advice.map { "; a link is down" + $0 } + advice }
+
       let verb: String =
         name == .viewChange ? "times out" : name == .idle ? "sends again" : "retries"
       return ["; \(owner) \(verb) at \(time)"]
@@ -121,9 +154,26 @@ extension Narrator {
     }
   }
 
-  /// The earliest message or timer in a chain of reasons.
+  /// Whether enough of what is missing can still come over links that work.
+  private func canStillCome(_ reason: Reason) -> Bool {
+    let coming: Int = reason.causes.count { cause in
+      if case .heal? = cause.remedies.first { false } else { next(in: cause) != nil }
+    }
+    return switch reason.fact {
+    case .votes(_, _, _, let have, let need), .replies(_, let have, let need),
+      .viewChanges(_, _, _, let have, let need), .election(_, _, _, let have, let need):
+      coming >= need - have
+    case .primary: next(in: reason) != nil
+    case .notYet: reason.causes.contains(where: canStillCome)
+    default: false
+    }
+  }
+
+  /// The earliest message or timer in a chain of reasons; one that is itself awaited comes before its causes.
   private func next(in reason: Reason) -> (due: Instant, fact: Reason.Fact)? {
-    let own: [(due: Instant, fact: Reason.Fact)] = reason.fact.due.map { [($0, reason.fact)] } ?? []
-    return (own + reason.causes.compactMap(next)).min { $0.due < $1.due }
+    let direct: [(due: Instant, fact: Reason.Fact)] = ([reason] + reason.causes).compactMap {
+      cause in cause.fact.due.map { ($0, cause.fact) }
+    }
+    return (direct.isEmpty ? reason.causes.compactMap(next) : direct).min { $0.due < $1.due }
   }
 }

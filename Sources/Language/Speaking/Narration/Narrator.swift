@@ -1,5 +1,5 @@
 internal import Evidence
-internal import PBFT
+package import PBFT
 package import Simulation
 
 /// Describes one event in one sentence.
@@ -63,7 +63,7 @@ package struct Narrator {
   }
 
   /// `PREPARE for A`, `VIEW-CHANGE for view 1`; with its author if another node passes it on.
-  func name(_ message: Message, sentBy sender: Principal) -> String {
+  package func name(_ message: Message, sentBy sender: Principal) -> String {
     let kind: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
     if let digest = message.requestDigest { return "\(kind) for \(speaker.name(of: digest))" }
@@ -102,6 +102,7 @@ package struct Narrator {
 
   private func outcome(_ observation: Observation) -> (rank: Int, text: String)? {
     switch observation {
+    case .phase(.prePrepared, _, let n, _, _): (2, "pre-prepares seq \(n.number)")
     case .phase(let phase, _, let n, _, _): (2, "has \(phase.word) seq \(n.number)")
     case .executedBatch(let n, _): (3, "executes seq \(n.number)")
     case .stable(let proof, _, _): (4, "makes checkpoint \(proof.sequence.number) stable")
@@ -132,6 +133,9 @@ package struct Narrator {
   /// Why a message had no effect, or how far it brings its recipient towards a quorum.
   private func reason(for cause: Happening.Kind, hasOutcome: Bool) -> String? {
     guard case .receive(_, let message, _, _, let finding) = cause else { return nil }
+    if finding.rule == .voteForOtherDigest, let held = finding.values[.held] {
+      return "not counted, as it has accepted \(speaker.name(ofDigestNumbered: held))"
+    }
     guard finding.verdict == .accepted else { return speaker.sentence(finding) }
     if hasOutcome || finding.rule == .relayRequest { return nil }
     guard let have = finding.values[.have], let need = finding.values[.need],
@@ -163,9 +167,10 @@ package struct Narrator {
     case .fault(.honest(let id)): return ["\(id) follows the protocol again"]
     case .fault(.heal(nil)): return ["all links work again"]
     case .fault(.heal(let links?)): return ["\(traffic(links)) arrive normally again"]
-    case .fault(.cut(let links)): return ["\(traffic(links)) are now lost"]
+    case .fault(.holdLink(let links)): return ["new \(traffic(links)) will be held"]
+    case .fault(.cut(let links)): return ["new \(traffic(links)) will be lost"]
     case .fault(.delay(let links, let delay)):
-      return ["\(traffic(links)) now take \(delay.text) longer"]
+      return ["new \(traffic(links)) will take \(delay.text) longer"]
     case .fault(.partition) where !Net(world).groups.isEmpty && cause.step == world.step:
       return ["the network splits: " + Net(world).sentences[0], "the network splits"]
     case .fault(let command): return [speaker.sentence(cause), "from now on: \(command.text)"]
@@ -175,7 +180,7 @@ package struct Narrator {
 
   private func traffic(_ links: LinkPattern) -> String {
     guard links.only == .everything, !links.fromTwin, !links.toTwin else {
-      return "the messages \(links.text)"
+      return "messages \(links.text)"
     }
     let ends: [String] = [links.from, links.to].map { $0?.description ?? "anyone" }
     return links.bothWays

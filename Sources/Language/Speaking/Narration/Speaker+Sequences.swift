@@ -1,5 +1,5 @@
 package import Evidence
-internal import PBFT
+package import PBFT
 internal import Simulation
 
 /// The progress of a sequence number in words.
@@ -22,6 +22,7 @@ extension Speaker {
     case .earlyVotes(let count): "\(count) early vote\(count == 1 ? "" : "s")"
     case .preparedIn(let view): "in view \(view.name)"
     case .fetching: "fetching"
+    case .discarded: "checkpointed"
     case .waitsFor(let n): "after seq \(n.number)"
     case .replacedBy(let digest): "now holds \(name(of: digest))"
     case .withheld, nil: nil
@@ -31,11 +32,15 @@ extension Speaker {
   /// `seq 1 A prepared (2 of 3 COMMITs)`.
   package func sentence(_ progress: SequenceProgress) -> String {
     let detail: String? =
-      progress.votes.map { "\($0.have) of \($0.need) \($0.kind.rawValue)s" } ?? remark(progress)
+      progress.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? remark(progress)
     return [
       "seq \(progress.sequence.number)", progress.digest.map(name), phaseWord(progress),
       detail.map { "(\($0))" },
     ]
     .compactMap { $0 }.joined(separator: " ")
   }
+}
+
+extension Message.Kind {
+  package var plural: String { self == .reply ? "replies" : rawValue + "s" }
 }

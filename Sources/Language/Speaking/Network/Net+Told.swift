@@ -9,19 +9,19 @@ extension Net {
   private var toldOfLinks: [String] {
     guard !faults.isEmpty else { return [] }
     let links = Set(faults.map { [$0.from, $0.to] }).count
-    let counts = ["net \(links) link\(links == 1 ? "" : "s")", "net \(links)", "net"]
+    let counts = ["\(links) bad link\(links == 1 ? "" : "s")", "links \(links)", "links"]
     guard !groups.isEmpty else {
-      return ["net " + phrases(rest).joined(separator: ", ")] + counts
+      return ["link " + phrases(rest).joined(separator: ", ")] + counts
     }
     let others =
       rest.isEmpty ? ["", ""] : [", " + phrases(rest).joined(separator: ", "), " +\(rest.count)"]
     let replicas = groups.map { $0.filter(\.isReplica) }
     func parted(_ groups: [[NetEnd]], _ names: ([NetEnd]) -> String) -> String {
-      "net " + groups.map(names).joined(separator: " | ")
+      "partition " + groups.map(names).joined(separator: " | ")
     }
     return [
       parted(groups, Self.all) + others[0], parted(replicas, Self.all) + others[1],
-      parted(replicas, Self.short) + others[1], "net \(groups.count) parts" + others[1],
+      parted(replicas, Self.short) + others[1], "partition" + others[1],
     ] + counts.dropFirst()
   }
 

@@ -64,6 +64,7 @@ extension QuorumSpeaker {
     // Those on their way are named together, with the one that arrives first.
     let coming = block.rows.map { $0.lamps[place] }.filter {
       $0.state.fate?.arrives != nil && !column.isLeftBehind(by: $0)
+        && !isForOtherRequest($0, column)
     }
     func order(_ lamp: Lamp) -> (Int, Int) {
       (lamp.state.fate?.arrives?.microseconds ?? 0, lamp.copy ?? 0)
@@ -89,6 +90,10 @@ extension QuorumSpeaker {
     return groups.map { "\($0.names.joined(separator: ", ")) \($0.reason)" }.joined(separator: "; ")
   }
 
+  private func isForOtherRequest(_ lamp: Lamp, _ column: QuorumColumn) -> Bool {
+    (lamp.kind == .prepare || lamp.kind == .commit) && lamp.digest != column.accepted
+  }
+
   /// What is the matter with a vote, in a few words after its sender's name; nil where nothing is.
   private func reason(_ lamp: Lamp, _ column: QuorumColumn) -> String? {
     if column.isLeftBehind(by: lamp) { return "in \(lamp.view ?? column.view)" }
@@ -98,6 +103,8 @@ extension QuorumSpeaker {
     case .early: return "early"
     case .later: return "for \(lamp.view.map(\.description) ?? "a later view")"
     case .withoutRequests: return "sent no requests"
+    case .copy(.onItsWay) where isForOtherRequest(lamp, column):
+      return "said \(lamp.digest.map(letter) ?? "")"
     case .copy(let fate): return reason(fate, lamp)
     case .absent(let isSent):
       return words(table.absence(of: lamp, isSent: isSent, in: column, world), lamp, column)

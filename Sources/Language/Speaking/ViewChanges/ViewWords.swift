@@ -6,7 +6,7 @@ package import Simulation
 package struct ViewWords: Hashable, Sendable {
   /// `view 0`; while a higher one is asked for that nobody has entered, `view 0 ► 1`.
   package let change: String
-  /// `R0 leads`, `R0 crashed`, or of a view that its primary has not entered, `R1 to lead`.
+  /// `primary R0`, `primary R0 crashed`, or of a view that its primary has not entered, `next primary R1`.
   package let leader: String
   /// `v0 R0`, where there is no room for more.
   package let short: String
@@ -38,7 +38,7 @@ extension World {
     }
     guard let entered else {
       return ViewWords(
-        change: "\(whose)to \(view) \(asked.name)", leader: "\(primary) to lead",
+        change: "\(whose)to \(view) \(asked.name)", leader: "next \(title(primary))",
         short: "\(arrow)v\(asked.name) \(primary)",
         spoken: "\(whose)on the way to \(view) \(asked.name); \(primary) would lead it")
     }
@@ -46,7 +46,7 @@ extension World {
     let isLed = leads(present, entered)
     return ViewWords(
       change: "\(whose)\(view) \(entered.name) \(arrow) \(asked.name)",
-      leader: isLed ? "\(present) leads" : "\(primary) to lead",
+      leader: isLed ? title(present) : "next \(title(primary))",
       short: "v\(entered.name)\(arrow)\(asked.name) \(isLed ? present : primary)",
       spoken: "\(whose)\(view) \(entered.name), \(leader(present, of: entered)); "
         + "\(view) \(asked.name) has been asked for; \(primary) would lead it")
@@ -62,12 +62,14 @@ extension World {
       change: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
   }
 
+  private func title(_ primary: ReplicaID) -> String { "\(speaker.primaryWord) \(primary)" }
+
   private func leads(_ primary: ReplicaID, _ view: View) -> Bool {
     leads(primary) && stand(of: primary)?.view == view
   }
 
   private func leader(_ primary: ReplicaID, of view: View) -> String {
-    if isCrashed(primary) { return "\(primary) crashed" }
-    return leads(primary, view) ? "\(primary) leads" : "\(primary) to lead"
+    if isCrashed(primary) { return "\(title(primary)) crashed" }
+    return leads(primary, view) ? title(primary) : "next \(title(primary))"
   }
 }

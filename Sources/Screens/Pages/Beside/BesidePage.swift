@@ -1,78 +1,121 @@
 internal import Cells
+internal import Evidence
 internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A column for each world.
+/// A column for each protocol: every replica, whether it is safe, and its diagram.
 extension Scene {
   func besideParts(_ strip: Strip) -> [PicturePart] {
     if model.beside.isOpened {
-      let parts = clusterParts(strip)
+      let parts: [PicturePart] = clusterParts(strip)
       return model.beside.choice == 0 ? parts : parts.map(\.withoutClicks)
     }
-    let columns = besideColumns
-    return zip(strip.above.columns(columns.count), columns.indices).map { region, place in
+    let scenes: [Scene] = comparedScenes
+    // A conflict in one protocol is shown in all.
+    let conflict: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict).first
+    return zip(strip.above.columns(scenes.count), scenes.indices).map { region, place in
       PicturePart(
-        columns[place].title, region,
+        scenes[place].world.protocolName, region,
         click: { _, _ in .action(.onPage(BesideAction.choose(place))) }
       ) {
-        drawBesideColumn(&$0, region, columns[place], isChosen: place == model.beside.choice)
+        scenes[place].drawColumn(
+          &$0, region, besideColumn(scenes[place], place, rows: 0), conflict,
+          isChosen: place == model.beside.choice)
       }
     }
   }
 
-  /// What stands in each column, the world that all other pages show first.
+  /// The columns in words.
   var besideColumns: [Tabulation] {
-    // A request has one name in all columns, also where it has not got as far as elsewhere.
-    var speaker = speaker
-    for digest in model.beside.companions.flatMap({ Array($0.world.letters) }) {
-      speaker.digests.insert(digest)
+    comparedScenes.enumerated().map { besideColumn($1, $0, rows: 8) }
+  }
+
+  /// A scene for each protocol, this one first.
+  private var comparedScenes: [Scene] {
+    // A request has one letter in all columns, also where it has not got as far as elsewhere.
+    var letters: DigestList = speaker.digests
+    for digest in model.beside.companions.flatMap({ $0.world.letters.suffix(26) }) {
+      letters.insert(digest)
     }
-    return [speaker.column(of: world)]
-      + model.beside.companions.map { companion in
-        let last = companion.foreign.last.flatMap { $0.step == world.step ? $0 : nil }
-        return speaker.column(of: companion.world, foreign: last)
+    return ([self] + model.beside.companions.indices.map { Scene(model.showing(companion: $0)) })
+      .map { scene in
+        var scene: Scene = scene
+        scene.speaker.digests = letters
+        return scene
       }
   }
 
-  private func drawBesideColumn(
-    _ buffer: inout CellBuffer, _ region: Region, _ told: Tabulation, isChosen: Bool
+  private func besideColumn(_ scene: Scene, _ place: Int, rows: Int) -> Tabulation {
+    let foreign: Companion.Foreign? =
+      place == 0 ? nil : model.beside.companions[place - 1].foreign.last
+    return scene.speaker.column(
+      of: scene.world, foreign: foreign?.step == world.step ? foreign : nil, last: rows)
+  }
+
+  private func drawColumn(
+    _ buffer: inout CellBuffer, _ region: Region, _ column: Tabulation, _ conflict: SequenceNumber?,
+    isChosen: Bool
   ) {
-    let inside = buffer.box(
-      region, title: [Span(" \(told.title) ", Style(isChosen ? .focus : .plain, .bold))],
+    let title: String = fitting(
+      region.columns - 6,
+      [
+        "\(column.title), \(world.copiesSent) messages",
+        "\(world.protocolName), \(world.copiesSent) messages",
+        "\(world.protocolName), \(world.copiesSent) sent", world.protocolName,
+      ])
+    let inside: Region = buffer.box(
+      region, title: [Span(" \(title) ", Style(isChosen ? .focus : .plain, .bold))],
       lines: isChosen ? glyphs.heavy : glyphs.light, style: Style(isChosen ? .focus : .frame),
       ellipsis: glyphs.ellipsis)
-    let told = inSigns(told, width: inside.columns)
-    var table = tableLines(told, width: inside.columns)
-    let remarks = told.remarks.flatMap { remark in
-      let style: Style = remark.hasPrefix("VIOLATED") || remark.contains("void") ? .fault : .plain
-      return [Span(remark, style)].wrapped(width: inside.columns)
+    let diagram: MessageDiagram = conflict.flatMap(model.diagram(of:)) ?? model.shownDiagram
+    let subject: String = self.title(diagram.subject)
+
+    put(
+      &buffer, [[Span(fitting(inside.columns, [" \(subject) ", ""]), .quiet)]],
+      in: region.split(bottom: 1).bottom.inset(horizontally: 1))
+
+    var lines: [[Span]] = replicaLines(
+      conflict ?? bigSequence, Size(columns: inside.columns, rows: inside.rows - 1))
+    // After the verdict, a remark is shown only if it leaves the diagram its room.
+    for (index, remark) in column.remarks.dropLast().enumerated() {
+      let isAlarming: Bool = remark.hasPrefix("VIOLATED") || remark.hasSuffix("no guarantee")
+      let more: [[Span]] = [Span(remark, isAlarming ? .fault : .plain)].wrapped(
+        width: inside.columns)
+      let needed: Int = (isAlarming || remark.hasPrefix("not in") ? 1 : 2) * diagram.nodes.count
+      if index == 0 || lines.count + more.count + needed <= inside.rows { lines += more }
     }
-    // What is violated is seen however many numbers there are: the oldest of them give way.
-    let room = max(inside.rows - remarks.count, 3)
-    if table.count > room { table.removeSubrange(1..<(table.count - room + 1)) }
-    let lines = table + (table.count + remarks.count < inside.rows ? [[]] : []) + remarks
-    for (row, line) in lines.prefix(inside.rows).enumerated() {
-      buffer.put(
-        line, at: inside.row(row).origin, maxWidth: inside.columns, ellipsis: glyphs.ellipsis)
-    }
+    put(&buffer, lines, in: inside)
+    let rest: Region = inside.inset(top: lines.count)
+    guard rest.rows >= 3 else { return }
+    drawDiagram(
+      &buffer, diagram, DiagramPlaces(rest, diagram, nameWidth: 6, selected: ReplicaID(0)))
   }
 
-  /// The same with signs in place of words, where these have no room.
-  private func inSigns(_ told: Tabulation, width: Int) -> Tabulation {
-    let widths = told.headings.indices.map { index in
-      (told.rows.map { $0[index].columns } + [told.headings[index].columns]).max() ?? 0
+  /// Every replica with its request and phase; if rows are too few, with its request alone.
+  private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
+    let perRow: Int = (machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
+    let width: Int = size.columns / perRow
+    let cells: [[Span]] = world.machines.map { id in
+      let name: Span = title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
+      let start: [Span] = [name, Span("".left(max(5 - name.columns, 1)))]
+      let phase: [Span] = phaseLine(n, at: id, width: 14)
+      let numbered: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
+        $0.columns + 19 <= width
+      }.map { [Span($0)] + phase }
+      let states: [[Span]] =
+        world.isCrashed(id)
+        ? [] : numbered + [phase, [badge(world.progress(of: n, at: id), padded: false)]]
+      let summary: ReplicaSummary = world.summary(of: id)
+      let roles: [[Span]] =
+        summary.isActive || world.isCrashed(id)
+        ? [] : [[Span(summary.role, Style(.viewChange, .bold))]]
+      let cell: [Span] = fitting(
+        perRow == 1 ? width : width - 1, (roles + states).map { start + $0 } + [[name]])
+      return cell + [Span("".left(width - cell.columns))]
     }
-    guard widths.reduce(0, +) + 2 * (widths.count - 1) > width else { return told }
-    let signs = [
-      (" done", text(glyphs.done)), (" decided", "="), (" prepared", "p"), (" held", "."),
-    ]
-    let rows = told.rows.map { row in
-      row.map { cell in signs.reduce(cell) { $0.replacing($1.0, with: $1.1) } }
+    return stride(from: 0, to: cells.count, by: perRow).map {
+      Array(cells[$0...].prefix(perRow).joined())
     }
-    let used = signs.filter { sign in told.rows.joined().contains { $0.contains(sign.0) } }
-    return Tabulation(
-      told.title, told.headings, rows: rows,
-      remarks: told.remarks + [used.map { $1 + $0 }.joined(separator: "  ")])
   }
 }

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Language
 internal import PBFT
 internal import Simulation
@@ -5,6 +6,8 @@ internal import Simulation
 /// What the page Beside knows: the worlds that follow the one that is shown.
 struct BesideView {
   var companions: [Companion] = []
+  /// The messages of each, for its diagram.
+  var logs: [MessageLog] = []
   /// 0 is the world that all other pages show.
   var choice = 0
   /// The chosen world is shown in full.
@@ -40,15 +43,29 @@ extension Model {
   var namesWorldsBeside: Bool { lesson?.script.beside.isEmpty == false }
 
   /// The same where another world is opened in full, as if that were the one that all pages show.
-  var inOpenedWorld: Model {
+  var inOpenedWorld: Model? {
     let place = beside.choice - 1
     guard page == .beside, beside.isOpened, beside.companions.indices.contains(place) else {
-      return self
+      return nil
     }
-    var model = self
-    model.history = beside.companions[place].history
+    var model = showing(companion: place)
     model.before = Self.world(before: model.history)
     return model
+  }
+
+  /// The model with another protocol's simulation in the place of its own.
+  func showing(companion place: Int) -> Model {
+    var model: Model = self
+    (model.history, model.diagram.log) = (beside.companions[place].history, beside.logs[place])
+    (model.before, model.motion) = (nil, nil)
+    if replica.index >= model.machineCount { model.replica = ReplicaID(0) }
+    return model
+  }
+
+  /// The other protocols on the comparison tab that have violated an invariant.
+  var violatedProtocols: [ReplicationProtocol] {
+    page == .beside && !beside.isOpened
+      ? beside.companions.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
   /// A world that is opened in full is there to be watched: these keys are for the one that all pages show.
@@ -71,7 +88,13 @@ extension Model {
     let wanted = others.map(base.playing)
     if beside.companions.map(\.configuration) != wanted {
       beside.companions = wanted.map(Companion.init)
+      beside.logs = wanted.map { _ in MessageLog() }
     }
-    for index in beside.companions.indices { beside.companions[index].follow(history) }
+    for index in beside.companions.indices {
+      let restarts = beside.companions[index].restarts
+      beside.companions[index].follow(history)
+      if beside.companions[index].restarts != restarts { beside.logs[index] = MessageLog() }
+      beside.logs[index].follow(beside.companions[index].history)
+    }
   }
 }

@@ -4,95 +4,121 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The page Cluster for the back row: one number, and how far each replica has come with it.
+/// The Cluster tab for the back row: one sequence number, and each replica's own request and phase.
 extension Scene {
-  func bigParts(_ rest: Region) -> [PicturePart] {
-    let places = bigPlaces(rest)
-    let n = bigNumber
-    // What stands side by side is compared: the smallest pane says how large the letters are in all.
-    let room = Size(
-      columns: (places.panes.map(\.region.columns).min() ?? 2) - 2,
-      rows: (places.panes.map(\.region.rows).min() ?? 2) - 2)
-    let panes = places.panes.compactMap { pane -> PicturePart? in
-      let id: ReplicaID = ReplicaID(pane.index)
-      guard let replica = world.pbft(id) else { return nil }
-      return PicturePart("\(id)", pane.region, click: { _, _ in .replica(id) }) {
-        let isLast = pane.index == places.panes.last?.index
-        drawBigPane(&$0, pane.region, replica, n, room)
-        drawFoot(
-          &$0, pane.region, replica, keeping: isLast ? shownWidth(places.panes) : 0)
-        if isLast { drawShown(&$0, places.panes) }
+  /// The longest phase word and the frame; three lines and the frame.
+  private static let leastBigCard: Size = Size(columns: 16, rows: 5)
+
+  var bigSequence: SequenceNumber {
+    pointedSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
+  }
+
+  func bigParts(_ region: Region) -> [PicturePart] {
+    let n: SequenceNumber = bigSequence
+    let (heading, rest): (Region, Region) = region.split(top: 1)
+    let ids: [ReplicaID] = model.isZoomed ? [model.replica] : world.machines
+    let perRow: Int = max(rest.columns / Self.leastBigCard.columns, 1)
+    let rows: Int = (ids.count + perRow - 1) / perRow
+    guard rows * Self.leastBigCard.rows <= rest.rows else { return replicaRowParts(region, n) }
+    let cards: [Region] = rest.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }
+    // The smallest card decides for all, so that they can be compared.
+    let room: Size = cards[cards.count - 1].inset(by: 1).size
+    return [
+      PicturePart("number", heading) {
+        put(&$0, [bigHeading(n, width: heading.columns)], in: heading)
+      }
+    ]
+      + zip(ids, cards).map { id, card in
+        PicturePart("\(id)", card, click: { _, _ in .replica(id) }) { buffer in
+          drawReplicaFrame(&buffer, card, id, foot: linkLabel(id, width: room.columns)) {
+            drawBigCard(&$0, $1.centred(room), id, n)
+          }
+        }
+      }
+  }
+
+  /// The sequence number, and what each request there is.
+  private func bigHeading(_ n: SequenceNumber, width: Int) -> [Span] {
+    var digests: [Digest] = []
+    for id in world.machines {
+      let progress: SequenceProgress = world.progress(of: n, at: id)
+      let held: [Digest] = progress.remark == .withheld ? [] : [progress.digest].compactMap { $0 }
+      for digest in equivocation(at: n, by: id).map(\.digest) + held where !digests.contains(digest)
+      { digests.append(digest) }
+    }
+    let batches: [Batch] = world.pbftReplicas.compactMap { world.facts(of: n, at: $0).batch }
+    let start: [Span] = [
+      Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),
+    ]
+    return fitting(
+      width,
+      [true, false].map { isLong in
+        start
+          + digests.flatMap { digest -> [Span] in
+            let requests: [Request] =
+              isLong ? batches.first { $0.digest == digest }?.requests ?? [] : []
+            return [
+              "  ", badge(digest),
+              Span(
+                requests.map { " \($0.client): \($0.operation.text)" }.joined(separator: ","),
+                Style(.client)),
+            ]
+          }
+      })
+  }
+
+  private func drawBigCard(
+    _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, _ n: SequenceNumber
+  ) {
+    let width: Int = region.columns
+    let view: [Span] = [viewLabel(id, width: width)]
+    let status: [[Span]] =
+      region.rows == 3 || region.rows == 3 + BlockLetters.height
+      ? [
+        fitting(
+          width,
+          [12, 0].map { [viewLabel(id, width: 0), "  "] + watermarkLine(id, width: $0) } + [view])
+      ]
+      : [view, watermarkLine(id, width: min(width, 18))]
+    let (top, below): (Region, Region) = region.split(top: status.count)
+    let (bottom, middle): (Region, Region) = below.split(bottom: 2)
+    for (lines, area) in [
+      (status, top),
+      ([phaseLine(n, at: id, width: width), [quorumLabel(n, at: id, width: width)]], bottom),
+    ] {
+      for (row, line) in lines.enumerated() {
+        put(&buffer, [line], in: area.row(row).centred(Size(columns: line.columns, rows: 1)))
       }
     }
-    return [PicturePart("number", places.heading) { drawBigHeading(&$0, places.heading, n) }]
-      + panes
-  }
-
-  /// Where the row that names the number and the panes are.
-  func bigPlaces(_ rest: Region) -> (heading: Region, panes: [(index: Int, region: Region)]) {
-    let (heading, all) = rest.split(top: rest.rows >= 9 ? 1 : 0)
-    if model.isZoomed { return (heading, [(model.replica.index, all)]) }
-    // As many rows of panes as make the letters largest.
-    let count = machineCount
-    var best = (rows: 1, perRow: min(count, max(1, all.columns / Self.bigWidth)), area: 0)
-    for rows in 1...max(1, all.rows / Self.bigHeight) where rows <= count {
-      let perRow = (count + rows - 1) / rows
-      let room = Size(columns: all.columns / perRow - 2, rows: all.rows / rows - 3)
-      guard let scale = BlockLetters.scale(in: room) else { continue }
-      if scale.columns * scale.rows > best.area {
-        best = (rows, perRow, scale.columns * scale.rows)
+    let progress: SequenceProgress = world.progress(of: n, at: id)
+    let sent: [Digest] = equivocation(at: n, by: id).map(\.digest)
+    let (stages, letters): (Region, Region) = middle.split(
+      bottom: middle.rows > BlockLetters.height + 1 ? 2 : 0)
+    if sent.isEmpty, progress.remark != .withheld { drawStages(&buffer, stages.row(1), progress) }
+    let digests: [Digest?] =
+      sent.isEmpty || world.isCrashed(id)
+      ? [progress.remark == .withheld ? nil : progress.digest] : sent
+    for (digest, area) in zip(digests, letters.columns(digests.count)) {
+      let name: BlockLetters = BlockLetters(
+        world.isCrashed(id) ? "✗" : digest.map(sign)?.uppercased() ?? "-")
+      guard let scale = BlockLetters.scale(in: area.size, width: max(name.width, 5) + 1) else {
+        continue
       }
+      buffer.put(
+        name, in: area, scale: scale, dot: glyphs.full,
+        style: digest == nil ? .quiet : Style(role(of: digest)))
     }
-    if best.area == 0 { best.rows = min(max(1, all.rows / Self.bigHeight), 2) }
-    return (heading, panePlaces(all, perRow: best.perRow, rows: best.rows))
   }
 
-  /// The least that a pane needs for two letters: nine columns and five rows, a line below, and the frame.
-  private static let (bigWidth, bigHeight) = (11, 8)
-
-  /// The lowest number that some correct replica at work has not executed yet, or else the newest in use.
-  var bigNumber: SequenceNumber {
-    let working = world.pbftReplicas.filter { !world.isCrashed($0.id) && !world.isFaulty($0.id) }
-    let replicas = working.isEmpty ? Array(world.pbftReplicas) : working
-    let used = replicas.flatMap { world.numbersInUse(at: $0).map(\.sequence) }
-    let executed = replicas.map(\.lastExecuted)
-    let newest = max(used.max() ?? .zero, executed.max() ?? .zero)
-    let first = (executed.min() ?? .zero).next
-    return first <= newest ? first : max(newest, SequenceNumber.zero.next)
-  }
-
-  /// What the number stands for: the first proposal that any replica has accepted for it.
-  func bigDigest(_ n: SequenceNumber, in world: World) -> Digest? {
-    world.pbftReplicas.lazy.compactMap { world.facts(of: n, at: $0).digest }.first
-  }
-
-  private func drawBigHeading(_ buffer: inout CellBuffer, _ region: Region, _ n: SequenceNumber) {
-    guard region.rows > 0 else { return }
-    let digest = bigDigest(n, in: world)
-    let requests =
-      world.pbftReplicas.lazy.compactMap { world.facts(of: n, at: $0).batch }.first?.requests ?? []
-    let name = [Span("n \(n.number)", Style(.focus))]
-    let shown = digest.map { [Span("  \(letter($0))", Style(.plain, .bold))] } ?? []
-    let told = requests.map { "  \($0) \($0.operation.text)" }.joined(separator: ",")
-    let replies = replies(to: requests)
-    let spans = fitting(
-      region.columns - 2,
-      [
-        name + shown + [Span(told, Style(.client))] + replies,
-        name + shown + [Span(told, Style(.client))], name + shown + replies, name + shown,
-      ])
-    buffer.put(spans, at: region.origin.moved(right: 1), maxWidth: region.columns - 2)
-  }
-
-  /// What the clients of these requests have got.
-  private func replies(to requests: [Request]) -> [Span] {
-    requests.flatMap { request -> [Span] in
-      guard let client = world.clients.first(where: { $0.id == request.client }) else { return [] }
-      if let outstanding = client.outstanding, outstanding.timestamp == request.timestamp {
-        return [Span("   \(client.bestTally) of \(settings.need(.replies).now) replies")]
-      }
-      guard client.accepted?.timestamp == request.timestamp else { return [] }
-      return [Span("   accepted "), Span(text(glyphs.done), .done)]
+  /// A block for each phase of the protocol, filled as far as the replica has come.
+  private func drawStages(_ buffer: inout CellBuffer, _ row: Region, _ progress: SequenceProgress) {
+    let phases: [Milestone] = Milestone.all(in: settings.protocol)
+    let reached: Int = progress.phase.flatMap(phases.firstIndex) ?? -1
+    for (index, block) in row.inset(horizontally: 1).columns(phases.count, gap: 1).enumerated() {
+      buffer.fill(
+        block,
+        with: index <= reached
+          ? Cell(glyphs.full, phaseLabel(progress).style) : Cell(glyphs.shade, Style(.frame)))
     }
   }
 }

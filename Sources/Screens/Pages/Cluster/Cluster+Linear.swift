@@ -73,7 +73,9 @@ extension Model {
 extension Scene {
   /// Each replica in a line.
   fileprivate var replicaLines: [String] {
-    if !world.supports(.certificates) { return speaker.succession(in: world).first?.spoken ?? [] }
+    if !world.supports(.certificates) {
+      return (speaker.succession(in: world).first?.spoken ?? []) + phaseLines
+    }
     return world.pbftReplicas.map { replica in
       let id = replica.id
       var words = [
@@ -91,6 +93,19 @@ extension Scene {
       ]
       if let timer = timer(of: id) { words.append("view-change timer due at \(time(timer.due)) s") }
       return "\(id): \(words.joined(separator: ", "))"
+    } + phaseLines
+  }
+
+  /// The phase of the sequence number under discussion at each replica.
+  private var phaseLines: [String] {
+    guard world.lastSequence > .zero else { return [] }
+    let n: SequenceNumber = discussedSequence
+    return world.machines.map { id in
+      let sent: [String] = equivocation(at: n, by: id).map { letter($0.digest) }
+      return "at \(id): "
+        + (sent.isEmpty
+          ? speaker.sentence(world.progress(of: n, at: id))
+          : "seq \(n.number) sent as " + sent.joined(separator: " and "))
     }
   }
 

@@ -7,7 +7,14 @@ extension Page {
 /// Every replica with its phases and its log.
 enum ClusterEntry: PageEntry {
   static let title = "Cluster"
-  static let purpose = "every replica with its numbers, its timer and its log"
+  static let purpose = "every replica with its phases, its timer and its log"
+
+  static let keys: [KeyEntry] = [
+    key(
+      [.character("/")], "/", ClusterAction.swapPicture, "swap",
+      "on a large screen: the diagram below the cards, or the network"
+    ).optional
+  ]
 
   static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] { scene.clusterParts(strip) }
 

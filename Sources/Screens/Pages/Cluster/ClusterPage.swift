@@ -2,99 +2,72 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// Every replica with its phases and its log, and below them what is on its way and why.
+/// How the Cluster tab is divided; a part that is not shown has no rows.
+struct ClusterPlaces {
+  /// All replicas.
+  let replicas: Region
+  /// One for each replica; none if they get a row each.
+  let cards: [Region]
+  let clients: Region
+  /// For the network, the diagram, or both.
+  let pictures: Region
+
+  init(_ region: Region, count: Int, hasPictures: Bool) {
+    let perRow: Int = max(region.columns / (count <= 5 ? Card.leastSize.columns : 20), 1)
+    let cardRows: Int = (count + perRow - 1) / perRow
+    let hasCards: Bool = cardRows * Card.leastSize.rows < region.rows
+    let wanted: Int =
+      hasCards ? max(cardRows * 12, min(max(region.rows / 2, 15), region.rows - 13)) : count + 1
+    let (top, bottom): (Region, Region) = region.split(
+      top: hasPictures && region.rows - wanted > 10 ? wanted + 1 : .max)
+    pictures = bottom
+    // The clients give way if that lets every replica have a whole row.
+    (clients, replicas) = top.split(bottom: !hasCards && top.rows == count + 1 ? 0 : 1)
+    cards =
+      hasCards
+      ? Array(
+        replicas.rows(cardRows).flatMap { $0.columns((count + cardRows - 1) / cardRows) }.prefix(
+          count)) : []
+  }
+}
+
+extension Model {
+  /// Whether the Cluster tab may show the network or the diagram below the cards.
+  var hasRoomForPictures: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
+
+  /// Whether they fit side by side.
+  var hasRoomForBothPictures: Bool { hasRoomForPictures && size.columns >= 160 }
+}
+
 extension Scene {
-  /// The pieces of the page: the panes, the ladder where there is room, and what is on its way.
+  func clusterPlaces(_ region: Region) -> ClusterPlaces {
+    ClusterPlaces(region, count: machineCount, hasPictures: model.hasRoomForPictures)
+  }
+
   func clusterParts(_ strip: Strip) -> [PicturePart] {
-    if !world.supports(.certificates) {
-      return model.isBig ? bigGuestParts(strip.rest) : guestParts(strip)
-    }
     if model.isBig, !(model.isZoomed && model.focus == .messages) { return bigParts(strip.rest) }
     if model.isZoomed { return zoomParts(strip.rest) }
-    let places = clusterPlaces(strip.rest)
-    let panes = places.panes.compactMap { pane -> PicturePart? in
-      guard let replica = world.pbft(ReplicaID(pane.index)) else { return nil }
-      return PicturePart(
-        "\(replica.id)", pane.region,
-        click: { $0.paneTarget(at: $1, pane.region, replica) }
-      ) {
-        let isLast = pane.index == places.panes.last?.index
-        let kept = isLast ? shownWidth(places.panes) : 0
-        drawPane(&$0, pane.region, replica, keeping: kept)
-        if isLast { drawShown(&$0, places.panes) }
+    let places: ClusterPlaces = clusterPlaces(strip.rest)
+    let replicas: [PicturePart] =
+      places.cards.isEmpty
+      ? replicaRowParts(places.replicas, discussedSequence)
+      : cards(in: places.cards).map { card in
+        PicturePart("\(card.id)", card.region, click: { $0.target(at: $1, in: card) }) {
+          draw(&$0, card)
+        }
       }
+    return replicas + [PicturePart("clients", places.clients) { drawClients(&$0, places.clients) }]
+      + pictureParts(places.pictures) + trafficParts(strip)
+  }
+
+  private func pictureParts(_ region: Region) -> [PicturePart] {
+    guard region.rows > 0 else { return [] }
+    guard model.hasRoomForBothPictures else {
+      return [
+        model.prefersDiagram ? diagramPart("diagram", region) : networkPart("network", region)
+      ]
     }
-    return panes + [
-      PicturePart("ladder", places.ladder) { drawLadder(&$0, places.ladder) }
-    ] + trafficParts(strip)
-  }
-
-  /// Which of the replicas are shown, in the lower edge of the last pane.
-  func drawShown(_ buffer: inout CellBuffer, _ panes: [(index: Int, region: Region)]) {
-    guard let first = panes.first, let last = panes.last, panes.count < machineCount,
-      let replica = world.pbft(ReplicaID(last.index))
-    else { return }
-    let range = "R\(first.index)-R\(last.index)"
-    let beside = foot(
-      replica, last.region.columns - 2 - shownWidth(panes)
-    ).columns
-    let told = fitting(
-      last.region.columns - 4 - beside,
-      [
-        " \(range) of \(machineCount), Tab ", " \(range) of \(machineCount) ",
-        range,
-      ])
-    buffer.put(
-      [Span(told, .label)], endingAt: last.region.endX - 2, y: last.region.endY - 1,
-      maxWidth: last.region.columns - 4)
-  }
-
-  /// The least room that this takes.
-  func shownWidth(_ panes: [(index: Int, region: Region)]) -> Int {
-    guard let first = panes.first, let last = panes.last, panes.count < machineCount
-    else { return 0 }
-    return "R\(first.index)-R\(last.index)".columns + 2
-  }
-
-  /// The panes that can be clicked, with the indices of their replicas.
-  func shownPanes(_ strip: Strip) -> [(index: Int, region: Region)] {
-    if model.isBig { return bigPlaces(strip.rest).panes }
-    return model.isZoomed ? [] : clusterPlaces(strip.rest).panes
-  }
-
-  /// Where the panes and the ladder are, above the strip.
-  func clusterPlaces(
-    _ rest: Region
-  ) -> (panes: [(index: Int, region: Region)], ladder: Region) {
-    let isWide = rest.rows >= 22
-    let perRow = panesPerRow(rest.columns)
-    let paneRows = isWide && perRow < machineCount && rest.rows >= 24 ? 2 : 1
-    let ladderRows = isWide && paneRows == 1 ? max(7, rest.rows - max(15, rest.rows * 9 / 20)) : 0
-    let (all, ladder) = rest.split(top: rest.rows - ladderRows)
-    return (panePlaces(all, perRow: perRow, rows: paneRows), ladder)
-  }
-
-  /// How many panes stand side by side.
-  private func panesPerRow(_ columns: Int) -> Int {
-    min(machineCount, max(4, columns / 18))
-  }
-
-  /// Each pane with its replica's index.
-  func panePlaces(
-    _ region: Region, perRow: Int, rows: Int
-  ) -> [(index: Int, region: Region)] {
-    let shown = min(machineCount, perRow * rows)
-    // The focused replica is always among those shown.
-    let page = model.replica.index / shown
-    let first = min(page * shown, machineCount - shown)
-    var places: [(index: Int, region: Region)] = []
-    for line in region.rows(rows) {
-      let next = first + places.count
-      let count = rows == 1 ? shown : min((shown + rows - 1) / rows, first + shown - next)
-      for pane in line.columns(count) where first + places.count < machineCount {
-        places.append((first + places.count, pane))
-      }
-    }
-    return places
+    let halves: [Region] = region.columns(2, gap: 2)
+    return [networkPart("network", halves[0]), diagramPart("diagram", halves[1])]
   }
 }

@@ -20,20 +20,16 @@ extension Model {
       if strip.inFlight.contains(position) { select(by: distance) }
       return
     }
-    if !world.supports(.certificates) {
-      notice = Notice(
-        refusal: "these panes do not scroll; the page Ladder, L, goes back to the start")
-    } else if isZoomed, focus == .messages {
+    if isZoomed, focus == .messages {
       select(by: distance)
     } else if isBig {
       notice = Notice(refusal: "large panes show no log; - makes them smaller again")
-    } else if isZoomed, let own = world.pbft(replica) {
-      scrollLog(of: replica, scene.zoomPlaces(strip.rest.inset(by: 1), own).log, by: distance)
-    } else if let pane = scene.shownPanes(strip).first(where: { $0.region.contains(position) }),
-      let own = world.pbft(ReplicaID(pane.index))
-    {
-      let log = scene.paneParts(pane.region.inset(by: 1), own).log
-      scrollLog(of: own.id, log, by: distance)
+    } else if isZoomed {
+      scrollLog(of: replica, scene.zoomPlaces(strip.rest.inset(by: 1), replica).log, by: distance)
+    } else if let card = scene.cards(in: scene.clusterPlaces(strip.rest).cards).first(where: {
+      $0.region.contains(position)
+    }) {
+      scrollLog(of: card.id, card.log, by: distance)
     } else {
       notice = Notice(refusal: "the page Ladder, L, goes back to the start")
     }

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Cells
 internal import Language
 internal import PBFT
@@ -45,10 +46,12 @@ extension Scene {
   func logLines(of node: Principal, width: Int, atMost count: Int) -> [LogLine] {
     let lines = logEntries(of: node, atMost: count).flatMap { entry -> [LogLine] in
       let told = LogLine(
-        spans: line(entry, width: width), end: entry.finding.map(mark),
+        spans: line(entry, width: width), end: model.isZoomed ? entry.finding.map(mark) : nil,
         message: entry.id)
-      // What was not taken tells why.
-      guard let finding = entry.finding, finding.verdict != .accepted else { return [told] }
+      // A rejection gives its reason; the zoomed card gives every reason.
+      guard let finding = entry.finding,
+        finding.verdict == .refused || model.isZoomed && finding.verdict != .accepted
+      else { return [told] }
       let style: Style = finding.verdict == .refused ? .fault : .quiet
       // A title says what the rule demands, not what was wrong.
       let why = Span(fitting(width, reasons(finding)), style)
@@ -66,7 +69,6 @@ extension Scene {
     /// The number of the message, if it tells of one.
     var id: Int?
     let time: Instant
-    let arrow: Unicode.Scalar?
     var message: Message?
     var peer: Principal?
     var word = ""
@@ -86,55 +88,67 @@ extension Scene {
     }
   }
 
+  /// Only the lines of the last step have their colour; times are shown in the zoomed card.
   private func line(_ entry: Entry, width: Int) -> [Span] {
-    // A new line is marked at its time; where there is no room for that, at its arrow or word.
-    let hasStamp = width >= 16
-    let stamp = Span(
-      hasStamp ? time(entry.time).right(4) : "", .quiet.changed(if: entry.isNew))
+    let stamp: [Span] = model.isZoomed ? [Span(time(entry.time).right(4) + " ", .quiet)] : []
+    let room: Int = width - stamp.columns - (model.isZoomed ? 2 : 0)
     if let fold = entry.fold, fold.count > 1 {
-      let gap = hasStamp ? " " : ""
-      let told = fitting(width - stamp.columns - gap.columns, fold.texts)
-      return [
-        stamp, Span(gap), Span(told, Style(.quiet).changed(if: entry.isNew && !hasStamp)),
-      ]
+      return stamp + [Span(fitting(room, fold.texts), .quiet)]
     }
-    let arrow = entry.arrow.map(text) ?? " "
     guard let message = entry.message else {
-      let word = entry.word + (entry.isTwin ? "'" : "")
-      return [
-        stamp, Span(hasStamp ? " " : ""),
-        Span(word, entry.style.changed(if: entry.isNew && !hasStamp)),
-      ]
+      let words: String = entry.word + (entry.isTwin ? "'" : "")
+      return stamp + [Span(words, entry.isNew ? entry.style.bold : .quiet)]
     }
-    let style = Style(Role(message.kind), .bold)
-    let kind = [
-      Span(width >= 17 ? " " : ""),
-      Span(arrow, style.changed(if: entry.isNew && !hasStamp)),
-      Span(kindName(message, width: width, isTwin: entry.isTwin), style),
-    ]
-    // A request's client stands in its name.
-    let isNamed = entry.peer == message.author && message.kind == .request
-    let peer = isNamed ? "" : entry.peer.map { " \($0)" } ?? ""
-    let room = width - stamp.columns - kind.columns - 2
-    let subject = subject(message)
-    let bare = message.sequence.map(\.description) ?? subject
-    var texts = [" \(subject)\(peer)", " \(bare)\(peer)", "\(bare)\(peer)", " " + subject]
-    // Whom a message came from matters more than the blank before; whom it goes to does not.
-    if entry.finding == nil { texts.remove(at: 2) }
-    return [stamp] + kind + [Span(fitting(room, texts))]
+    let style: Style =
+      entry.finding?.verdict == .refused ? .fault : entry.isNew ? style(message).bold : .quiet
+    return stamp + [Span(description(message, entry, width: room), style)]
   }
 
-  /// The letters of a kind of message; where there is room, its word.
-  private func kindName(_ message: Message, width: Int, isTwin: Bool) -> String {
-    let mark = isTwin ? "'" : ""
-    guard width >= 34 else { return (message.kind.short + mark).left(2) }
-    return " " + (message.kind.rawValue + mark).left(11)
+  /// `got PREPARE A seq 1 from R2`, or as much as fits; the name of the message is always written out.
+  private func description(_ message: Message, _ entry: Entry, width: Int) -> String {
+    let isWide: Bool = width >= 28
+    let name: String = message.kind.rawValue + (entry.isTwin ? "'" : "")
+    let request: String = message.requestDigest.map { " " + letter($0) } ?? ""
+    var subjects: [String] = [request]
+    if message.kind.role(in: settings.protocol) == .elect, let view = message.view {
+      subjects = [" \(speaker.viewWord) \(view.name)", " " + speaker.short(view)]
+    } else if let n = message.sequence {
+      subjects =
+        (isWide ? ["\(request) seq \(n.number)"] : []) + [
+          request.isEmpty ? " \(n.number)" : request
+        ]
+    }
+    // Only the primary proposes, so a narrow log need not name it.
+    let isImplied: Bool =
+      !isWide && message.kind == .prePrepare && entry.finding?.verdict == .accepted
+    let peer: String = isImplied ? "" : entry.peer.map { " \($0)" } ?? ""
+    let (verb, arrow): (String, Unicode.Scalar) =
+      switch (entry.finding?.verdict, entry.finding?.rule) {
+      case (nil, _): ("sent", glyphs.sent)
+      case (.refused, _): ("rejected", glyphs.refused)
+      case (_, .voteForOtherDigest): ("got", glyphs.differs)
+      default: ("got", glyphs.got)
+      }
+    let way: String = peer.isEmpty ? "" : (entry.finding == nil ? " to" : " from") + peer
+    let starts: [String] =
+      isWide ? [verb + " " + name] : [text(arrow) + " " + name, text(arrow) + name]
+    for end in isWide || subjects == [""] ? [way, peer, ""] : [peer, ""] {
+      for subject in subjects {
+        for start in starts where start.columns + subject.columns + end.columns <= width {
+          return start + subject + end
+        }
+      }
+    }
+    return fitting(width, starts + [name])
   }
 
   private func logEntries(of node: Principal, atMost count: Int) -> [Entry] {
     var entries: [Entry] = []
-    let answers = model.foldsStatus ? model.history.recent.answersToStatus : []
-    for happenings in model.history.recent.reversed() {
+    let answers = model.foldsStatus ? model.history.answersToStatus : []
+    var end: Int = model.history.recent.count
+    while let index = model.history.recentEvent(at: node, before: end) {
+      let happenings = model.history.recent[index]
+      end = index
       var sent: [Message] = []
       // What leaves follows from what the copy was told: of one step either both are of the second, or neither.
       let isByTwin = happenings.contains { happening in
@@ -154,6 +168,7 @@ extension Scene {
           if case .send = happening.kind { entry.isTwin = isByTwin }
           entry.isNew = isNew(happening)
           if model.foldsStatus { entry.fold = StatusFold(happening, in: answers) }
+          if entry.fold != nil, !entry.isNew, !model.isZoomed { continue }
           if let fold = entry.fold, entries.last?.fold != nil {
             entries[entries.count - 1].join(fold)
           } else {
@@ -169,25 +184,28 @@ extension Scene {
   private func entry(_ happening: Happening, at node: Principal) -> Entry? {
     let time = happening.time
     func word(_ text: String, _ style: Style) -> Entry {
-      Entry(time: time, arrow: nil, word: text, style: style)
+      Entry(time: time, word: text, style: style)
     }
     switch happening.kind.ofEither {
     case .send(let id, let message, node, let to, _):
-      let isReply = message.kind == .request
+      let isDirect: Bool = message.kind == .request || message.kind == .reply
       return Entry(
-        id: id, time: time, arrow: glyphs.arrowRight, message: message, peer: isReply ? to : nil)
+        id: id, time: time, message: message, peer: isDirect ? to : nil)
     case .receive(let id, let message, let from, node, let finding):
       return Entry(
-        id: id, time: time, arrow: glyphs.arrowLeft, message: message, peer: from, finding: finding)
+        id: id, time: time, message: message, peer: from, finding: finding)
     case .observed(node, .executed(let n, _, let request, _, let skipped)):
-      return word("\(skipped ? "skip" : text(glyphs.done)) \(n) \(request)", Style(.done, .bold))
+      return word(
+        "\(skipped ? "skipped" : "executed") \(model.isZoomed ? "\(request) at " : "")seq \(n.number)",
+        Style(.done, .bold))
     case .observed(node, .stable(let proof, _, _)):
-      return word("stable \(proof.sequence)", Style(.upkeep))
+      return word("seq \(proof.sequence.number) stable", Style(.upkeep))
     case .observed(node, .transferred(let n, _)):
-      return word("took over \(n)", Style(.upkeep))
+      return word("state of seq \(n.number)", Style(.upkeep))
     case .observed(node, .view(let view, let active, _)):
       return word(
-        "\(active ? "enters" : "asks for") \(speaker.short(view))", Style(.viewChange, .bold))
+        "\(active ? "enters" : "asks for") \(speaker.viewWord) \(view.name)",
+        Style(.viewChange, .bold))
     case .timerFired(node, .viewChange): return word("timeout", .fault)
     case .timerFired(node, let name): return word("\(name.word) timer", .quiet)
     case .crash(let replica) where .replica(replica) == node: return word("crash", .fault)
@@ -209,6 +227,8 @@ extension Scene {
     case .restartEmpty: "starts empty"
     case .corruptState: "corrupt"
     case .twin: "two copies"
+    case .equivocate: "equivocates"
+    case .delay: "link delayed"
     default: command.text
     }
   }

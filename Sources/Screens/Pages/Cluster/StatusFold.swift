@@ -108,20 +108,6 @@ extension StatusFold {
   }
 }
 
-extension [[Happening]] {
-  /// The numbers of all that was sent on receiving a STATUS message.
-  var answersToStatus: Set<Int> {
-    var answers: Set<Int> = []
-    for happenings in self where happenings.contains(where: \.kind.isStatusReceived) {
-      for case .send(let id, let message, _, _, _) in happenings.map(\.kind)
-      where message.kind != .status {
-        answers.insert(id)
-      }
-    }
-    return answers
-  }
-}
-
 extension Happening.Kind {
   var isStatusReceived: Bool {
     if case .receive(_, .status, _, _, _) = ofEither { true } else { false }

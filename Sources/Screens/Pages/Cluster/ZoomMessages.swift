@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Cells
 internal import Language
 internal import PBFT
@@ -24,7 +25,6 @@ extension Scene {
         table.row(row), at: line.origin, maxWidth: line.columns, ellipsis: glyphs.ellipsis)
       if envelope.id == model.selected?.id { markChosen(&buffer, line) }
     }
-    markRows(&buffer, places.list, at: region.x)
   }
 
   /// The rows of the list, and how many messages have been scrolled over.
@@ -52,11 +52,12 @@ extension Scene {
     return [
       column("#") { Span("#\($0.id)", Style.quiet.changed(if: !earlier.contains($0.id))) },
       column("way") { Span("\($0.link.ends.from)\(arrow)\($0.link.ends.to)") },
-      column("kind") { Span($0.message.kind.short, style($0.message).bold) },
-      column("message", spare: 3) { Span($0.message.kind.rawValue, style($0.message)) },
+      column("message") { Span($0.message.kind.rawValue, style($0.message)) },
       column("view", spare: 1) { Span($0.message.view.map(\.description) ?? "") },
-      column("n") { Span(number(of: $0.message)) },
-      column("d") { Span(digest(of: $0.message), Style(.plain, .bold)) },
+      column("seq") { Span(number(of: $0.message)) },
+      column("for") {
+        Span($0.message.requestDigest.map(letter) ?? "", Style(role(of: $0.message.requestDigest)))
+      },
       column("what", spare: 4) { Span(content($0.message)) },
       column("signed", spare: 5) { Span(signer($0)) },
       column("sent", spare: 2) { Span(time($0.sent), .quiet) },
@@ -73,14 +74,6 @@ extension Scene {
     switch message {
     case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data:
       message.sequence.map { "\($0.number)" } ?? ""
-    default: ""
-    }
-  }
-
-  /// The digest that is voted for.
-  private func digest(of message: Message) -> String {
-    switch message {
-    case .prePrepare, .prepare, .commit: message.digest.map(letter) ?? ""
     default: ""
     }
   }

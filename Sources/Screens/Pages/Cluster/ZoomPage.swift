@@ -14,13 +14,12 @@ extension Scene {
         }
       ]
     }
-    guard let replica = world.pbft(model.replica) else { return [] }
-    return [PicturePart("\(replica.id)", rest) { drawZoomed(&$0, rest, replica) }]
+    return [PicturePart("\(model.replica)", rest) { drawZoomed(&$0, rest, model.replica) }]
   }
 
-  private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: Replica) {
-    let title = title(replica.id, width: region.columns - 4)
-    let inside = drawZoomFrame(&buffer, region, title)
+  private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID) {
+    let inside = drawZoomFrame(
+      &buffer, region, [" ", title(replica, width: region.columns - 6), " "])
     let places = zoomPlaces(inside, replica)
     let (left, grid) = (places.left, places.grid)
     for (row, line) in places.status.enumerated() {
@@ -28,7 +27,7 @@ extension Scene {
         line, at: Position(x: left.x, y: left.y + row), maxWidth: left.columns,
         ellipsis: glyphs.ellipsis)
     }
-    let table = Table(numberColumns(replica, places.numbers), width: grid.columns)
+    let table = Table(sequenceColumns(replica, places.numbers), width: grid.columns)
     buffer.put(table.heading, at: grid.origin, maxWidth: grid.columns)
     for row in places.numbers.indices {
       buffer.put(
@@ -42,9 +41,7 @@ extension Scene {
           ellipsis: glyphs.ellipsis)
       }
     }
-    drawLog(&buffer, places.log, of: .replica(replica.id))
-    markRows(&buffer, left, at: region.x)
-    if places.state != nil { markRows(&buffer, places.log, at: places.log.x - 1) }
+    drawLog(&buffer, places.log, of: .replica(replica))
   }
 
   /// What a zoomed pane holds and where, for drawing and for the wheel alike.
@@ -59,13 +56,16 @@ extension Scene {
     let log: Region
   }
 
-  func zoomPlaces(_ inside: Region, _ replica: Replica) -> ZoomPlaces {
+  func zoomPlaces(_ inside: Region, _ replica: ReplicaID) -> ZoomPlaces {
     let isWide = inside.columns >= 100
     let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
     let holdings = holdings(replica)
+    let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
+    let links = net.told(of: replica).prefix(1).map {
+      [Span("links".left(9), .label), Span($0, Style(.notice))]
+    }
     let status =
-      statusLines(replica, width: left.columns)
-      + (secondCopy(replica.id, width: left.columns).map { [$0] } ?? [])
+      [summary] + otherQuorums(replica, width: left.columns).map { [$0] } + links
       + (isWide ? holdings.prefix(1) : holdings[...])
     let least = isWide ? 0 : min(6, left.rows / 3)
     let told = Array(status.prefix(max(left.rows - least - 2, 1)))
@@ -90,19 +90,20 @@ extension Scene {
     return inside
   }
 
-  private func numbersInUse(_ replica: Replica) -> [SequenceNumber] {
-    world.numbersInUse(at: replica).map(\.sequence)
+  private func numbersInUse(_ id: ReplicaID) -> [SequenceNumber] {
+    world.pbft(id).map { world.numbersInUse(at: $0).map(\.sequence) }
+      ?? world.portrait(of: id, last: model.size.rows)?.numbers.map(\.sequence) ?? []
   }
 
   /// Its timers, its state and the requests that wait, a line each.
-  private func holdings(_ replica: Replica) -> [[Span]] {
+  private func holdings(_ id: ReplicaID) -> [[Span]] {
     func timers(_ alarms: [Alarm]) -> [Alarm] {
-      alarms.filter { $0.owner == .replica(replica.id) && !$0.isTwin }
+      alarms.filter { $0.owner == .replica(id) && !$0.isTwin }
     }
     let running = timers(alarms).map { "\($0.name.word) in \(remaining(until: $0.due)) s" }
     let isSet = timers(alarms).map(\.due) != timers(alarmsBefore).map(\.due)
-    let entries = replica.state.store.entries.map { "\($0.key) = \($0.value)" }
-    let waiting = replica.waiting.map { "\($0.request) \($0.request.operation.text)" }
+    let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
+    let waiting = world.pbft(id)?.waiting.map { "\($0.request) \($0.request.operation.text)" }
     func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
       let told = values.isEmpty ? "none" : values.joined(separator: ", ")
       let style: Style = values.isEmpty ? .quiet : .plain
@@ -110,12 +111,30 @@ extension Scene {
     }
     return [
       line("timers", running, isNew: isSet),
-      line("state", entries, isNew: hasChanged { $0.state(of: replica.id).store }),
-      line("waiting", waiting, isNew: hasChanged { $0.pbft(replica.id)?.waiting.map(\.request) }),
+      line("state", entries, isNew: hasChanged { $0.state(of: id).store }),
     ]
+      + (waiting.map {
+        [line("waiting", $0, isNew: hasChanged { $0.pbft(id)?.waiting.map(\.request) })]
+      } ?? [])
   }
 
-  /// Every number with what it stands for, who has voted for it, and whether it is executed.
+  /// Every sequence number with its request, its phase and its tallies.
+  private func sequenceColumns(_ id: ReplicaID, _ numbers: [SequenceNumber]) -> [Table.Column] {
+    let rows: [SequenceProgress] = numbers.map { world.progress(of: $0, at: id) }
+    let votes: [Span] = rows.map { row in
+      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.rawValue)s" } ?? "")
+    }
+    return [
+      Table.Column(heading: "seq", cells: numbers.map { Span("\($0.number)", .plain.bold) }),
+      Table.Column(heading: "", cells: rows.map { badge($0) }),
+      Table.Column(heading: "phase", cells: rows.map(phaseLabel)),
+    ]
+      + (world.pbft(id).map { numberColumns($0, numbers) } ?? [
+        Table.Column(heading: "votes", cells: votes)
+      ])
+  }
+
+  /// In PBFT: what each request is, and who has voted for it.
   private func numberColumns(
     _ replica: Replica, _ numbers: [SequenceNumber]
   ) -> [Table.Column] {
@@ -130,22 +149,10 @@ extension Scene {
       .init(heading: heading, cells: rows.map { cell($0.now, $0.then) }, spare: spare)
     }
     return [
-      column("n") { now, _ in Span("\(now.sequence.number)", Style(.plain, .bold)) },
-      column("d") { now, then in
-        Span(
-          now.digest.map(letter) ?? text(glyphs.empty),
-          Style(.plain, .bold).changed(if: now.digest != then.digest))
-      },
       column("requests", spare: 3) { now, _ in
         Span(
           now.batch?.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ") ?? "",
           Style(.client))
-      },
-      column("phase", spare: 1) { now, _ in
-        let n = now.sequence
-        let other = world.executed(insteadOf: now.digest, at: n, by: replica.id)
-        if let other { return Span("executed \(letter(other))", .fault) }
-        return Span(n <= replica.lastExecuted ? "executed" : now.isKnown ? now.phase.word : "")
       },
       column("proof", spare: 4) { now, _ in
         Span(
@@ -159,8 +166,8 @@ extension Scene {
   }
 
   private func voted(_ now: QuorumTally, _ then: QuorumTally, _ role: Role) -> Span {
-    let style = now.have >= now.need ? Style(role, .bold) : now.have > 0 ? Style(role) : .quiet
-    return Span("\(now.have) of \(now.need)", style.changed(if: now != then))
+    let style = now.have >= now.need ? Style(role, .bold) : now.have > 0 ? .plain : .quiet
+    return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != then))
   }
 
   /// The voters; after a colon the digest, where it is not the proposed one.

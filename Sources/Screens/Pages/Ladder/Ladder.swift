@@ -16,30 +16,6 @@ struct LadderSheet {
 
 /// Lanes as columns, time downwards, a row for each message to all its recipients.
 extension Scene {
-  /// The last rungs, from the happenings that are at hand.
-  func lastRungs(atMost count: Int) -> LadderSheet {
-    let recent = model.history.recent
-    var steps = 32
-    while true {
-      let some = recent.suffix(steps)
-      var piece = LadderPiece(from: world.step - some.count + 1)
-      some.forEach { piece.append($0) }
-      let rungs = model.foldsStatus ? piece.rungs.withStatusFolded : piece.rungs
-      if rungs.count >= count || some.count == recent.count {
-        return LadderSheet(rungs: rungs.suffix(count), pieces: [piece])
-      }
-      steps *= 2
-    }
-  }
-
-  /// The last rungs, as many as there is room for.
-  func drawLadder(_ buffer: inout CellBuffer, _ region: Region) {
-    guard region.rows >= 3 else { return }
-    let sheet = lastRungs(atMost: region.rows - 1)
-    let (names, rows) = region.split(top: 1)
-    drawRungs(&buffer, names.y, ladderLanes(rows, sheet.rungs), sheet)
-  }
-
   /// The names of the lanes, the lanes, and the rungs on them.
   func drawRungs(
     _ buffer: inout CellBuffer, _ names: Int, _ lanes: LadderLanes, _ sheet: LadderSheet
@@ -77,13 +53,15 @@ extension Scene {
     buffer.put(
       told, at: Position(x: x + max(LadderLanes.timeWidth - 2 - told.columns, 0), y: y),
       style: .quiet.changed(if: isNew))
-    if isNew || outcomes.contains(where: { $0.step == world.step }) {
-      mark(&buffer, x + LadderLanes.timeWidth - 1, y)
-    }
     let style = style(rung)
     let room = max(lanes.labels.columns - 1, 0)
+    let label = Span(fitting(room, labels(rung)), style)
+    let spans =
+      if case .message(let message) = rung.content { colouring(message, in: label) } else {
+        [label]
+      }
     buffer.put(
-      fitting(room, labels(rung)), at: Position(x: lanes.labels.x, y: y), style: style,
+      spans, at: Position(x: lanes.labels.x, y: y),
       maxWidth: room, ellipsis: glyphs.ellipsis)
     if case .folded(let fold) = rung.content {
       for lane in fold.senders.compactMap(lanes.lane) {
@@ -162,7 +140,9 @@ extension Scene {
     _ buffer: inout CellBuffer, _ envelope: Envelope, from start: Int, to end: Int, _ y: Int,
     _ style: Style
   ) {
-    guard let instant = model.shownInstant, let due = envelope.due, due > envelope.sent else {
+    guard model.isRunning, let instant = model.shownInstant, let due = envelope.due,
+      due > envelope.sent
+    else {
       return
     }
     let way = due.microseconds - envelope.sent.microseconds

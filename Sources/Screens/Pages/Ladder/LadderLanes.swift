@@ -87,7 +87,6 @@ extension Scene {
       buffer.put(
         name, at: Position(x: start, y: y), style: laneStyle(lane).changed(if: isNew),
         maxWidth: room)
-      if isNew { mark(&buffer, start - 1, y) }
     }
   }
 

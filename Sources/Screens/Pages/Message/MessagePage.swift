@@ -15,7 +15,6 @@ extension Scene {
     let title = messageTitle(sending, chosen, places.title.columns)
     buffer.put(
       title, at: places.title.origin, maxWidth: places.title.columns, ellipsis: glyphs.ellipsis)
-    if title.haveChanged { mark(&buffer, region.x, places.title.y) }
     let columns = copyColumns(sending, places.list.columns)
     buffer.put(
       columns.heading, at: places.heading.origin, style: .label, maxWidth: places.heading.columns)
@@ -29,7 +28,6 @@ extension Scene {
         markChosen(&buffer, line)
       }
     }
-    markRows(&buffer, places.list, at: region.x)
     drawMore(&buffer, places.list, from: places.first, of: sending.copies.count)
     drawTold(&buffer, places, chosen)
   }
@@ -55,7 +53,6 @@ extension Scene {
           line.spans, at: Position(x: region.x, y: region.y + row), maxWidth: region.columns)
       }
       drawMore(&buffer, region, from: first, of: lines.count)
-      markRows(&buffer, region, at: region.x - 1)
     }
     let most = mostScroll(told)
     if most > 0 {
@@ -98,7 +95,7 @@ extension Scene {
   ) -> [Span] {
     let message = copy.message
     let isFaulty = world.isFaultySender(sending.from)
-    let name = Span(heading(message), style(message).bold)
+    let name = colouring(message, in: Span(heading(message), style(message).bold))
     let short = Span(" (\(message.kind.short))", .quiet)
     let from = [
       Span("  from "), Span("\(sending.from)", Style(.plain, .bold)),
@@ -113,8 +110,8 @@ extension Scene {
     return fitting(
       width,
       [
-        [name, short] + from + [when, step] + versions, [name] + from + [when, step] + versions,
-        [name] + from + [when] + versions, [name] + from + versions,
+        name + [short] + from + [when, step] + versions, name + from + [when, step] + versions,
+        name + from + [when] + versions, name + from + versions,
       ])
   }
 

@@ -5,13 +5,6 @@ internal import Simulation
 
 /// What stands in the cells of the page Quorums.
 extension Scene {
-  /// The colour of a digest among those that a number has seen.
-  func role(of digest: Digest?, among digests: [Digest]) -> Role {
-    let roles: [Role] = [.digestA, .digestB, .digestC, .digestD]
-    guard let digest, let index = digests.firstIndex(of: digest) else { return .plain }
-    return roles[index % roles.count]
-  }
-
   /// The mark of a lamp.
   func glyph(_ lamp: Lamp) -> Unicode.Scalar {
     switch lamp.state {
@@ -37,7 +30,7 @@ extension Scene {
     let style = style(lamp, digests)
     let words = words(lamp).map { "\(plain) \($0)" }
     return Span(
-      fitting(width, words + [plain, mark + short, mark + String(short.prefix(1)), mark]), style)
+      fitting(width, words + [plain, mark + short, mark]), style)
   }
 
   private func style(_ lamp: Lamp, _ digests: [Digest]) -> Style {
@@ -92,7 +85,8 @@ extension Scene {
     if kind == .checkpoint, column.isStable, tally.have == 0 {
       return Span(fitting(width, ["stable, gone", "gone"]), .quiet)
     }
-    let (long, short) = ("\(tally.have) of \(tally.need)", "\(tally.have)/\(tally.need)")
+    let have = min(tally.have, tally.need)
+    let (long, short) = ("\(have) of \(tally.need)", "\(have)/\(tally.need)")
     let done = text(glyphs.done)
     let (word, isReached) = conclusion(from: kind, n, column)
     guard isReached else {

@@ -21,7 +21,6 @@ extension Scene {
     let lamp = lampText(content)
     drawNamed(&buffer, places.lacks, lamp == nil ? "lacks" : "lamp", lamp ?? lacks(content))
     drawNamed(&buffer, places.spent, "spent", [Span(fitting(region.columns - 8, spent(content)))])
-    markRows(&buffer, places.list, at: region.x)
   }
 
   /// Where the parts of the page are, for drawing and for clicking alike.
@@ -57,7 +56,7 @@ extension Scene {
     let (lacks, list) = others.split(bottom: min(said, most, 3))
     let count = content.table.columns.count
     let label = (width - 21) / count >= 20 ? 21 : (width - 17) / count >= 8 ? 17 : 12
-    let cell = min(max((width - label) / count, 5), 26)
+    let cell = min(max((width - label) / count, count < 14 ? 5 : 6), 26)
     let fitting = min(max((width - label) / cell, 1), count)
     // The column of the focused replica is always among those seen.
     let first = min(max(model.replica.index - fitting / 2, 0), count - fitting)
@@ -161,7 +160,8 @@ extension Scene {
           span = Span(span.text.isEmpty ? " " : span.text, span.style.reverse)
         }
       }
-      buffer.put([span], at: Position(x: places.x(index), y: y), maxWidth: room)
+      buffer.put(
+        [span], at: Position(x: places.x(index), y: y), maxWidth: room, ellipsis: glyphs.ellipsis)
     }
   }
 
@@ -194,7 +194,7 @@ extension Scene {
     case .lamps(.reply(let request)):
       // All in the form for which the longest has room.
       let labels = table.replies.map { row in
-        let count = "\(row.tally.have)/\(row.tally.need)"
+        let count = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
         return [
           "REPLY \(row.request) \(count)", "RE \(row.request) \(count)", "RE \(row.request)",
           "RE \(count)",

@@ -21,7 +21,6 @@ extension Scene {
         ellipsis: glyphs.ellipsis)
       if isChosen { markChosen(&buffer, line) }
     }
-    markRows(&buffer, places.list, at: region.x)
     drawMore(&buffer, places.list, from: first, of: model.rules.count)
     buffer.horizontalLine(
       at: Position(x: places.all.x, y: places.detail.y - 1), length: places.all.columns,

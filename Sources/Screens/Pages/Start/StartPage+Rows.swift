@@ -63,8 +63,8 @@ extension Scene {
     [
       Span(name.left(15), Style(.key)),
       Span(
-        (value + (isChanged ? " \(text(glyphs.changed))" : "")).left(16),
-        isChanged ? Style(.changed, .bold) : .plain),
+        (value + (isChanged ? " \(text(glyphs.mark))" : "")).left(16),
+        isChanged ? Style(.notice, .bold) : .plain),
       Span(ascii(explanation), .quiet),
     ]
   }

@@ -101,8 +101,10 @@ extension ViewChangeTelling {
           Span(senders[row].left(widths.sender), Style(.viewChange, .bold).changed(if: isNew)),
           Span(" " + whens[row].left(widths.when)), Span(" " + lows[row].left(widths.low)),
           Span(" " + signers[row].left(widths.signers)),
-          Span(" " + proofs[row].left(widths.proofs)),
-        ], .viewChange(sent.sender, sent.number))
+        ]
+          + scene.colouring(
+            sent.content.prepared.map(\.digest), in: Span(" " + proofs[row].left(widths.proofs))),
+        .viewChange(sent.sender, sent.number))
       for (place, id) in ids.enumerated() {
         let span = cells[row][place]
         line.spans.append(Span(gap))

@@ -60,17 +60,20 @@ extension ViewChangeTelling {
     for (place, row) in derivation.rows.enumerated() {
       let item = ViewChangeItem.number(newView: index, row.sequence)
       let isNew = !earlier.contains(row)
-      let style: Style = row.isWrong ? .fault : Style(.prePrepare, .bold)
+      let style: Style =
+        row.isWrong ? .fault : Style(scene.role(of: row.proposed ?? row.computed?.digest), .bold)
       let room = width - number - 2 - proofWidth - 2 - outcomeWidth - 2
       let because = scene.fitting(room, speaker.reasons(row, derivation))
       lines.append(
         ViewChangeLine(
           [
-            Span("\(row.sequence.number)".right(number) + "  ", .label),
-            Span(proofs[place].left(proofWidth) + "  "),
-            Span(outcomes[place].left(outcomeWidth), style.changed(if: isNew)),
-            Span("  " + because, row.isWrong ? .fault : .plain),
-          ], item))
+            Span("\(row.sequence.number)".right(number) + "  ", .label)
+          ]
+            + scene.colouring(
+              row.proofs.map(\.digest), in: Span(proofs[place].left(proofWidth) + "  ")) + [
+              Span(outcomes[place].left(outcomeWidth), style.changed(if: isNew)),
+              Span("  " + because, row.isWrong ? .fault : .plain),
+            ], item))
       if scene.model.viewChange.opened.contains(item) {
         lines += opened(row, derivation, item, width)
       }

@@ -105,7 +105,6 @@ extension Scene {
       if let item = line.item, item == model.viewChange.item {
         if line.isFirst { markChosen(&buffer, list.row(row).inset(right: 1)) }
       }
-      if line.spans.haveChanged { mark(&buffer, list.x - 1, list.y + row) }
     }
     drawMore(
       &buffer, list.inset(right: 1), from: places.first, of: places.lines.count)

@@ -58,22 +58,22 @@ import Testing
         let slot = replica.log[n]
         let isExecuted = n <= replica.lastExecuted
         let phase = slot?.phase(in: world.settings) ?? .empty
-        let word = isExecuted ? "executed" : phase == .empty ? "no proposal of n 1" : phase.word
+        let word = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.word
         seen.insert(word)
         let pane = picture.lines(of: try #require(stage.pane(of: replica.id, 160, 45)))
         #expect(pane.contains { $0.contains(" \(word) ") }, "\(replica.id): \(word)\n\(lines)")
         if word == "pre-prepared" {
           let have = slot?.matchingPrepares(in: world.settings) ?? 0
-          #expect(pane.contains { $0.contains("\(have) of 2 PREPAREs") })
+          #expect(pane.contains { $0.contains("prepares " + ["○○", "●○"][have]) })
         }
         if word == "prepared" {
           let have = slot?.matchingCommits() ?? 0
-          #expect(pane.contains { $0.contains("\(have) of 3 COMMITs") })
+          #expect(pane.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][have]) })
         }
         #expect(pane.joined().contains("█"))
       }
     }
-    #expect(seen.isSuperset(of: ["no proposal of n 1", "pre-prepared", "prepared", "executed"]))
+    #expect(seen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
   }
 
   @Test func `a crash and a view change are as large`() throws {
@@ -84,19 +84,21 @@ import Testing
     #expect(crashed.contains { $0.contains("CRASHED") } && crashed.joined().contains("█"))
     let changing = stage.picture(83, 22).lines(
       of: try #require(stage.pane(of: ReplicaID(1), 83, 22)))
-    #expect(changing.contains { $0.contains("1 of 3 VIEW-CHANGEs") })
+    #expect(changing.contains { $0.contains("view-changes ●○○") })
     #expect(stage.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
   }
 
   @Test(arguments: [4, 7, 13])
   func `the focused replica is whole at every size and number of replicas`(_ count: Int) throws {
     var stage = try Stage(replicas: count)
-    stage.press(.right, times: 20)
+    stage.press(.step, times: 20)
     stage.press(.character("+"))
     for _ in 0..<count {
       for (columns, rows) in Self.sizes {
         let pane = try #require(stage.pane(of: stage.model.replica, columns, rows))
-        #expect(pane.columns >= 11 && pane.rows >= 7, "\(columns)x\(rows)")
+        #expect(
+          stage.picture(columns, rows).lines(of: pane)[0].contains("\(stage.model.replica) "),
+          "\(columns)x\(rows)")
       }
       stage.press(.tab)
     }
@@ -118,12 +120,13 @@ import Testing
     #expect(!stage.model.isBig && stage.model.notice?.isRefusal == false)
   }
 
-  @Test func `why, next and what is violated are said`() throws {
+  @Test func `the last event and what is awaited are said`() throws {
     var stage = try Moment.changing.stage()
     stage.press(.character("+"), .left, .right)
     for (columns, rows) in Self.sizes {
       let text = stage.picture(columns, rows).text
-      #expect(text.contains(" why ") && text.contains(" next "), "\(columns)x\(rows)")
+      #expect(
+        text.contains("asks for view 1") && text.contains("Waiting for "), "\(columns)x\(rows)")
     }
   }
 

@@ -36,20 +36,15 @@ import Testing
       stage.model.goTo(step: step)
       let (world, scene) = (stage.model.world, Scene(stage.model))
       for replica in world.replicas {
-        for width in [18, 28, 40] {
-          let status = scene.statusLines(replica, width: width).map(\.text).joined(separator: "  ")
-          let window = replica.high.number - replica.low.number
-          let executed = max(replica.lastExecuted.number - replica.low.number, 0)
-          let ticks = status.count { $0 == "▐" }
-          let cells = ticks + status.count { $0 == "·" }
-          #expect(cells >= min(window, 4) && cells <= window, "\(status)")
-          if cells == window { #expect(ticks == executed, "step \(step): \(status)") }
-          #expect((ticks == cells) == (executed == window), "step \(step): \(status)")
-          #expect(
-            status.contains("h \(replica.low.number) ")
-              && status.hasSuffix("\(replica.high.number)")
-              || width < 20, "\(status)")
-        }
+        let status = scene.watermarkLine(replica.id, width: 40).text
+        let window = replica.high.number - replica.low.number
+        let executed = max(replica.lastExecuted.number - replica.low.number, 0)
+        let ticks = status.count { $0 == "▐" }
+        let cells = ticks + status.count { $0 == "·" }
+        #expect(cells >= min(window, 4) && cells <= window, "\(status)")
+        if cells == window { #expect(ticks == executed, "step \(step): \(status)") }
+        #expect((ticks == cells) == (executed == window), "step \(step): \(status)")
+        #expect(status.hasPrefix("watermarks \(replica.low.number)-\(replica.high.number) "))
         // Counted plainly: who has said what of the next checkpoint.
         let above = replica.checkpoints.filter { $0.sequence > replica.low }
         let next = above.map(\.sequence).min()
@@ -60,14 +55,17 @@ import Testing
           ?? said.map { digest in
             said.count { $0 == digest }
           }.max()
-        let foot = scene.foot(replica, 18).text
+        let foot = scene.checkpointLabel(replica.id, width: 28)?.text ?? ""
         if let next, let have {
-          let tally = "\(next.number) \(have)/\(world.settings.needs.stable)"
-          let plain = foot.replacing(#/ [0-9a-f]{4} /#, with: " ")
-          #expect(plain.contains(tally), "step \(step), \(replica.id): \(foot), not \(tally)")
+          let tally =
+            "checkpoint \(next.number) "
+            + (0..<world.settings.needs.stable).map { $0 < have ? "●" : "○" }.joined()
+          #expect(foot.hasPrefix(tally), "step \(step), \(replica.id): \(foot), not \(tally)")
           tallies.insert(tally)
         } else {
-          #expect(!foot.contains("CK"), "step \(step), \(replica.id): \(foot)")
+          #expect(
+            foot.isEmpty || foot == "checkpoint \(replica.low.number) stable ✓",
+            "step \(step), \(replica.id): \(foot)")
         }
       }
     }

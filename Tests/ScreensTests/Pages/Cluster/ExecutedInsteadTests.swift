@@ -37,7 +37,7 @@ import Testing
       }
     }
     #expect(others > 0)
-    #expect(stage.picture(200, 45).text.contains("≠ "))
+    #expect(stage.picture(200, 45).text.contains("now holds "))
     stage.press(.character("Q"), .character("2"), .up)
     #expect(stage.picture(160, 45).text.contains("though it accepts"))
   }

@@ -30,34 +30,25 @@ import Testing
   }
 
   @Test(arguments: PictureTests.sizes)
-  func `a number and each cell of the grid in a pane`(_ columns: Int, _ rows: Int) throws {
-    var stage = try Moment.changing.stage()
+  func `a sequence number and its phase in a card`(_ columns: Int, _ rows: Int) throws {
+    var stage = try Moment.request.stage()
     stage.resize(columns, rows)
-    let buffer = stage.picture(columns, rows)
-    let text = buffer.lines(of: buffer.region)
-    // The heading of each grid, from left to right.
-    let row = try #require(
-      text.firstIndex { line in
-        ["P   C", "P     C", "COMMITs"].contains { line.contains($0) }
-      })
-    let line = Array(text[row])
-    let ends = line.indices.filter { line[$0] == "X" }
-    let ids = stage.model.world.replicas.map(\.id)
-    for (index, end) in ends.enumerated() where index < ids.count {
+    for id in stage.model.world.machines {
       stage.press(.escape, .character("C"))
-      stage.click(Position(x: end, y: row + 1))
+      let card = try #require(stage.pane(of: id, columns, rows))
+      let y =
+        card.y + (try #require(stage.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
+      stage.click(Position(x: card.x + 9, y: y))
       guard case .why(let cell) = stage.model.overlay else {
-        Issue.record("no window for the X of R\(index) at \(columns)x\(rows)")
+        Issue.record("no window for \(id)")
         continue
       }
-      #expect(cell.milestone == .executed && stage.model.replica == ids[index])
-      #expect(stage.model.quorums.sequence == cell.sequence)
+      #expect(
+        cell.milestone == .committed && cell.sequence == SequenceNumber(1)
+          && stage.model.replica == id)
       stage.press(.escape)
-      let start = index == 0 ? 1 : ends[index - 1] + 2
-      let number = try #require((start..<end).first { Array(text[row + 1])[$0].isNumber })
-      stage.click(Position(x: number, y: row + 1))
-      #expect(stage.model.overlay == nil && stage.model.quorums.sequence == cell.sequence)
-      #expect(stage.model.notice?.text.contains("is chosen") == true)
+      stage.click(Position(x: card.x + 1, y: y))
+      #expect(stage.model.overlay == nil && stage.model.notice?.text.contains("is chosen") == true)
       stage.press(.character("Q"))
       #expect(stage.model.shownNumber == cell.sequence)
     }
@@ -92,7 +83,7 @@ import Testing
     let pane = buffer.panes(4)[2]
     let lines = buffer.lines(of: pane)
     let row = try #require(
-      lines.firstIndex { $0.contains("◄P") || $0.contains("◄ P") || $0.contains("◄") })
+      lines.firstIndex { $0.contains("← P") })
     let place = Position(x: pane.x + 8, y: pane.y + row)
     stage.click(place)
     #expect(stage.model.replica == ReplicaID(2) && stage.model.page == .cluster)

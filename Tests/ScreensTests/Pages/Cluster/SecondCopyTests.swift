@@ -64,7 +64,11 @@ import Testing
             log.slots.contains { $0.batch?.requests.contains(request) == true }
           }
           let isKnown = isIn(twin.log) && !isIn(world.replicas[0].log)
-          for waits in scene.waits where isKnown {
+          if isKnown, world.progress().first?.request == request {
+            #expect(scene.awaited[0].contains("R0' has "))
+          }
+          let waits = Narrator(world).reasonsForWaiting
+          if isKnown {
             let parts = waits.split(separator: #/(^|; )(?=(alice|bob)\/\d+: )/#)
             for part in parts where part.hasPrefix("\(request): ") {
               guard
@@ -75,7 +79,7 @@ import Testing
               #expect(part.contains("R0' has "), "step \(step): \(waits)")
             }
           }
-          let isNamed = scene.waits[0].contains("R0' has ")
+          let isNamed = waits.contains("R0' has ")
           if isNamed { told += 1 }
         }
       }

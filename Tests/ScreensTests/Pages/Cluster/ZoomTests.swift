@@ -14,7 +14,7 @@ import Testing
       let text = stage.picture(columns, rows).text
       for other in [0, 2, 3] { #expect(stage.pane(of: ReplicaID(other), columns, rows) == nil) }
       #expect(text.contains("━ R1 ★") && text.contains("timers") && text.contains(#/x +(= )?ab/#))
-      #expect(text.contains(" why ") && text.contains(" next "))
+      #expect(text.contains("accepts the result"))
     }
     let text = stage.picture(160, 45).text
     let replica = stage.model.world.replicas[1]
@@ -43,12 +43,11 @@ import Testing
         for envelope in inFlight {
           let row = lines.first {
             $0.contains("#\(envelope.id) ") && $0.hasPrefix("┃")
-              || $0.hasPrefix("›") && $0.contains("#\(envelope.id) ")
           }
           guard let row else { continue }
           seen.insert(envelope.id)
           #expect(row.contains("\(envelope.from)►\(envelope.to)"))
-          #expect(row.contains(envelope.message.kind.short))
+          #expect(row.contains(envelope.message.kind.rawValue))
           #expect(!envelope.isHeld || row.contains("held"))
         }
         stage.press(.down)

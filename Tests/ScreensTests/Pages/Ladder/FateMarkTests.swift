@@ -28,7 +28,7 @@ import Testing
     var stage = try Stage()
     for line in Self.stories[index] { stage.command(line) }
     // Each by itself.
-    stage.press(.character(";"))
+    stage.press(.character(";"), .character("z"))
     var seen: Set<String> = []
     for step in 1...stage.model.history.end {
       stage.model.goTo(step: step)
@@ -42,7 +42,7 @@ import Testing
         let logged = try #require(line?.end?.text)
         seen.insert(logged)
         // On the ladder, at the end of its path.
-        let sheet = scene.lastRungs(atMost: 400)
+        let sheet = scene.wholeLadder
         let inFlight = Dictionary(stage.model.world.inFlight.map { ($0.id, $0) }) { one, _ in one }
         for rung in sheet.rungs {
           for copy in rung.copies where copy.id == id {

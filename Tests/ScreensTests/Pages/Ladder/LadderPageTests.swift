@@ -82,11 +82,11 @@ import Testing
       for _ in 0..<20 {
         switch storm.below(6) {
         case 0: stage.command("goto \(storm.below(stage.model.history.end))")
-        case 1: stage.press(.left, times: 3)
+        case 1: stage.press(.stepBack, times: 3)
         case 2: stage.press(.up, times: 7)
         case 3: stage.press(.character("n"))
         case 4: stage.press(.character("o"))
-        default: stage.press(.right, times: 4)
+        default: stage.press(.step, times: 4)
         }
         compare(stage.model, LadderStorm.facts(of: stage.model.history), seed)
         #expect(
@@ -205,9 +205,9 @@ import Testing
     }
     stage.press(.down, times: 40)
     #expect(stage.model.ladder.selected == nil)
-    stage.press(.right, times: 5)
+    stage.press(.step, times: 5)
     let newest = stage.model.seenOnLadder(5).last?.rung
-    let last = Scene(stage.model).lastRungs(atMost: 5).rungs.last
+    let last = Scene(stage.model).wholeLadder.rungs.last
     #expect(newest?.place == last?.place && newest != nil)
   }
 

@@ -10,7 +10,7 @@ import Testing
   /// A request on bad links: messages are lost, held, doubled, delayed, refused, and overtake each other.
   static func troubled() throws -> Stage {
     var stage = try Stage()
-    stage.press(.right, times: 6)
+    stage.press(.step, times: 6)
     stage.command("delay R0>R3 120ms")
     stage.command("hold R1>R2")
     stage.command("cut R3>R1")
@@ -57,7 +57,7 @@ import Testing
 
   @Test func `thirteen replicas, on a small screens`() throws {
     var stage = try Stage(replicas: 13)
-    stage.press(.right, times: 40)
+    stage.press(.step, times: 40)
     stage.press(.character("L"))
     try expectGolden(stage.picture(80, 24), "ladder-13-80x24")
     try expectGolden(stage.picture(64, 20), "ladder-13-64x20")

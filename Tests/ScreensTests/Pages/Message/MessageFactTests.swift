@@ -85,7 +85,8 @@ extension MessagePageTests {
       for columns in stride(from: 60, through: 200, by: 35) {
         for rows in stride(from: 18, through: 60, by: 9) {
           let text = stage.picture(columns, rows).text
-          #expect(text.contains(kind.rawValue) && text.contains(" why "), "\(columns)x\(rows)")
+          #expect(
+            text.contains(kind.rawValue) && text.contains(#/[Ww]aiting/#), "\(columns)x\(rows)")
         }
       }
     }

@@ -17,7 +17,7 @@ extension QuorumsPageTests {
     #expect(last == SequenceNumber(3) && stage.shows(" n3 "))
     stage.press(.up)
     #expect(stage.model.shownNumber == SequenceNumber(2) && stage.shows("append x b"))
-    stage.press(.left, times: 8)
+    stage.press(.stepBack, times: 8)
     #expect(stage.model.shownNumber == SequenceNumber(2))
     stage.press(.end)
     stage.press(.up, .up)
@@ -75,7 +75,7 @@ extension QuorumsPageTests {
     let step = stage.model.history.step
     stage.press(.left)
     #expect(stage.model.history.step == step - 1)
-    stage.press(.pageDown)
+    stage.press(.right)
     #expect(stage.model.history.step == step && stage.model.page == .quorums)
     stage.press(.escape)
     #expect(stage.model.page == .cluster)

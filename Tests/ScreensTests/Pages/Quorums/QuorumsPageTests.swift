@@ -15,7 +15,7 @@ import Testing
     func stage() throws -> Stage {
       var stage = try Stage()
       switch self {
-      case .fresh: stage.press(.right, times: 6)
+      case .fresh: stage.press(.step, times: 6)
       case .equivocation:
         stage = try Stage(lesson: Demo.equivocation.lesson)
         stage.press(.character(" "), times: 3)
@@ -79,7 +79,9 @@ import Testing
           : slot?.matchingCommits() ?? 0
         #expect(tally.have == held)
         let told = view.tally(kind.message, index)
-        #expect(told?.hasPrefix("\(held) of \(tally.need)") == true, "\(kind): \(told ?? "-")")
+        #expect(
+          told?.hasPrefix("\(min(held, tally.need)) of \(tally.need)") == true,
+          "\(kind): \(told ?? "-")")
       }
     }
     #expect(seen >= 4 * 8)
@@ -217,7 +219,7 @@ import Testing
     }
     #expect(sent == 29)
     #expect(stage.shows("spent alice/1 29: 1 RQ 3 PP 9 P 12 C 4 RE"))
-    stage.press(.left, times: 40)
+    stage.press(.stepBack, times: 40)
     #expect(stage.shows("spent a request costs 29 messages without a fault"))
     stage.press(.end, .character("k"))
     #expect(stage.picture(120, 60).text.contains("Messages spent"))

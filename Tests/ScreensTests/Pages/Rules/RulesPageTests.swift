@@ -63,7 +63,7 @@ import Testing
 
   @Test func `in the past it opens a branch`() throws {
     var stage = try Moment.request.stage()
-    stage.press(.left, times: 3)
+    stage.press(.stepBack, times: 3)
     stage.select(.oneVote)
     stage.press(.enter)
     #expect(stage.shows("the old future is kept: o"))
@@ -79,7 +79,7 @@ import Testing
     stage.select(fixed)
     #expect(stage.shows("always \(fixed.name)") && stage.shows("It cannot be off"))
     stage.press(.enter)
-    #expect(stage.model.world.settings.rulesOff.isEmpty && stage.shows("note"))
+    #expect(stage.model.world.settings.rulesOff.isEmpty && stage.showsNotice)
   }
 
   @Test

@@ -55,7 +55,7 @@ import Testing
     #expect(stage.model.branchChoice == present)
     let step = stage.model.history.step
     stage.press(.enter)
-    #expect(stage.model.history.step == step && stage.shows("note"))
+    #expect(stage.model.history.step == step && stage.showsNotice)
     var seen: Set<Int> = []
     for _ in stage.model.history.branches { stage.press(.up) }
     for _ in stage.model.history.branches {
@@ -103,12 +103,12 @@ import Testing
 
   @Test func `more branches than rows: the chosen one is always seen`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 12)
+    stage.press(.step, times: 12)
     for number in 0..<30 {
       stage.press(.home, .home)
-      stage.press(.right, times: 1 + number % 4)
+      stage.press(.step, times: 1 + number % 4)
       stage.command("delay R0>R1 \(number + 1)ms")
-      stage.press(.right, times: 4)
+      stage.press(.step, times: 4)
     }
     try #require(stage.model.history.branches.count == 31, "\(stage.text)")
     stage.press(.character("T"))
@@ -129,12 +129,12 @@ import Testing
   func `deep in a tree every name can be read, and a short one leaves the heading its room`() throws
   {
     var stage = try Stage()
-    stage.press(.right, times: 12)
+    stage.press(.step, times: 12)
     #expect(stage.onTree(60, 18).contains("  branch 0"))
     for number in 1...30 {
       stage.press(.left)
       stage.command("delay R0>R1 \(number)ms")
-      stage.press(.right, times: 3)
+      stage.press(.step, times: 3)
     }
     try #require(stage.model.history.branches.count == 31)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
@@ -174,18 +174,18 @@ extension Stage {
     var stage = try Stage()
     stage.command("crash R2")
     stage.command("request bob append x b")
-    stage.press(.right, times: 70)
+    stage.press(.step, times: 70)
     stage.press(.home, .home)
-    stage.press(.right, times: 20)
+    stage.press(.step, times: 20)
     stage.command("restart R2")
-    stage.press(.right, times: 90)
-    stage.press(.left, times: 40)
+    stage.press(.step, times: 90)
+    stage.press(.stepBack, times: 40)
     stage.command("crash R0")
-    stage.press(.right, times: 60)
+    stage.press(.step, times: 60)
     stage.press(.home, .home)
-    stage.press(.right, times: 6)
+    stage.press(.step, times: 6)
     stage.command("silence R1")
-    stage.press(.right, times: 30)
+    stage.press(.step, times: 30)
     stage.press(.character("T"))
     return stage
   }

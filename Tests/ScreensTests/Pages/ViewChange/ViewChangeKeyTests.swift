@@ -74,7 +74,7 @@ extension ViewChangePageTests {
   func `the keys of a presenter's remote step and lead back; nothing traps at any size`() throws {
     for replicas in [4, 7, 13] {
       var stage = try Stage(replicas: replicas)
-      stage.press(.right, times: 15)
+      stage.press(.step, times: 15)
       stage.command("crash R0")
       stage.command("request bob append x b")
       stage.press(.character("V"))
@@ -86,7 +86,7 @@ extension ViewChangePageTests {
             stage.resize(columns, rows)
             let text = stage.picture(columns, rows).text
             #expect(text.contains("VIEW CHANGE "), "n = \(replicas), \(columns)x\(rows)")
-            #expect(text.contains(" why "), "n = \(replicas), \(columns)x\(rows)")
+            #expect(text.contains("Time passes."), "n = \(replicas), \(columns)x\(rows)")
           }
         }
       }

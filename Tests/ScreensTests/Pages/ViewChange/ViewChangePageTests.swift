@@ -26,7 +26,7 @@ import Testing
   /// A cluster of seven whose first primary crashes.
   static func seven(until condition: String) throws -> Stage {
     var stage = try Stage(replicas: 7)
-    stage.press(.right, times: 20)
+    stage.press(.step, times: 20)
     stage.command("crash R0")
     stage.command("request bob append x b")
     stage.command("run until \(condition)")
@@ -56,7 +56,7 @@ import Testing
 
   @Test func `a new primary that lies is refused, with the rule and its values`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 30)
+    stage.press(.step, times: 30)
     stage.command("misbehave R1 omit-in-new-view")
     stage.command("crash R0")
     stage.command("request bob append x b")
@@ -87,7 +87,7 @@ import Testing
   @Test
   func `of thirteen replicas each has its column, and a name stays beside its word`() throws {
     var stage = try Stage(replicas: 13)
-    stage.press(.right, times: 20)
+    stage.press(.step, times: 20)
     stage.command("crash R0")
     stage.command("request bob append x b")
     stage.command("run until R3 changing 1")
@@ -117,7 +117,7 @@ import Testing
   @Test
   func `the different VIEW-CHANGEs of one liar are rows of their own, each where it went`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 30)
+    stage.press(.step, times: 30)
     stage.command("misbehave R3 two-faced to R0")
     stage.command("fire R3 view-change")
     stage.command("fire R2 view-change")
@@ -141,7 +141,7 @@ import Testing
   @Test
   func `where nobody has asked the page tells what would make somebody ask, and when`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 8)
+    stage.press(.step, times: 8)
     stage.press(.character("V"))
     for (columns, rows) in [(60, 18), (80, 24), (160, 45)] {
       let text = stage.picture(columns, rows).text
@@ -205,7 +205,7 @@ import Testing
 
   @Test func `a message too few, and who is missing`() throws {
     var stage = try Stage()
-    stage.press(.right, times: 10)
+    stage.press(.step, times: 10)
     stage.command("crash R0")
     stage.command("cut R3>*")
     stage.command("fire R1 view-change")

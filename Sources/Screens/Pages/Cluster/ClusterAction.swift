@@ -3,15 +3,24 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What a click in the pane of a replica does.
+/// What keys and clicks do on the Cluster tab.
 enum ClusterAction: PageAction {
-  /// On the row of a number in its grid.
+  /// Swaps the network and the diagram below the cards.
+  case swapPicture
+  /// On a sequence number in a card.
   case number(ReplicaID, SequenceNumber)
   /// On a line of its log, which tells of that message.
   case logLine(ReplicaID, message: Int)
 
   func perform(on model: inout Model) -> Response {
     switch self {
+    case .swapPicture where model.hasRoomForPictures && !model.hasRoomForBothPictures:
+      model.prefersDiagram.toggle()
+    case .swapPicture:
+      model.notice = Notice(
+        refusal: model.hasRoomForPictures
+          ? "both pictures are shown"
+          : "there is no room for a picture; N shows the network, D the diagram")
     case .number(let id, let n): model.chooseNumber(n, at: id)
     case .logLine(let id, let number): model.chooseLogLine(of: id, number)
     }
@@ -19,37 +28,21 @@ enum ClusterAction: PageAction {
   }
 }
 
-/// What can be clicked inside the pane of a replica: a number, a cell of its grid, a line of its log.
+/// What can be clicked inside a card: a sequence number, its phase, a line of the log.
 extension Scene {
-  func paneTarget(at position: Position, _ region: Region, _ replica: Replica) -> Target {
-    let parts = paneParts(region.inset(by: 1), replica)
-    let numbers = gridNumbers(replica, rows: parts.grid.rows - 1)
-    let row = position.y - parts.grid.y - 1
-    if parts.grid.contains(position), numbers.indices.contains(row) {
-      let n = SequenceNumber(numbers[row])
-      let columns = Columns(width: parts.grid.columns)
-      guard let milestone = columns.milestone(at: position.x - parts.grid.x),
-        world.askedNumbers(at: replica.id).contains(n.number)
-      else { return .action(.onPage(ClusterAction.number(replica.id, n))) }
-      return .why(replica.id, WhyCell(n, milestone))
+  func target(at position: Position, in card: Card) -> Target {
+    let row: Int = position.y - card.sequences.y
+    if card.sequences.contains(position), row < card.lines.count, let n = card.lines[row].sequence {
+      guard position.x > card.sequences.x + "\(n.number)".columns, world.supports(.inspection),
+        world.askedNumbers(at: card.id).contains(n.number)
+      else { return .action(.onPage(ClusterAction.number(card.id, n))) }
+      return .why(card.id, WhyCell(n, at: card.id, in: world))
     }
-    let line = position.y - parts.log.y
-    let lines = seenOfLog(of: .replica(replica.id), parts.log).lines
-    if parts.log.contains(position), lines.indices.contains(line), let id = lines[line].message {
-      return .action(.onPage(ClusterAction.logLine(replica.id, message: id)))
-    }
-    return .replica(replica.id)
-  }
-}
-
-extension Scene.Columns {
-  /// What the column at a place tells of; nil for the number and its digest.
-  func milestone(at x: Int) -> Milestone? {
-    let first = number + digest + requests + gap.columns
-    if x < first { return nil }
-    if x < first + proposal { return .prePrepared }
-    if x < first + proposal + tally { return .prepared }
-    return x < first + proposal + 2 * tally ? .committed : .executed
+    guard card.log.contains(position),
+      let id = seenOfLog(of: .replica(card.id), card.log).lines.dropFirst(position.y - card.log.y)
+        .first?.message
+    else { return .replica(card.id) }
+    return .action(.onPage(ClusterAction.logLine(card.id, message: id)))
   }
 }
 

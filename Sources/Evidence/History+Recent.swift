@@ -1,0 +1,26 @@
+package import PBFT
+package import Simulation
+
+/// Searches through the events that a history has at hand.
+extension History {
+  /// The index in ``recent`` of the last event at a node, or the last command, before an index.
+  package func recentEvent(at node: Principal, before end: Int) -> Int? {
+    recent[..<end].lastIndex { event in
+      guard let cause = event.first?.kind else { return false }
+      return if case .command = cause { true } else { cause.place == node }
+    }
+  }
+
+  /// The numbers of the messages that were sent in answer to a STATUS.
+  package var answersToStatus: Set<Int> {
+    var answers: Set<Int> = []
+    for event in recent where event.count > 1 {
+      guard case .receive(_, .status, _, _, _) = event[0].kind.ofEither else { continue }
+      for case .send(let id, let message, _, _, _) in event.map(\.kind)
+      where message.kind != .status {
+        answers.insert(id)
+      }
+    }
+    return answers
+  }
+}

@@ -1,0 +1,49 @@
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The sentences about the last event, the next event and what is awaited; each list has its longest first.
+extension Scene {
+  var lastEvent: [String] {
+    // While time runs through housekeeping, the sentence stays on the last event that mattered.
+    let step: Int =
+      model.isRunning ? min(model.motion?.firstStep ?? world.step, world.step) : world.step
+    if case .skipped(let command) = model.history.deed(after: step - 1) {
+      return ["`\(command.text)` was skipped: it no longer applies."]
+    }
+    guard step > 0 else {
+      return [hinting("Nothing has happened yet; ", .begin), "Nothing has happened yet."]
+    }
+    return Narrator(world).sentences(model.history.happenings(of: step))
+  }
+
+  /// Found by letting the next event happen in a copy of the simulation.
+  var nextEvent: [String] {
+    var command: Command = .step
+    switch model.history.nextDeed {
+    case .wait: return ["Time passes."]
+    case .skipped(let command): return ["`\(command.text)` is skipped: it no longer applies."]
+    case .command(let given): command = given
+    case .steps: break
+    case nil: if world.next == nil { return [hinting("nothing by itself: ", idleHint)] }
+    }
+    var future: World = world
+    guard let event = try? future.perform(command) else { return ["nothing"] }
+    return Narrator(future).sentences(event).map { "\(time(future.now)) s  \($0)" }
+  }
+
+  var awaited: [String] {
+    let things: [String] = Narrator(world).awaited
+    guard things.isEmpty else { return things.map { "Waiting for \($0)" } }
+    let idle: String = "No client is waiting"
+    return model.lesson == nil ? [hinting(idle + "; ", .request), idle] : [idle]
+  }
+
+  private var idleHint: Hint { model.lesson?.isOver == false ? .nextStop : .requestOrCommand }
+
+  /// A sentence with a hint, which names the user's own keys.
+  private func hinting(_ text: String, _ hint: Hint) -> String {
+    let whole: String = text + ascii(model.hint(hint))
+    return model.isSpoken ? whole : model.keys.translated(whole)
+  }
+}

@@ -1,0 +1,109 @@
+internal import Cells
+internal import PBFT
+
+/// Where the nodes and links of the network are.
+///
+/// A few replicas form a ring with all their links. Otherwise one replica is the hub, with a lane to each other node.
+struct NetworkLayout {
+  struct Node {
+    let name: Principal
+    let region: Region
+  }
+
+  struct Edge {
+    let pair: NodePair
+    /// From the first node of the pair to the second.
+    let segment: Segment
+  }
+
+  private(set) var nodes: [Node] = []
+  private(set) var links: [Edge] = []
+  /// The replica whose traffic alone is shown; nil in a ring.
+  private(set) var hub: ReplicaID?
+
+  /// The corners of a ring, clockwise, in percent of the width and height.
+  private static let rings: [Int: [(x: Int, y: Int)]] = [
+    3: [(0, 0), (100, 50), (0, 100)],
+    4: [(0, 0), (100, 0), (100, 100), (0, 100)],
+    5: [(0, 18), (58, 0), (100, 50), (58, 100), (0, 82)],
+    6: [(0, 22), (50, 0), (100, 22), (100, 78), (50, 100), (0, 78)],
+  ]
+  private static let clientWidth: Int = 9
+
+  init(_ region: Region, replicas: [ReplicaID], clients: [ClientID], hub: ReplicaID) {
+    let least: Size =
+      replicas.count <= 4 ? Size(columns: 60, rows: 9) : Size(columns: 110, rows: 24)
+    if let ring = Self.rings[replicas.count], region.columns >= least.columns,
+      region.rows >= least.rows,
+      clients.count <= region.rows / 3
+    {
+      placeRing(ring, in: region, replicas, clients)
+    } else {
+      placeLanes(
+        in: region, hub,
+        replicas.filter { $0 != hub }.map(Principal.replica) + clients.map(Principal.client))
+    }
+  }
+
+  private mutating func placeRing(
+    _ ring: [(x: Int, y: Int)], in region: Region, _ replicas: [ReplicaID], _ clients: [ClientID]
+  ) {
+    let area: Region = region.inset(left: max(Self.clientWidth, region.columns / 7))
+    let size: Size = Size(
+      columns: region.columns >= 76 && replicas.count <= 4 ? 22 : 18,
+      rows: region.rows >= 20 ? 5 : region.rows >= 13 ? 4 : 3)
+    nodes = zip(replicas, ring).map { id, corner in
+      let origin: Position = area.origin.moved(
+        right: (area.columns - size.columns) * corner.x / 100,
+        down: (area.rows - size.rows) * corner.y / 100)
+      return Node(name: .replica(id), region: Region(origin: origin, size: size))
+    }
+    let top: Int = region.y + region.rows / 2 - clients.count + 1
+    for (index, id) in clients.enumerated() {
+      nodes.append(
+        Node(
+          name: .client(id),
+          region: Region(x: region.x, y: top + 2 * index, columns: Self.clientWidth, rows: 1)))
+    }
+    // The links between replicas come first.
+    for (index, other) in nodes.enumerated() {
+      for one in nodes.prefix(min(index, replicas.count)) {
+        let ends: [Position] = [one, other].map {
+          $0.region.centred(Size(columns: 1, rows: 1)).origin
+        }
+        guard
+          let segment = Segment(from: ends[0], to: ends[1]).between(one.region, and: other.region)
+        else { continue }
+        links.append(Edge(pair: NodePair(one.name, other.name), segment: segment))
+      }
+    }
+  }
+
+  private mutating func placeLanes(in region: Region, _ id: ReplicaID, _ others: [Principal]) {
+    hub = id
+    guard region.rows > 0, !others.isEmpty else { return }
+    let sides: Int = others.count > region.rows ? 2 : 1
+    let perSide: Int = min((others.count + sides - 1) / sides, region.rows)
+    let pitch: Int = min(region.rows / perSide, 3)
+    let area: Region = region.centred(Size(columns: region.columns, rows: max(perSide * pitch, 5)))
+    let size: Size = Size(columns: region.columns >= 60 * sides ? 18 : 8, rows: area.rows)
+    let centre: Region = sides == 1 ? Region(origin: area.origin, size: size) : area.centred(size)
+    let width: Int = (region.columns - centre.columns) / sides >= 44 ? 22 : Self.clientWidth
+    nodes = [Node(name: .replica(id), region: centre)]
+    for (index, name) in others.prefix(sides * perSide).enumerated() {
+      let y: Int = area.y + index % perSide * pitch + pitch / 2
+      let isLeft: Bool = sides == 2 && index < perSide
+      let place: Region = Region(
+        x: isLeft ? area.x : area.endX - width, y: y, columns: width, rows: 1)
+      let near: Position = Position(x: isLeft ? centre.x - 1 : centre.endX, y: y)
+      let far: Position = Position(x: isLeft ? place.endX : place.x - 2, y: y)
+      let pair: NodePair = NodePair(.replica(id), name)
+      nodes.append(Node(name: name, region: place))
+      links.append(
+        Edge(
+          pair: pair,
+          segment: pair.first == name ? Segment(from: far, to: near) : Segment(from: near, to: far))
+      )
+    }
+  }
+}

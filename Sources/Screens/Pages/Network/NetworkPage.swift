@@ -1,0 +1,159 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Draws the network, and finds what a click means.
+extension Scene {
+  func networkPart(_ name: String, _ region: Region) -> PicturePart {
+    PicturePart(name, region, click: { $0.networkTarget(at: $1, region) }) { buffer in
+      let picture: NetworkPicture = networkPicture(region)
+      for edge in shownLinks(picture) {
+        drawLink(&buffer, edge, picture.faults[edge.pair]?.condition)
+      }
+      let n: SequenceNumber = discussedSequence
+      for node in picture.layout.nodes { drawNode(&buffer, node, n) }
+      for label in picture.labels { buffer.put(label.spans, at: label.region.origin) }
+      drawCaption(&buffer, region.split(bottom: 1).bottom.inset(horizontally: 1), picture, n)
+    }
+  }
+
+  /// The links in the order of drawing; in a ring a client's link is drawn only when it matters.
+  private func shownLinks(_ picture: NetworkPicture) -> [NetworkLayout.Edge] {
+    let shown: [NetworkLayout.Edge] = picture.layout.links.filter { edge in
+      guard picture.layout.hub == nil, picture.hasClient(edge.pair),
+        case .replica(let id) = edge.pair.first
+      else { return true }
+      return world.leads(id) || edge.pair == model.link || picture.showsFault(of: edge.pair)
+        || picture.labels.contains { $0.pair == edge.pair }
+    }
+    func rank(_ edge: NetworkLayout.Edge) -> Int {
+      edge.pair == model.link ? 2 : picture.faults[edge.pair] == nil ? 0 : 1
+    }
+    return shown.sorted { rank($0) < rank($1) }
+  }
+
+  /// Dotted if it works, dashed if it is slow, with gaps if it loses messages, and two stubs if it is cut.
+  private func drawLink(
+    _ buffer: inout CellBuffer, _ edge: NetworkLayout.Edge, _ condition: LinkCondition?
+  ) {
+    let isChosen: Bool = edge.pair == model.link
+    let (pattern, parts): (Segment.Pattern, [ClosedRange<Double>]) =
+      switch condition?.kind {
+      case nil: (isChosen ? .solid : .dotted, [0...1])
+      case .slow, .duplicating, .held: (.dashed, [0...1])
+      case .lossy: (.solid, [0...0.1, 0.22...0.32, 0.45...0.55, 0.68...0.78, 0.9...1])
+      case .cut: (.solid, [0...0.3, 0.7...1])
+      case .partitioned: (.dotted, [0...0.2, 0.8...1])
+      }
+    let style: Style = isChosen ? Style(.focus) : condition.map(style) ?? Style(.frame)
+    for part in parts {
+      buffer.draw(edge.segment, part: part, pattern, style: style, isASCII: glyphs.isASCII)
+    }
+  }
+
+  private func drawNode(_ buffer: inout CellBuffer, _ node: NetworkLayout.Node, _ n: SequenceNumber)
+  {
+    let region: Region = node.region
+    buffer.fill(region)
+    switch node.name {
+    case .client(let id):
+      let client: Client = world.clients[id.index]
+      let name: Span = Span("\(id) ", Style(.client, .bold))
+      let state: Span =
+        client.outstanding != nil
+        ? voteLabel(world.replyVotes(at: client), width: region.columns - name.columns)
+        : client.accepted == nil ? "" : Span(text(glyphs.done), .done)
+      put(&buffer, [fitting(region.columns, [[name, state], [name]])], in: region)
+    case .replica(let id) where region.rows < 3:
+      let name: Span = nameplate(id, width: world.isCrashed(id) ? region.columns : 5)
+      let start: [Span] = [name, Span("".left(6 - name.columns))]
+      let states: [[Span]] =
+        world.isCrashed(id)
+        ? [] : [phaseLine(n, at: id, width: 16), [badge(world.progress(of: n, at: id))]]
+      put(&buffer, [fitting(region.columns, states.map { start + $0 } + [[name]])], in: region)
+    case .replica(let id):
+      let width: Int = region.columns - 2
+      let timer: Span = timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
+      // A low box shows a running timer in its lower edge, unless its view is changing.
+      let timed: [[Span]] =
+        region.rows < 5 && !timer.text.isEmpty && world.summary(of: id).isActive
+        ? [["timer ", timer]] : []
+      drawReplicaFrame(
+        &buffer, region, id, foot: fitting(width, timed + [[viewLabel(id, width: width)], []])
+      ) { buffer, inside in
+        let number: Span = Span("seq \(n.number) ")
+        let phase: [Span] = phaseLine(n, at: id, width: width - (width >= 20 ? number.columns : 0))
+
+        let lines: [[Span]] = [
+          fitting(width, [[number] + phase, phase, [badge(world.progress(of: n, at: id))]]),
+          [quorumLabel(n, at: id, width: width)],
+          timer.text.isEmpty || region.rows < 5 ? [] : ["timer ", timer],
+        ]
+        put(&buffer, lines.filter { (1...width).contains($0.columns) }, in: inside)
+      }
+    }
+  }
+
+  /// What is selected and which keys act on it; at the right, how many messages have no label.
+  private func drawCaption(
+    _ buffer: inout CellBuffer, _ row: Region, _ picture: NetworkPicture, _ n: SequenceNumber
+  ) {
+    guard row.rows > 0 else { return }
+    let more: [Span] =
+      picture.unlabelled > 0 ? [Span("  +\(picture.unlabelled) more in flight", .quiet)] : []
+    buffer.put(more, endingAt: row.endX, y: row.y)
+    var subjects: [String] = picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
+    var keys: [(Action, String)] =
+      model.page != .network
+      ? model.hasRoomForBothPictures || model.page != .cluster
+        ? [] : [(.onPage(ClusterAction.swapPicture), "diagram")]
+      : (subjects.isEmpty ? [] : [(.nextPane, "next replica")]) + [
+        (.down, "select a message"), (.onPage(NetworkAction.moveLink(1)), "select a link"),
+      ]
+    if let pair = model.link {
+      subjects = ["Link between \(pair.first) and \(pair.second)"]
+      keys = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
+    } else if let chosen = selectedMessage {
+      subjects = [
+        description(chosen), "#\(chosen.id) from \(chosen.from) to \(chosen.to)", "#\(chosen.id)",
+      ]
+      keys = [
+        (.inspect, "inspect"), (.deliver, "deliver"), (.drop, "drop"),
+        (.hold, chosen.isHeld ? "release" : "hold"),
+      ]
+    } else if !net.groups.isEmpty {
+      subjects = [net.sentences[0]] + subjects
+    }
+    let starts: [[Span]] = subjects.isEmpty ? [[]] : subjects.map { [Span($0 + "   ")] }
+    let lines: [[Span]] = (0...keys.count).reversed().flatMap { count in
+      starts.map { $0 + keyHints(keys.prefix(count)) }
+    }
+    put(&buffer, [fitting(row.columns - more.columns, lines)], in: row.inset(right: more.columns))
+  }
+
+  /// A message in flight, in words.
+  func description(_ envelope: Envelope) -> String {
+    let arrival: String = envelope.due.map { "arrives at \(time($0)) s" } ?? "is held"
+    let name: String = Narrator(world).name(envelope.message, sentBy: envelope.from)
+    return
+      "#\(envelope.id) \(name) from \(envelope.link.ends.from) to \(envelope.link.ends.to) \(arrival)"
+  }
+
+  private func networkTarget(at position: Position, _ region: Region) -> Target? {
+    let picture: NetworkPicture = networkPicture(region)
+    if let label = picture.labels.first(where: { $0.region.contains(position) }) {
+      // Another click goes on to the next message of a group.
+      let ids: [Int] = label.messages.map(\.id).sorted()
+      return (ids.first { $0 > selectedMessage?.id ?? 0 } ?? ids.first).map(Target.message)
+        ?? .action(.onPage(NetworkAction.chooseLink(label.pair)))
+    }
+    if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {
+      return if case .replica(let id) = node.name { .replica(id) } else { nil }
+    }
+    return shownLinks(picture).last { $0.segment.passes(position) }.map {
+      .action(.onPage(NetworkAction.chooseLink($0.pair)))
+    }
+  }
+}

@@ -1,0 +1,186 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The network at one instant, with a place for every label; no label covers another, or a node.
+struct NetworkPicture {
+  struct Label {
+    let region: Region
+    let spans: [Span]
+    let pair: NodePair
+    /// The messages that it stands for; none if it names a fault of the link.
+    let messages: [Envelope]
+  }
+
+  let region: Region
+  let layout: NetworkLayout
+  /// The gravest fault of each faulty link, with its direction if it has only one.
+  var faults: [NodePair: (condition: LinkCondition, only: Link?)] = [:]
+  private(set) var labels: [Label] = []
+  /// The messages in flight that have no label.
+  var unlabelled: Int = 0
+  private var taken: Occupancy
+
+  init(_ region: Region, _ layout: NetworkLayout) {
+    (self.region, self.layout) = (region, layout)
+    taken = Occupancy(region, obstacles: layout.nodes.map(\.region))
+  }
+
+  /// Adds the first of several texts that has room over a cell, or a row beside it; false if none has.
+  ///
+  /// `lead` is the share of the text that should lie left of the cell.
+  mutating func add(
+    _ texts: [[Span]], at cell: Position, lead: Double, _ pair: NodePair, _ messages: [Envelope]
+  ) -> Bool {
+    // The row beside a lane may be another lane.
+    let rows: [Int] =
+      layout.hub == nil ? [0, 1, -1] : region.rows >= 2 * layout.links.count ? [0, -1] : [0]
+    for spans in texts {
+      guard let place = taken.claim(width: spans.columns, over: cell, lead: lead, rows: rows) else {
+        continue
+      }
+      labels.append(Label(region: place, spans: spans, pair: pair, messages: messages))
+      return true
+    }
+    return false
+  }
+}
+
+extension Scene {
+  /// The last row of `region` is left for the caption.
+  func networkLayout(_ region: Region) -> NetworkLayout {
+    var hub: ReplicaID = model.replica
+    // The selected message is always on the screen.
+    if let chosen = selectedMessage, ![chosen.from, chosen.to].contains(.replica(hub)),
+      case .replica(let id) = min(chosen.from, chosen.to)
+    {
+      hub = id
+    }
+    return NetworkLayout(
+      region.inset(left: 1, right: 1, bottom: 1), replicas: world.machines,
+      clients: world.clients.map(\.id), hub: hub)
+  }
+
+  var selectedMessage: Envelope? { model.focus == .messages ? model.selected : nil }
+
+  func networkPicture(_ region: Region) -> NetworkPicture {
+    var picture: NetworkPicture = NetworkPicture(
+      region.inset(left: 1, right: 1, bottom: 1), networkLayout(region))
+    for condition in linkConditions.reversed() {
+      let links: [NodePair: [Link]] = Dictionary(grouping: condition.links) {
+        NodePair($0.from, $0.to)
+      }
+      for edge in picture.layout.links {
+        guard let own = links[edge.pair] else { continue }
+        picture.faults[edge.pair] = (condition, own.count == 1 ? own[0] : nil)
+      }
+    }
+    addMessages(to: &picture)
+    for edge in picture.layout.links where picture.showsFault(of: edge.pair) {
+      guard let (condition, only) = picture.faults[edge.pair] else { continue }
+      let mark: String = condition.kind >= .cut ? text(glyphs.refused) + " " : ""
+      let texts: [String] =
+        (only.map { ["\(condition.text) to \($0.to)"] } ?? []) + [condition.text, condition.word]
+      _ = [0.5, 0.25, 0.75, 0, 1].contains { fraction in
+        picture.add(
+          texts.map { [Span(mark + $0, style(condition))] }, at: edge.segment.cell(at: fraction),
+          lead: 0.5, edge.pair, [])
+      }
+    }
+    return picture
+  }
+
+  /// The messages in flight at the instant on the screen, the selected one first.
+  private var travelling: [Envelope] {
+    let gone: [Envelope] = (model.glide?.inFlight ?? []).filter { old in
+      !inFlight.contains { $0.id == old.id }
+    }
+    let all: [Envelope] =
+      model.glide == nil
+      ? inFlight : (gone + inFlight).filter { $0.sent <= now && $0.due ?? now >= now }
+    guard let chosen = selectedMessage?.id else { return all }
+    return all.filter { $0.id == chosen } + all.filter { $0.id != chosen }
+  }
+
+  /// How much of its link a message has behind it; a held one waits near its sender.
+  func travelled(_ envelope: Envelope) -> Double {
+    envelope.due.map { now.fraction(from: envelope.sent, to: $0) } ?? 0.2
+  }
+
+  private func addMessages(to picture: inout NetworkPicture) {
+    var groups: [(messages: [Envelope], cell: Position, way: Segment)] = []
+    let segments: [NodePair: Segment] = Dictionary(
+      uniqueKeysWithValues: picture.layout.links.map { ($0.pair, $0.segment) })
+    for envelope in travelling {
+      guard let segment = segments[NodePair(envelope.from, envelope.to)] else {
+        picture.unlabelled += 1
+        continue
+      }
+      let way: Segment =
+        envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
+      let cell: Position = way.cell(at: travelled(envelope))
+      // Messages that are too close for a label each share one.
+      let near: Int? = groups.firstIndex {
+        $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
+      }
+      if let near {
+        groups[near].messages.append(envelope)
+      } else {
+        groups.append(([envelope], cell, way))
+      }
+    }
+    for (messages, cell, way) in groups {
+      let first: Envelope = messages[0]
+      let width: Int = way.end.x - way.start.x
+      let isLevel: Bool = abs(width) > 3 * abs(way.end.y - way.start.y)
+      let arrow: Unicode.Scalar =
+        isLevel
+        ? width > 0 ? glyphs.arrowRight : glyphs.arrowLeft
+        : way.end.y > way.start.y ? glyphs.arrowDown : glyphs.arrowUp
+      let lead: Double = !isLevel ? 0.5 : width > 0 ? travelled(first) : 1 - travelled(first)
+      let texts: [[Span]] = messageLabels(
+        messages, arrow: arrow, namesRecipient: picture.layout.hub == nil)
+      if !picture.add(texts, at: cell, lead: lead, NodePair(first.from, first.to), messages) {
+        picture.unlabelled += messages.count
+      }
+    }
+  }
+
+  /// `PREPARE A to R2►`, or `PREPARE A +2 more►` for a group; the longest first.
+  private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesRecipient: Bool)
+    -> [[Span]]
+  {
+    let first: Envelope = messages[0]
+    let style: Style =
+      first.id == selectedMessage?.id
+      ? style(first.message).bold.reverse : style(first.message).bold
+    let body: [Span] =
+      [Span((first.isHeld ? "held " : "") + first.message.kind.rawValue, style)]
+      + (first.message.requestDigest.map { [Span(" ", style), badge($0, padded: false)] } ?? [])
+    let others: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
+    let long: String =
+      others.isEmpty ? namesRecipient ? " to \(first.link.ends.to)" : "" : others + " more"
+    return [long, others].map { end in
+      arrow == glyphs.arrowRight
+        ? body + [Span(end + text(arrow), style)]
+        : [Span(text(arrow), style)] + body + [Span(end, style)]
+    }
+  }
+
+  func style(_ condition: LinkCondition) -> Style {
+    condition.kind >= .lossy ? .fault : Style(.notice)
+  }
+}
+
+extension NetworkPicture {
+  /// In a ring, a client's link is left out if its fault is also shown between replicas.
+  func showsFault(of pair: NodePair) -> Bool {
+    guard let condition = faults[pair]?.condition else { return false }
+    guard hasClient(pair), layout.hub == nil else { return true }
+    return condition.links.allSatisfy { hasClient(NodePair($0.from, $0.to)) }
+  }
+
+  func hasClient(_ pair: NodePair) -> Bool { if case .client = pair.second { true } else { false } }
+}

@@ -1,0 +1,162 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Phases, votes, timers and watermarks, as every tab shows them.
+extension Scene {
+  /// The sequence number that a lesson points at.
+  var pointedSequence: SequenceNumber? {
+    for case .cell(_, _, let n) in model.pointers { return n }
+    return nil
+  }
+
+  /// The sequence number under discussion: of the lesson, of the last event, in conflict, or in progress.
+  var discussedSequence: SequenceNumber {
+    pointedSequence ?? eventSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
+  }
+
+  private var eventSequence: SequenceNumber? {
+    for happening in model.history.recent.last ?? [] {
+      if case .drop = happening.kind { continue }
+      guard let message = happening.kind.copy?.message, let n = message.sequence,
+        [.propose, .vote].contains(message.kind.role(in: settings.protocol))
+      else { continue }
+      return n > .zero && n <= world.lastSequence ? n : nil
+    }
+    return nil
+  }
+
+  /// The phase as a word, in the colour of success only once the request is decided.
+  func phaseLabel(_ progress: SequenceProgress) -> Span {
+    let word: String = speaker.phaseWord(progress)
+    return switch (progress.phase, progress.remark) {
+    case (_, .withheld), (_, .replacedBy): Span(word, .fault)
+    case (.executed, _): Span("\(word) \(text(glyphs.done))", .done)
+    case (.committed, _), (.chosen, _): Span(word, Style(.commit, .bold))
+    case (.prepared, _): Span(word, Style(.prepare, .bold))
+    case (nil, _): Span(word, .quiet)
+    default: Span(word, Style(.prePrepare, .bold))
+    }
+  }
+
+  /// The request's badge; none for a request that was never sent out.
+  func badge(_ progress: SequenceProgress, padded: Bool = true) -> Span {
+    badge(progress.remark == .withheld ? nil : progress.digest, padded: padded)
+  }
+
+  /// Request and phase in one line; of an equivocating primary, the requests that it sent.
+  func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
+    let sides: [(digest: Digest, recipients: [ReplicaID])] = equivocation(at: n, by: id)
+    if !sides.isEmpty {
+      let badges: [Span] = Array(sides.map { [badge($0.digest)] }.joined(separator: [" and "]))
+      return fitting(
+        width, [["sent "] + badges, badges, sides.map { badge($0.digest, padded: false) }])
+    }
+    let progress: SequenceProgress = world.progress(of: n, at: id)
+    let (request, word): (Span, Span) = (badge(progress), phaseLabel(progress))
+    guard request.columns > 0 else { return [word] }
+    return fitting(
+      width, [[request, " ", word], [badge(progress, padded: false), " ", word], [word]])
+  }
+
+  /// Each request that an equivocating primary sent for this sequence number, with its recipients.
+  func equivocation(at n: SequenceNumber, by id: ReplicaID) -> [(
+    digest: Digest, recipients: [ReplicaID]
+  )] {
+    guard let sent = world.conflictingProposals(of: id), sent.sequence == n else { return [] }
+    var sides: [(digest: Digest, recipients: [ReplicaID])] = []
+    for case let digest? in sent.digests where !sides.contains(where: { $0.digest == digest }) {
+      sides.append((digest, world.machines.filter { sent.digests[$0.index] == digest }))
+    }
+    return sides
+  }
+
+  /// `commits ●●○`, or `commits 8/11` where dots would be too many to count.
+  func voteLabel(_ votes: VoteCount, width: Int, name: String? = nil) -> Span {
+    let name: String = name ?? (votes.kind == .accepted ? "votes" : votes.kind.plural.lowercased())
+    let count: String =
+      votes.need > 5
+      ? "\(votes.have)/\(votes.need)"
+      : bar(votes.have, of: votes.need, glyphs.received, glyphs.kept)
+    return Span(fitting(width, ["\(name) \(count)", "votes \(count)", count]))
+  }
+
+  /// The votes towards the next phase, or else a remark.
+  func detailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
+    progress.votes.map { voteLabel($0, width: width) }
+      ?? speaker.remark(progress).map { Span($0, .quiet) }
+  }
+
+  /// The votes for its next checkpoint (§4.3).
+  func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
+    guard let next = world.pbft(id).flatMap(world.nextCheckpoint) else {
+      // A stable one stays until the replica has executed more.
+      guard let own = world.pbft(id), own.low > .zero, own.low == own.lastExecuted else {
+        return nil
+      }
+      let names: [String] = [
+        "checkpoint \(own.low.number) stable", "checkpoint \(own.low.number)", "checkpoint",
+      ]
+      return Span(fitting(width, names.map { "\($0) \(text(glyphs.done))" } + [""]), .done)
+    }
+    let labels: [String] = ["checkpoint \(next.sequence.number)", "checkpoint"].map {
+      voteLabel(VoteCount(.checkpoint, next.tally), width: .max, name: $0).text
+    }
+    let others: [String] =
+      next.others > 0 ? labels.map { "\($0) \(text(glyphs.differs))\(next.others)" } : []
+    return Span(fitting(width, others + labels + ["checkpoint", ""]), Style(.upkeep))
+  }
+
+  /// The one quorum that a replica is collecting, for places with a single line.
+  func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
+    guard !world.isCrashed(id), equivocation(at: n, by: id).isEmpty else { return Span("") }
+    return world.viewChangeVotes(at: id).map { voteLabel($0, width: width) }
+      ?? detailLabel(world.progress(of: n, at: id), width: width) ?? checkpointLabel(
+        id, width: width) ?? Span("")
+  }
+
+  /// The view-change timer as a bar that drains (§4.4); empty if it is not set.
+  func timerBar(_ id: ReplicaID, width: Int) -> Span {
+    guard
+      let alarm = alarms.first(where: {
+        $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin
+      })
+    else { return Span("") }
+    let left: Int = max(alarm.due.microseconds - max(now, world.now).microseconds, 0)
+    let seconds: String = countdown(to: alarm.due)
+    let cells: Int = min(max(width - seconds.columns - 1, 0), 16)
+    let total: Int = max(world.wait(of: id).microseconds, left, 1)
+    return Span(
+      bar((left * cells + total - 1) / total, of: cells, glyphs.time, glyphs.empty) + " " + seconds,
+      Style(.upkeep))
+  }
+
+  /// `1.8s`.
+  func countdown(to due: Instant) -> String {
+    let tenths: Int =
+      (max(due.microseconds - max(now, world.now).microseconds, 0) + 99_999) / 100_000
+    return tenths < 100 ? "\(tenths / 10).\(tenths % 10)s" : "\(tenths / 10)s"
+  }
+
+  /// The watermarks, and given room a tick for each executed sequence number between them (§4.3).
+  func watermarkLine(_ id: ReplicaID, width: Int) -> [Span] {
+    guard let marks = world.summary(of: id).watermarks else { return [] }
+    let (low, high): (Int, Int) = (marks.lowerBound.number, marks.upperBound.number)
+    let label: String = fitting(
+      width, ["watermarks \(low)-\(high)", "h \(low) H \(high)", "\(low)-\(high)"])
+    let cells: Int = min(high - low, 10)
+    guard cells > 0, label.columns + 1 + cells <= width else { return [Span(label)] }
+    let done: Int =
+      min(max(world.lastExecuted(of: id).number - low, 0), high - low) * cells / (high - low)
+    return [Span(label + " "), Span(bar(done, of: cells, glyphs.tick, glyphs.empty), .quiet)]
+  }
+
+  private func bar(_ filled: Int, of count: Int, _ full: Unicode.Scalar, _ empty: Unicode.Scalar)
+    -> String
+  {
+    String(repeating: text(full), count: filled)
+      + String(repeating: text(empty), count: count - filled)
+  }
+}

@@ -1,0 +1,134 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The name, role and condition of a replica, as every tab shows them.
+extension Scene {
+  func isSelected(_ id: ReplicaID) -> Bool { model.focus == .replicas && model.replica == id }
+
+  /// `R0 ★ primary`, `R0 ✗ CRASHED`; the word is left out rather than cut.
+  func title(_ id: ReplicaID, width: Int) -> Span {
+    let mark: Unicode.Scalar? =
+      world.isCrashed(id)
+      ? glyphs.crashed : world.leads(id) ? glyphs.primary : world.isFaulty(id) ? glyphs.faulty : nil
+    let name: String = "\(id)" + (mark.map { " " + text($0) } ?? "")
+    let marked: String = name + (world.leads(id) && world.isFaulty(id) ? text(glyphs.faulty) : "")
+    let style: Style =
+      world.isCrashed(id) || world.isFaulty(id)
+      ? .fault : world.leads(id) ? Style(.leader) : .plain.bold
+    return Span(
+      fitting(width, conditionWords(id).map { "\(name) \($0)" } + [marked, name, "\(id)"]), style)
+  }
+
+  /// The same where the replica has no frame: reversed if it is selected, underlined after an event there.
+  func nameplate(_ id: ReplicaID, width: Int) -> Span {
+    let title: Span = title(id, width: width)
+    let isNew: Bool = model.history.recent.last?.contains { $0.kind.place == .replica(id) } == true
+    return Span(title.text, (isSelected(id) ? title.style.reverse : title.style).changed(if: isNew))
+  }
+
+  /// Draws a replica's frame, title and link faults around `content`, which is dimmed if it has crashed.
+  func drawReplicaFrame(
+    _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, foot: [Span],
+    content: (inout CellBuffer, Region) -> Void
+  ) {
+    let style: Style = Style(world.isFaulty(id) ? .fault : isSelected(id) ? .focus : .frame)
+    var lines: LineGlyphs = isSelected(id) ? glyphs.heavy : glyphs.light
+    // Without colour, the dashes stand for the dimming.
+    if world.isCrashed(id) { lines.vertical = glyphs.dashedDown }
+    let inside: Region = buffer.box(region, lines: lines, style: style)
+    content(&buffer, inside)
+    if world.isCrashed(id) { buffer.restyle(region) { _ in Style(.frame) } }
+    for (spans, row) in [([title(id, width: inside.columns - 1)], 0), (foot, region.rows - 1)]
+    where spans.columns > 0 {
+      let padded: [Span] = fitting(inside.columns, [[" "] + spans + [" "], [" "] + spans, spans])
+      put(&buffer, [padded], in: region.row(row).inset(horizontally: 1))
+    }
+  }
+
+  /// What is to be said of a replica after its name, the longest first.
+  private func conditionWords(_ id: ReplicaID) -> [String] {
+    if world.isCrashed(id) { return ["CRASHED"] }
+    let acts: [String] =
+      world.misbehaviours(of: id).map { $0.word == MisconductKind.byHand.word ? "faulty" : $0.word }
+      + (world.hasTwin(id) ? ["two copies"] : [])
+    if let first = acts.first {
+      let short: String = acts.count > 1 ? "\(first) +\(acts.count - 1)" : first
+      return [acts.joined(separator: ", "), short, "faulty"].map { $0.uppercased() }
+    }
+    if world.isFaulty(id) { return ["was faulty", "faulty"] }
+    let role: String = world.summary(of: id).role
+    guard let replica = world.pbft(id) else { return [role] }
+    if let words = outsideWords(id) { return words }
+    if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
+    if replica.transfer != nil { return ["catches up", "behind"] }
+    guard let next = replica.pendingMembers else { return [role] }
+    return ["\(role), epoch \(next.epoch) after seq \(next.since.number)", role]
+  }
+
+  /// What is to be said of a machine that is no member, or not yet; nil of one that takes part.
+  private func outsideWords(_ id: ReplicaID) -> [String]? {
+    guard world.settings.isReconfigurable else { return nil }
+    guard let replica = world.pbft(id) else { return nil }
+    if world.members.contains(id) {
+      guard replica.view.epoch < world.members.epoch else { return nil }
+      // Who was a member before knows less than the others; who was none is still on its way.
+      return world.settings(of: replica.view).members.contains(id)
+        ? ["still in epoch \(replica.view.epoch)", "in epoch \(replica.view.epoch)", "late"]
+        : ["not arrived", "absent"]
+    }
+    if replica.successors != nil { return ["hands over", "leaving"] }
+    return replica.lastExecuted > .zero ? ["has left", "left"] : ["stands by", "spare"]
+  }
+
+  /// `view 0`, `changing to view 1`.
+  func viewLabel(_ id: ReplicaID, width: Int) -> Span {
+    guard let stand = world.stand(of: id) else { return Span("") }
+    let view: String = "\(speaker.viewWord) \(stand.view.name)"
+    // The title of a faulty primary names the fault instead of the role.
+    let roles: [String] =
+      world.isFaulty(id) && world.leads(id) ? ["\(view), \(speaker.primaryWord)"] : []
+    if stand.isActive || world.summary(of: id).role == "recovering" {
+      return Span(fitting(width, roles + [view]))
+    }
+    return Span(fitting(width, ["changing to \(view)", "to \(view)"]), Style(.viewChange, .bold))
+  }
+
+  /// The gravest fault of its links to other replicas, and a timeout of its own; empty if there is neither.
+  func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
+    let own: Principal = .replica(id)
+    let timeout: String? = net.timeouts.first { $0.replica == id }?.text
+    guard
+      let condition = linkConditions.first(where: {
+        $0.links.contains { $0.from == own || $0.to == own }
+      })
+    else {
+      return timeout.map { [Span($0, Style(.notice, .bold))] } ?? []
+    }
+    let nodes: [Principal] =
+      world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
+    let recipients: [Principal] = condition.links.filter { $0.from == own }.map(\.to)
+    let senders: [Principal] = condition.links.filter { $0.to == own }.map(\.from)
+    let isOutgoing: Bool = recipients.count >= senders.count && condition.kind != .partitioned
+    let peers: [Principal] = nodes.filter((isOutgoing ? recipients : senders).contains)
+    let names: String =
+      peers.count == nodes.count - 1 ? "all" : peers.map(\.description).joined(separator: " ")
+    let way: String = "\(isOutgoing ? "to" : "from") \(names)"
+    let word: String = condition.kind == .partitioned ? "cut off" : condition.word
+    let texts: [String] =
+      condition.kind == .partitioned
+      ? ["\(word) \(way)", condition.word, word]
+      : [
+        "\(condition.text) \(way)", "\(word) link \(way)", "\(word) \(way)", "\(word) links", word,
+        "links",
+      ]
+    let withTimeout: [String] =
+      timeout.map { timeout in [timeout, "T"].flatMap { end in texts.map { "\($0), \(end)" } } }
+      ?? texts
+    return [
+      Span(fitting(width, withTimeout), condition.kind >= .cut ? .fault : Style(.notice, .bold))
+    ]
+  }
+}

@@ -1,0 +1,181 @@
+import Cells
+import Evidence
+import Language
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@testable import Screens
+
+/// Properties of random runs, checked against the replicas and the trace.
+@Suite struct `What the screen shows is what happened` {
+  static let clusters = [
+    "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
+  ]
+
+  /// Visits moments of a run with random faults, also on branches and in the past, each at a random size.
+  private func walk(_ cluster: String, on tab: String, _ check: (Stage, String) throws -> Void)
+    throws
+  {
+    let seed = Seeds.chosen ?? UInt64(cluster.count)
+    var dice = Dice(seed: seed)
+    var stage = try Stage(cluster, "load 400ms")
+    if cluster.hasPrefix("spare") { stage.command("request admin members 0: +R4") }
+    stage.type(tab)
+    let count = stage.model.machineCount
+    for _ in 0..<40 {
+      let (one, other) = (dice.below(count), dice.below(count))
+      let id = stage.model.world.inFlight.last?.id ?? 1
+      stage.command(
+        dice.pick([
+          "crash R\(one / 2)", "restart R\(one / 2)", "equivocate R0", "delay R\(one)>* 300ms",
+          "cut R\(one)>R\(other)",
+          "lose R\(one)<>* 30%", "partition R0 | R1", "heal", "heal", "hold #\(id)", "drop #\(id)",
+          "duplicate #\(id)",
+          "back 9", "run 700ms", "fire R\(one) view-change",
+        ]))
+      if stage.model.overlay != nil { stage.press(.escape) }
+      stage.press(.step, times: dice.below(4 * count))
+      stage.press(.tab, times: dice.below(3))
+      stage.resize(80 + dice.below(100), 24 + dice.below(30))
+      let context = "seed \(seed), step \(stage.model.history.step)"
+      try check(stage, context)
+      expectDisjoint(parts(of: stage.model, stage.size), stage.size, context)
+    }
+  }
+
+  @Test(arguments: clusters)
+  func `phase words agree with the replicas`(_ cluster: String) throws {
+    var seen: Set<String> = []
+    try walk(cluster, on: "") { stage, context in
+      let (world, n) = (stage.model.world, stage.scene.discussedSequence)
+      let (picture, all) = (draw(stage.model, stage.size), parts(of: stage.model, stage.size))
+      let phases = Milestone.all(in: world.settings.protocol)
+      for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
+        var rows = picture.lines(of: try #require(all.first { $0.name == "\(id)" }).region)
+        if rows.count > 1 {
+          let section = rows.map { String($0.dropFirst().dropLast()) }.prefix {
+            !$0.hasPrefix(" log ")
+          }.drop { !$0.hasPrefix("\(n.number) ") }
+          try #require(!section.isEmpty, "\(context): seq \(n) is hidden\n\(picture.text)")
+          rows = Array(
+            section.prefix(1) + section.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
+          )
+        }
+        let words = rows.joined(separator: " ").replacing("was prepared", with: "").split(
+          separator: " "
+        ).map(String.init)
+        let reached = phases.last { world.hasReached($0, n, at: id) }.map { [$0.word] } ?? []
+        #expect(
+          words.filter(phases.map(\.word).contains) == reached, "\(context), \(id)\n\(picture.text)"
+        )
+        seen.formUnion(reached)
+      }
+    }
+    #expect(!seen.isEmpty)
+  }
+
+  @Test(arguments: clusters)
+  func `every message in flight is drawn at its place or counted, and no labels overlap`(
+    _ cluster: String
+  ) throws {
+    var drawn = 0
+    try walk(cluster, on: "N") { stage, context in
+      let (network, picture, world) = (
+        stage.network, draw(stage.model, stage.size), stage.model.world
+      )
+      let ids = network.labels.flatMap(\.messages).map(\.id)
+      let counted =
+        picture.text.firstMatch(of: #/\+(\d+) more in flight/#).flatMap { Int($0.1) } ?? 0
+      #expect(
+        Set(ids).count == ids.count && Set(ids).isSubset(of: world.inFlight.map(\.id)), "\(context)"
+      )
+      #expect(ids.count + counted == world.inFlight.count, "\(context)")
+      let regions = network.labels.map(\.region) + network.layout.nodes.map(\.region)
+      for (index, one) in regions.enumerated() {
+        #expect(
+          regions[..<index].allSatisfy { $0.intersection(one).isEmpty },
+          "\(context)\n\(picture.text)")
+      }
+      for label in network.labels {
+        guard let first = label.messages.first else { continue }
+        let text = picture.lines(of: label.region)[0]
+        #expect(text.contains(first.message.kind.rawValue), "\(context)")
+        #expect(
+          text.contains("+\(label.messages.count - 1)") == (label.messages.count > 1), "\(context)")
+        guard let due = first.due, due > first.sent else { continue }
+        let link = try #require(network.layout.links.first { $0.pair == label.pair }).segment
+        let (start, end) = first.from < first.to ? (link.start, link.end) : (link.end, link.start)
+        let (gone, whole) = (
+          world.now.microseconds - first.sent.microseconds,
+          due.microseconds - first.sent.microseconds
+        )
+        #expect(
+          (label.region.x - 1...label.region.endX).contains(
+            start.x + (end.x - start.x) * gone / whole), "\(context)")
+        #expect(abs(label.region.y - start.y - (end.y - start.y) * gone / whole) <= 2, "\(context)")
+        drawn += 1
+      }
+    }
+    #expect(drawn > 10)
+  }
+
+  @Test(arguments: clusters)
+  func `every arrow is a message of the trace, whichever way led to the moment`(_ cluster: String)
+    throws
+  {
+    var arrows = 0
+    try walk(cluster, on: "D") { stage, context in
+      let (history, diagram) = (stage.model.history, stage.model.shownDiagram)
+      #expect(diagram.arrows == Model(history: history).shownDiagram.arrows, "\(context)")
+      guard let start = diagram.arrows.first?.sent else { return }
+      var trace: [Int: [Happening]] = [:]
+      history.visit(0...history.step) { event in
+        guard let time = event.first?.time, time >= start else { return }
+        for happening in event {
+          if let id = happening.kind.copy?.id { trace[id, default: []].append(happening) }
+        }
+      }
+      for arrow in diagram.arrows {
+        let events = try #require(trace[arrow.id], "\(context)")
+        switch events[0].kind {
+        case .send(_, arrow.message, arrow.from, arrow.to, _),
+          .duplicate(_, _, arrow.message, arrow.from, arrow.to, _):
+          #expect(events[0].time == arrow.sent)
+        default: Issue.record("\(context): #\(arrow.id) was not sent so")
+        }
+        switch events.last?.kind {
+        case .receive(_, _, _, _, let finding):
+          #expect(arrow.fate == .judged(finding) && arrow.arrival == events.last?.time)
+        case .drop(_, _, _, _, let loss): #expect(arrow.fate == .lost(loss))
+        default: #expect(arrow.fate.isPending)
+        }
+        arrows += 1
+      }
+    }
+    #expect(arrows > 40)
+  }
+
+  @Test(arguments: clusters.filter { $0 != "n=16" })
+  func `housekeeping changes no protocol state`(_ cluster: String) throws {
+    var passed = 0
+    try walk(cluster, on: "") { stage, context in
+      var history = stage.model.history
+      for _ in 0..<20 where history.world.next != nil {
+        let before = history.world
+        try history.advance()
+        guard history.isAfterHousekeeping else { continue }
+        passed += 1
+        let isSame =
+          before.summaries == history.world.summaries
+          && zip(before.replicas, history.world.replicas).allSatisfy {
+            $0.log == $1.log && $0.viewChanges == $1.viewChanges && $0.checkpoints == $1.checkpoints
+              && $0.waiting.map(\.request) == $1.waiting.map(\.request)
+          } && before.clients.map(\.replies) == history.world.clients.map(\.replies)
+        #expect(isSame, "\(context): \(history.recent.last?.map(before.speaker.plain) ?? [])")
+      }
+    }
+    #expect(passed > 10)
+  }
+}

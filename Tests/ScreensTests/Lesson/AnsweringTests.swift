@@ -1,0 +1,65 @@
+import Cells
+import Language
+import Testing
+
+@testable import Screens
+
+@Suite struct `Answering in a lesson` {
+  private func stage(_ lines: String) throws -> Stage {
+    var stage = try Stage(
+      lesson: Lesson(
+        Script(parsing: "request alice append x a\n" + lines.replacing(";", with: "\n"))))
+    stage.type(" ")
+    return stage
+  }
+
+  @Test(arguments: ["", "run 1s"])
+  func `a digit is the value, not a label, and every answer is revealed at once`(_ between: String)
+    throws
+  {
+    var stage = try stage(
+      #"ask "Quorum?";choice "3";choice "4";choice "5";\#(between);answer quorum;reveal"#)
+    stage.type("3")
+    #expect(
+      stage.model.posed?.answered.guess == .choice(0) && stage.model.posed?.isRevealed == true)
+  }
+
+  @Test(arguments: [
+    (["R0", "R1", "R2"], "1", 1), (["1", "12", "2"], "12\n", 1), (["1", "12", "2"], "1\n", 0),
+    (["ab", "abb"], "abb\n", 1), (["1 PREPARE", "1 COMMIT"], "2", 1), (["2", "none"], "no\n", 1),
+    (["Yes", "No, R1 waits"], "2", 1), (["n = 2", "n = 1"], "1", 1),
+  ])
+  func `a choice is picked by what it shows`(_ choices: [String], _ keys: String, _ place: Int)
+    throws
+  {
+    var stage = try stage(
+      #"ask "Which?";"# + choices.map { "choice \"\($0)\" right;" }.joined() + "reveal")
+    for key in keys { stage.press(key == "\n" ? .enter : .character(key)) }
+    #expect(stage.model.posed?.answered.guess == .choice(place))
+  }
+
+  @Test func `an answer is typed without opening a line first`() throws {
+    var stage = try stage(#"ask "Who?";answer primary 1;reveal"#)
+    stage.type("R1")
+    stage.press(.enter)
+    #expect(stage.shows("✓ R1") && stage.model.page == .cluster)
+  }
+
+  @Test(arguments: [
+    "O = {1: A, 2: null}", "{n1 A, n2 null}", "1:A 2:null", "n = 1: a, n = 2: null", "1A 2 null",
+  ])
+  func `the notation of the lessons is understood`(_ text: String) throws {
+    let question = Question("O?", kind: .proposals)
+    #expect(question.text(of: try question.guess(parsing: text, in: Vocabulary())) == "1:A 2:null")
+    #expect(try question.guess(parsing: "{}", in: Vocabulary()) == .fact(.proposals([])))
+  }
+
+  @Test func `Space runs and pauses in an exercise`() throws {
+    var stage = try stage(#"task "Wait.";goal alice/1 accepted;solution run 1s"#)
+    stage.type("  ")
+    #expect(!stage.model.isRunning)
+    stage.type(" ")
+    _ = stage.seconds { _ in false }
+    #expect(stage.model.hasSolvedTask)
+  }
+}
