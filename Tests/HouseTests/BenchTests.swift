@@ -26,14 +26,15 @@ import Testing
   }
 
   @Test func `every page is measured`() throws {
-    let result = try Program.run("bench --only frame-200x60")
+    let result = try Program.run("bench --only frame-200x60 --steps 2000")
     #expect(result.status == 0)
     for page in [
-      "cluster", "ladder", "quorums", "view-change", "message", "rules", "timeline", "beside",
+      "cluster", "network", "diagram", "late-cluster", "ladder", "quorums", "view-change",
+      "message", "rules", "timeline", "beside",
       "start",
     ] {
       #expect(result.output.contains("\"figure\":\"frame-200x60-\(page)\""), "\(page)")
     }
-    #expect(result.output.matches(of: #/"cells":3600000/#).count == 9)
+    #expect(result.output.matches(of: #/"cells":3600000/#).count == 22)
   }
 }

@@ -26,7 +26,7 @@ extension Bench {
   }
 
   /// Milliseconds of processor time in five seconds while it is paused, and how much of a core it takes while
-  /// time runs at its ordinary pace under a load.
+  /// time runs at its ordinary pace under a load, at 30 frames a second: on the Cluster, Network and Diagram tabs.
   func measureIdle(_ name: String) throws {
     guard isWanted(name) else { return }
     #if os(Linux)
@@ -39,9 +39,12 @@ extension Bench {
       guard let idle = spent(terminal) else { return notMeasured(name, "no times in /proc") }
       Self.print(name, idle * 1_000, "ms", more: "\"seconds\":5")
       terminal.type("a.")
-      terminal.read(for: .seconds(1))
-      guard let running = spent(terminal) else { return notMeasured(name, "no times in /proc") }
-      Self.print("\(name)-running", running / 5 * 100, "% of a core", more: "\"seconds\":5")
+      for (key, tab) in [("", ""), ("N", "-network"), ("D", "-diagram")] {
+        terminal.type(key)
+        terminal.read(for: .seconds(1))
+        guard let running = spent(terminal) else { return notMeasured(name, "no times in /proc") }
+        Self.print("\(name)-running\(tab)", running / 5 * 100, "% of a core", more: "\"seconds\":5")
+      }
     #else
       notMeasured(name, "only on Linux")
     #endif

@@ -5,16 +5,16 @@ internal import Simulation
 
 /// What a frame costs, without a terminal.
 extension Bench {
-  /// Milliseconds to draw each page at 200x60, a step of a busy world after the other.
+  /// Milliseconds to draw each tab at 200x60 through a view change under load, early and late in a run.
   func measureFrames(_ name: String) throws {
-    guard Page.allCases.contains(where: { isWanted("\(name)-\($0.word)") }) else { return }
-    var history = History(Configuration())
-    try history.perform(.load(every: .milliseconds(200)))
-    try history.perform(.run(.seconds(2)))
-    try history.perform(.crash(ReplicaID(0)))
-    let model = Model(history: history)
-    for page in Page.allCases where isWanted("\(name)-\(page.word)") {
-      measureFrame("\(name)-\(page.word)", model, page)
+    for (name, start) in [(name, 0), ("\(name)-late", steps)] {
+      let pages = Page.allCases.filter { isWanted("\(name)-\($0.word)") }
+      guard !pages.isEmpty else { continue }
+      var history = start == 0 ? History(Configuration()) : try Self.history(.ideal, start).history
+      try history.perform(.load(every: .milliseconds(200)))
+      try history.perform(.run(.seconds(2)))
+      try history.perform(.crash(ReplicaID(0)))
+      for page in pages { measureFrame("\(name)-\(page.word)", Model(history: history), page) }
     }
   }
 
@@ -23,11 +23,12 @@ extension Bench {
     var model = model
     let size = Size(columns: 200, rows: 60)
     model.show(page, at: size)
+    model.lookUpAll()
     var (drawing, updating): ([Double], [Double]) = ([], [])
     var cells = 0
     for _ in 0..<300 {
       let before = ContinuousClock.now
-      _ = model.update(.key(.right))
+      _ = model.update(.key(.character("l")))
       let start = ContinuousClock.now
       cells += draw(model, size).cells.count
       drawing.append(Self.seconds(since: start) * 1_000)
