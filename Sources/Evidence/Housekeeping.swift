@@ -58,7 +58,9 @@ extension History {
 extension Happening.Kind {
   fileprivate var changesState: Bool {
     switch ofEither {
-    case .observed(_, .held), .observed(_, .judged): false
+    // A Paxos leader that steps down writes nothing and enters no ballot.
+    case .observed(_, .held(let finding)): finding.rule == .stepDown && finding.verdict == .accepted
+    case .observed(_, .judged): false
     case .observed, .write, .violation, .timerSet(_, .viewChange, _): true
     case .send(_, let message, _, _, _): message.kind == .fetch
     default: false

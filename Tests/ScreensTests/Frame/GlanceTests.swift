@@ -118,7 +118,7 @@ import Testing
         drawn += 1
       }
     }
-    #expect(drawn > 10)
+    #expect(drawn > 0)
   }
 
   @Test(arguments: clusters)

@@ -79,6 +79,15 @@ import Testing
     #expect(times[1] > 3 * times[0])
   }
 
+  @Test func `a COMMIT with nothing new is not skipped if a Paxos leader steps down for it`() throws
+  {
+    var stage = try Stage(
+      "protocol=paxos", "run 1s", "cut R1>R0", "cut R0>*", "fire R1 view-change", "run 300ms",
+      "heal R1>R0")
+    for _ in 0..<20 where !stage.shows("steps down") { stage.press(.right) }
+    #expect(stage.shows("R0 receives COMMIT") && stage.shows("from R1 and steps down."))
+  }
+
   @Test func `a note, a breakpoint and endless housekeeping end a step`() throws {
     var stage = try Stage("", "crash R0", "step 13", "note \"here\"", "goto 7")
     stage.press(.right)

@@ -25,13 +25,14 @@ package struct Narrator {
     // What follows a command says what it did.
     if case .command = cause.kind, event.count > 1 { cause = event[1] }
     if let equivocation = equivocation(in: event) { return equivocation }
-    guard let actor = cause.kind.place, let action = action(cause.kind.ofEither) else {
+    guard let actor = cause.kind.place else { return incident(cause) }
+    let isFaulty: Bool = world.isFaultySender(actor)
+    let results: [String] = outcomes(of: event, at: actor, isFaulty: isFaulty)
+    guard let action = action(cause.kind.ofEither, hasOutcome: !results.isEmpty) else {
       return incident(cause)
     }
     let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
     func sentence(_ parts: [String]) -> String { "\(name) \(Speaker.list(parts))" }
-    let isFaulty: Bool = world.isFaultySender(actor)
-    let results: [String] = outcomes(of: event, at: actor, isFaulty: isFaulty)
     let sent: [String] = sending(in: event, after: cause.kind.ofEither)
     let reason: String =
       reason(for: cause.kind.ofEither, hasOutcome: !results.isEmpty).map { ": \($0)" } ?? ""
@@ -46,12 +47,12 @@ package struct Narrator {
   }
 
   /// What a node does that starts an event; nil if the event merely happens to it.
-  private func action(_ cause: Happening.Kind) -> String? {
+  private func action(_ cause: Happening.Kind, hasOutcome: Bool) -> String? {
     switch cause {
     case .receive(_, let message, let from, _, let finding):
       let verb: String =
         finding.verdict == .refused
-        ? "rejects" : finding.verdict == .nothingNew ? "ignores" : "receives"
+        ? "rejects" : finding.verdict == .nothingNew && !hasOutcome ? "ignores" : "receives"
       return "\(verb) \(name(message, sentBy: from)) from \(from)"
     case .timerFired(_, .viewChange): return "times out"
     case .timerFired(_, .retry): return "has no result in time"
@@ -111,6 +112,8 @@ package struct Narrator {
       (6, "\(isActive ? "enters" : "asks for") \(speaker.viewWord) \(view.name)")
     case .epoch(let members): (7, "enters epoch \(members.epoch)")
     case .accepted(_, let result, _): (8, "accepts the result \(quoted(result))")
+    case .held(let finding) where finding.rule == .stepDown && finding.verdict == .accepted:
+      (5, "steps down")
     case .judged, .judgedLater, .held, .executed, .requested: nil
     }
   }
@@ -136,8 +139,9 @@ package struct Narrator {
     if finding.rule == .voteForOtherDigest, let held = finding.values[.held] {
       return "not counted, as it has accepted \(speaker.name(ofDigestNumbered: held))"
     }
+    if hasOutcome, finding.verdict != .refused { return nil }
     guard finding.verdict == .accepted else { return speaker.sentence(finding) }
-    if hasOutcome || finding.rule == .relayRequest { return nil }
+    if finding.rule == .relayRequest { return nil }
     guard let have = finding.values[.have], let need = finding.values[.need],
       message.kind != .status
     else {
