@@ -73,6 +73,13 @@ extension Scene {
     return sides
   }
 
+  /// The phase in an equivocating primary's own log; nil for any other replica.
+  func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
+    guard !equivocation(at: n, by: id).isEmpty else { return nil }
+    let word: String = speaker.phaseWord(world.progress(of: n, at: id))
+    return Span(fitting(width, ["itself \(word)", word, ""]), .quiet)
+  }
+
   /// `commits ●●○`, or `commits 8/11` where dots would be too many to count.
   func voteLabel(_ votes: VoteCount, width: Int, name: String? = nil) -> Span {
     let name: String = name ?? (votes.kind == .accepted ? "votes" : votes.kind.plural.lowercased())
@@ -111,7 +118,8 @@ extension Scene {
 
   /// The one quorum that a replica is collecting, for places with a single line.
   func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
-    guard !world.isCrashed(id), equivocation(at: n, by: id).isEmpty else { return Span("") }
+    guard !world.isCrashed(id) else { return Span("") }
+    if let own = equivocatorPhase(n, at: id, width: width) { return own }
     return world.viewChangeVotes(at: id).map { voteLabel($0, width: width) }
       ?? detailLabel(world.progress(of: n, at: id), width: width) ?? checkpointLabel(
         id, width: width) ?? Span("")

@@ -79,6 +79,14 @@ import Testing
     #expect(times[1] > 3 * times[0])
   }
 
+  @Test(arguments: ["", "N", "D"])
+  func `an equivocating primary shows its own phase too`(_ tab: String) throws {
+    var stage = try Stage("")
+    stage.type(tab + "e")
+    stage.press(.right, times: 14)
+    #expect(stage.shows("itself prepared") && stage.shows("too few correct replicas agree"))
+  }
+
   @Test func `a COMMIT with nothing new is not skipped if a Paxos leader steps down for it`() throws
   {
     var stage = try Stage(

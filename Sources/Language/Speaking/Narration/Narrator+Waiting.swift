@@ -129,7 +129,7 @@ extension Narrator {
     if case .votes(_, world.sequenceInConflict, _, _, _) = reason.fact, case .message = fact,
       !canStillCome(reason)
     {
-      return [", but too few replicas agree", ", but too few agree"]
+      return [", but too few correct replicas agree", ", but too few agree"]
     }
     let time: String = speaker.seconds(due)
     switch fact {

@@ -116,8 +116,7 @@ extension Scene {
     let number: Span = Span("\(n.number) ", n == model.quorums.sequence ? Style(.focus) : .plain)
     let sides: [(digest: Digest, recipients: [ReplicaID])] = equivocation(at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    guard sides.isEmpty else {
-      let own: String = speaker.phaseWord(progress)
+    if let own = equivocatorPhase(n, at: id, width: width) {
       return sides.enumerated().map { index, side in
         let start: [Span] = [
           index == 0 ? number : Span("".left(number.columns)), badge(side.digest),
@@ -130,7 +129,7 @@ extension Scene {
               width - start.columns,
               [" to \(names)", count + " backups", count + " nodes", ""]))
         ]
-      } + [[Span(fitting(width, ["itself \(own)", own]), .quiet)]]
+      } + [[own]]
     }
     let word: Span = phaseLabel(progress)
     let starts: [[Span]] = [true, false].map { padded in

@@ -107,7 +107,8 @@ extension Scene {
     }
     return [[name], state]
       + (n.map {
-        world.progress(of: $0, at: id).votes != nil ? [[quorumLabel($0, at: id, width: width)]] : []
+        world.progress(of: $0, at: id).votes != nil || !equivocation(at: $0, by: id).isEmpty
+          ? [[quorumLabel($0, at: id, width: width)]] : []
       } ?? [phase])
   }
 
