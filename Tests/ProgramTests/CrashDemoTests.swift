@@ -57,9 +57,9 @@ extension Twin {
       #expect(view.flatMap { Int($0.output.1) } == replica.view.number, "view of \(place)")
       #expect(pane.contains("watermarks \(replica.low.number)-\(replica.high.number)"), "\(place)")
       let numbers = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
-      #expect(
-        numbers.isEmpty == replica.log.slots.allSatisfy { $0.prePrepare == nil }
-          || replica.lastExecuted > .zero, "\(place)")
+      let hasPhase =
+        replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
+      #expect(numbers.isEmpty != hasPhase, "\(place): \(pane)")
       for match in numbers {
         let n = SequenceNumber(Int(match.output.1) ?? 0)
         #expect(

@@ -24,7 +24,7 @@ import Testing
     if cluster.hasPrefix("spare") { stage.command("request admin members 0: +R4") }
     stage.type(tab)
     let count = stage.model.machineCount
-    for _ in 0..<40 {
+    for _ in 0..<80 {
       let (one, other) = (dice.below(count), dice.below(count))
       let id = stage.model.world.inFlight.last?.id ?? 1
       stage.command(
@@ -118,7 +118,7 @@ import Testing
         drawn += 1
       }
     }
-    #expect(drawn > 0)
+    #expect(drawn > 10)
   }
 
   @Test(arguments: clusters)

@@ -1,5 +1,6 @@
 import Cells
 import Language
+import PBFT
 import Testing
 
 @testable import Screens
@@ -42,6 +43,7 @@ import Testing
     var stage = try stage(#"ask "Who?";answer primary 1;reveal"#)
     stage.type("R1")
     stage.press(.enter)
+    #expect(stage.model.posed?.answered.guess == .fact(.replica(ReplicaID(1))))
     #expect(stage.shows("✓ R1") && stage.model.page == .cluster)
   }
 
