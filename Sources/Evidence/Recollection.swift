@@ -37,12 +37,7 @@ public struct Recollection: Sendable {
 
   /// Those up to the present moment of a history that has been followed.
   public func past(of history: History) -> ArraySlice<Happening> {
-    var (low, high) = (0, happenings.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if happenings[middle].step <= history.step { low = middle + 1 } else { high = middle }
-    }
-    return happenings[..<low]
+    happenings[..<happenings.partitionPoint { $0.step > history.step }]
   }
 
   /// Catches up with the history, by at most `parts` strides if that is given.

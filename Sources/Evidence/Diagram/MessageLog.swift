@@ -39,7 +39,7 @@ package struct MessageLog: Sendable {
   package init() {}
 
   /// The records up to the present step.
-  var past: ArraySlice<Record> { records[..<index { $0.step > step }] }
+  var past: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
 
   /// Catches up with the present step of a history.
   package mutating func follow(_ history: History) {
@@ -52,7 +52,7 @@ package struct MessageLog: Sendable {
     if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
       (records, covered) = ([], first..<first)
     } else if first > covered.lowerBound {
-      records.removeFirst(index { $0.step >= first })
+      records.removeFirst(records.partitionPoint { $0.step >= first })
     }
     if covered.upperBound <= step {
       let known: ReplicationProtocol = history.world.settings.protocol
@@ -97,18 +97,8 @@ package struct MessageLog: Sendable {
   }
 
   private mutating func update(_ id: Int, _ next: (Record.State) -> Record.State) {
-    let place: Int = index { $0.id >= id }
+    let place: Int = records.partitionPoint { $0.id >= id }
     guard place < records.count, records[place].id == id else { return }
     records[place].states.append(next(records[place].state(at: .max)))
-  }
-
-  /// The index from which on a condition holds, by binary search.
-  private func index(where holds: (Record) -> Bool) -> Int {
-    var (low, high): (Int, Int) = (0, records.count)
-    while low < high {
-      let middle: Int = (low + high) / 2
-      if holds(records[middle]) { high = middle } else { low = middle + 1 }
-    }
-    return low
   }
 }
