@@ -24,9 +24,7 @@ extension History {
   /// Classifies the last of `events`, which happened at `step`.
   private func isHousekeeping(_ step: Int, _ events: ArraySlice<[Happening]>) -> Bool {
     guard let event = events.last else { return false }
-    guard let cause = event.first else {
-      return if case .skipped = deed(after: step - 1) { false } else { true }
-    }
+    guard let cause = event.first else { return skippedCommand(at: step) == nil }
     if event.contains(where: \.kind.changesState) { return false }
     switch cause.kind.ofEither {
     case .drop, .timerFired(_, .resend), .receive(_, .status, _, _, _): return true

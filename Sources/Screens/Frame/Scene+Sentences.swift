@@ -8,7 +8,7 @@ extension Scene {
     // While time runs through housekeeping, the sentence stays on the last event that mattered.
     let step: Int =
       model.isRunning ? min(model.motion?.firstStep ?? world.step, world.step) : world.step
-    if case .skipped(let command) = model.history.deed(after: step - 1) {
+    if let command = model.history.skippedCommand(at: step) {
       return ["`\(command.text)` was skipped: it no longer applies."]
     }
     guard step > 0 else {

@@ -32,13 +32,18 @@ struct Motion: Hashable, Sendable {
 }
 
 /// After a step by hand, messages move to their new places; the replicas are already in their new state.
-struct Glide: Hashable, Sendable {
+struct StepAnimation: Hashable, Sendable {
   static let frames: Int = 6
 
   let start: Instant
   /// What was in flight before the step.
   let inFlight: [Envelope]
   var frame: Int = 1
+
+  /// Starts from what is on the screen.
+  init(from model: Model) {
+    (start, inFlight) = (model.shownInstant ?? model.world.now, model.world.inFlight)
+  }
 }
 
 extension Instant {
@@ -50,8 +55,9 @@ extension Instant {
 extension Model {
   /// The instant between two events that is on the screen; nil if that is the instant of the last event.
   var shownInstant: Instant? {
-    if let glide {
-      return glide.start.moved(to: world.now, by: Double(glide.frame) / Double(Glide.frames))
+    if let stepAnimation {
+      return stepAnimation.start.moved(
+        to: world.now, by: Double(stepAnimation.frame) / Double(StepAnimation.frames))
     }
     return isAnimated ? motion?.instant : nil
   }
@@ -93,15 +99,15 @@ extension Model {
       reached: moment(history.step))
   }
 
-  mutating func beginGlide(from start: Instant, _ inFlight: [Envelope]) {
+  mutating func animate(_ animation: StepAnimation) {
     let showsMessages: Bool =
       page == .network || page == .diagram || page == .cluster && hasRoomForPictures
-    guard hasMotion, showsMessages, !isSpoken, start != world.now else { return }
-    glide = Glide(start: start, inFlight: inFlight)
+    guard hasMotion, showsMessages, !isSpoken, animation.start != world.now else { return }
+    stepAnimation = animation
   }
 
-  mutating func continueGlide() {
-    glide?.frame += 1
-    if glide?.frame == Glide.frames { glide = nil }
+  mutating func continueStepAnimation() {
+    stepAnimation?.frame += 1
+    if stepAnimation?.frame == StepAnimation.frames { stepAnimation = nil }
   }
 }

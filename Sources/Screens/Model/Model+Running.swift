@@ -44,7 +44,7 @@ extension Model {
 
   mutating func tick() {
     switch run {
-    case nil: continueGlide()
+    case nil: continueStepAnimation()
     case .forwards: tickForwards()
     case .backwards: tickBackwards()
     }

@@ -11,28 +11,28 @@ extension Model {
 
   mutating func forward() {
     isRunning = false
-    let start: (now: Instant, inFlight: [Envelope]) = (shownInstant ?? world.now, world.inFlight)
+    let animation: StepAnimation = StepAnimation(from: self)
     guard advance() else { return }
     tellStop()
-    beginGlide(from: start.now, start.inFlight)
+    animate(animation)
   }
 
   mutating func skipForward() {
     isRunning = false
-    let start: (now: Instant, inFlight: [Envelope]) = (shownInstant ?? world.now, world.inFlight)
+    let animation: StepAnimation = StepAnimation(from: self)
     skipped = max(advanceOverHousekeeping().count - 1, 0)
     if notice == nil { tellStop() }
-    beginGlide(from: start.now, start.inFlight)
+    animate(animation)
   }
 
   mutating func skipBack() {
-    let start: (now: Instant, inFlight: [Envelope]) = (shownInstant ?? world.now, world.inFlight)
+    let animation: StepAnimation = StepAnimation(from: self)
     let last: Int = max(history.step - 1, 0)
     let target: Int = history.lastSignificantStep(
       in: max(last - Self.skipLimit.events, 0)...last, isStop: isMarked)
     guard act(.back(last - target + 1)) else { return }
     skipped = last - target
-    beginGlide(from: start.now, start.inFlight)
+    animate(animation)
   }
 
   /// Goes on to the next event that is not housekeeping; returns the time of each event on the way.

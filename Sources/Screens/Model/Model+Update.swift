@@ -10,7 +10,7 @@ extension Model {
     let start = start
     defer { settle(start) }
     // A movement never delays a key.
-    if input != .tick { glide = nil }
+    if input != .tick { stepAnimation = nil }
     if isWorking, let response = takeWhileWorking(input) { return response }
     switch input {
     case .tick:

@@ -49,7 +49,7 @@ package struct Model: Sendable {
   /// The way to the next event while time runs; after a pause, how far it had got.
   var motion: Motion?
   /// The short movement after a step by hand.
-  var glide: Glide?
+  var stepAnimation: StepAnimation?
   /// How many housekeeping events the last key has passed over.
   var skipped: Int = 0
   /// The user's choice; without one, details are shown where there is room.
@@ -139,7 +139,7 @@ package struct Model: Sendable {
   package var tickInterval: Duration? {
     if isWorking { return .seconds(0) }
     if isRunning { return motionInterval }
-    if glide != nil { return Motion.frame }
+    if stepAnimation != nil { return Motion.frame }
     return isLookingUp ? .milliseconds(1) : nil
   }
 

@@ -116,7 +116,7 @@ extension Scene {
     return Span(fitting(width, others + labels + ["checkpoint", ""]), Style(.upkeep))
   }
 
-  /// The one quorum that a replica is collecting, for places with a single line.
+  /// For places with a single line: the quorum being collected, a remark, or an equivocator's own phase.
   func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
     if let own = equivocatorPhase(n, at: id, width: width) { return own }

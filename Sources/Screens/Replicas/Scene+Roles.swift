@@ -23,13 +23,13 @@ extension Scene {
   }
 
   /// The same where the replica has no frame: reversed if it is selected, underlined after an event there.
-  func nameplate(_ id: ReplicaID, width: Int) -> Span {
+  func nameLabel(_ id: ReplicaID, width: Int) -> Span {
     let title: Span = title(id, width: width)
     let isNew: Bool = model.history.recent.last?.contains { $0.kind.place == .replica(id) } == true
     return Span(title.text, (isSelected(id) ? title.style.reverse : title.style).changed(if: isNew))
   }
 
-  /// Draws a replica's frame, title and link faults around `content`, which is dimmed if it has crashed.
+  /// Draws a replica's frame, title and `foot` around `content`, which is dimmed if it has crashed.
   func drawReplicaFrame(
     _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, foot: [Span],
     content: (inout CellBuffer, Region) -> Void

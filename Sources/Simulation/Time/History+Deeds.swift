@@ -37,6 +37,14 @@ extension History {
   /// What was done next on this line; nil at its end.
   public var nextDeed: Deed? { deed(after: step) }
 
+  /// The command that a replay skipped at a step because it no longer applied; nil at any other step.
+  package func skippedCommand(at step: Int) -> Command? {
+    guard step > 0, step <= end, case .skipped(let command) = action(after: step - 1) else {
+      return nil
+    }
+    return command
+  }
+
   /// What was done after a step of this line; nil at its end.
   public func deed(after step: Int) -> Deed? {
     guard (0..<end).contains(step) else { return nil }

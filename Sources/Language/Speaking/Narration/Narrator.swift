@@ -87,7 +87,7 @@ package struct Narrator {
       switch happening.kind.ofEither {
       case .observed(actor, .held(let finding))
       where finding.rule == .join && finding.verdict == .accepted:
-        joining = ["joins the \(finding.values[.have] ?? 0) that ask for it"]
+        joining = ["joins \(finding.values[.have] ?? 0) others in the view change"]
       case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
         // What a faulty primary logs need not be what it sends.
         if !isFaulty { found = (2, "proposes \(speaker.name(of: digest)) as seq \(n.number)") }

@@ -40,7 +40,7 @@ extension Scene {
       [
         Table.Column(
           heading: isWide ? "replica" : "",
-          cells: world.machines.map { nameplate($0, width: isWide ? 17 : 5) }),
+          cells: world.machines.map { nameLabel($0, width: isWide ? 17 : 5) }),
         column("", spare: 3) { viewLabel($0, width: 10) },
         column("") { sent[$0.index].isEmpty ? badge(progress[$0.index], padded: width >= 30) : "" },
         column("seq \(n.number)", spare: 1) {

@@ -122,7 +122,7 @@ extension Scene {
   private func sequenceColumns(_ id: ReplicaID, _ numbers: [SequenceNumber]) -> [Table.Column] {
     let rows: [SequenceProgress] = numbers.map { world.progress(of: $0, at: id) }
     let votes: [Span] = rows.map { row in
-      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.rawValue)s" } ?? "")
+      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? "")
     }
     return [
       Table.Column(heading: "seq", cells: numbers.map { Span("\($0.number)", .plain.bold) }),

@@ -6,7 +6,7 @@ internal import Simulation
 /// The arrows of a diagram.
 extension Scene {
   /// The fates that have a mark of their own.
-  static let mishaps: [(mark: CopyFate.Mark, word: String)] = [
+  static let markedFates: [(mark: CopyFate.Mark, word: String)] = [
     (.lost, "lost"), (.refused, "rejected"), (.held, "held"),
   ]
 

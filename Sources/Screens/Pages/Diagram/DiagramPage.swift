@@ -94,14 +94,14 @@ extension Scene {
       return [
         [
           model.page == .beside
-            ? title(id, width: size.columns) : nameplate(id, width: size.columns)
+            ? title(id, width: size.columns) : nameLabel(id, width: size.columns)
         ]
       ]
     }
     let width: Int = size.rows > 1 ? size.columns : size.columns - 6
     let phase: [Span] = phaseLine(n ?? discussedSequence, at: id, width: width)
     let state: [Span] = n == nil ? [viewLabel(id, width: width)] : phase
-    let name: Span = nameplate(id, width: size.rows > 1 ? size.columns : 5)
+    let name: Span = nameLabel(id, width: size.rows > 1 ? size.columns : 5)
     guard size.rows > 1 else {
       return [fitting(size.columns, [[name, Span("".left(6 - name.columns))] + state, [name]])]
     }
@@ -163,8 +163,8 @@ extension Scene {
         badge(diagram.digests[1]), " (dashed)",
       ])
     }
-    for (mark, word) in Self.mishaps where diagram.arrows.contains(where: { $0.fate.mark == mark })
-    {
+    for (mark, word) in Self.markedFates
+    where diagram.arrows.contains(where: { $0.fate.mark == mark }) {
       items.append([
         Span(text(glyph(of: mark)), style(of: mark, .plain)), Span(" = \(word) message", .quiet),
       ])
@@ -206,7 +206,7 @@ extension Scene {
       for sender in diagram.nodes where arrows.contains(where: { $0.from == sender }) {
         let ends: [String] = arrows.filter { $0.from == sender }.map { arrow in
           let fate: String =
-            Self.mishaps.first { $0.mark == arrow.fate.mark }?.word
+            Self.markedFates.first { $0.mark == arrow.fate.mark }?.word
             ?? (arrow.fate.hasArrived ? "arrived" : "in flight")
           return (diagram.side(of: arrow).map { letter($0) + " " } ?? "") + "to \(arrow.to) \(fate)"
         }

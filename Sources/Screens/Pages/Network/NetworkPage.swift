@@ -67,7 +67,7 @@ extension Scene {
         : client.accepted == nil ? "" : Span(text(glyphs.done), .done)
       put(&buffer, [fitting(region.columns, [[name, state], [name]])], in: region)
     case .replica(let id) where region.rows < 3:
-      let name: Span = nameplate(id, width: world.isCrashed(id) ? region.columns : 5)
+      let name: Span = nameLabel(id, width: world.isCrashed(id) ? region.columns : 5)
       let start: [Span] = [name, Span("".left(6 - name.columns))]
       let states: [[Span]] =
         world.isCrashed(id)

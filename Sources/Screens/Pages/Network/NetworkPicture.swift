@@ -94,11 +94,11 @@ extension Scene {
 
   /// The messages in flight at the instant on the screen, the selected one first.
   private var travelling: [Envelope] {
-    let gone: [Envelope] = (model.glide?.inFlight ?? []).filter { old in
+    let gone: [Envelope] = (model.stepAnimation?.inFlight ?? []).filter { old in
       !inFlight.contains { $0.id == old.id }
     }
     let all: [Envelope] =
-      model.glide == nil
+      model.stepAnimation == nil
       ? inFlight : (gone + inFlight).filter { $0.sent <= now && $0.due ?? now >= now }
     guard let chosen = selectedMessage?.id else { return all }
     return all.filter { $0.id == chosen } + all.filter { $0.id != chosen }
