@@ -63,13 +63,7 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   }
 
   /// Those that a number goes through in a protocol, in order.
-  public static func all(in protocol: ReplicationProtocol) -> [Phase] {
-    switch `protocol` {
-    case .pbft: [.empty, .prePrepared, .prepared, .committed]
-    case .vr: [.logged, .committed]
-    case .paxos: [.accepted, .chosen]
-    }
-  }
+  public static func all(in protocol: ReplicationProtocol) -> [Phase] { `protocol`.phases }
 
   @inlinable public static func < (one: Self, other: Self) -> Bool {
     one.rawValue < other.rawValue
