@@ -1,6 +1,6 @@
-// Gives the terminal back when the program crashes, and only then lets it die.
+// Restores the terminal when the program crashes.
 //
-// endwin may not be called from a signal handler, so what it would send is prepared at the start.
+// endwin is not async-signal-safe, so the sequence that it would send is prepared at the start.
 
 #include "internal.h"
 
@@ -8,8 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
-static char farewell[512];
-static size_t farewell_length;
+static char reset_sequence[512];
+static size_t reset_length;
 
 // A stack overflow leaves no stack to run a handler on.
 static char spare_stack[64 * 1024];
@@ -28,33 +28,33 @@ static Fatal all[] = {{SIGSEGV}, {SIGBUS}, {SIGILL}, {SIGTRAP}, {SIGFPE}, {SIGAB
 enum { count = sizeof all / sizeof all[0] };
 
 static void append(const char *bytes) {
-  while (*bytes != '\0' && farewell_length < sizeof farewell) {
+  while (*bytes != '\0' && reset_length < sizeof reset_sequence) {
     // Terminfo may ask for a pause, $<5>, which no terminal of today needs.
     if (bytes[0] == '$' && bytes[1] == '<' && strchr(bytes, '>') != NULL) {
       bytes = strchr(bytes, '>') + 1;
     } else {
-      farewell[farewell_length++] = *bytes++;
+      reset_sequence[reset_length++] = *bytes++;
     }
   }
 }
 
-static void prepare_farewell(void) {
+static void prepare_reset_sequence(void) {
   static const char *const capabilities[] = {"sgr0", "op", "cnorm", "rmkx", "rmcup"};
-  farewell_length = 0;
-  if (terminal_has("kmous")) append("\033[?1003l\033[?1002l\033[?1000l\033[?1006l\033[?2004l");
+  reset_length = 0;
+  if (terminfo_has("kmous")) append("\033[?1003l\033[?1002l\033[?1000l\033[?1006l\033[?2004l");
   for (size_t i = 0; i < sizeof capabilities / sizeof capabilities[0]; i++) {
     if (terminal.colours == 0 && strcmp(capabilities[i], "op") == 0) continue;
-    if (terminal_has(capabilities[i])) append(tigetstr((char *)capabilities[i]));
+    if (terminfo_has(capabilities[i])) append(tigetstr((char *)capabilities[i]));
   }
-  if (!terminal_has("rmcup")) append("\r\n");
+  if (!terminfo_has("rmcup")) append("\r\n");
 }
 
 void crash_restore(void) {
   if (!terminal.running) return;
   terminal.running = false;
-  if (!terminal.lent) {
-    send_bytes(farewell, farewell_length);
-    set_line(&terminal.saved);
+  if (!terminal.suspended) {
+    write_bytes(reset_sequence, reset_length);
+    set_termios(&terminal.saved);
   }
   capture_end();
 }
@@ -75,9 +75,9 @@ static void on_crash(int number, siginfo_t *info, void *context) {
 }
 
 void crash_begin(void) {
-  prepare_farewell();
-  const char *wish = getenv("SWIFT_BACKTRACE");
-  wants_backtrace = wish != NULL && *wish != '\0';
+  prepare_reset_sequence();
+  const char *setting = getenv("SWIFT_BACKTRACE");
+  wants_backtrace = setting != NULL && *setting != '\0';
   stack_t spare = {.ss_sp = spare_stack, .ss_size = sizeof spare_stack};
   sigaltstack(&spare, &stack_before);
   struct sigaction ours = {.sa_sigaction = on_crash, .sa_flags = SA_ONSTACK | SA_SIGINFO};

@@ -1,4 +1,4 @@
-// Bytes and signals in. What the bytes mean is found out in Swift.
+// Reads input bytes and reports signals as events. The bytes are decoded in Swift.
 
 #include "internal.h"
 
@@ -9,11 +9,11 @@ static bool hung_up;
 
 void ct_wait(int32_t milliseconds) {
   // A signal may have been noted while a picture was sent.
-  if (!terminal.running || signals_are_noted()) return;
+  if (!terminal.running || signals_are_pending()) return;
   // A picture that could not be sent is made again as soon as the terminal takes it.
-  int found = wait_for(READABLE | (is_stalled() ? WRITABLE : 0), milliseconds);
+  int found = poll_terminal(READABLE | (is_stalled() ? WRITABLE : 0), milliseconds);
   signals_drain();
-  if (found & WRITABLE) signals_came.resized = true;
+  if (found & WRITABLE) pending_signals.resized = true;
 }
 
 int32_t ct_read(uint8_t *bytes, int32_t room) {
@@ -25,30 +25,30 @@ int32_t ct_read(uint8_t *bytes, int32_t room) {
   } while (count < 0 && errno == EINTR);
   // Only this means that nobody is at the other end any more: readable, and yet there is nothing to read.
   if (count == 0 || (count < 0 && errno != EAGAIN)) hung_up = true;
-  note_answer(bytes, count);
+  scan_for_reply(bytes, count);
   return count > 0 ? (int32_t)count : 0;
 }
 
-CTNews ct_news(void) {
-  CTNews news = {0};
-  if (!terminal.running) return news;
-  if (signals_came.stopped || signals_came.continued) {
-    if (signals_came.stopped && !terminal.lent) suspend(); else take_back();
+CTEvents ct_take_events(void) {
+  CTEvents events = {0};
+  if (!terminal.running) return events;
+  if (pending_signals.stopped || pending_signals.continued) {
+    if (pending_signals.stopped && !terminal.suspended) suspend(); else resume();
     signals_drain();
-    signals_came.stopped = false;
+    pending_signals.stopped = false;
     // Told something in the background that was not the end, it goes on waiting for the terminal.
-    signals_came.continued = !is_in_foreground();
+    pending_signals.continued = !is_in_foreground();
     // A window may have changed its size while nobody was listening.
-    signals_came.resized = true;
+    pending_signals.resized = true;
   }
-  if (signals_came.resized && !terminal.lent) {
-    signals_came.resized = false;
-    take_size();
-    news.resized = true;
+  if (pending_signals.resized && !terminal.suspended) {
+    pending_signals.resized = false;
+    update_size();
+    events.resized = true;
   }
-  news.quit = signals_came.quit;
-  if (news.quit == 0 && hung_up) news.quit = SIGHUP;
-  if (news.quit != 0) signals_answered();
+  events.quit = pending_signals.quit;
+  if (events.quit == 0 && hung_up) events.quit = SIGHUP;
+  if (events.quit != 0) signals_acknowledge_quit();
   hung_up = false;
-  return news;
+  return events;
 }

@@ -1,4 +1,7 @@
-// What the files of this room tell each other.
+// Declarations shared by the files of CTerminal, lowest layer first.
+//
+// A file may use only the files listed before it; LayeringTests checks this. Functions marked "Signal handlers
+// call this" must use only async-signal-safe calls.
 
 #pragma once
 
@@ -22,15 +25,16 @@
 #define HAVE_EXTENDED_PAIRS 1
 #endif
 
-// The one terminal.
+// MARK: state.c
+
 typedef struct {
-  // Open on the controlling terminal, or -1. Neither reading nor writing ever waits.
+  // A non-blocking descriptor of the controlling terminal, or -1.
   int fd;
   SCREEN *screen;
-  // How its line was set up before.
+  // The line settings to restore.
   struct termios saved;
-  // Taken over; and lent to the shell since.
-  bool running, lent;
+  // Whether ncurses has been started, and whether Ctrl-Z has since returned the terminal to the shell.
+  bool running, suspended;
   bool mouse;
   int32_t colours;
   bool utf8, latin1;
@@ -38,84 +42,122 @@ typedef struct {
 
 extern Terminal terminal;
 
-// probe.c
-CTStart probe_term(int fd);
-bool terminal_has(const char *capability);
-// Adds what the description of the terminal in use says.
-void describe(int fd, CTSurvey *survey);
-
-// descriptions.c: what the program itself knows of terminals; the last has no name
-typedef struct {
-  const char *name, *description;
-} CarriedTerm;
-extern const CarriedTerm carried_terms[];
-
-// lifecycle.c
+// Changes the line settings immediately. Signal handlers call this.
+void set_termios(const struct termios *modes);
+bool is_in_foreground(void);
+// Sets the locale's character type and records its encoding in `terminal`.
 void choose_encoding(void);
 
-// output.c
-void forget_pairs(void);
+// MARK: builtin_terminfo.c
 
-// waiting.c
-enum { READABLE = 1, WRITABLE = 2, SIGNALLED = 4 };
-// Waits until the terminal is as wanted or a signal has come, and says which; 0 when the time is over. Less than no
-// time is for ever.
-int wait_for(int wanted, int milliseconds);
+typedef struct {
+  const char *name, *description;
+} BuiltinTerminfo;
 
-// sending.c: what ncurses has written, on its way to the terminal
-FILE *spool_begin(void);
-void spool_end(void);
-// How many cells ncurses may send before spool_take is called; more could find no room.
-int32_t spool_columns(void);
-// Takes what ncurses has written.
-void spool_take(void);
-// Sends all that was taken; false if the terminal takes nothing. Then the rest is thrown away.
-bool spool_send(void);
-// Sends bytes past ncurses, as a signal handler may.
-bool send_bytes(const char *bytes, size_t length);
-// The terminal took nothing the last time.
-bool is_stalled(void);
+// Ends with an entry whose name is NULL.
+extern const BuiltinTerminfo builtin_terminfo[];
 
-// capture.c: what is written to stderr while the screen is taken
-bool capture_begin(void);
-void capture_end(void);
+// MARK: terminfo.c
 
-// signals.c
-bool signals_begin(void);
-void signals_end(void);
-// Readable when a signal has come.
-int signals_fd(void);
-// Notes the signals that have come in `signals_came`.
-void signals_drain(void);
+// Checks that TERM is usable. An unknown TERM is replaced by a similar one if possible.
+CTStart terminfo_probe(int fd);
+// Whether the current entry has a string capability.
+bool terminfo_has(const char *capability);
+// Fills in the fields that come from the terminfo entry.
+void terminfo_describe(int fd, CTCapabilities *capabilities);
+
+// MARK: capabilities.c
+
+// Defines only functions of CTerminal.h.
+
+// MARK: signals.c
+
 typedef struct {
   bool resized, stopped, continued;
-  // The signal that asks for the end, or 0.
+  // The signal that asks the program to quit, or 0.
   int quit;
-} Signals;
-extern Signals signals_came;
-bool signals_are_noted(void);
-void signals_answered(void);
+} PendingSignals;
+
+extern PendingSignals pending_signals;
+
+// Installs handlers that write each signal to a pipe. If the program ignores repeated requests to quit, the handler
+// calls `restore`, which must be async-signal-safe, and ends the process.
+bool signals_begin(void (*restore)(void));
+void signals_end(void);
+// A descriptor that is readable when a signal has arrived.
+int signals_fd(void);
+// Moves signals from the pipe to `pending_signals`. Signal handlers call this.
+void signals_drain(void);
+bool signals_are_pending(void);
+void signals_acknowledge_quit(void);
+// Stops the process as an uncaught SIGTSTP would, and returns when it is continued.
 void stop_by_default(void);
+// Likewise, unless `may_go_on` returns true. A SIGCONT that arrives during the check is not lost.
 void stop_unless(bool (*may_go_on)(void));
+// Raises a signal with its default action. Signal handlers call this.
 void raise_by_default(int signal);
 
-// crash.c: giving the terminal back when nothing else works any more
+// MARK: poll.c
+
+enum { READABLE = 1, WRITABLE = 2, SIGNALLED = 4 };
+
+// Waits until the terminal is ready as `wanted` or a signal arrives, and returns which, or 0 on timeout. A negative
+// timeout means no limit. Signal handlers call this.
+int poll_terminal(int wanted, int milliseconds);
+
+// MARK: write.c
+
+// Opens the spool, the pipe that ncurses writes to.
+FILE *spool_begin(void);
+void spool_end(void);
+// How many cells ncurses may write between calls of spool_collect without filling the pipe.
+int32_t spool_columns(void);
+// Moves what ncurses has written from the pipe to a buffer.
+void spool_collect(void);
+// Writes the buffer to the terminal. If the terminal stalls, discards the rest and returns false.
+bool spool_send(void);
+// Whether the last spool_send failed.
+bool is_stalled(void);
+// Writes to the terminal directly, bypassing ncurses. Signal handlers call this.
+bool write_bytes(const char *bytes, size_t length);
+// Writes an xterm control sequence directly. False if the terminal may not understand it, or stalls.
+bool write_control_sequence(const char *sequence);
+
+// MARK: stderr_capture.c
+
+// Starts to buffer stderr, if it is the terminal.
+bool capture_begin(void);
+// Restores stderr and prints what was buffered. Signal handlers call this.
+void capture_end(void);
+
+// MARK: crash.c
+
+// Installs handlers for fatal signals.
 void crash_begin(void);
 void crash_end(void);
-// Only calls what a signal handler may call.
+// Restores the terminal without ncurses. Signal handlers call this.
 void crash_restore(void);
 
-// lifecycle.c
-void suspend(void);
-void take_back(void);
-void take_size(void);
-bool is_in_foreground(void);
-void set_line(const struct termios *modes);
-// Sends what ncurses knows nothing of; false if the terminal may not know it either, or takes nothing.
-bool request(const char *sequence);
+// MARK: draw.c
 
-// asking.c
-// Looks among the bytes that have come for the answer to the last question.
-void note_answer(const uint8_t *bytes, ssize_t count);
-// Takes in what the terminal has been asked for and has not told yet: it would be typed into the shell.
-void hear_out(void);
+void reset_colour_pairs(void);
+
+// MARK: query.c
+
+// Scans input for the reply that ends the last query.
+void scan_for_reply(const uint8_t *bytes, ssize_t count);
+// Reads and discards outstanding replies, which would otherwise be typed into the shell.
+void discard_pending_replies(void);
+
+// MARK: lifecycle.c
+
+// Handles Ctrl-Z: restores the terminal, stops the process and resumes.
+void suspend(void);
+// Waits until the process is in the foreground, then sets the terminal up again.
+void resume(void);
+// Passes the terminal's current size to ncurses.
+void update_size(void);
+
+// MARK: input.c
+
+// Defines only functions of CTerminal.h.

@@ -1,40 +1,13 @@
-// Taking the terminal over, giving it back, and lending it to the shell in between.
+// Starts and stops ncurses, and suspends and resumes it for job control.
 
 #include "internal.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <langinfo.h>
-#include <locale.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/ioctl.h>
 #include <sys/select.h>
 #include <unistd.h>
-
-Terminal terminal = {.fd = -1};
-
-static const char *wanted_locale(void) {
-  static const char *const names[] = {"LC_ALL", "LC_CTYPE", "LANG"};
-  for (size_t i = 0; i < 3; i++) {
-    const char *value = getenv(names[i]);
-    if (value != NULL && *value != '\0') return value;
-  }
-  return NULL;
-}
-
-// Only how characters are written is the user's choice here: numbers keep their decimal point.
-void choose_encoding(void) {
-  const char *wanted = wanted_locale();
-  // Containers and remote logins often have no locale, or one that is not installed.
-  if (wanted == NULL || (setlocale(LC_CTYPE, "") == NULL && strcasestr(wanted, "utf"))) {
-    static const char *const any[] = {"C.UTF-8", "UTF-8", "en_US.UTF-8"};
-    for (size_t i = 0; i < 3 && setlocale(LC_CTYPE, any[i]) == NULL; i++) continue;
-  }
-  const char *codeset = nl_langinfo(CODESET);
-  terminal.utf8 = strcmp(codeset, "UTF-8") == 0;
-  terminal.latin1 = strcmp(codeset, "ISO-8859-1") == 0 || strcmp(codeset, "ISO8859-1") == 0;
-}
 
 // Else a file that is opened takes the number of one that is closed, and gets what is written for people.
 static void fill_standard_descriptors(void) {
@@ -50,20 +23,15 @@ static void release(void) {
   terminal = (Terminal){.fd = -1};
 }
 
-// MARK: The line
+// MARK: Line settings
 
-void set_line(const struct termios *modes) {
-  // Not TCSADRAIN: a line that is stopped never drains.
-  while (tcsetattr(terminal.fd, TCSANOW, modes) != 0 && errno == EINTR) continue;
-}
-
-// A program in the background that writes to its terminal, or changes the line, is stopped, unless it does not
-// hear of it: then it could not give the terminal back, nor end.
-static void hear_of_background(bool hears) {
+// SIGTTOU stops a background process that writes to its terminal or changes the line settings. It is blocked
+// while the terminal is in use, or the program could neither restore the terminal nor exit from the background.
+static void block_sigttou(bool blocked) {
   sigset_t set;
   sigemptyset(&set);
   sigaddset(&set, SIGTTOU);
-  sigprocmask(hears ? SIG_UNBLOCK : SIG_BLOCK, &set, NULL);
+  sigprocmask(blocked ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
 }
 
 // How the line was set up last for the program.
@@ -71,14 +39,14 @@ static struct termios ours;
 
 // Bytes come as they were typed, and go out as they are; only Ctrl-C, Ctrl-\ and Ctrl-Z are signals, so that a
 // program that is busy hears them. Ctrl-S does not stop the line.
-static void take_line(void) {
+static void enter_cbreak_mode(void) {
   struct termios modes = terminal.saved;
   modes.c_iflag &= ~(tcflag_t)(IXON | IXOFF | ICRNL | INLCR | IGNCR | ISTRIP | PARMRK);
   modes.c_oflag &= ~(tcflag_t)OPOST;
   modes.c_lflag &= ~(tcflag_t)(ICANON | ECHO | ECHONL | IEXTEN);
   modes.c_cc[VMIN] = 1;
   modes.c_cc[VTIME] = 0;
-  set_line(&modes);
+  set_termios(&modes);
   tcgetattr(terminal.fd, &ours);
 }
 
@@ -90,7 +58,7 @@ static bool is_line_ours(void) {
           now.c_oflag == ours.c_oflag && now.c_lflag == ours.c_lflag);
 }
 
-// MARK: What ncurses does not ask for
+// MARK: Mouse reporting and bracketed paste
 
 // Reports of presses, releases and drags, by numbers and not by characters, which end at column 223; and marks
 // around what is pasted, so that a pasted `q` does not quit. Terminals that do not know one of these ignore it.
@@ -98,20 +66,15 @@ static const char mouse_on[] = "\033[?1000h\033[?1002h\033[?1006h";
 static const char mouse_off[] = "\033[?1006l\033[?1002l\033[?1000l";
 static const char paste_on[] = "\033[?2004h", paste_off[] = "\033[?2004l";
 
-bool request(const char *sequence) {
-  // A terminal of which nothing is known of a mouse might print what it does not understand.
-  return terminal_has("kmous") && send_bytes(sequence, strlen(sequence));
-}
-
 void ct_set_mouse(bool on) {
   if (!terminal.running) return;
   terminal.mouse = on;
-  if (!terminal.lent) request(on ? mouse_on : mouse_off);
+  if (!terminal.suspended) write_control_sequence(on ? mouse_on : mouse_off);
 }
 
-// MARK: Taking and giving
+// MARK: Starting and stopping
 
-void take_size(void) {
+void update_size(void) {
   // More than any screen has: a line can be told any size, and pictures are made for it.
   enum { most_columns = 1000, most_rows = 500 };
   struct winsize size;
@@ -120,35 +83,29 @@ void take_size(void) {
              size.ws_col < most_columns ? size.ws_col : most_columns);
 }
 
-static void take_screen(void) {
-  take_line();
-  take_size();
+static void enter_screen(void) {
+  enter_cbreak_mode();
+  update_size();
   // Whatever had the terminal has left its own text.
   ct_clear();
   spool_send();
-  request(paste_on);
-  if (terminal.mouse) request(mouse_on);
+  write_control_sequence(paste_on);
+  if (terminal.mouse) write_control_sequence(mouse_on);
 }
 
 static void leave_screen(void) {
-  if (terminal.mouse) request(mouse_off);
-  request(paste_off);
+  if (terminal.mouse) write_control_sequence(mouse_off);
+  write_control_sequence(paste_off);
   // Where a window has grown since, some terminals would leave parts of the picture among what was there before.
   ct_clear();
   endwin();
-  spool_take();
+  spool_collect();
   spool_send();
   if (!is_line_ours()) return;
-  if (is_in_foreground()) hear_out();
-  set_line(&terminal.saved);
+  if (is_in_foreground()) discard_pending_replies();
+  set_termios(&terminal.saved);
   // A wheel that is still turning would be typed into the shell.
   if (terminal.mouse) tcflush(terminal.fd, TCIFLUSH);
-}
-
-// A terminal that has gone has no background either; that it has gone is noticed by reading from it.
-bool is_in_foreground(void) {
-  pid_t group = tcgetpgrp(terminal.fd);
-  return group < 0 || group == getpgrp();
 }
 
 static void set_modes(bool colour) {
@@ -171,7 +128,7 @@ CTStart ct_start(bool mouse, bool colour) {
   fill_standard_descriptors();
   terminal.fd = open("/dev/tty", O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
   if (terminal.fd < 0) return CTStartNoTerminal;
-  CTStart probed = probe_term(terminal.fd);
+  CTStart probed = terminfo_probe(terminal.fd);
   if (probed != CTStartRunning) {
     release();
     return probed;
@@ -180,7 +137,7 @@ CTStart ct_start(bool mouse, bool colour) {
   FILE *spool = spool_begin();
   // Started in the background it is stopped here until it has the terminal, and can be ended like any program.
   if (spool == NULL || tcflow(terminal.fd, TCOON) != 0 ||
-      tcgetattr(terminal.fd, &terminal.saved) != 0 || !signals_begin()) {
+      tcgetattr(terminal.fd, &terminal.saved) != 0 || !signals_begin(crash_restore)) {
     int reason = errno;
     release();
     errno = reason;
@@ -188,7 +145,7 @@ CTStart ct_start(bool mouse, bool colour) {
   }
   if (!registered) registered = atexit(ct_stop) == 0;
 
-  // The size is the terminal's own, whatever LINES and COLUMNS say; it is found out by take_size.
+  // The size is the terminal's own, whatever LINES and COLUMNS say; it is found out by update_size.
   use_env(FALSE);
 #if defined(NCURSES_VERSION_PATCH) && NCURSES_VERSION_PATCH >= 20120421
   // Else a description without a size is refused.
@@ -202,26 +159,26 @@ CTStart ct_start(bool mouse, bool colour) {
     errno = reason;
     return CTStartFailed;
   }
-  hear_of_background(false);
-  forget_pairs();
+  block_sigttou(true);
+  reset_colour_pairs();
   set_modes(colour);
   crash_begin();
   terminal.running = true;
   terminal.mouse = mouse;
-  take_screen();
+  enter_screen();
   return CTStartRunning;
 }
 
 void ct_stop(void) {
   if (!terminal.running) return;
-  if (!terminal.lent) leave_screen();
+  if (!terminal.suspended) leave_screen();
   terminal.running = false;
   crash_end();
   signals_end();
   delscreen(terminal.screen);
   capture_end();
   release();
-  hear_of_background(true);
+  block_sigttou(false);
 }
 
 void ct_die(int32_t number) {
@@ -231,32 +188,32 @@ void ct_die(int32_t number) {
   _exit(128 + number);
 }
 
-// MARK: Lending
+// MARK: Job control
 
 static bool may_go_on(void) {
   signals_drain();
-  return signals_came.quit != 0 || is_in_foreground();
+  return pending_signals.quit != 0 || is_in_foreground();
 }
 
 // Stops until the program has the terminal in the foreground again, or is told to end.
-static void wait_for_terminal(void) {
+static void wait_for_foreground(void) {
   while (!is_in_foreground()) {
     stop_unless(may_go_on);
-    if (signals_came.quit != 0) return;
+    if (pending_signals.quit != 0) return;
     // A process that no shell looks after any more is not stopped: it waits for the end of its terminal.
     if (!is_in_foreground()) select(0, NULL, NULL, NULL, &(struct timeval){.tv_usec = 100000});
   }
-  terminal.lent = false;
-  take_screen();
+  terminal.suspended = false;
+  enter_screen();
 }
 
 // Ctrl-Z: the shell has the terminal until the program is continued.
 void suspend(void) {
   leave_screen();
-  terminal.lent = true;
+  terminal.suspended = true;
   stop_by_default();
-  wait_for_terminal();
+  wait_for_foreground();
 }
 
 // Continued after it was stopped from outside: the shell, or whatever had the terminal, has left its own modes.
-void take_back(void) { wait_for_terminal(); }
+void resume(void) { wait_for_foreground(); }

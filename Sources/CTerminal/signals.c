@@ -9,15 +9,18 @@
 #include <sys/select.h>
 #include <unistd.h>
 
-Signals signals_came;
+PendingSignals pending_signals;
 
 static int ends[2] = {-1, -1};
 
-// How often the program has been asked to end since it last looked.
-static volatile sig_atomic_t unanswered;
+// Requests to quit since the last call of signals_acknowledge_quit.
+static volatile sig_atomic_t unacknowledged;
 
-// One that does not look any more can still be ended: this many times means it.
-enum { patience = 3 };
+// After this many unacknowledged requests to quit, the program is taken to hang and the handler ends it.
+enum { most_unacknowledged = 3 };
+
+// Called by the handler before it ends the process. Set before the handler is installed, and unchanged while it is.
+static void (*volatile restore_terminal)(void);
 
 typedef struct {
   bool taken;
@@ -41,28 +44,29 @@ static bool is_ours(int number) {
   }
 }
 
-static void note(int number) {
+static void on_signal(int number) {
   int reason = errno;
   unsigned char byte = (unsigned char)number;
   ssize_t written = write(ends[1], &byte, 1);
   (void)written;  // A full pipe holds more signals than anybody needs to hear of.
   bool asks = number != SIGWINCH && number != SIGTSTP && number != SIGCONT;
-  if (asks && ++unanswered >= patience) {
-    crash_restore();
+  if (asks && ++unacknowledged >= most_unacknowledged) {
+    restore_terminal();
     raise_by_default(number);
   }
   errno = reason;
 }
 
-bool signals_begin(void) {
+bool signals_begin(void (*restore)(void)) {
   if (pipe(ends) != 0) return false;
+  restore_terminal = restore;
   for (int i = 0; i < 2; i++) {
     fcntl(ends[i], F_SETFL, O_NONBLOCK);
     fcntl(ends[i], F_SETFD, FD_CLOEXEC);
   }
-  signals_came = (Signals){0};
-  unanswered = 0;
-  struct sigaction ours = {.sa_handler = note, .sa_flags = SA_RESTART};
+  pending_signals = (PendingSignals){0};
+  unacknowledged = 0;
+  struct sigaction ours = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
   sigset_t mine;
   sigemptyset(&mine);
   sigemptyset(&ours.sa_mask);
@@ -93,14 +97,14 @@ void signals_end(void) {
 
 int signals_fd(void) { return ends[0]; }
 
-bool signals_are_noted(void) {
-  return signals_came.resized || signals_came.stopped || signals_came.continued ||
-         signals_came.quit != 0;
+bool signals_are_pending(void) {
+  return pending_signals.resized || pending_signals.stopped || pending_signals.continued ||
+         pending_signals.quit != 0;
 }
 
-void signals_answered(void) {
-  unanswered = 0;
-  signals_came.quit = 0;
+void signals_acknowledge_quit(void) {
+  unacknowledged = 0;
+  pending_signals.quit = 0;
 }
 
 void signals_drain(void) {
@@ -109,12 +113,12 @@ void signals_drain(void) {
   while ((length = read(ends[0], bytes, sizeof bytes)) > 0) {
     for (ssize_t i = 0; i < length; i++) {
       switch (bytes[i]) {
-      case SIGWINCH: signals_came.resized = true; break;
-      case SIGTSTP: signals_came.stopped = true; break;
-      case SIGCONT: signals_came.continued = true; break;
+      case SIGWINCH: pending_signals.resized = true; break;
+      case SIGTSTP: pending_signals.stopped = true; break;
+      case SIGCONT: pending_signals.continued = true; break;
       default:
         // Ctrl-C may only end what is under way, so it never takes the place of one that means the end.
-        if (signals_came.quit == 0 || signals_came.quit == SIGINT) signals_came.quit = bytes[i];
+        if (pending_signals.quit == 0 || pending_signals.quit == SIGINT) pending_signals.quit = bytes[i];
       }
     }
   }

@@ -61,7 +61,7 @@ package struct Console: ~Copyable {
   ///
   /// Nobody waits for the answer: it is an ``Input/background(isLight:)`` among the others, or never comes. Where there
   /// are only a few colours it makes no difference, and nothing is asked.
-  package func askForBackground() { if depth == .indexed256 { ct_ask_background() } }
+  package func askForBackground() { if depth == .indexed256 { ct_query_background() } }
 
   /// The answer to that, if it has come by now; other inputs stay where they are.
   package mutating func takeBackground() -> Input? {
@@ -97,7 +97,7 @@ extension Console {
   /// A picture larger than the screen is clipped, and one that is smaller leaves the rest blank. A terminal that takes
   /// nothing gets none; ``Input/resize(_:)`` tells when it takes pictures again.
   package mutating func present(_ picture: borrowing CellBuffer, theme: Theme) {
-    guard ct_takes_pictures() else { return }
+    guard ct_accepts_output() else { return }
     let buffer = picture.agreed
     // The terminal may have had another size in between, and have thrown away what did not fit.
     if shown?.buffer.size != buffer.size { ct_clear() }
@@ -164,7 +164,7 @@ extension Console {
 
   /// What has come, in order.
   private mutating func drain() -> [Input] {
-    let news = ct_news()
+    let news = ct_take_events()
     if decoder.hasInputs {
       // First those that have come already.
     } else if read() {
@@ -194,7 +194,7 @@ extension Console {
         filled = count
       }
       if count == 0 {
-        decoder.awaitsAnswer = ct_awaits_answer()
+        decoder.awaitsAnswer = ct_awaits_reply()
         return piece > 0
       }
       decoder.take(bytes)

@@ -28,11 +28,11 @@ package struct Survey: Sendable {
   /// Looks at the terminal that the process was started from.
   package init() {
     let name = String(cString: ct_term())
-    let survey = ct_survey()
+    let survey = ct_capabilities()
     self.name = name
     let used = String(cString: ct_term())
     relative = used == name ? nil : used
-    isCarried = survey.carried
+    isCarried = survey.builtin
     error = ConsoleError(survey.start)
     size = Size(columns: Int(survey.columns), rows: Int(survey.rows))
     colours = Int(survey.colours)

@@ -1,4 +1,4 @@
-// The terminal, without a word of curses.
+// The C interface to the terminal.
 //
 // Everything Swift may know about the terminal is declared here. The header includes no curses header,
 // so that none of its macros, globals and short names reach Swift. There is one terminal, and all
@@ -26,14 +26,14 @@ typedef CT_ENUM(CTStart) {
   CTStartFailed,
 } CTStart;
 
-// What has come besides bytes.
+// Events other than input bytes.
 typedef struct {
   // The terminal has another size, has been given back by the shell, or takes pictures again: everything is to be
   // drawn from the start.
   bool resized;
   // The signal that asks the program to end, SIGHUP too if the terminal has gone; or 0.
   int32_t quit;
-} CTNews;
+} CTEvents;
 
 // A cell as it is sent. A colour is an index, or 0xRRGGBB if there are more than 256, or -1 for the
 // terminal's own. Emphasis: 1 bold, 2 reverse, 4 underline.
@@ -55,7 +55,7 @@ typedef struct {
   bool utf8, latin1;
 } CTInfo;
 
-// What can be told of the terminal without taking it over.
+// The terminal's capabilities, found without starting ncurses.
 typedef struct {
   CTStart start;
   int32_t columns, rows;
@@ -65,10 +65,10 @@ typedef struct {
   // It is asked to report the mouse.
   bool mouse;
   // The system has no description of it, and the program's own is used.
-  bool carried;
-} CTSurvey;
+  bool builtin;
+} CTCapabilities;
 
-CTSurvey ct_survey(void);
+CTCapabilities ct_capabilities(void);
 
 // Takes the terminal over. It is given back by ct_stop, at exit, and when the program crashes.
 CTStart ct_start(bool mouse, bool colour);
@@ -76,10 +76,10 @@ CTStart ct_start(bool mouse, bool colour);
 const char *_Nonnull ct_term(void);
 CTInfo ct_info(void);
 void ct_set_mouse(bool on);
-// Asks for the colour behind everything. The answer comes with the other bytes, or never.
-void ct_ask_background(void);
-// Whether an answer to that may still be on its way.
-bool ct_awaits_answer(void);
+// Queries the background colour. The reply, if any, arrives among the input bytes.
+void ct_query_background(void);
+// Whether that reply may still arrive.
+bool ct_awaits_reply(void);
 
 // Gives the terminal back as it was, then prints what went to stderr meanwhile. Harmless if not started.
 void ct_stop(void);
@@ -87,21 +87,21 @@ void ct_stop(void);
 // Stops, then ends the process by a signal, so that the parent learns the true reason.
 _Noreturn void ct_die(int32_t signal);
 
-// Whether the terminal takes anything at the moment; a picture that is made now might never arrive.
-bool ct_takes_pictures(void);
+// Whether the terminal accepts output at the moment. If not, a frame drawn now might never arrive.
+bool ct_accepts_output(void);
 // Empties the whole screen, whatever is believed to be on it.
 void ct_clear(void);
 // Draws cells from the left of a row. Nothing is sent before ct_flush.
 void ct_put_row(int32_t y, const CTCell *_Nullable cells, int32_t count);
-// Sends what has changed since the last time. False if the terminal does not take it: then nobody knows what is on
-// the screen, and ct_news tells when there is a new picture to be made.
+// Sends what has changed since the last time. False if the terminal does not accept it: the screen's contents are
+// then unknown, and ct_take_events reports when to redraw.
 bool ct_flush(void);
 
 // Sleeps until something has come, or for so many milliseconds; for ever if negative.
 void ct_wait(int32_t milliseconds);
 // Takes bytes that have come, as many as there is room for; returns how many.
 int32_t ct_read(uint8_t *_Nonnull bytes, int32_t room);
-// What has come since this was asked for last.
+// Returns the events since the last call.
 //
 // Ctrl-Z is dealt with here: it returns when the program has the terminal again.
-CTNews ct_news(void);
+CTEvents ct_take_events(void);

@@ -1,4 +1,4 @@
-// Waiting for the terminal and for signals at once.
+// Waits for the terminal and for signals at the same time.
 
 #include "internal.h"
 
@@ -9,7 +9,7 @@
 #include <sys/select.h>
 
 // Not poll: on macOS it does not work with terminals.
-int wait_for(int wanted, int milliseconds) {
+int poll_terminal(int wanted, int milliseconds) {
   int pipe = signals_fd(), highest = pipe > terminal.fd ? pipe : terminal.fd;
   fd_set in, out;
   FD_ZERO(&in);
@@ -29,7 +29,7 @@ int wait_for(int wanted, int milliseconds) {
 #include <poll.h>
 
 // Not select: whoever starts us may have left a thousand files open, and it knows no higher numbers.
-int wait_for(int wanted, int milliseconds) {
+int poll_terminal(int wanted, int milliseconds) {
   struct pollfd places[2] = {{.fd = signals_fd(), .events = POLLIN}, {.fd = terminal.fd}};
   if (wanted & READABLE) places[1].events |= POLLIN;
   if (wanted & WRITABLE) places[1].events |= POLLOUT;

@@ -1,8 +1,7 @@
-// Bytes out: ncurses writes into a pipe, and from there they are sent to the terminal, a picture at a time.
+// Writes to the terminal with a timeout. ncurses writes into a pipe, the spool, which is sent a frame at a time.
 //
-// ncurses itself writes until everything is out, whatever signals come. A terminal that takes nothing, because
-// its line is stopped or the connection is dead, would make the program deaf for ever. Not a file: files may be
-// forbidden to grow.
+// ncurses itself blocks until everything is written, whatever signals arrive, so a stopped line or a dead connection
+// would hang the program. The spool is not a file because the size of files may be limited.
 
 #include "internal.h"
 
@@ -12,8 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
-// How long a terminal may take nothing before the rest of a picture is thrown away.
-enum { patience = 500 };
+// How long the terminal may accept no output before the rest of a frame is discarded.
+enum { stall_timeout_ms = 500 };
 
 static int ends[2] = {-1, -1};
 static FILE *spool;
@@ -49,7 +48,7 @@ int32_t spool_columns(void) {
   return 4096 / longest_cell;
 }
 
-void spool_take(void) {
+void spool_collect(void) {
   for (;;) {
     if (room - length < 4096) {
       size_t more = 2 * room + 64 * 1024;
@@ -65,37 +64,43 @@ void spool_take(void) {
 }
 
 // Whether the terminal takes something, or does so within a time; a signal that asks for the end is heard.
-static bool has_room(int milliseconds) {
+static bool wait_until_writable(int milliseconds) {
   for (;;) {
-    int found = wait_for(WRITABLE, milliseconds);
+    int found = poll_terminal(WRITABLE, milliseconds);
     if (found & WRITABLE) return true;
     if (found == 0) return false;
     signals_drain();
-    if (signals_came.quit != 0) return false;
+    if (pending_signals.quit != 0) return false;
   }
 }
 
-bool send_bytes(const char *bytes, size_t count) {
+bool write_bytes(const char *bytes, size_t count) {
   while (count > 0) {
     ssize_t sent = write(terminal.fd, bytes, count);
     if (sent > 0) {
       bytes += sent;
       count -= (size_t)sent;
-    } else if (sent == 0 || (errno != EINTR && (errno != EAGAIN || !has_room(patience)))) {
+    } else if (sent == 0 ||
+               (errno != EINTR && (errno != EAGAIN || !wait_until_writable(stall_timeout_ms)))) {
       return false;
     }
   }
   return true;
 }
 
+bool write_control_sequence(const char *sequence) {
+  // A terminal without mouse support might print a sequence that it does not understand.
+  return terminfo_has("kmous") && write_bytes(sequence, strlen(sequence));
+}
+
 bool spool_send(void) {
-  stalled = !send_bytes(taken, length);
+  stalled = !write_bytes(taken, length);
   length = 0;
   return !stalled;
 }
 
 bool is_stalled(void) { return stalled; }
 
-bool ct_takes_pictures(void) {
-  return terminal.running && is_in_foreground() && (!stalled || has_room(0));
+bool ct_accepts_output(void) {
+  return terminal.running && is_in_foreground() && (!stalled || wait_until_writable(0));
 }

@@ -1,7 +1,6 @@
-// Keeps what is written to stderr until the terminal has been given back.
+// Buffers stderr until the terminal has been restored.
 //
-// Printed at once it would land in the middle of the picture and vanish with it, and the last words of
-// a crash are what its author most needs.
+// Otherwise its output, such as the message of a crash, would be drawn over the screen and vanish with it.
 
 #include "internal.h"
 
@@ -14,7 +13,7 @@
 static int kept = -1;
 static int original = -1;
 
-static int nameless_file(void) {
+static int anonymous_file(void) {
 #if defined(__linux__)
   return memfd_create("stderr", MFD_CLOEXEC);
 #else
@@ -29,7 +28,7 @@ static int nameless_file(void) {
 bool capture_begin(void) {
   // Redirected to a file, a pipe or another terminal, it does not disturb the picture.
   if (tcgetpgrp(STDERR_FILENO) < 0) return true;
-  kept = nameless_file();
+  kept = anonymous_file();
   original = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 3);
   if (kept < 0 || original < 0 || dup2(kept, STDERR_FILENO) < 0) {
     int reason = errno;
@@ -50,7 +49,7 @@ void capture_end(void) {
   off_t from = 0;
   ssize_t count;
   while ((count = pread(kept, bytes, sizeof bytes, from)) > 0) {
-    if (!send_bytes(bytes, (size_t)count)) break;
+    if (!write_bytes(bytes, (size_t)count)) break;
     from += count;
   }
   close(kept);

@@ -1,6 +1,6 @@
-// Whether TERM names a terminal that a picture can be drawn on.
+// Finds a terminfo entry for TERM and checks that it supports full-screen drawing.
 //
-// newterm would find out too, but only after it has begun to send things.
+// newterm would check this too, but only after it has begun to write to the terminal.
 
 #include "internal.h"
 
@@ -9,7 +9,7 @@
 // Last, and only here: it defines hundreds of lower-case macros.
 #include <term.h>
 
-bool terminal_has(const char *capability) {
+bool terminfo_has(const char *capability) {
   const char *value = tigetstr((char *)capability);
   return value != NULL && value != (const char *)-1 && *value != '\0';
 }
@@ -18,7 +18,7 @@ static CTStart look_up(const char *name, int fd) {
   int found = 0;
   CTStart result = CTStartUnknownName;
   if (setupterm((char *)name, fd, &found) == OK) {
-    result = terminal_has("cup") && terminal_has("clear") ? CTStartRunning : CTStartDumb;
+    result = terminfo_has("cup") && terminfo_has("clear") ? CTStartRunning : CTStartDumb;
     del_curterm(cur_term);
   } else if (found == 1) {
     result = CTStartDumb;
@@ -27,7 +27,7 @@ static CTStart look_up(const char *name, int fd) {
 }
 
 // Newer terminals have names that older systems have not heard of, and understand what one of these does.
-static const char *relative_of(const char *name) {
+static const char *fallback_for(const char *name) {
   static const struct {
     const char *part, *relative;
   } families[] = {
@@ -44,17 +44,17 @@ static const char *relative_of(const char *name) {
 }
 
 // The description in use is the program's own.
-static bool is_carried;
+static bool is_builtin;
 
 // Where a system has no descriptions, as in a small container, those that the program carries are used.
-static CTStart look_up_carried(const char *name, int fd) {
-  for (const CarriedTerm *term = carried_terms; term->name != NULL; term++) {
+static CTStart look_up_builtin(const char *name, int fd) {
+  for (const BuiltinTerminfo *term = builtin_terminfo; term->name != NULL; term++) {
     if (strcmp(term->name, name) != 0) continue;
     const char *own = getenv("TERMINFO");
     char *before = own != NULL ? strdup(own) : NULL;
     setenv("TERMINFO", term->description, 1);
     CTStart result = look_up(name, fd);
-    is_carried = result == CTStartRunning;
+    is_builtin = result == CTStartRunning;
     if (result != CTStartRunning && before != NULL) setenv("TERMINFO", before, 1);
     if (result != CTStartRunning && before == NULL) unsetenv("TERMINFO");
     free(before);
@@ -63,26 +63,26 @@ static CTStart look_up_carried(const char *name, int fd) {
   return CTStartUnknownName;
 }
 
-CTStart probe_term(int fd) {
+CTStart terminfo_probe(int fd) {
   const char *name = getenv("TERM");
   if (name == NULL || *name == '\0') return CTStartNoName;
   CTStart result = look_up(name, fd);
-  const char *relative = result == CTStartUnknownName ? relative_of(name) : NULL;
+  const char *relative = result == CTStartUnknownName ? fallback_for(name) : NULL;
   if (relative == NULL) return result;
-  if (look_up(relative, fd) != CTStartRunning && look_up_carried(relative, fd) != CTStartRunning) {
+  if (look_up(relative, fd) != CTStartRunning && look_up_builtin(relative, fd) != CTStartRunning) {
     return result;
   }
   setenv("TERM", relative, 1);
   return CTStartRunning;
 }
 
-void describe(int fd, CTSurvey *survey) {
+void terminfo_describe(int fd, CTCapabilities *capabilities) {
   int found = 0;
   if (setupterm(NULL, fd, &found) != OK) return;
   int colours = tigetnum("colors");
-  survey->colours = colours > 0 ? colours : 0;
-  survey->mouse = terminal_has("kmous");
-  survey->carried = is_carried;
+  capabilities->colours = colours > 0 ? colours : 0;
+  capabilities->mouse = terminfo_has("kmous");
+  capabilities->builtin = is_builtin;
   del_curterm(cur_term);
 }
 

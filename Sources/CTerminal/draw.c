@@ -1,4 +1,4 @@
-// Cells out: ncurses keeps what is on the screen and sends only the difference.
+// Draws cells. ncurses remembers what is on the screen and sends only the difference.
 
 #include "internal.h"
 
@@ -14,7 +14,7 @@ static struct {
 } known[slots];
 static int32_t next_pair = 1;
 
-void forget_pairs(void) {
+void reset_colour_pairs(void) {
   memset(known, 0, sizeof known);
   next_pair = 1;
 }
@@ -84,7 +84,7 @@ static void make_cell(cchar_t *target, const CTCell *cell, int32_t pair, attr_t 
 static void refresh_screen(void) {
   wnoutrefresh(stdscr);
   doupdate();
-  spool_take();
+  spool_collect();
 }
 
 static void put_cells(int32_t y, int32_t x, const cchar_t *cells, int32_t count) {
@@ -143,7 +143,7 @@ void ct_clear(void) {
   refresh_screen();
 }
 
-bool ct_flush(void) { return terminal.running && !terminal.lent && spool_send(); }
+bool ct_flush(void) { return terminal.running && !terminal.suspended && spool_send(); }
 
 CTInfo ct_info(void) {
   CTInfo info = {

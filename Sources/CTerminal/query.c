@@ -1,7 +1,7 @@
-// Asking the terminal for the colour behind everything, and hearing it out.
+// Queries the terminal's background colour.
 //
-// Terminals answer in the order in which they are asked, and all of them know the second question. When that is
-// answered nothing more comes, whether they know the first or not.
+// The query is followed by one for the device attributes, which every terminal answers. Replies come in order, so
+// after that reply no other is outstanding, whether or not the terminal understood the first query.
 
 #include "internal.h"
 
@@ -10,12 +10,12 @@
 #include <time.h>
 #include <unistd.h>
 
-static const char questions[] = "\033]11;?\033\\\033[c";
+static const char queries[] = "\033]11;?\033\\\033[c";
 
-// How many milliseconds an answer may be on its way.
-enum { patience = 1000 };
+// How long to wait for a reply.
+enum { reply_timeout_ms = 1000 };
 
-// The second question has no answer yet, and when it was asked.
+// Whether the reply to the second query is outstanding, and when the query was sent.
 static bool awaited;
 static int64_t asked;
 
@@ -25,15 +25,15 @@ static int64_t now(void) {
   return (int64_t)time.tv_sec * 1000 + time.tv_nsec / 1000000;
 }
 
-void ct_ask_background(void) {
+void ct_query_background(void) {
   // Linux's own console is dark, and some of them print the question.
-  if (!terminal.running || terminal.lent || strcmp(ct_term(), "linux") == 0) return;
-  if (!request(questions)) return;
+  if (!terminal.running || terminal.suspended || strcmp(ct_term(), "linux") == 0) return;
+  if (!write_control_sequence(queries)) return;
   awaited = true;
   asked = now();
 }
 
-void note_answer(const uint8_t *bytes, ssize_t count) {
+void scan_for_reply(const uint8_t *bytes, ssize_t count) {
   // How much has come of ESC [ ? and numbers; c ends it.
   static int come;
   for (ssize_t i = 0; i < count; i++) {
@@ -46,19 +46,19 @@ void note_answer(const uint8_t *bytes, ssize_t count) {
   }
 }
 
-bool ct_awaits_answer(void) { return awaited && now() < asked + patience; }
+bool ct_awaits_reply(void) { return awaited && now() < asked + reply_timeout_ms; }
 
-void hear_out(void) {
+void discard_pending_replies(void) {
   while (awaited) {
-    int64_t left = asked + patience - now();
-    int found = left > 0 ? wait_for(READABLE, (int)left) : 0;
+    int64_t left = asked + reply_timeout_ms - now();
+    int found = left > 0 ? poll_terminal(READABLE, (int)left) : 0;
     if (found & SIGNALLED) signals_drain();
     if (found == 0) break;
     if (!(found & READABLE)) continue;
     uint8_t bytes[256];
     ssize_t count = read(terminal.fd, bytes, sizeof bytes);
     if (count == 0 || (count < 0 && errno != EINTR)) break;
-    note_answer(bytes, count);
+    scan_for_reply(bytes, count);
   }
   awaited = false;
 }

@@ -1,11 +1,11 @@
-// Descriptions of terminals, for systems that have none of their own: ncurses' without the keys, which are understood
-// elsewhere. Each is written as TERMINFO takes it, and was made so:
+// Terminfo entries for systems that have none: those of ncurses without the keys, which are decoded in Swift.
+// Each is in the format that the TERMINFO variable accepts, and was generated like this:
 //
 //     infocmp -1 linux | grep -Ev '^\s(k[^m]|kmov|K)' | tic -o made - && infocmp -A made -Q2 linux
 
 #include "internal.h"
 
-const CarriedTerm carried_terms[] = {
+const BuiltinTerminfo builtin_terminfo[] = {
     {"xterm-256color",
      "b64:HgIlAB0ADwBxAfsDeHRlcm0tMjU2Y29sb3J8eHRlcm0gd2l0aCAyNTYgY29sb3JzAAABAAABAAAAAQAAAAABAQAAAAAAAAABAAABAAEB"
      "UAAAAAgAAAAYAAAA_____________________________________________________wABAAAAAAEAAAAEAAYACAAZAB4AJgAqAC4A__85"

@@ -1,0 +1,45 @@
+import Foundation
+import Testing
+import TmuxSupport
+
+/// The files of `CTerminal` form layers, in the order in which `internal.h` lists them.
+@Suite struct LayeringTests {
+  let folder = checkedOut("Sources/CTerminal")
+
+  func lines(of file: String) throws -> [Substring] {
+    try String(contentsOfFile: "\(folder)/\(file)", encoding: .utf8).split(separator: "\n")
+  }
+
+  func identifiers(in text: Substring) -> [Substring] {
+    text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
+  }
+
+  /// The function or variable with external linkage that a line defines, if any.
+  func definition(in line: Substring) -> Substring? {
+    guard let first = line.first, first.isLetter || first == "_",
+      !["static ", "typedef ", "enum "].contains(where: line.hasPrefix)
+    else { return nil }
+    return identifiers(in: line.prefix { !"([=;".contains($0) }).last
+  }
+
+  @Test func `a C file uses only the files below it`() throws {
+    let mark = "// MARK: "
+    let layers = try lines(of: "internal.h").filter { $0.hasPrefix(mark) }
+      .map { String($0.dropFirst(mark.count)) }
+    let files = try FileManager.default.contentsOfDirectory(atPath: folder)
+    #expect(layers.sorted() == files.filter { $0.hasSuffix(".c") }.sorted())
+
+    var firstUser: [Substring: String] = [:]
+    for file in layers {
+      let code = try lines(of: file).map {
+        $0[..<($0.firstRange(of: "//")?.lowerBound ?? $0.endIndex)]
+      }
+      let defined = code.compactMap(definition)
+      #expect(!defined.isEmpty, "found no definitions in \(file)")
+      for name in defined {
+        if let user = firstUser[name] { Issue.record("\(user) uses \(name) of \(file)") }
+      }
+      firstUser.merge(code.flatMap(identifiers).map { ($0, file) }) { first, _ in first }
+    }
+  }
+}
