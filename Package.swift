@@ -69,23 +69,35 @@ let package = Package(
     .target(name: "Benign", dependencies: ["PBFT"], swiftSettings: room),
     .target(name: "Simulation", dependencies: ["PBFT", "Benign"], swiftSettings: room),
     .target(name: "Evidence", dependencies: ["PBFT", "Benign", "Simulation"], swiftSettings: room),
+    .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: shown),
     .target(
-      name: "Language", dependencies: ["PBFT", "Benign", "Simulation", "Evidence"],
+      name: "Explanations",
+      dependencies: ["PBFT", "Benign", "Simulation", "Evidence", "Language"],
+      swiftSettings: shown),
+    .target(
+      name: "Scenarios",
+      dependencies: ["PBFT", "Benign", "Simulation", "Evidence", "Language", "Explanations"],
       swiftSettings: shown),
     .target(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: room),
     .target(
-      name: "Search", dependencies: ["PBFT", "Simulation", "Language"],
+      name: "Search", dependencies: ["PBFT", "Simulation"],
       swiftSettings: room),
     .target(
       name: "Teaching",
-      dependencies: ["PBFT", "Simulation", "Evidence", "Language", "Search", "Export"],
+      dependencies: [
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
+        "Export",
+      ],
       swiftSettings: room),
     .target(name: "Cells", swiftSettings: room),
     .target(
       name: "Screens",
-      dependencies: ["PBFT", "Simulation", "Evidence", "Language", "Teaching", "Cells"],
+      dependencies: [
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Teaching",
+        "Cells",
+      ],
       swiftSettings: shown),
     // Homebrew keeps its ncurses off the default search path; pkg-config locates it.
     .systemLibrary(name: "CNcurses", pkgConfig: "ncursesw", providers: [.brew(["ncurses"])]),
@@ -101,8 +113,8 @@ let package = Package(
     .executableTarget(
       name: "pbftscope",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Search", "Teaching", "Export", "Cells",
-        "Screens", "Terminal", "Platform", arguments,
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
+        "Teaching", "Export", "Cells", "Screens", "Terminal", "Platform", arguments,
       ],
       swiftSettings: program, plugins: ["Embedding"]),
     // The pages under demos are part of the program.
@@ -113,17 +125,22 @@ let package = Package(
     .testTarget(
       name: "SimulationTests",
       dependencies: [
-        "PBFT", "Benign", "Simulation", "Evidence", "Language", "Search", "Export", "SeedSupport",
+        "PBFT", "Benign", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
+        "Search", "Export", "SeedSupport",
       ],
       swiftSettings: strict),
     .testTarget(
       name: "SearchTests",
-      dependencies: ["PBFT", "Simulation", "Language", "Search", "SeedSupport"],
+      dependencies: [
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SeedSupport",
+        "pbftscope",
+      ],
       swiftSettings: strict),
     .testTarget(
       name: "TeachingTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Search", "Teaching", "Export", "SeedSupport",
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "Teaching",
+        "Export", "SeedSupport",
       ],
       swiftSettings: strict),
     .testTarget(
@@ -131,15 +148,17 @@ let package = Package(
     .testTarget(
       name: "HouseTests",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Search", "Teaching", "Export", "Cells",
-        "Screens", "SeedSupport", "GoldenSupport", "TmuxSupport", "pbftscope",
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
+        "Teaching", "Export", "Cells", "Screens", "SeedSupport", "GoldenSupport", "TmuxSupport",
+        "pbftscope",
       ],
       exclude: ["Stories", "SecondProtocol/Golden", "Compatibility/engine-revision.txt"],
       swiftSettings: strict),
     .testTarget(
       name: "LanguageTests",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Cells", "Screens", "SeedSupport",
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Cells",
+        "Screens", "SeedSupport",
       ],
       swiftSettings: strict),
     // Draws, echoes and crashes on demand; the tests of Terminal run it in a real terminal.
@@ -159,15 +178,15 @@ let package = Package(
     .testTarget(
       name: "ProgramTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Cells", "Screens", "Terminal", "TmuxSupport",
-        "pbftscope",
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Cells", "Screens",
+        "Terminal", "TmuxSupport", "pbftscope",
       ],
       swiftSettings: strict),
     .testTarget(
       name: "ScreensTests",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Cells", "Screens", "SeedSupport",
-        "GoldenSupport",
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Cells",
+        "Screens", "SeedSupport", "GoldenSupport",
       ],
       exclude: ["Golden"], swiftSettings: strict),
   ]

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Export
 package import Language
+package import Scenarios
 
 /// The teacher's page of a lesson, as Markdown and as one HTML file.
 extension Outline {

@@ -1,5 +1,7 @@
+import Explanations
 import Export
 import Language
+import Scenarios
 import Simulation
 import Testing
 

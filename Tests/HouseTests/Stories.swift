@@ -1,7 +1,9 @@
 import Evidence
+import Explanations
 import Foundation
 import Language
 import PBFT
+import Scenarios
 import Simulation
 
 /// Pages played for what the rules decide in them: each story shows a few refusals, and the demos the rest.

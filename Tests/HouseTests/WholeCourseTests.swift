@@ -1,6 +1,8 @@
+import Explanations
 import Foundation
 import GoldenSupport
 import Language
+import Scenarios
 import Simulation
 import Teaching
 import Testing

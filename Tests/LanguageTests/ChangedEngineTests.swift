@@ -1,9 +1,11 @@
+import Explanations
 import PBFT
 import SeedSupport
 import Simulation
 import Testing
 
 @testable import Language
+@testable import Scenarios
 
 /// A changed engine is simulated by saving a run under settings other than those it was made with.
 @Suite struct `A session replayed by a changed engine` {

@@ -1,11 +1,13 @@
 import Cells
 import Evidence
+import Explanations
 import PBFT
 import SeedSupport
 import Simulation
 import Testing
 
 @testable import Language
+@testable import Scenarios
 @testable import Screens
 
 /// Generated input works or is refused in a sentence; a trap ends the test run.

@@ -1,6 +1,8 @@
 import Evidence
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Simulation
 
 extension Generator {

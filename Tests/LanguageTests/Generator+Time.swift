@@ -1,5 +1,7 @@
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Simulation
 
 extension Generator {

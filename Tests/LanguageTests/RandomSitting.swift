@@ -1,5 +1,7 @@
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Simulation
 
 /// A person who does this and that with a history, back and forth: by chance.

@@ -1,7 +1,9 @@
 import Cells
+import Explanations
 import Foundation
 import Language
 import PBFT
+import Scenarios
 import Screens
 import Simulation
 import Testing

@@ -1,6 +1,8 @@
+import Explanations
 import Foundation
 import Language
 import PBFT
+import Scenarios
 import Screens
 import Simulation
 import Testing

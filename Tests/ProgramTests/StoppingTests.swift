@@ -1,6 +1,8 @@
 import Cells
+import Explanations
 import Foundation
 import Language
+import Scenarios
 import Simulation
 import Testing
 import TmuxSupport

@@ -3,6 +3,8 @@ import Search
 import Simulation
 import Testing
 
+@testable import pbftscope
+
 @Suite struct `Random worlds in which nobody lies` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
   func `violate nothing, and everything is answered once the faults have stopped`(

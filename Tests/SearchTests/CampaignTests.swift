@@ -1,8 +1,12 @@
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Search
 import Simulation
 import Testing
+
+@testable import pbftscope
 
 @Suite struct `A campaign` {
   @Test func `walks the same way from the same seed, alone or among others`() {
@@ -120,7 +124,8 @@ import Testing
   @Test func `what went well stays as it is`() {
     let outcome = Walk.outcome(of: 1)
     #expect(outcome.isFine && outcome.complaints.isEmpty)
-    #expect(Minimiser.minimised(outcome) == outcome)
+    let minimised = Minimiser.minimised(outcome)
+    #expect(minimised.commands == outcome.commands && minimised.tally == outcome.tally)
     #expect(outcome.script.commands == outcome.commands)
   }
 }

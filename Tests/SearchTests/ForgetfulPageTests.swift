@@ -1,3 +1,4 @@
+import Explanations
 import PBFT
 import Search
 import SeedSupport
@@ -5,6 +6,8 @@ import Simulation
 import Testing
 
 @testable import Language
+@testable import Scenarios
+@testable import pbftscope
 
 /// A page tells the same whether its past is kept or not.
 @Suite struct `Pages played without their past` {

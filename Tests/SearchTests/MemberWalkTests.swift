@@ -4,6 +4,8 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import pbftscope
+
 /// Replicas join and leave while everything else goes wrong too.
 @Suite struct `Random runs with other members` {
   static let parts = 4

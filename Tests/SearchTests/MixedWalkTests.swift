@@ -4,6 +4,8 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import pbftscope
+
 /// The first seeds of `soak --mixed`.
 @Suite struct `Random runs with features combined` {
   @Test(arguments: 0..<2)

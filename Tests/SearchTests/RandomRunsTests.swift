@@ -4,6 +4,8 @@ import SeedSupport
 import Simulation
 import Testing
 
+@testable import pbftscope
+
 @Suite struct `Random runs (§3, §4.5)` {
   static let parts = 8
   static let count = 1000

@@ -1,4 +1,6 @@
+import Explanations
 import Language
+import Scenarios
 import Simulation
 import Teaching
 import Testing

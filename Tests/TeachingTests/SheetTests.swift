@@ -1,5 +1,7 @@
 import Foundation
+import Explanations
 import Language
+import Scenarios
 import Search
 import Simulation
 import Teaching

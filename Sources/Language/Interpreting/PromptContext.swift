@@ -86,7 +86,7 @@ package struct PromptContext: Sendable {
 
   private var members: [ReplicaID] { world?.members.replicas ?? vocabulary.replicas }
   private var running: [ReplicaID] { members.filter { world?.isCrashed($0) != true } }
-  private var primary: ReplicaID? { world?.viewWords(arrow: "").primary }
+  private var primary: ReplicaID? { world?.currentPrimary }
 
   private var backups: [ReplicaID] {
     let primary: ReplicaID? = primary

@@ -108,7 +108,7 @@ extension LessonLine {
   }
 
   /// Whether it belongs to the stop before it, and leads nowhere.
-  var isPart: Bool {
+  package var isPart: Bool {
     switch self {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,
       .speaker:

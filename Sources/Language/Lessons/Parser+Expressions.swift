@@ -1,4 +1,3 @@
-internal import Evidence
 internal import PBFT
 internal import Simulation
 
@@ -74,7 +73,9 @@ extension Parser {
   }
 
   private mutating func voteKind() throws(LanguageError) -> Message.Kind {
-    let kinds: [Message.Kind] = VoteKind.allCases.map(\.message) + [.prepareOk, .accepted]
+    let kinds: [Message.Kind] = [
+      .prePrepare, .prepare, .commit, .checkpoint, .prepareOk, .accepted,
+    ]
     let words = kinds.map(\.rawValue)
     let expected = "a vote type: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)

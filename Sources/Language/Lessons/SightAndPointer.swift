@@ -1,4 +1,3 @@
-internal import Evidence
 package import PBFT
 package import Simulation
 
@@ -63,30 +62,6 @@ extension Pointer {
     case .timer(let owner, let timer): "\(owner) timer \(timer.word)"
     case .message(let message): message.text
     case .rule(let rule): "rule \(rule.name)"
-    }
-  }
-
-  /// Why there is nothing to point at; nil where it is there.
-  package func absence(in world: World) -> String? {
-    switch self {
-    case .replica, .rule: return nil
-    case .cell(let replica, _, let n):
-      if let watermarks = world.summary(of: replica).watermarks,
-        n <= watermarks.lowerBound || n > watermarks.upperBound
-      {
-        return "\(n.label) is outside the watermarks of \(replica)"
-      }
-      let isInUse =
-        world.pbftReplicas.contains { world.facts(of: n, at: $0).isInUse }
-        || world.machines.contains { world.logRow(at: n, of: $0) != nil }
-      return isInUse ? nil : "no replica has a log entry for \(n.label) at this step"
-    case .timer(let owner, let timer):
-      return world.holds(.timer(owner, timer)) ? nil : "this timer is not running"
-    case .message(let message):
-      do throws(Refusal) {
-        _ = try world.envelope(message)
-        return nil
-      } catch { return error.description }
     }
   }
 }

@@ -2,22 +2,24 @@ internal import PBFT
 internal import Simulation
 
 /// Reads a page line by line, and its session behind it.
-struct PageReader {
-  private(set) var script = Script(lines: [])
+package struct PageReader: Sendable {
+  package private(set) var script = Script(lines: [])
   /// Whether there have been comments; a script does not keep them.
-  private(set) var hasComments = false
+  package private(set) var hasComments = false
   private var isWorldSet = false
   private var commandCount: Int = 0
   private var checksum: TextChecksum = TextChecksum()
 
+  package init() {}
+
   /// Whether the session begins with this line.
-  static func isHeading(_ line: String) -> Bool {
+  package static func isHeading(_ line: String) -> Bool {
     Typography.command(in: line).prefix(7).map { Character($0).lowercased() }.joined() == "session"
       && (try? Parser(line, in: Vocabulary()))?.nextIs("session") == true
   }
 
   /// Reads the next line; `hasEnding` is false for a last line without a line break.
-  mutating func read(_ line: String, number: Int, hasEnding: Bool) throws(LanguageError) {
+  package mutating func read(_ line: String, number: Int, hasEnding: Bool) throws(LanguageError) {
     guard !line.isEmpty else { return }
     guard let heading = script.session?.heading else {
       do throws(LanguageError) {
@@ -137,7 +139,7 @@ struct PageReader {
   }
 
   /// The page, if there is anything in it.
-  func whole() throws(LanguageError) -> Script {
+  package func whole() throws(LanguageError) -> Script {
     if script.lines.isEmpty, script.session == nil {
       throw LanguageError(
         line: 1, column: 1, problem: "the scenario has no commands",

@@ -1,5 +1,5 @@
-internal import PBFT
-internal import Simulation
+package import PBFT
+package import Simulation
 
 extension Parser {
   /// Whether the next word names a client of this world or has the form of one.
@@ -43,7 +43,7 @@ extension ClientMisconduct {
   }
 
   /// What it does, in a sentence about the client.
-  func sentence(_ client: ClientID) -> String {
+  package func sentence(_ client: ClientID) -> String {
     let what =
       switch self {
       case .onlyTo(let replica): "sends its requests to \(replica) only"

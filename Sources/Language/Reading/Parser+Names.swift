@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 internal import Simulation
 
 extension Parser {
@@ -171,6 +171,15 @@ extension Parser {
     let count = text.utf8.count
     if count > longest {
       throw mistake("this text is too long at \(count) bytes", at: token, "at most \(longest)")
+    }
+  }
+}
+
+extension Rule {
+  /// Reads the name of a rule; a mistake tells the nearest right one.
+  package init(parsing text: String) throws(LanguageError) {
+    self = try Parser(text, in: Vocabulary()).whole { parser throws(LanguageError) in
+      try parser.rule()
     }
   }
 }

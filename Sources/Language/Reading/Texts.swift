@@ -4,7 +4,7 @@ internal import PBFT
 let wordsOfSentences: Set<String> = ["and", "or", "within", "because", "say"]
 
 /// A text as the language writes it: as it is where it is one plain word, else in quotation marks.
-func written(_ text: String) -> String {
+package func written(_ text: String) -> String {
   let plain = text.unicodeScalars.allSatisfy { scalar in
     ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || ("0"..."9").contains(scalar)
       || scalar == "_" || scalar == "." || scalar == "-"
@@ -14,7 +14,7 @@ func written(_ text: String) -> String {
 }
 
 /// A text in quotation marks.
-func quoted(_ text: String) -> String {
+package func quoted(_ text: String) -> String {
   var result = String.UnicodeScalarView()
   result.append("\"")
   for scalar in text.unicodeScalars {
@@ -37,7 +37,7 @@ func quoted(_ text: String) -> String {
 }
 
 /// Times as the language writes them: `2s`, `1.5s`, `500ms`, `800us`; it reads minutes, `5m`, too.
-enum Times {
+package enum Times {
   /// The longest time that the language takes.
   static let longest = 1_000_000_000_000
 
@@ -46,7 +46,7 @@ enum Times {
     (name: "m", size: 60_000_000),
   ]
 
-  static func text(microseconds: Int) -> String {
+  package static func text(microseconds: Int) -> String {
     if microseconds == 0 { return "0s" }
     let magnitude = microseconds.magnitude
     let unit =
@@ -59,7 +59,7 @@ enum Times {
   }
 
   /// The digits behind the point, without zeros at the end beyond the least number of them.
-  static func fraction(_ number: Int, places: Int, atLeast least: Int) -> String {
+  package static func fraction(_ number: Int, places: Int, atLeast least: Int) -> String {
     var digits = String(number)
     if number == 0 { digits = "" }
     digits = String(repeating: "0", count: max(0, places - digits.count)) + digits

@@ -88,7 +88,7 @@ package struct Vocabulary: Hashable, Sendable {
 let greatestNumber = 1_000_000_000
 
 /// The number written with these digits, or nil if it is none or too large.
-func naturalNumber(_ text: some StringProtocol) -> Int? {
+package func naturalNumber(_ text: some StringProtocol) -> Int? {
   let digits = text.unicodeScalars
   guard !digits.isEmpty, digits.allSatisfy({ ("0"..."9").contains($0) }) else { return nil }
   guard let number = Int(text), number <= greatestNumber else { return nil }

@@ -1,8 +1,8 @@
-internal import Simulation
+package import Simulation
 
 /// The line `check 5 ~a41f09c21b7733d0 k3Jd9`, which records the observable events up to a step.
 package struct EventCheck: Hashable, Sendable {
-  let step: Int
+  package let step: Int
   /// The running hash of the events at that step; it decides whether a replay differs.
   let hash: StateHash
   /// One character of the running hash for each step since the last check; they locate a difference.
@@ -15,7 +15,7 @@ extension EventCheck {
 
   private static func code(_ hash: UInt64) -> UInt8 { alphabet[Int(hash % UInt64(alphabet.count))] }
 
-  init(_ steps: ClosedRange<Int>, of branch: Int, in history: History) {
+  package init(_ steps: ClosedRange<Int>, of branch: Int, in history: History) {
     let hashes: [UInt64] = steps.map { history.eventHash(at: Moment(branch: branch, step: $0)) }
     self.init(
       step: steps.upperBound, hash: StateHash(bits: hashes[hashes.count - 1]),
@@ -25,7 +25,7 @@ extension EventCheck {
   /// The first saved step at which a replay differs, given the replay's hash at each; nil if none.
   ///
   /// One time in 62 a code matches by chance, and a later step is named.
-  func firstDifference(from replayed: (Int) -> UInt64) -> Int? {
+  package func firstDifference(from replayed: (Int) -> UInt64) -> Int? {
     if replayed(step) == hash.bits { return nil }
     return zip((step - stepCodes.utf8.count + 1)..., stepCodes.utf8)
       .first { Self.code(replayed($0)) != $1 }?.0 ?? step

@@ -30,7 +30,7 @@ extension Session {
 
 extension Session.Entry {
   /// Whether the line from which this was read cannot be the beginning of a longer line.
-  func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
+  package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
     // A hash has a fixed length, and a note ends with its quotation mark.
     case .state, .checksum, .time(.note), .command(.rule): return true

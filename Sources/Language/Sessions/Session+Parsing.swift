@@ -18,7 +18,7 @@ extension Session.Entry {
 
 extension Session.Heading {
   /// What a line after this heading says, if anything.
-  func entry(
+  package func entry(
     in line: String, number: Int, _ vocabulary: Vocabulary
   ) throws(LanguageError) -> (entry: Session.Entry?, hasComment: Bool) {
     func read(isLiteral: Bool) throws(LanguageError) -> (Session.Entry?, Bool) {

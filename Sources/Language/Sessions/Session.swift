@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 package import Simulation
 
 /// The commands that a user gave, as a file stores them after the scenario.
@@ -11,14 +11,22 @@ package struct Session: Hashable, Sendable {
 
   /// The line `session 2 "0.1" engine 2 vr`.
   package struct Heading: Hashable, Sendable {
-    var version: Int = Session.version
+    package let version: Int
     /// The version of the program that wrote it.
-    let program: String
+    package let program: String
     /// Nil in format 1.
-    var engine: Int? = engineRevision
-    let `protocol`: ReplicationProtocol
+    package let engine: Int?
+    package let `protocol`: ReplicationProtocol
 
-    var text: String {
+    package init(
+      version: Int = Session.version, program: String, engine: Int? = engineRevision,
+      protocol: ReplicationProtocol
+    ) {
+      (self.version, self.program, self.engine) = (version, program, engine)
+      self.protocol = `protocol`
+    }
+
+    package var text: String {
       "session \(version) \(quoted(program))" + (engine.map { " engine \($0)" } ?? "")
         + (`protocol` == .pbft ? "" : " \(`protocol`.rawValue)")
     }
@@ -53,16 +61,21 @@ package struct Session: Hashable, Sendable {
     }
   }
 
-  let heading: Heading
+  package let heading: Heading
   /// The line of the heading, counted from one.
   package let number: Int
   package var lines: [Line] = []
   /// The state of the checksum at the end of the file.
-  var checksum: TextChecksum = TextChecksum()
+  package internal(set) var checksum: TextChecksum = TextChecksum()
   package internal(set) var ignoredLine: IgnoredLine?
 
+  package init(heading: Heading, number: Int) {
+    self.heading = heading
+    self.number = number
+  }
+
   /// The heading of the program that wrote to the file last.
-  var lastHeading: Heading {
+  package var lastHeading: Heading {
     for line in lines.reversed() {
       if case .heading(let later) = line.entry { return later }
     }

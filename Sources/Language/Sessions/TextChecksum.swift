@@ -1,22 +1,24 @@
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 /// The running checksum of a session's text, which tells an edited file from a changed engine.
 ///
 /// Each `checksum` line covers the previous one and the lines since. Line endings, blank lines,
 /// comment lines and blanks around a line do not count.
-struct TextChecksum: Hashable, Sendable {
+package struct TextChecksum: Hashable, Sendable {
   private var fingerprint: Fingerprint = Fingerprint()
   /// The number of the last `checksum` line read; 0 if there was none.
-  private(set) var lastLine: Int = 0
+  package private(set) var lastLine: Int = 0
   /// Whether lines were added after the last `checksum` line.
-  private(set) var hasUncoveredLines: Bool = false
+  package private(set) var hasUncoveredLines: Bool = false
   /// The first lines that did not match their checksum.
-  private(set) var mismatch: ClosedRange<Int>?
+  package private(set) var mismatch: ClosedRange<Int>?
 
-  var isIntact: Bool { mismatch == nil && !hasUncoveredLines }
+  package init() {}
 
-  mutating func add(_ line: String) {
+  package var isIntact: Bool { mismatch == nil && !hasUncoveredLines }
+
+  package mutating func add(_ line: String) {
     let blanks: [UInt8] = [UInt8(ascii: " "), UInt8(ascii: "\t")]
     var bytes: Substring.UTF8View = line.utf8.drop(while: blanks.contains)
     while let last = bytes.last, blanks.contains(last) { bytes.removeLast() }
@@ -25,7 +27,7 @@ struct TextChecksum: Hashable, Sendable {
   }
 
   /// The checksum to write after the lines added so far.
-  mutating func finish() -> StateHash {
+  package mutating func finish() -> StateHash {
     let value: StateHash = StateHash(bits: fingerprint.bits)
     restart(from: value)
     return value

@@ -1,4 +1,6 @@
+internal import Explanations
 internal import Language
+internal import Scenarios
 
 /// `help COMMAND`, for commands, their aliases and the actions of keys.
 extension Model {

@@ -1,6 +1,8 @@
 internal import Cells
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// What a lesson has handed over, and how far one has come with it.

@@ -1,4 +1,6 @@
+internal import Explanations
 package import Language
+internal import Scenarios
 package import Simulation
 
 /// A page of the language that leads from stop to stop.

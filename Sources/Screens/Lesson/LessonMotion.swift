@@ -1,4 +1,6 @@
+internal import Explanations
 internal import Language
+internal import Scenarios
 internal import Simulation
 
 /// A lesson that runs by itself from stop to stop.

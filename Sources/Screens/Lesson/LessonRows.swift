@@ -1,5 +1,7 @@
 internal import Cells
+internal import Explanations
 internal import Language
+internal import Scenarios
 
 /// The text of a lesson or of the tour at the present stop.
 struct Narration {

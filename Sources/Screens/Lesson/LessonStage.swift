@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// How a lesson turns the pages, and what it points at.

@@ -1,6 +1,8 @@
 internal import Cells
-package import Language
+internal import Explanations
+internal import Language
 internal import PBFT
+package import Scenarios
 internal import Simulation
 
 /// What somebody has answered to a question, and what is right once that is told.

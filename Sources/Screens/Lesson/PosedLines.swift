@@ -1,5 +1,7 @@
 internal import Cells
+internal import Explanations
 internal import Language
+internal import Scenarios
 
 /// A question as the lesson shows it.
 extension Scene {

@@ -1,4 +1,6 @@
+internal import Explanations
 internal import Language
+internal import Scenarios
 internal import Simulation
 internal import Teaching
 

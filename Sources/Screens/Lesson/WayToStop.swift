@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// The lines of a page that lead to the lesson's next stop, while they are played.

@@ -1,7 +1,9 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Phases, votes, timers and watermarks, as every tab shows them.

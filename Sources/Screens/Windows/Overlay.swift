@@ -1,4 +1,6 @@
+internal import Explanations
 package import Language
+internal import Scenarios
 
 /// What lies over the page.
 package enum Overlay: Hashable, Sendable {

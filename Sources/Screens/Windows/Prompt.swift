@@ -1,6 +1,8 @@
 internal import Cells
+internal import Explanations
 package import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// The line where commands are typed, and what could follow.

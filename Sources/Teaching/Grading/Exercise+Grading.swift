@@ -1,5 +1,7 @@
+internal import Explanations
 package import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 extension Exercise {

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Search
 internal import Simulation
 

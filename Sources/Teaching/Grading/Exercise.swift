@@ -1,5 +1,7 @@
+internal import Explanations
 package import Language
 internal import PBFT
+package import Scenarios
 package import Simulation
 
 /// A page with a task, played up to the moment at which it hands over.

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Export
 internal import Language
+internal import Scenarios
 
 /// Reports in JSON: our own, and those of platforms.
 extension GradeReport {

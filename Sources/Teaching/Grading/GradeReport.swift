@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Export
 internal import Language
+internal import Scenarios
 
 /// Grades in the formats that people and courses read.
 package struct GradeReport: Sendable {

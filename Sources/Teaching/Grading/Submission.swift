@@ -1,4 +1,6 @@
+internal import Explanations
 internal import Language
+internal import Scenarios
 package import Simulation
 
 /// What a student hands in: commands, one on each line, or a saved session of the exercise.

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// One submission being carried out, in its own copy of the exercise's cluster.

@@ -1,5 +1,7 @@
-package import Language
+internal import Explanations
+internal import Language
 package import PBFT
+package import Scenarios
 internal import Search
 
 /// A question that the cluster has made about one of its moments, with its answer.

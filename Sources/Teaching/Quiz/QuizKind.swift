@@ -1,5 +1,7 @@
 internal import Evidence
+internal import Explanations
 package import Language
+internal import Scenarios
 internal import Search
 internal import Simulation
 

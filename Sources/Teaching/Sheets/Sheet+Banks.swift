@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Export
 internal import Language
+internal import Scenarios
 
 /// The formats that Moodle imports.
 extension Sheet {

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Export
 internal import Language
+internal import Scenarios
 
 /// Sheets for people: Markdown, and one HTML file that is printed as it is.
 extension Sheet {

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Export
 internal import Language
+internal import Scenarios
 
 /// IMS QTI 2.1: an item for each question, a test that lists them, and the manifest of the package.
 extension Sheet {

@@ -1,6 +1,8 @@
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Scenarios
 internal import Simulation
 
 /// What a long run takes, with all its past and without.

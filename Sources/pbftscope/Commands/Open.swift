@@ -1,6 +1,8 @@
 internal import ArgumentParser
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Screens
 internal import Simulation
 

@@ -1,6 +1,8 @@
 internal import ArgumentParser
+internal import Explanations
 internal import Language
 internal import Platform
+internal import Scenarios
 internal import Teaching
 
 /// `pbftscope outline [LESSON]`: what a teacher reads before class.

@@ -1,7 +1,9 @@
 internal import ArgumentParser
+internal import Explanations
 internal import Export
 internal import Language
 internal import Platform
+internal import Scenarios
 
 @main
 struct PBFTScope: ParsableCommand {

@@ -1,7 +1,9 @@
 internal import ArgumentParser
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Scenarios
 internal import Simulation
 internal import Teaching
 

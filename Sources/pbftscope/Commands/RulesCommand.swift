@@ -1,7 +1,9 @@
 internal import ArgumentParser
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Scenarios
 
 /// `pbftscope rules [NAME]`: the catalogue of rules.
 struct RulesCommand: ParsableCommand {

@@ -1,8 +1,10 @@
 internal import ArgumentParser
+internal import Explanations
 internal import Export
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Scenarios
 internal import Simulation
 
 /// `pbftscope run FILE…`: plays pages without a screen.

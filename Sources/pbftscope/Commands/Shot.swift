@@ -1,7 +1,9 @@
 internal import ArgumentParser
 internal import Cells
+internal import Explanations
 internal import Language
 internal import Platform
+internal import Scenarios
 internal import Screens
 internal import Simulation
 

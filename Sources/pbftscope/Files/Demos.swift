@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import Platform
+internal import Scenarios
 internal import Screens
 
 /// The pages that can be opened without leaving: those beside the opened file, then the demos, then those that

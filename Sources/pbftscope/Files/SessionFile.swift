@@ -1,6 +1,8 @@
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
+internal import Scenarios
 internal import Screens
 internal import Simulation
 

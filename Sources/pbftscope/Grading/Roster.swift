@@ -1,4 +1,6 @@
+internal import Explanations
 internal import Language
+internal import Scenarios
 
 /// The students whose work is in the files and folders that `grade` was given.
 struct Roster {

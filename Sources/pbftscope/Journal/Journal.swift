@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import Platform
+internal import Scenarios
 internal import Screens
 
 /// The running session, written down as it goes, so that nothing of it is lost however the program ends.

@@ -1,4 +1,6 @@
+internal import Explanations
 internal import Language
+internal import Scenarios
 
 /// What `resume --list` says.
 extension StateFolder {

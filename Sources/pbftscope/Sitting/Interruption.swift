@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 internal import Platform
+internal import Scenarios
 
 /// Ctrl-C in the linear mode: it ends what is under way, and at the prompt the program.
 ///

@@ -1,6 +1,8 @@
+internal import Explanations
 internal import Export
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// A page that was played, and is played again step by step: the whole line on which it ended.

@@ -1,6 +1,8 @@
 internal import Cells
+internal import Explanations
 internal import Language
 internal import Platform
+internal import Scenarios
 internal import Screens
 internal import Simulation
 internal import Terminal

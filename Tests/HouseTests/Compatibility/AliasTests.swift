@@ -1,5 +1,7 @@
+import Explanations
 import Foundation
 import Language
+import Scenarios
 import Screens
 import Testing
 

@@ -1,5 +1,7 @@
+import Explanations
 import GoldenSupport
 import Language
+import Scenarios
 import Simulation
 import Testing
 

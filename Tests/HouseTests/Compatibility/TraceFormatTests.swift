@@ -1,6 +1,8 @@
+import Explanations
 import Foundation
 import Language
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

@@ -1,4 +1,6 @@
+import Explanations
 import Language
+import Scenarios
 import Testing
 
 /// What belongs to another protocol is refused in one sentence that says what there is instead.

@@ -1,7 +1,9 @@
+import Explanations
 import Export
 import Foundation
 import Language
 import PBFT
+import Scenarios
 import Screens
 import SeedSupport
 import Simulation

@@ -1,8 +1,10 @@
 import Cells
+import Explanations
 import Export
 import GoldenSupport
 import Language
 import PBFT
+import Scenarios
 import Screens
 import SeedSupport
 import Simulation

@@ -1,4 +1,6 @@
+import Explanations
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

@@ -1,5 +1,7 @@
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Screens
 import Simulation
 import Testing

@@ -1,6 +1,8 @@
 import Cells
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

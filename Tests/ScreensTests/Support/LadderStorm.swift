@@ -1,8 +1,11 @@
 import Evidence
+import Explanations
 import Language
 import PBFT
-@testable import Screens
+import Scenarios
 import Simulation
+
+@testable import Screens
 
 /// A world in which much goes wrong, by chance; and what became of every message in it, found out the long way.
 struct LadderStorm {

@@ -1,7 +1,9 @@
 import Cells
+import Explanations
 import Foundation
 import GoldenSupport
 import Language
+import Scenarios
 import Screens
 
 /// Some cells side by side that are marked as changed.

@@ -1,6 +1,8 @@
 import Cells
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Screens
 import Simulation
 import Testing

@@ -1,10 +1,13 @@
+import Explanations
 import Export
 import Language
 import PBFT
+import Scenarios
 import Search
 import SeedSupport
-@testable import Simulation
 import Testing
+
+@testable import Simulation
 
 @Suite struct `Whatever arrives can be told` {
   @Test(arguments: UInt64(1)...12)

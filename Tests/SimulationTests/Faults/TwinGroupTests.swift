@@ -1,7 +1,10 @@
+import Explanations
 import Language
 import PBFT
-@testable import Simulation
+import Scenarios
 import Testing
+
+@testable import Simulation
 
 @Suite struct `Two copies whose company changes` {
   private let setting = "latency=60ms scheme=ideal clients=2"

@@ -1,5 +1,7 @@
+internal import Explanations
 internal import Language
 package import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Which rungs the page Ladder shows.

@@ -1,4 +1,6 @@
+internal import Explanations
 package import Language
+package import Scenarios
 
 /// A page of the language that can be opened without leaving.
 package struct DemoFile: Hashable, Sendable {

@@ -1,6 +1,8 @@
 internal import Cells
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// The demos, and a new world of your own.

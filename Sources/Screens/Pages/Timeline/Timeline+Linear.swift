@@ -1,6 +1,8 @@
 internal import Cells
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// What the linear mode tells of branches.

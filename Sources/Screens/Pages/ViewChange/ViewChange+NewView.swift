@@ -1,7 +1,9 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// V, min-s and max-s; where the NEW-VIEW has arrived, and who has refused it.

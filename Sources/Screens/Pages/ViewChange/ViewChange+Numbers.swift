@@ -1,7 +1,9 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// V, min-s, max-s, and O row by row with the reason of each choice (§4.4).

@@ -1,6 +1,8 @@
 internal import Cells
+internal import Explanations
 internal import Language
 internal import PBFT
+internal import Scenarios
 
 /// The timer of a replica, opened.
 extension ViewChangeTelling {

@@ -1,7 +1,9 @@
-import Evidence
 import Cells
+import Evidence
+import Explanations
 import Language
 import PBFT
+import Scenarios
 import Simulation
 import Testing
 

@@ -1,10 +1,13 @@
 import Cells
 import Evidence
+import Explanations
 import Language
 import PBFT
-@testable import Screens
+import Scenarios
 import Simulation
 import Testing
+
+@testable import Screens
 
 @Suite struct `The page Ladder` {
   /// Selects every rung from the newest to the first; returns them in that order.

@@ -1,10 +1,13 @@
 import Cells
 import Evidence
+import Explanations
 import Language
 import PBFT
-@testable import Screens
+import Scenarios
 import Simulation
 import Testing
+
+@testable import Screens
 
 /// Why O carries a number over stays on the page View change, whatever happens after the view has been entered.
 @Suite struct `Why O carries a number over stays on the page View change` {

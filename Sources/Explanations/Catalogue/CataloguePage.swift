@@ -1,0 +1,66 @@
+internal import Language
+package import PBFT
+
+/// The rule catalogue as text for a terminal.
+package enum RulesPage {
+  /// One line for each rule, for a terminal.
+  package static var overview: [String] {
+    let width = Rule.allCases.map(\.name.count).max() ?? 0
+    return Rule.allCases.map { rule in
+      let space = String(repeating: " ", count: width - rule.name.count)
+      return "\(rule.name)\(space)  \(section(rule.section)): \(rule.sentence)"
+    }
+  }
+
+  /// The whole entry of a rule, for a terminal, as it stands in worlds of a protocol; without one, in the first that has it.
+  package static func entry(
+    of rule: Rule, in protocol: ReplicationProtocol? = nil
+  ) -> [String] {
+    let known = `protocol` ?? ReplicationProtocol.allCases.first(where: rule.isOf) ?? .pbft
+    var lines = [
+      "\(rule.name): \(rule.title) (\(source(rule.section(in: known))))", "",
+      rule.sentence(in: known), "", rule.protects.sentence,
+    ]
+    if let belt = rule.belt { lines.append("The reason is that \(belt).") }
+    if let kinds = kinds(passing: rule) { lines.append("It applies to \(kinds).") }
+    lines.append(
+      rule.cannotBeOff(in: known).map { "It cannot be disabled because \($0)." }
+        ?? "To disable it, use `rule \(rule.name) off` in a scenario or at the command prompt.")
+    return lines
+  }
+
+  /// `PRE-PREPAREs and PREPAREs`: the messages that go through this rule.
+  package static func kinds(passing rule: Rule) -> String? {
+    let all = Message.Kind.all(in: .pbft)
+    let kinds = all.filter { Rule.path(for: $0).contains(rule) }
+    if kinds.isEmpty { return nil }
+    // A client's requests name no replica.
+    let others = all.filter { $0 != .request }
+    if kinds == all { return "all messages" }
+    if kinds == others { return "all messages except REQUESTs" }
+    return Speaker.list(kinds.map { plural($0.rawValue) })
+  }
+
+  private static func plural(_ kind: String) -> String {
+    switch kind {
+    case "REPLY": "REPLY messages"
+    case "STATUS": "STATUS messages"
+    case "FETCH": "FETCH messages"
+    case "DATA": "DATA messages"
+    default: kind + "s"
+    }
+  }
+
+  /// `section 4.2`; what is not of the paper goes by its name.
+  package static func section(_ section: String) -> String {
+    section.first?.isNumber == true ? "section \(section)" : section
+  }
+
+  /// A section with the title of its paper written out, for an entry that is read on its own.
+  private static func source(_ name: String) -> String {
+    let number: Substring = name.dropFirst(4)
+    if name.hasPrefix("VRR ") { return "Viewstamped Replication Revisited, section \(number)" }
+    if name.hasPrefix("PMS ") { return "Paxos Made Simple, section \(number)" }
+    return name.first?.isNumber == true ? section(name) : "\(name), not in the paper"
+  }
+}

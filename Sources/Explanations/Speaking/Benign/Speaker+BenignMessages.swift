@@ -1,0 +1,115 @@
+internal import Language
+package import PBFT
+
+/// The messages of Viewstamped Replication and of Multi-Paxos.
+extension Speaker {
+  /// Without its sender: `PREPARE v0 seq 1 A`, `PROMISE b1.1 {seq 1 A}`.
+  func short(_ message: BenignMessage) -> String {
+    let start = "\(message.content.kind.rawValue) \(short(message.view))"
+    switch message.content {
+    case .prepare(let batch, let n, _), .accept(let batch, let n, _):
+      return "\(start) \(n.label) \(name(of: batch.digest))"
+    case .prepareOk(let n), .accepted(let n), .commit(let n): return "\(start) \(n.label)"
+    case .ask(let n), .catchUp(let n): return "\(start) from \(n.label)"
+    case .getState(let n): return "\(start) after \(n.label)"
+    case .startViewChange, .nack: return start
+    case .doViewChange(let log, let lastNormal):
+      return "\(start) \(short(log)) last normal \(lastNormal)"
+    case .startView(let log), .newState(let log): return "\(start) \(short(log))"
+    case .recovery(let nonce): return "\(start) \(nonce)"
+    case .recoveryResponse(let nonce, let log):
+      return "\(start) \(nonce)\(log.map { " " + short($0) } ?? "")"
+    case .promise(let entries), .learn(let entries): return "\(start) \(short(entries))"
+    }
+  }
+
+  /// `v1`, or where it is a ballot `b1.1`.
+  package func short(_ view: View) -> String {
+    `protocol` == .paxos ? "b\(view.name)" : "\(view)"
+  }
+
+  /// A log in a message, such as `{seq 1 A, seq 2 B}`.
+  func short(_ log: ViewLog) -> String {
+    let entries = log.batches.enumerated().map {
+      "\((log.start + $0.offset + 1).label) \(name(of: $0.element.digest))"
+    }
+    return "{\(entries.joined(separator: ", "))}"
+  }
+
+  private func short(_ entries: [Accepted]) -> String {
+    "{\(entries.map { "\($0.sequence.label) \(name(of: $0.batch.digest))" }.joined(separator: ", "))}"
+  }
+
+  /// Its fields by the names of its paper.
+  func fields(_ message: BenignMessage) -> [Field] {
+    let isBallot = `protocol` == .paxos
+    return [Field(isBallot ? "b ballot" : "v view", message.view.name)] + fields(message.content)
+  }
+
+  private func fields(_ content: BenignMessage.Content) -> [Field] {
+    switch content {
+    case .prepare(let batch, let n, let committed), .accept(let batch, let n, let committed):
+      [
+        Field("n sequence", "\(n.number)"), Field("m requests", requests(batch)),
+        field("D(m) digest", batch.digest), Field("k executed", "\(committed.number)"),
+      ]
+    case .prepareOk(let n), .accepted(let n): [Field("n sequence", "\(n.number)")]
+    case .commit(let n): [Field("k executed", "\(n.number)")]
+    case .ask(let n), .catchUp(let n): [Field("from", "\(n.number)")]
+    case .getState(let n): [Field("after", "\(n.number)")]
+    case .startViewChange, .nack: []
+    case .doViewChange(let log, let lastNormal):
+      [Field("v' last normal", lastNormal.name)] + fields(log)
+    case .startView(let log), .newState(let log): fields(log)
+    case .recovery(let nonce): [Field("x nonce", "\(nonce)")]
+    case .recoveryResponse(let nonce, let log):
+      [Field("x nonce", "\(nonce)")]
+        + (log.map(fields) ?? [Field("l log", "sent only by the primary")])
+    case .promise(let entries), .learn(let entries):
+      entries.isEmpty ? [Field("accepted", "nothing")] : entries.map(field)
+    }
+  }
+
+  private func fields(_ log: ViewLog) -> [Field] {
+    [
+      Field("l log", short(log)), Field("n end", "\(log.end.number)"),
+      Field("k executed", "\(log.committed.number)"),
+    ]
+  }
+
+  private func field(_ entry: Accepted) -> Field {
+    Field(
+      "at \(entry.sequence.label)",
+      "\(name(of: entry.batch.digest)) in ballot \(entry.ballot.name)"
+        + (entry.isChosen ? ", chosen" : ""))
+  }
+
+  /// What a message is for, and its role beside a name that other protocols have for something else.
+  package func purpose(of content: BenignMessage.Content) -> String {
+    func vr(_ section: String) -> String { " (VR Revisited, section \(section))" }
+    func pms(_ section: String) -> String { " (Paxos Made Simple, section \(section))" }
+    return switch content {
+    case .prepare: "the primary assigns a sequence number to a request" + vr("4.1")
+    case .prepareOk: "a backup has logged every request up to this sequence number" + vr("4.1")
+    case .startViewChange: "a replica announces a view change" + vr("4.2")
+    case .doViewChange: "a replica sends its log to the new primary" + vr("4.2")
+    case .startView: "the new primary starts its view with this log" + vr("4.2")
+    case .getState: "a replica requests the log entries it has missed" + vr("5.2")
+    case .newState: "the answer to a GET-STATE" + vr("5.2")
+    case .recovery: "a replica that lost its state starts recovery" + vr("4.3")
+    case .recoveryResponse: "the answer to a RECOVERY" + vr("4.3")
+    case .ask:
+      "a candidate requests promises for this sequence number and all later ones" + pms("2.2")
+    case .promise: "an acceptor promises to reject lower ballots" + pms("2.2")
+    case .accept: "the leader proposes a value for a sequence number" + pms("2.2")
+    case .accepted: "an acceptor has accepted the value of this ballot" + pms("2.2")
+    case .nack: "the acceptor has promised a higher ballot" + pms("2.2")
+    case .catchUp: "a replica requests the chosen values it has missed" + pms("2.3")
+    case .learn: "the answer to a CATCH-UP" + pms("2.3")
+    case .commit:
+      `protocol` == .paxos
+        ? "the leader announces the chosen values" + pms("2.3")
+        : "the primary announces the committed requests" + vr("4.1")
+    }
+  }
+}

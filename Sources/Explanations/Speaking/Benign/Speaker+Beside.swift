@@ -1,0 +1,54 @@
+internal import Benign
+internal import Evidence
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// A world in a column, so that others can stand beside it.
+extension Speaker {
+  /// Who leads, what each replica has at the last `count` sequence numbers, what it has cost, and what is violated.
+  ///
+  /// Digests have the names that they have for this speaker, so that they mean the same in all columns.
+  package func column(of world: World, foreign: Companion.Foreign?, last count: Int) -> Tabulation {
+    let rows = (0..<world.lastSequence.number).suffix(count).map { index in
+      ["\(index + 1)"] + world.machines.map { cell(SequenceNumber(index + 1), $0, in: world) }
+    }
+    let names = world.machines.map { world.isCrashed($0) ? "\($0) (crashed)" : "\($0)" }
+    let words = world.viewWords(arrow: ">")
+    let clients = world.clients.compactMap { client -> String? in
+      if let request = client.outstanding { return "\(request) is waiting" }
+      return client.accepted.map {
+        "\(client.id)/\($0.timestamp.number) returned \(written($0.result))"
+      }
+    }
+    let state =
+      world.gravestViolation.map { violation in
+        let who = violation.witnesses.map { "\($0.replica) \($0.digest.map(name) ?? "nothing")" }
+        return
+          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(who))"
+      } ?? "safe: nothing violated"
+    let apart = foreign.map { ["not in this cluster: \($0.command.text)"] } ?? []
+    return Tabulation(
+      "\(world.protocolName), \(words.leader)", ["seq"] + names,
+      rows: rows,
+      remarks: [state] + apart + clients
+        + [brief(world.guarantee), "messages so far: \(world.copiesSent)"])
+  }
+
+  /// `1 faulty, 1 tolerated`, or `1 Byzantine, 0 tolerated: no guarantee`.
+  private func brief(_ guarantee: Guarantee) -> String {
+    let most = guarantee.faultsTolerated ?? 0
+    let count =
+      guarantee.countsLiars && guarantee.liars > 0
+      ? "\(guarantee.liars) Byzantine, 0 tolerated"
+      : "\(guarantee.count) faulty, \(most) tolerated"
+    return count + (guarantee.isVoid ? ": no guarantee" : "")
+  }
+
+  /// `A prepared`; empty before the first phase.
+  private func cell(_ n: SequenceNumber, _ replica: ReplicaID, in world: World) -> String {
+    let progress: SequenceProgress = world.progress(of: n, at: replica)
+    return progress.phase == nil
+      ? "" : (progress.digest.map { name(of: $0) + " " } ?? "") + phaseWord(progress)
+  }
+}

@@ -1,0 +1,25 @@
+internal import Language
+
+/// A table with what is to be said of it: the pages draw it, and read aloud it says the same.
+package struct Tabulation: Hashable, Sendable {
+  package let title: String
+  package let headings: [String]
+  /// A cell for each heading; an empty one has nothing to say.
+  package let rows: [[String]]
+  package let remarks: [String]
+
+  package init(
+    _ title: String, _ headings: [String] = [], rows: [[String]] = [], remarks: [String] = []
+  ) {
+    (self.title, self.headings, self.rows, self.remarks) = (title, headings, rows, remarks)
+  }
+
+  /// A line for each row, every cell behind its heading.
+  package var spoken: [String] {
+    [title]
+      + rows.map { row in
+        let rest = zip(headings, row).dropFirst().filter { !$0.1.isEmpty }.map { "\($0) \($1)" }
+        return ([row.first ?? ""] + rest).joined(separator: ", ")
+      } + remarks
+  }
+}

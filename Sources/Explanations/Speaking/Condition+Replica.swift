@@ -1,0 +1,36 @@
+package import PBFT
+package import Simulation
+
+extension Condition {
+  /// The same sentence about another replica.
+  package func speaking(of replica: ReplicaID) -> Condition {
+    let scope = Scope.replica(replica)
+    return switch self {
+    case .phase(let phase, let n, let digest, _): .phase(phase, n, digest, scope)
+    case .executed(let n, let digest, _): .executed(n, digest, scope)
+    case .view(let view, _): .view(view, scope)
+    case .changing(let view, _): .changing(view, scope)
+    case .stable(let n, _): .stable(n, scope)
+    case .value(let key, let value, _): .value(key: key, value, scope)
+    case .crashed: .crashed(replica)
+    case .faulty: .faulty(replica)
+    case .measure(let measure, let relation, let number, _):
+      .measure(measure, relation, number, scope)
+    case .refused(let rule, _): .refused(rule, scope)
+    case .notYet(let rule, _): .notYet(rule, scope)
+    case .nothingNew(let rule, _): .nothingNew(rule, scope)
+    case .acceptedRule(let rule, _): .acceptedRule(rule, scope)
+    case .contains(let set, let entry, let digest, _): .contains(set, entry, digest, scope)
+    case .sent(let pattern, let relation, let number):
+      .sent(
+        LinkPattern(from: .replica(replica), to: pattern.to, only: pattern.only), relation, number)
+    case .timer(_, let name): .timer(.replica(replica), name)
+    case .disk(let inner): .disk(inner.speaking(of: replica))
+    case .accepted, .violated, .idle, .time: self
+    case .not(let inner): .not(inner.speaking(of: replica))
+    case .among(let protocols, let inner): .among(protocols, inner.speaking(of: replica))
+    case .and(let one, let other): .and(one.speaking(of: replica), other.speaking(of: replica))
+    case .or(let one, let other): .or(one.speaking(of: replica), other.speaking(of: replica))
+    }
+  }
+}

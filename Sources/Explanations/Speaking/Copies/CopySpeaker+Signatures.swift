@@ -1,0 +1,137 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Whose name a message bears, and whose key has signed it.
+extension CopySpeaker {
+  /// What is to be said of signatures, and whether they are in order.
+  package struct Signature: Sendable {
+    package let isGood: Bool
+    /// What stands out, and what follows it.
+    package let claim: String
+    package let rest: String
+  }
+
+  /// Whom the message says it comes from, whose key has really signed it, and what follows.
+  package var signature: Signature {
+    let message = copy.message
+    let author = message.author
+    if isUnsigned {
+      return Signature(
+        isGood: message.isOfAuthor,
+        claim: message.isOfAuthor
+          ? "The message is unsigned. "
+          : "The message is unsigned, and its real sender is \(sending.from). ",
+        rest: "The recipient trusts that it comes from \(author).")
+    }
+    guard !message.isOfAuthor else {
+      return Signature(
+        isGood: true, claim: "The message is from \(author) and is signed with \(author)'s key. ",
+        rest: "")
+    }
+    let refused =
+      world.rulesOff.contains(.authentic)
+      ? ", but rule authentic is disabled" : ", so rule authentic rejects the message"
+    let signer =
+      message.signedBy.map { "it is signed with \($0)'s key" }
+      ?? message.signature.keyOfWrongEpoch.map {
+        "\($0.owner) erased its key for that epoch and used a later one"
+      }
+      ?? "it was corrupted and no key verifies it"
+    return Signature(
+      isGood: false, claim: "The message claims to come from \(author), but \(signer). ",
+      rest: "The signature is not valid for \(author)\(refused). ")
+  }
+
+  /// Replicas that trust one another sign nothing, unless a rule says so.
+  private var isUnsigned: Bool {
+    world.settings.protocol.isBenign && world.rulesOff.contains(.authentic)
+  }
+
+  /// Somebody passes on what another has signed; nil where nobody does.
+  package var relay: String? {
+    let author = copy.message.author
+    guard author != sending.from, copy.message.isOfAuthor else { return nil }
+    if isUnsigned { return "\(sending.from) relays the message." }
+    return "\(sending.from) relays the message with \(author)'s original signature."
+  }
+
+  /// How messages are signed in this world.
+  package var scheme: String {
+    if isUnsigned { return "" }
+    return switch check == nil ? Scheme.ideal : .ed25519 {
+    case .ed25519: "(Ed25519, over the canonical encoding of all fields)"
+    case .ideal: "(Simulated signature, which only the key's owner can produce.)"
+    }
+  }
+
+  /// The signature's bytes, the public key and the result of verifying them; empty under the ideal scheme.
+  package var verification: [(label: String, value: String)] {
+    guard let check else { return [] }
+    let key: String =
+      copy.message.keyEpoch.map { world.settings.isReconfigurable ? "key for epoch \($0)" : "key" }
+      ?? "long-term key"
+    return [
+      ("result", "\(check.isValid ? "valid" : "invalid") under \(copy.message.author)'s \(key)"),
+      ("public key", Self.hexadecimal(check.publicKey)),
+      ("signature", Self.hexadecimal(check.signature)),
+    ]
+  }
+
+  private var check: SignatureCheck? {
+    guard !isUnsigned, world.configuration.scheme == .ed25519 else { return nil }
+    return copy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
+  }
+
+  /// In groups of eight bytes, so that a line can break between them.
+  private static func hexadecimal(_ bytes: [UInt8]) -> String {
+    bytes.enumerated().map { index, byte in
+      (index > 0 && index % 8 == 0 ? " " : "") + (byte < 16 ? "0" : "") + String(byte, radix: 16)
+    }.joined()
+  }
+
+  /// The signatures of the messages that it carries; nil where it carries none.
+  package var carriedSignatures: Signature? {
+    let carried = Self.carried(by: copy.message)
+    guard !carried.isEmpty else { return nil }
+    let wrong = carried.filter { !$0.isOfAuthor }.map(\.name)
+    guard wrong.isEmpty else {
+      let list = wrong.joined(separator: ", ")
+      return Signature(
+        isGood: false,
+        claim: "These embedded messages have invalid signatures: \(list).", rest: "")
+    }
+    let count = carried.count
+    let told =
+      count == 1
+      ? "The embedded \(carried[0].name) has a valid signature."
+      : "All \(count) embedded messages have valid signatures."
+    return Signature(
+      isGood: true, claim: told, rest: "")
+  }
+
+  private typealias Carried = (name: String, isOfAuthor: Bool)
+
+  private static func carried(by message: Message) -> [Carried] {
+    switch message {
+    case .prePrepare(_, let batch?): batch.requests.map { ("REQUEST \($0)", $0.isOfAuthor) }
+    case .viewChange(let change): carried(change)
+    case .newView(let newView):
+      newView.viewChanges.map { ("VIEW-CHANGE from \($0.replica)", $0.isOfAuthor) }
+        + newView.viewChanges.flatMap { carried($0) }
+        + newView.prePrepares.map { ("PRE-PREPARE for \($0.sequence.label)", $0.isOfAuthor) }
+    default: []
+    }
+  }
+
+  private static func carried(_ change: ViewChange) -> [Carried] {
+    change.stable.checkpoints.map { ("CHECKPOINT from \($0.replica)", $0.isOfAuthor) }
+      + change.prepared.flatMap { proof in
+        [("PRE-PREPARE for \(proof.sequence.label)", proof.prePrepare.isOfAuthor)]
+          + proof.prepares.map {
+            ("PREPARE from \($0.replica) for \($0.sequence.label)", $0.isOfAuthor)
+          }
+      }
+  }
+}

@@ -1,0 +1,111 @@
+package import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// Tells what has become of one copy of a message, and what its recipient made of it.
+package struct CopySpeaker: Sendable {
+  let speaker: Speaker
+  let world: World
+  let sending: Sending
+  let copy: SentCopy
+  /// Who gets it: of two copies of a replica, one.
+  let recipient: NetEnd
+
+  package init(
+    _ copy: SentCopy, of sending: Sending, to recipient: NetEnd, in world: World, _ speaker: Speaker
+  ) {
+    (self.copy, self.sending, self.recipient) = (copy, sending, recipient)
+    (self.world, self.speaker) = (world, speaker)
+  }
+
+  /// A verdict in two parts, between which the name of the rule stands.
+  package struct Judgement: Sendable {
+    package let finding: Finding
+    /// What stands before the name of the rule: `R2 rejects the message at 0.21 s under rule`.
+    package let head: String
+    /// What the rule found.
+    package let reason: String
+  }
+
+  /// Where the copy is, as long as nobody has judged it.
+  package var whereabouts: String? {
+    switch copy.status {
+    case .onItsWay(let due):
+      "The message is in flight from \(sending.from) and arrives at \(due.rounded) s."
+    case .held: "The message from \(sending.from) is held back. Press w to release it."
+    case .lost(let loss):
+      "\(recipient) never receives the message, which was lost at \(copy.decided?.rounded ?? "") s "
+        + "(\(speaker.reason(loss, sending.from, copy.to)))."
+    case .judged(let finding):
+      finding.rule == .higherViewKept && copy.judgedLater == nil
+        ? copy.message.view.map {
+          "\(recipient) will process the message when it enters view \($0.name)."
+        } : nil
+    case .unsent, .own, .gone, .unknown: nil
+    }
+  }
+
+  /// What its recipient has made of it, at its arrival and on entering the view that it was kept for.
+  package var judgements: [Judgement] {
+    guard case .judged(let finding) = copy.status else { return [] }
+    let first = judgement(finding, Self.verb(finding.verdict), at: copy.decided)
+    guard let later = copy.judgedLater else { return [first] }
+    let verb = "later \(Self.verb(later.finding.verdict))"
+    return [first, judgement(later.finding, verb, at: later.time)]
+  }
+
+  /// What would become of it if it arrived now, found out by letting it arrive in a copy of the world.
+  package enum Outlook: Sendable {
+    case judged(Judgement)
+    case lost(String)
+  }
+
+  package var outlook: Outlook? {
+    guard copy.status.isPending else { return nil }
+    var future = world
+    guard let those = try? future.perform(.deliver(.number(copy.id))) else { return nil }
+    for happening in those {
+      switch happening.kind.ofEither {
+      case .receive(copy.id, _, _, _, let finding):
+        let verb = "would \(Self.infinitive(finding.verdict)) if it arrived now,"
+        return .judged(judgement(finding, verb, at: nil))
+      case .drop(copy.id, _, let from, let to, let loss):
+        return .lost("If it arrived now, it would be lost (\(speaker.reason(loss, from, to))).")
+      default: continue
+      }
+    }
+    return nil
+  }
+
+  private func judgement(_ finding: Finding, _ verb: String, at instant: Instant?) -> Judgement {
+    let when = instant.map { " at \($0.rounded) s" } ?? ""
+    var reason = speaker.sentence(finding)
+    for word in [finding.verdict.word, finding.verdict.label] where reason.hasPrefix(word + ": ") {
+      reason.removeFirst(word.count + 2)
+    }
+    if finding.isSpareVote { reason += " (quorum already reached)" }
+    return Judgement(
+      finding: finding, head: "\(recipient) \(verb)\(when) under rule ", reason: reason)
+  }
+
+  private static func verb(_ verdict: Verdict) -> String {
+    switch verdict {
+    case .accepted: "accepts the message"
+    case .kept: "buffers the message"
+    case .refused: "rejects the message"
+    case .notYet: "cannot act on the message yet"
+    case .nothingNew: "ignores the message"
+    }
+  }
+
+  private static func infinitive(_ verdict: Verdict) -> String {
+    switch verdict {
+    case .accepted: "accept the message"
+    case .kept: "buffer the message"
+    case .refused: "reject the message"
+    case .notYet: "not yet act on the message"
+    case .nothingNew: "ignore the message"
+    }
+  }
+}

@@ -1,0 +1,132 @@
+internal import Language
+internal import PBFT
+
+/// The numbers of a finding as words; a missing number leaves a sentence without it.
+struct Facts {
+  let values: Values
+  let speaker: Speaker
+
+  subscript(_ quantity: Quantity) -> Int? { values[quantity] }
+
+  /// `seq 14`, or `the sequence number`.
+  var n: String { values[.n].map { "seq \($0)" } ?? "the sequence number" }
+  var low: String { "the low watermark" + (values[.low].map { " (h = \($0))" } ?? "") }
+  var high: String { "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "") }
+  /// The view of the message: `view 1`, or `that view`.
+  var view: String { viewLabel(.view) ?? "that \(speaker.viewWord)" }
+  var ownView: String { viewLabel(.ownView) ?? "the current \(speaker.viewWord)" }
+  var replica: String { Self.replica(values[.replica]) ?? "the sender" }
+  var timestamp: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
+
+  /// `the client's last executed timestamp, 2`.
+  var lastTimestamp: String {
+    "the client's last executed timestamp" + (values[.lastTimestamp].map { ", \($0)" } ?? "")
+  }
+
+  /// `view 1`, or in Multi-Paxos `ballot 1.1`; nil if the finding lacks the value.
+  func viewLabel(_ quantity: Quantity) -> String? {
+    values[quantity].map { speaker.label(View($0)) }
+  }
+
+  /// `the window (W = 5 past seq 4)`.
+  var reach: String {
+    guard let executed = values[.executed], let window = values[.window] else {
+      return "the window (W)"
+    }
+    return "the window (W = \(window) past seq \(executed))"
+  }
+
+  /// `alice/3`.
+  var request: String {
+    guard values[.client] != nil, let number = values[.timestamp] else { return "the request" }
+    return "\(client)/\(number)"
+  }
+
+  var client: String { Self.client(values[.client]) ?? "the client" }
+
+  /// `2 s`.
+  var duration: String { values[.duration].map { Times.text(microseconds: $0) } ?? "a while" }
+
+  var have: String { values[.have].map { "\($0)" } ?? "some" }
+
+  func named(_ name: String, _ quantity: Quantity) -> String {
+    values[quantity].map { "\(name) = \($0)" } ?? name
+  }
+
+  func digest(_ quantity: Quantity) -> String {
+    values[quantity].map { speaker.name(ofDigestNumbered: $0) } ?? "another digest"
+  }
+
+  /// `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` where the paper's formula does not apply.
+  func tally(_ step: Need.Step, _ votes: String) -> String {
+    let need = need(step)
+    let formula: String? = need.short == nil || speaker.protocol.isBenign ? nil : step.formula
+    let usual: String = need.isOfPaper ? "" : " (normally \(need.paper))"
+    guard let have = values[.have] else { return "\(need.now) \(votes)\(usual)" }
+    if have > need.now {
+      let equation: String = formula.map { "\($0) = " } ?? ""
+      let note: String = need.isOfPaper ? "" : ", normally \(need.paper)"
+      return "\(have) \(votes) (\(equation)\(need.now) needed\(note))"
+    }
+    guard let formula else { return "\(have) of \(need.now) required \(votes)\(usual)" }
+    return "\(have) of \(need.now) \(votes) (\(formula) needed)"
+  }
+
+  /// What a step took when this was decided.
+  func need(_ step: Need.Step) -> Need {
+    let clusters = [speaker.cluster] + speaker.earlier
+    let then = clusters.first { Need(step, in: $0).paper == values[.need] }
+    return Need(step, in: then ?? speaker.cluster, now: values[.need])
+  }
+
+  /// Why this number is enough: at most f of them may lie.
+  ///
+  /// With a rule off all of them may.
+  var assurance: String {
+    let f = speaker.cluster.faultsTolerated
+    return (values[.need] ?? f + 1) > f
+      ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
+  }
+
+  /// What follows from a tally; from one that is too small it does only where the rule is off.
+  func followed(by conclusion: String, of rule: Rule) -> String {
+    guard let have = values[.have], let need = values[.need], have < need else {
+      return "so \(conclusion)"
+    }
+    return "but \(conclusion) because the rule \(rule.name) is disabled"
+  }
+
+  /// Whether as many are there as it takes.
+  var isEnough: Bool {
+    guard let have = values[.have], let need = values[.need] else { return false }
+    return have >= need
+  }
+
+  static func replica(_ number: Int?) -> String? {
+    guard let number, (0...255).contains(number) else { return nil }
+    return ReplicaID(number).description
+  }
+
+  static func client(_ number: Int?) -> String? {
+    guard let number, (0...255).contains(number) else { return nil }
+    return ClientID(number).description
+  }
+
+  /// Why n is outside the watermarks.
+  var outsideWatermarks: String {
+    guard let number = values[.n] else { return "\(n) is outside the watermarks" }
+    if let bound = values[.low], number <= bound { return "\(n) is not above \(low)" }
+    if let bound = values[.high], number > bound { return "\(n) is above \(high)" }
+    return "\(n) is outside the watermarks"
+  }
+
+  /// Why a message of another view does not count.
+  var otherView: String {
+    guard let own = values[.ownView] else { return "the receiver is not in \(view)" }
+    guard let one = values[.view] else { return "the receiver is in \(ownView)" }
+    if one == own { return "the receiver has not entered \(view) yet" }
+    return one > own
+      ? "the receiver is still in \(ownView), not \(view)"
+      : "the receiver is already in \(ownView), not \(view)"
+  }
+}

@@ -1,0 +1,123 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// A faulty node is described by what it really sends, not by what its honest code meant to send.
+extension Narrator {
+  /// One message with all its recipients.
+  private struct Multicast {
+    let message: Message
+    let sender: Principal
+    var recipients: [Principal] = []
+    var copies: Int = 0
+    /// When it arrives, if that is later than the usual latency.
+    var lateArrival: Instant?
+  }
+
+  private func multicasts(in event: [Happening]) -> [Multicast] {
+    var found: [Multicast] = []
+    for happening in event {
+      guard case .send(_, let message, let from, let to, let due) = happening.kind,
+        world.isFaultySender(from)
+      else { continue }
+      let index: Int = found.firstIndex { $0.message == message } ?? found.count
+      if index == found.count { found.append(Multicast(message: message, sender: from)) }
+      if !found[index].recipients.contains(to) { found[index].recipients.append(to) }
+      found[index].copies += 1
+      if let due, due > happening.time + world.configuration.mostLatency {
+        found[index].lateArrival = due
+      }
+    }
+    return found
+  }
+
+  /// `R0 equivocates: seq 1 is A for R1 and R2, B for R3`; nil if all recipients are sent the same request.
+  func equivocation(in event: [Happening]) -> [String]? {
+    let all: [Multicast] = multicasts(in: event).filter { $0.message.author == $0.sender }
+    for first in all {
+      let message: Message = first.message
+      let sides: [(name: String, recipients: [Principal])] = all.compactMap { other in
+        guard other.message.kind == message.kind, other.message.view == message.view,
+          other.message.sequence == message.sequence, let digest = other.message.requestDigest
+        else { return nil }
+        return (speaker.name(of: digest), other.recipients)
+      }
+      guard let n = message.sequence, sides.contains(where: { $0.name != sides[0].name }) else {
+        continue
+      }
+      let isProposal: Bool = message.kind.role(in: speaker.protocol) == .propose
+      let start: String =
+        "\(first.sender) equivocates: \(isProposal ? "" : "in its \(message.kind.rawValue), ")seq \(n.number) is "
+      return [
+        start + sides.map { "\($0.name) for \(names($0.recipients))" }.joined(separator: ", "),
+        start + Speaker.list(sides.map(\.name)),
+      ]
+    }
+    return nil
+  }
+
+  /// A clause for each message that leaves a faulty node, and for each kind that it withholds.
+  func actualSending(in event: [Happening]) -> [String] {
+    var withheld: [(kind: Message.Kind, recipients: [Principal])] = []
+    for case .drop(_, let message, _, let to, .withheld) in event.map(\.kind) {
+      let index: Int = withheld.firstIndex { $0.kind == message.kind } ?? withheld.count
+      if index == withheld.count { withheld.append((message.kind, [])) }
+      if !withheld[index].recipients.contains(to) { withheld[index].recipients.append(to) }
+    }
+    return multicasts(in: event).map { sent in
+      let times: Int = sent.copies / sent.recipients.count
+      return "sends \(content(sent.message))"
+        + (sent.message.isOfAuthor ? "" : " in the name of \(sent.message.author)")
+        + " to \(names(sent.recipients))" + (times > 1 ? " \(times) times" : "")
+        + (sent.lateArrival.map { ", delayed until \(speaker.seconds($0))" } ?? "")
+    } + withheld.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
+  }
+
+  private func names(_ nodes: [Principal]) -> String {
+    nodes.count > 4 ? "\(nodes.count) replicas" : Speaker.list(nodes.map(\.description))
+  }
+
+  /// A message with every field that a faulty sender may have changed.
+  private func content(_ message: Message) -> String {
+    func entries(_ pairs: [(SequenceNumber, Digest)]) -> String {
+      pairs.isEmpty
+        ? "nothing" : Speaker.list(pairs.map { "\(speaker.name(of: $1)) as seq \($0.number)" })
+    }
+    var fields: [String] = message.view.map { ["\(speaker.viewWord) \($0.name)"] } ?? []
+    switch message {
+    case .reply(let reply): return "REPLY \(quoted(reply.result))"
+    case .viewChange(let change):
+      fields += [
+        "checkpoint \(change.stable.sequence.number)",
+        "prepared " + entries(change.prepared.map { ($0.sequence, $0.digest) }),
+      ]
+    case .newView(let newView):
+      fields += [
+        "backed by " + newView.viewChanges.map(\.replica.description).joined(separator: " "),
+        "re-proposing " + entries(newView.prePrepares.map { ($0.sequence, $0.digest) }),
+      ]
+    default:
+      guard let n = message.sequence, let digest = message.digest else {
+        return speaker.short(message)
+      }
+      fields += ["seq \(n.number)", speaker.name(of: digest)] + flaw(in: message)
+    }
+    return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
+  }
+
+  /// What is wrong with the payload, which the digest does not show.
+  private func flaw(in message: Message) -> [String] {
+    switch message {
+    case .prePrepare(let proposal, let batch?):
+      if batch.digest != proposal.digest { return ["wrong digest"] }
+      return batch.requests.allSatisfy(\.isOfAuthor) ? [] : ["forged request"]
+    case .data(let data):
+      guard case .state(let state) = data.content, state.digest != data.item.digest else {
+        return []
+      }
+      return ["wrong state"]
+    default: return []
+    }
+  }
+}

@@ -1,0 +1,206 @@
+internal import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// Describes one event in one sentence.
+///
+/// Each description comes in several lengths, the longest first, so that a screen never has to cut one.
+package struct Narrator {
+  let world: World
+  let speaker: Speaker
+  /// Whether a description of what is awaited may name a command that would help.
+  let suggestsCommands: Bool
+
+  /// Describes events up to the present moment of `world`.
+  package init(_ world: World, suggestsCommands: Bool = true) {
+    (self.world, speaker) = (world, Speaker(world, rounds: true))
+    self.suggestsCommands = suggestsCommands
+  }
+
+  package func sentences(_ event: [Happening]) -> [String] {
+    clauses(event).map { clause in
+      // The names of clients stay in lower case.
+      let isName: Bool = world.clients.contains { clause.hasPrefix($0.id.description) }
+      return (isName ? clause : clause.prefix(1).uppercased() + clause.dropFirst()) + "."
+    }
+  }
+
+  private func clauses(_ event: [Happening]) -> [String] {
+    guard var cause = event.first else { return ["time passes"] }
+    // What follows a command says what it did.
+    if case .command = cause.kind, event.count > 1 { cause = event[1] }
+    if let equivocation = equivocation(in: event) { return equivocation }
+    guard let actor = cause.kind.place else { return incident(cause) }
+    let isFaulty: Bool = world.isFaultySender(actor)
+    let results: [String] = outcomes(of: event, at: actor, isFaulty: isFaulty)
+    guard let action = action(cause.kind.ofEither, hasOutcome: !results.isEmpty) else {
+      return incident(cause)
+    }
+    let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
+    func sentence(_ parts: [String]) -> String { "\(name) \(Speaker.list(parts))" }
+    let sent: [String] = sending(in: event, after: cause.kind.ofEither)
+    let reason: String =
+      reason(for: cause.kind.ofEither, hasOutcome: !results.isEmpty).map { ": \($0)" } ?? ""
+    let short: [String] = [sentence(results.isEmpty ? [action] : Array(results.suffix(1)))]
+    let actual: [String] = isFaulty ? actualSending(in: event) : []
+    guard actual.isEmpty else {
+      return [sentence([action] + results + actual), sentence(actual), sentence([actual[0]])]
+        + short
+    }
+    let whole: String = sentence([action] + results + sent)
+    return [whole + reason, whole] + (results.isEmpty ? [] : [sentence(results + sent)]) + short
+  }
+
+  /// What a node does that starts an event; nil if the event merely happens to it.
+  private func action(_ cause: Happening.Kind, hasOutcome: Bool) -> String? {
+    switch cause {
+    case .receive(_, let message, let from, _, let finding):
+      let verb: String =
+        finding.verdict == .refused
+        ? "rejects" : finding.verdict == .nothingNew && !hasOutcome ? "ignores" : "receives"
+      return "\(verb) \(name(message, sentBy: from)) from \(from)"
+    case .timerFired(_, .viewChange): return "times out"
+    case .timerFired(_, .retry): return "times out waiting for a result"
+    case .timerFired(_, .resend): return "is still waiting"
+    case .timerFired(_, .idle): return "is idle"
+    case .observed(_, .requested(let request)): return "requests \(request.operation.text)"
+    default: return nil
+    }
+  }
+
+  /// `PREPARE for A`, `VIEW-CHANGE for view 1`; with its author if another node passes it on.
+  package func name(_ message: Message, sentBy sender: Principal) -> String {
+    let kind: String =
+      (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
+    if let digest = message.requestDigest { return "\(kind) for \(speaker.name(of: digest))" }
+    if message.kind.role(in: speaker.protocol) == .elect, let view = message.view {
+      return "\(kind) for \(speaker.viewWord) \(view.name)"
+    }
+    return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
+  }
+
+  /// The most important change at the node, after the reason for joining a view change if there is one.
+  private func outcomes(of event: [Happening], at actor: Principal, isFaulty: Bool) -> [String] {
+    var best: (rank: Int, text: String)?
+    var joining: [String] = []
+    let proposes: Bool = event.contains {
+      $0.kind.copy?.message.author == actor
+        && $0.kind.copy?.message.kind.role(in: speaker.protocol) == .propose
+    }
+    for happening in event {
+      var found: (rank: Int, text: String)?
+      switch happening.kind.ofEither {
+      case .observed(actor, .held(let finding))
+      where finding.rule == .join && finding.verdict == .accepted:
+        joining = [
+          "joins \(finding.values[.have] ?? 0) \(finding.values[.have] == 1 ? "other" : "others") "
+            + "in the view change"
+        ]
+      case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
+        // What a faulty primary logs need not be what it sends.
+        if !isFaulty { found = (2, "proposes \(speaker.name(of: digest)) as seq \(n.number)") }
+      case .observed(actor, let observation): found = outcome(observation)
+      case .timerSet(actor, .viewChange, _) where event[0].kind.copy?.message.kind == .request:
+        found = (1, "starts its timer")
+      default: break
+      }
+      if let found, found.rank >= best?.rank ?? 0 { best = found }
+    }
+    return joining + (best.map { [$0.text] } ?? [])
+  }
+
+  private func outcome(_ observation: Observation) -> (rank: Int, text: String)? {
+    switch observation {
+    case .phase(.prePrepared, _, let n, _, _): (2, "pre-prepares seq \(n.number)")
+    case .phase(let phase, _, let n, _, _): (2, "has \(phase.word) seq \(n.number)")
+    case .executedBatch(let n, _): (3, "executes seq \(n.number)")
+    case .stable(let proof, _, _): (4, "makes checkpoint \(proof.sequence.number) stable")
+    case .transferred(let n, _): (5, "installs the state of checkpoint \(n.number)")
+    case .view(let view, let isActive, _):
+      (
+        6,
+        "\(isActive ? "enters" : speaker.protocol == .paxos ? "starts" : "requests") "
+          + "\(speaker.viewWord) \(view.name)"
+      )
+    case .epoch(let members): (7, "enters epoch \(members.epoch)")
+    case .accepted(_, let result, _): (8, "accepts the result \(quoted(result))")
+    case .held(let finding) where finding.rule == .stepDown && finding.verdict == .accepted:
+      (5, "steps down")
+    case .judged, .judgedLater, .held, .executed, .requested: nil
+    }
+  }
+
+  /// What a correct node sends.
+  private func sending(in event: [Happening], after cause: Happening.Kind) -> [String] {
+    var kinds: [Message.Kind] = []
+    var recipients: [Principal] = []
+    for case .send(_, let message, _, let to, _) in event.map(\.kind) {
+      if !kinds.contains(message.kind) { kinds.append(message.kind) }
+      if !recipients.contains(to) { recipients.append(to) }
+    }
+    guard let first = recipients.first else { return [] }
+    let target: String =
+      recipients.count == 1 ? " to \(first)" : kinds == [.request] ? " to all replicas" : ""
+    if kinds == [.request], cause.copy?.message.kind == .request { return ["forwards it" + target] }
+    return ["sends " + Speaker.list(kinds.map(\.rawValue)) + target]
+  }
+
+  /// Why a message had no effect, or how far it brings its recipient towards a quorum.
+  private func reason(for cause: Happening.Kind, hasOutcome: Bool) -> String? {
+    guard case .receive(_, let message, _, _, let finding) = cause else { return nil }
+    if finding.rule == .voteForOtherDigest, let held = finding.values[.held] {
+      return "the vote does not count, as it has accepted \(speaker.name(ofDigestNumbered: held))"
+    }
+    if hasOutcome, finding.verdict != .refused { return nil }
+    guard finding.verdict == .accepted else { return speaker.sentence(finding) }
+    if finding.rule == .relayRequest { return nil }
+    guard let have = finding.values[.have], let need = finding.values[.need],
+      message.kind != .status
+    else {
+      return speaker.sentence(finding)
+    }
+    return have > need ? "quorum already reached" : "it has \(have) of the \(need) needed"
+  }
+
+  /// An event that no node starts: a loss, a fault, or another command.
+  private func incident(_ cause: Happening) -> [String] {
+    switch cause.kind {
+    case .drop(_, let message, let from, let to, let loss):
+      let lost: String = "\(name(message, sentBy: from)) from \(from) to \(to) is lost"
+      return ["\(lost): \(speaker.reason(loss, from, to))", lost]
+    case .hold(_, let message, let from, let to):
+      return ["\(name(message, sentBy: from)) from \(from) to \(to) is held back"]
+    case .release(_, let message, let from, let to, _):
+      return ["\(name(message, sentBy: from)) from \(from) to \(to) is released"]
+    case .command(.request(let client, let operation)):
+      // A client has one request outstanding (§4.1).
+      return [
+        "\(client) will request \(operation.text) once its previous request is answered",
+        "\(client) queues a request",
+      ]
+    case .fault(.equivocate(let id, _)): return ["\(id) is now Byzantine and will equivocate"]
+    case .fault(.silence(let id)): return ["\(id) is now Byzantine and sends nothing"]
+    case .fault(.honest(let id)): return ["\(id) follows the protocol again"]
+    case .fault(.heal(nil)): return ["all links work again"]
+    case .fault(.heal(let links?)): return ["\(traffic(links)) arrive normally again"]
+    case .fault(.holdLink(let links)): return ["new \(traffic(links)) will be held back"]
+    case .fault(.cut(let links)): return ["new \(traffic(links)) will be lost"]
+    case .fault(.delay(let links, let delay)):
+      return ["new \(traffic(links)) will take \(delay.text) longer"]
+    case .fault(.partition) where !Net(world).groups.isEmpty && cause.step == world.step:
+      return ["the network splits: " + Net(world).sentences[0], "the network splits"]
+    case .fault(let command): return [speaker.sentence(cause), "now in effect: \(command.text)"]
+    default: return [speaker.sentence(cause)]
+    }
+  }
+
+  private func traffic(_ links: LinkPattern) -> String {
+    guard links.only == .everything, !links.fromTwin, !links.toTwin else {
+      return "messages \(links.text)"
+    }
+    let ends: [String] = [links.from, links.to].map { $0?.description ?? "any node" }
+    return links.bothWays
+      ? "messages between \(ends[0]) and \(ends[1])" : "messages from \(ends[0]) to \(ends[1])"
+  }
+}

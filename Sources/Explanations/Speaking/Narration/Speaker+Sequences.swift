@@ -1,0 +1,47 @@
+package import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// The progress of a sequence number in words.
+extension Speaker {
+  /// What the protocol calls the replica that proposes.
+  package var primaryWord: String { `protocol` == .paxos ? "leader" : "primary" }
+
+  /// At most twelve characters.
+  package func phaseWord(_ progress: SequenceProgress) -> String {
+    switch progress.remark {
+    case .withheld: "not sent"
+    case .fetching: "digest only"
+    case .preparedIn: "was prepared"
+    default: progress.phase?.word ?? "no proposal"
+    }
+  }
+
+  package func remark(_ progress: SequenceProgress) -> String? {
+    switch progress.remark {
+    case .earlyVotes(let count): "\(count) early vote\(count == 1 ? "" : "s")"
+    case .preparedIn(let view): "in view \(view.name)"
+    case .fetching: "fetching"
+    case .discarded: "checkpointed"
+    case .waitsFor(let n): "after seq \(n.number)"
+    case .replacedBy(let digest): "now holds \(name(of: digest))"
+    case .withheld, nil: nil
+    }
+  }
+
+  /// `seq 1 A prepared (2 of 3 COMMITs)`.
+  package func sentence(_ progress: SequenceProgress) -> String {
+    let detail: String? =
+      progress.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? remark(progress)
+    return [
+      "seq \(progress.sequence.number)", progress.digest.map(name), phaseWord(progress),
+      detail.map { "(\($0))" },
+    ]
+    .compactMap { $0 }.joined(separator: " ")
+  }
+}
+
+extension Message.Kind {
+  package var plural: String { self == .reply ? "replies" : rawValue + "s" }
+}

@@ -1,0 +1,162 @@
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// The faults of the network in words, as many as there is room for.
+extension Net {
+  /// What is in force, for the first row of the screen, the longest way to say it first; empty where nothing is.
+  package var told: [String] { Self.together([toldOfLinks, toldOfTimeouts], "  ") }
+
+  private var toldOfLinks: [String] {
+    guard !faults.isEmpty else { return [] }
+    let links = Set(faults.map { [$0.from, $0.to] }).count
+    let counts = [
+      "\(links) faulty link\(links == 1 ? "" : "s")", "\(links) link\(links == 1 ? "" : "s")",
+      "links",
+    ]
+    guard !groups.isEmpty else {
+      return ["link " + phrases(rest).joined(separator: ", ")] + counts
+    }
+    let others =
+      rest.isEmpty
+      ? ["", ""] : [", " + phrases(rest).joined(separator: ", "), " +\(rest.count) more"]
+    let replicas = groups.map { $0.filter(\.isReplica) }
+    func parted(_ groups: [[NetEnd]], _ names: ([NetEnd]) -> String) -> String {
+      "partition " + groups.map(names).joined(separator: " | ")
+    }
+    return [
+      parted(groups, Self.all) + others[0], parted(replicas, Self.all) + others[1],
+      parted(replicas, Self.short) + others[1], "partition" + others[1],
+    ] + counts.dropFirst()
+  }
+
+  private var toldOfTimeouts: [String] {
+    guard !timeouts.isEmpty else { return [] }
+    let names = timeouts.map { NetEnd(name: .replica($0.replica)) }
+    return [
+      timeouts.map { "\($0.replica) \($0.text)" }.joined(separator: ", "),
+      "timeout \(Self.short(names))", "T",
+    ]
+  }
+
+  /// The same to be read aloud, a fact each.
+  package var sentences: [String] {
+    let partition = groups.map(Self.all).joined(separator: " | ")
+    return (groups.isEmpty ? [] : ["partition \(partition)"]) + phrases(rest).map { "link \($0)" }
+      + timeouts.map { "\($0.replica) has its own view-change timeout (\($0.text))" }
+  }
+
+  /// Whether a replica or client has a faulty link.
+  package func concerns(_ principal: Principal) -> Bool {
+    faults.contains { $0.from.name == principal || $0.to.name == principal }
+  }
+
+  /// What is the matter with the links of a replica and with its timeout, the longest way to say it first; empty where
+  /// nothing is.
+  package func told(of id: ReplicaID) -> [String] {
+    let own = Principal.replica(id)
+    let timeout = timeouts.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
+    let count = Set(
+      faults.filter { $0.from.name == own || $0.to.name == own }.map { [$0.from, $0.to] }
+    ).count
+    guard count > 0 else { return timeout }
+    let replicas = ends.filter(\.isReplica)
+    let links = [
+      phrases(of: own, ends, Self.all), phrases(of: own, replicas, Self.all),
+      phrases(of: own, replicas, Self.short), "\(count) link\(count == 1 ? "" : "s")", "links",
+    ].filter { !$0.isEmpty }
+    return Self.together([links, timeout], ", ")
+  }
+
+  /// The faults between a replica and the others; where its two copies differ, those of each copy.
+  private func phrases(
+    of own: Principal, _ others: [NetEnd], _ names: ([NetEnd]) -> String
+  ) -> String {
+    let others = others.filter { $0.name != own }
+    let copies = ends.filter { $0.name == own }
+    let told = copies.map { phrases(of: $0, others, names) }
+    guard Set(told).count > 1 else { return told.first ?? "" }
+    return zip(copies, told).filter { !$1.isEmpty }.map { "\($0): \($1)" }.joined(separator: ", ")
+  }
+
+  private func phrases(
+    of own: NetEnd, _ others: [NetEnd], _ names: ([NetEnd]) -> String
+  ) -> String {
+    let mine = faults.filter { $0.from == own || $0.to == own }
+    var effects: [String] = []
+    for fault in mine where !effects.contains(fault.effect) { effects.append(fault.effect) }
+    return effects.flatMap { effect -> [String] in
+      let sent = others.filter { mine.contains(NetFault(from: own, to: $0, effect: effect)) }
+      let received = others.filter { mine.contains(NetFault(from: $0, to: own, effect: effect)) }
+      let both = sent.filter(received.contains)
+      func endsLabel(_ word: String, _ those: [NetEnd]) -> String? {
+        if those.isEmpty { return nil }
+        guard those.count == others.count else { return effect + word + names(those) }
+        return word == " "
+          ? effect == "cut" ? "cut off" : "\(effect) all links" : effect + word + "all"
+      }
+      return [
+        endsLabel(" ", both), endsLabel(" to ", sent.filter { !both.contains($0) }),
+        endsLabel(" from ", received.filter { !both.contains($0) }),
+      ].compactMap { $0 }
+    }.joined(separator: ", ")
+  }
+
+  /// Links with what happens on them, those of one end together: `R0>* +500ms`, `R1<>R2 cut`.
+  private func phrases(_ faults: [NetFault]) -> [String] {
+    var left = Set(faults)
+    return faults.compactMap { fault in
+      guard left.contains(fault) else { return nil }
+      let (from, to) = (fault.from, fault.to)
+      /// The name of these links, if all of them have the fault and none has been listed yet.
+      func take(_ name: String, _ links: [(NetEnd, NetEnd)]) -> String? {
+        let those = Set(links.map { NetFault(from: $0, to: $1, effect: fault.effect) })
+        guard those.isSubset(of: left) else { return nil }
+        left.subtract(those)
+        return "\(name) \(fault.effect)"
+      }
+      func sent(_ own: NetEnd) -> [(NetEnd, NetEnd)] {
+        ends.filter { $0.name != own.name }.map { (own, $0) }
+      }
+      func received(_ own: NetEnd) -> [(NetEnd, NetEnd)] { sent(own).map { ($1, $0) } }
+      return take("*>*", ends.flatMap(sent))
+        ?? take("\(from)<>*", sent(from) + received(from))
+        ?? take("\(to)<>*", sent(to) + received(to)) ?? take("\(from)>*", sent(from))
+        ?? take("*>\(to)", received(to)) ?? take("\(from)<>\(to)", [(from, to), (to, from)])
+        ?? take("\(from)>\(to)", [(from, to)])
+    }
+  }
+
+  // MARK: Names
+
+  /// Several things in one line, each as short as the room demands: a thing with fewer lengths keeps its longest as
+  /// long as it can.
+  private static func together(_ things: [[String]], _ separator: String) -> [String] {
+    let things = things.filter { !$0.isEmpty }
+    let most = things.map(\.count).max() ?? 0
+    return (0..<most).map { length in
+      things.map { $0[max(length - (most - $0.count), 0)] }.joined(separator: separator)
+    }
+  }
+
+  private static func all(_ names: [NetEnd]) -> String {
+    names.map(\.description).joined(separator: " ")
+  }
+
+  /// Three and more that follow each other by the first and the last: `R0-R6`.
+  private static func short(_ names: [NetEnd]) -> String {
+    var runs: [[NetEnd]] = []
+    for name in names {
+      if !name.isTwin, let before = runs.last?.last, !before.isTwin,
+        case (.replica(let last), .replica(let next)) = (before.name, name.name),
+        next.index == last.index + 1
+      {
+        runs[runs.count - 1].append(name)
+      } else {
+        runs.append([name])
+      }
+    }
+    return runs.map { $0.count < 3 ? all($0) : "\($0[0])-\($0[$0.count - 1])" }
+      .joined(separator: " ")
+  }
+}

@@ -1,0 +1,152 @@
+internal import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// What a replica lacks of a number, and why each of it.
+extension QuorumSpeaker {
+  /// What a replica lacks of a number; where it runs as two copies, what each of them does.
+  package func lacks(_ id: ReplicaID, of n: SequenceNumber) -> String {
+    table.columns.indices.filter { table.columns[$0].replica == id }.map { place in
+      let column = table.columns[place]
+      let isDown = world.isCrashed(column.replica)
+      return "\(column.name)\(isDown ? " (crashed)" : "") \(lack(of: n, place))"
+    }.joined(separator: ". ")
+  }
+
+  private func lack(of n: SequenceNumber, _ place: Int) -> String {
+    let column = table.columns[place]
+    let accepted = column.accepted.map(letter) ?? "nothing"
+    func need(_ step: Need.Step) -> Need { world.settings(at: n).need(step) }
+    switch world.lack(of: n, in: column) {
+    case .noMember(let members):
+      return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
+    case .state(let checkpoint):
+      return
+        "is fetching the state at checkpoint \(checkpoint.number), because the other replicas have discarded the messages up to it"
+    case .discarded(let proof):
+      let signers = proof.checkpoints.map(\.replica).sorted().map(\.description)
+      return
+        "has discarded its messages for \(n.label), because checkpoint \(proof.sequence.number) is stable, "
+        + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
+    case .executedOther(let other):
+      return "executed \(letter(other)) at \(n.label), although it has now accepted \(accepted)"
+    case .nothing: return "has executed \(n.label)"
+    case .checkpoints:
+      return "has executed \(n.label) and has \(column.checkpoints.have) of \(need(.stable).now) "
+        + "CHECKPOINTs for \(table.checkpoint.label)"
+        + reasons(table.checkpoints, place)
+    case .proposal:
+      return "needs the view \(column.view.name) PRE-PREPARE" + reasons(table.proposals, place)
+    case .requests:
+      return "has only the digest of \(accepted) and is fetching the request"
+    case .votes(let kind):
+      let tally = column.tally(kind)
+      // While its view changes it accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
+      let next: View = world.holder(of: column)?.view ?? column.view
+      let leaving: String =
+        column.isActive
+        ? ""
+        : ". \(column.name) is changing to view \(next.name) and accepts no votes (section 4.4)"
+      let quorum: Need = need(kind == .prepare ? .prepares : .quorum)
+      let total: String = quorum.isOfPaper ? "" : " (the quorum is \(quorum.threshold))"
+      let count: Int = tally.need - tally.have
+      return "needs \(count) more \(kind.message.rawValue)\(count == 1 ? "" : "s") for \(accepted)"
+        + "\(total)\(reasons(table.block(kind), place))\(leaving)"
+    case .newView(let view):
+      return "has committed \(accepted) and is waiting for the NEW-VIEW for view \(view.name)"
+    case .lower(let lower):
+      return "has committed \(n.label) but must execute \(lower.label) first (section 4.2)"
+    }
+  }
+
+  /// Why each vote does not count that a replica has not counted: `. Missing: R1 R2 (voted for A), R0 (crashed)`.
+  private func reasons(_ block: QuorumBlock, _ place: Int) -> String {
+    let column = table.columns[place]
+    var groups: [(reason: String, names: [String])] = []
+    // Those on their way are named together, with the one that arrives first.
+    let coming = block.rows.map { $0.lamps[place] }.filter {
+      $0.state.fate?.arrives != nil && !column.isLeftBehind(by: $0)
+        && !isForOtherRequest($0, column)
+    }
+    func order(_ lamp: Lamp) -> (Int, Int) {
+      (lamp.state.fate?.arrives?.microseconds ?? 0, lamp.copy ?? 0)
+    }
+    if let first = coming.min(by: { order($0) < order($1) }),
+      let arrives = first.state.fate?.arrives
+    {
+      let next = coming.count > 1 ? "\(first.sender)'s " : ""
+      groups.append(
+        (
+          "in flight, \(next)#\(first.copy ?? 0) due at \(arrives.rounded) s",
+          coming.map(\.sender.description)
+        ))
+    }
+    for row in block.rows {
+      guard let reason = reason(row.lamps[place], column) else { continue }
+      if let index = groups.firstIndex(where: { $0.reason == reason }) {
+        groups[index].names.append("\(row.sender)")
+      } else {
+        groups.append((reason, ["\(row.sender)"]))
+      }
+    }
+    let missing: [String] = groups.map { "\($0.names.joined(separator: " ")) (\($0.reason))" }
+    let lead: String = block.voteKind == .prePrepare ? " from " : ". Missing: "
+    return missing.isEmpty ? "" : lead + missing.joined(separator: ", ")
+  }
+
+  private func isForOtherRequest(_ lamp: Lamp, _ column: QuorumColumn) -> Bool {
+    (lamp.kind == .prepare || lamp.kind == .commit) && lamp.digest != column.accepted
+  }
+
+  /// What is the matter with a vote, in a few words after its sender's name; nil where nothing is.
+  private func reason(_ lamp: Lamp, _ column: QuorumColumn) -> String? {
+    if column.isLeftBehind(by: lamp) { return "in view \((lamp.view ?? column.view).name)" }
+    switch lamp.state {
+    case .counts, .unexpected, .discarded: return nil
+    case .otherDigest: return "voted for \(lamp.digest.map(letter) ?? "another request")"
+    case .early: return "arrived early"
+    case .later: return lamp.view.map { "sent for view \($0.name)" } ?? "sent for a later view"
+    case .withoutRequests: return "sent only the digest"
+    case .copy(.onItsWay) where isForOtherRequest(lamp, column):
+      return "voted for \(lamp.digest.map(letter) ?? "another request")"
+    case .copy(let fate): return reason(fate, lamp)
+    case .absent(let isSent):
+      return words(table.absence(of: lamp, isSent: isSent, in: column, world), lamp, column)
+    }
+  }
+
+  private func reason(_ fate: CopyFate, _ lamp: Lamp) -> String? {
+    switch fate {
+    case .onItsWay, .own: nil
+    case .held: "#\(lamp.copy ?? 0) held back"
+    case .judged(let finding):
+      finding.verdict == .refused
+        ? "rejected by rule \(finding.rule.name)" : "arrived too late"
+    // It has not been lost on any way that it never went.
+    case .lost(.withheld): "withheld"
+    case .lost(let loss): "lost, \(speaker.brief(loss))"
+    case .unsent, .gone, .unknown: "not sent"
+    }
+  }
+
+  func words(_ absence: Absence, _ lamp: Lamp, _ column: QuorumColumn) -> String {
+    switch absence {
+    case .crashed: "crashed"
+    case .misbehaves: "faulty"
+    case .talksToOtherCopy: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
+    case .accepted(let digest): "accepted \(letter(digest))"
+    case .gone:
+      lamp.kind == .checkpoint
+        ? "past this checkpoint, but its CHECKPOINT is not here" : "sent, but no longer stored here"
+    case .notExecuted: "\(table.checkpoint.label) not executed yet"
+    case .changesView(let view): "changing to view \(view.name)"
+    case .inView(let view): "in view \(view.name)"
+    case .proposedNothing: "nothing proposed yet"
+    case .withoutProposal: "no PRE-PREPARE yet"
+    case .withoutRequests: "only the digest known"
+    case .notPrepared: "not prepared"
+    case .notSent: "not sent"
+    }
+  }
+}

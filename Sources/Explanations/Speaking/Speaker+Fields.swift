@@ -1,0 +1,91 @@
+internal import Language
+package import PBFT
+
+/// What the fields of messages mean, in the words of the paper.
+extension Speaker {
+  /// What a kind of message is for, with the section of the paper.
+  package func purpose(of kind: Message.Kind) -> String {
+    switch kind {
+    case .request: "a client requests an operation (section 4.1)"
+    case .prePrepare: "the primary assigns a sequence number to requests (section 4.2)"
+    case .prepare: "a backup accepts the primary's assignment (section 4.2)"
+    case .commit: "a replica announces that it has prepared the requests (section 4.2)"
+    case .reply: "a replica sends the result to the client (section 4.1)"
+    case .checkpoint: "a replica announces the digest of its state (section 4.3)"
+    case .viewChange:
+      "a replica requests a new view and lists its prepared certificates (section 4.4)"
+    case .newView:
+      "the new primary re-proposes requests, with the VIEW-CHANGEs as evidence (section 4.4)"
+    case .status: "a replica lists what it is missing, so that other replicas can resend it"
+    case .fetch: "a replica asks for requests or a state that it knows only by digest"
+    case .data: "the answer to a FETCH"
+    case .epoch: "announces a new membership, with proof signed by the previous members"
+    default: kind.rawValue
+    }
+  }
+
+  /// What a field stands for; nil where its value says it.
+  package func meaning(
+    of field: Field, in message: Message, under settings: Settings
+  ) -> String? {
+    if case .benign(let message) = message {
+      return field.name == "type" ? purpose(of: message.content) : nil
+    }
+    return switch field.name {
+    case "type": purpose(of: message.kind)
+    case "v view": message.view.map { meaning(of: $0, in: message.kind, under: settings) }
+    case "n sequence": "the position in the execution order, the same at every replica"
+    case "d digest": digested(message.kind)
+    case "D(m) digest": "computed from the requests; it must equal d"
+    case "m requests": "attached to the signed part; their digest must equal d"
+    case "o operation": "the operation to execute"
+    case "t timestamp": "numbers the client's requests, so that each executes only once"
+    case "c client": "the client that receives the result"
+    case "r result": "the result of the operation at this replica"
+    case "d state digest":
+      "the digest of the checkpoint's state, including each client's last reply"
+    case "n checkpoint": "the sequence number of the sender's last stable checkpoint"
+    case "C checkpoints":
+      "the replicas that signed that checkpoint (\(settings.need(.stable)) needed)"
+    case "h low watermark": "the sequence number of the sender's last stable checkpoint"
+    case "sender": "the sender named in the message"
+    default: nil
+    }
+  }
+
+  private func meaning(
+    of view: View, in kind: Message.Kind, under settings: Settings
+  ) -> String {
+    let primary = settings.primary(of: view)
+    return switch kind {
+    case .viewChange: "the requested view; its primary would be \(primary)"
+    case .newView: "the new view; its primary is \(primary)"
+    default: "the primary of this view is \(primary)"
+    }
+  }
+
+  private func digested(_ kind: Message.Kind) -> String {
+    switch kind {
+    case .prePrepare: "the digest of the requests m"
+    case .prepare, .commit: "the digest of the requests in the PRE-PREPARE"
+    default: "the digest of the requested item"
+    }
+  }
+
+  /// How two messages of one kind differ, field by field: `d digest` is a in the one and b in the other.
+  package func differences(
+    _ one: Message, _ other: Message
+  ) -> [(name: String, one: String, other: String)] {
+    var theirs = fields(other)
+    var rows: [(name: String, one: String, other: String)] = []
+    for field in fields(one) {
+      // A name may stand more than once, as in the VIEW-CHANGEs of a NEW-VIEW.
+      let place = theirs.firstIndex { $0.name == field.name }
+      let there = place.map { theirs.remove(at: $0) }
+      if there?.value != field.value {
+        rows.append((field.name.trimmed, field.brief, there?.brief ?? "nothing"))
+      }
+    }
+    return rows + theirs.map { ($0.name.trimmed, "nothing", $0.brief) }
+  }
+}

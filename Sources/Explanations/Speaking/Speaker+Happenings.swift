@@ -1,0 +1,148 @@
+internal import Language
+package import PBFT
+package import Simulation
+
+extension Speaker {
+  /// One thing that happened, as a sentence: `R1 receives PREPARE v0 seq 1 A from R2: 2 of 2 …`.
+  package func sentence(_ happening: Happening) -> String {
+    switch happening.kind {
+    case .command(let command): return "command: \(command.text)"
+    case .send(_, let message, let from, let to, _):
+      return "\(from) sends \(said(message, by: from)) to \(to)"
+    case .receive(_, let message, let from, let to, let finding):
+      return
+        "\(to) \(Self.reception(finding)) \(said(message, by: from)) from \(from): "
+        + "\(sentence(finding))"
+    case .drop(_, let message, let from, let to, let loss):
+      return "\(said(message, by: from)) from \(from) to \(to) is lost: \(reason(loss, from, to))"
+    case .duplicate(_, let original, let message, let from, let to, _):
+      return
+        "\(said(message, by: from)) from \(from) to \(to) is duplicated (a copy of #\(original))"
+    case .hold(_, let message, let from, let to):
+      return "\(said(message, by: from)) from \(from) to \(to) is held back"
+    case .release(_, let message, let from, let to, _):
+      return "\(said(message, by: from)) from \(from) to \(to) is released"
+    case .alter(let id, let message, let from, let to, let alteration):
+      return "#\(id) from \(from) to \(to) is altered (\(alteration.text)) and now reads "
+        + said(message, by: from)
+    case .observed(let owner, let observation): return sentence(observation, of: owner)
+    case .write(let replica, let record):
+      return "\(replica) writes \(contents(of: record, at: replica)) to disk"
+    case .ofTwin(let kind):
+      let one = Happening(step: happening.step, time: happening.time, kind: kind)
+      return "(second copy) " + sentence(one)
+    case .timerSet, .timerFired, .timerStopped, .crash, .restart, .fault, .violation:
+      return outcome(happening.kind)
+    }
+  }
+
+  /// What came of it: timers and faults.
+  private func outcome(_ kind: Happening.Kind) -> String {
+    switch kind {
+    case .timerSet(let principal, let timer, let due):
+      return "\(principal) sets its \(timer.word) timer to expire at \(seconds(due))"
+    case .timerFired(let principal, let timer): return "\(principal)'s \(timer.word) timer expires"
+    case .timerStopped(let principal, let timer):
+      return "\(principal) stops its \(timer.word) timer"
+    case .crash(let replica): return "\(replica) crashes"
+    case .restart(let replica): return "\(replica) restarts from stable storage"
+    case .fault(.forge(let forgery)):
+      let name = forgery.claim.map { " in the name of \($0)" } ?? ""
+      return "\(forgery.from) forges \(label(forgery.content)) for \(forgery.to)\(name)"
+    case .fault(.restartEmpty(let replica)) where `protocol` == .vr:
+      return "\(replica) restarts with an empty disk and must recover from the other replicas"
+    case .fault(.restartEmpty(let replica)):
+      return
+        "\(replica) restarts with an empty disk and counts as faulty, because it has forgotten "
+        + "the messages it sent"
+    case .fault(.corruptState(let replica)):
+      return "a value in \(replica)'s memory is corrupted, so \(replica) counts as faulty"
+    case .fault(.misbehave(let replica, let misconduct)):
+      return sentence(replica, misconduct)
+    case .fault(.twin(let replica, let groups)): return twin(replica, groups)
+    case .fault(.partition(let groups)):
+      let first = Self.list(groups.first?.map(\.description) ?? [])
+      return
+        "the network splits (\(Command.partition(groups).text)); unlisted replicas are grouped "
+        + "with \(first), and unlisted clients can reach every replica"
+    case .fault(.spreadTimers(by: .seconds(0))):
+      return "all running view-change timers now expire together, at the latest of their deadlines"
+    case .fault(.spreadTimers(let distance)):
+      return
+        "the running view-change timers now expire \(distance.text) apart, in order of replica "
+        + "number"
+    case .fault(.misbehaveClient(let client, let how)): return how.sentence(client)
+    case .fault(let command): return "now in effect: \(command.text)"
+    case .violation(let violation): return sentence(violation)
+    case .command, .send, .receive, .drop, .duplicate, .hold, .release, .alter, .observed, .write,
+      .ofTwin:
+      return ""
+    }
+  }
+
+  private func twin(_ replica: ReplicaID, _ groups: [[Principal]]) -> String {
+    let start =
+      "from now on \(replica) runs as two copies that share one key and follow the protocol"
+    guard groups.count == 2 else { return "\(start); both talk to every node" }
+    let names = groups.map { Self.list($0.map(\.description)) }
+    return
+      "\(start); the first talks to \(names[0]), the second to \(names[1]), and all other nodes "
+      + "talk to both"
+  }
+
+  /// A message in short, with its author where another one sends it.
+  private func said(_ message: Message, by sender: Principal) -> String {
+    message.author == sender ? short(message) : "\(message.author)'s \(short(message))"
+  }
+
+  /// The verb for what a node does with a message that arrives.
+  private static func reception(_ finding: Finding) -> String {
+    switch finding.verdict {
+    case .refused: "rejects"
+    case .nothingNew: "ignores"
+    case .accepted, .kept, .notYet: "receives"
+    }
+  }
+
+  /// The verdict in brackets, such as ` (rejected)`; empty for an accepted finding.
+  func verdictNote(_ finding: Finding) -> String {
+    finding.verdict == .accepted ? "" : " (\(finding.verdict.label))"
+  }
+
+  /// Why a copy was lost.
+  package func reason(
+    _ loss: Happening.Loss, _ from: Principal, _ to: Principal
+  ) -> String {
+    switch loss {
+    case .dropped: "a command dropped it"
+    case .cut: "the link is cut"
+    case .lossy: "the link is lossy"
+    case .crashed: "\(to) is down"
+    case .withheld: "\(from) withholds it"
+    case .stopped: "the second copy of \(to) has stopped"
+    }
+  }
+
+  /// The same in a word or two, where its sender and recipient have been named.
+  package func brief(_ loss: Happening.Loss) -> String {
+    switch loss {
+    case .dropped: "dropped"
+    case .cut: "link cut"
+    case .lossy: "lossy link"
+    case .crashed: "recipient down"
+    case .withheld: "withheld"
+    case .stopped: "copy stopped"
+    }
+  }
+}
+
+extension Speaker {
+  /// A forged message as its command spells it, but with `seq 1` for `n1`.
+  fileprivate func label(_ content: Forgery.Content) -> String {
+    // A result is the user's own text.
+    if case .reply = content { return content.text }
+    return content.text.split(separator: " ").map { word in
+      word.first == "n" && Int(word.dropFirst()) != nil ? "seq \(word.dropFirst())" : String(word)
+    }.joined(separator: " ")
+  }
+}

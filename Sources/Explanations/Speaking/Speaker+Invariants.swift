@@ -1,0 +1,144 @@
+package import Evidence
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// What the judge finds, in sentences with the values that show it.
+extension Speaker {
+  /// An invariant that does not hold, as a sentence with its witnesses.
+  package func sentence(_ violation: Violation) -> String {
+    let violated: String = "\(violation.invariant.name) is violated"
+    let wrong: String = fault(violating: violation.invariant)
+    let n = violation.sequence
+    let holdings: String = violation.witnesses.map { (witness: Violation.Witness) -> String in
+      "\(witness.replica) has \(witness.digest.map(name(of:)) ?? "nothing")"
+    }.joined(separator: ", ")
+    let request = violation.request.map(\.description) ?? "a request"
+    let first = violation.witnesses.first
+    switch violation.invariant {
+    case .preparedUnique, .committedMeansPrepared, .committedSurvives, .heldOnce,
+      .decidedMeansHeld, .decidedSurvives:
+      let only = violation.invariant == .decidedMeansHeld ? "only " : ""
+      return "\(violated) at \(n.label) in \(label(violation.view)): \(wrong) (\(only)\(holdings))"
+    case .restartConsistent:
+      let place: String = n > .zero ? " at \(n.label)" : ""
+      return
+        "\(violated)\(place) in \(label(violation.view)): after a restart, "
+        + "\(contradiction(violation))"
+    case .checkpointsEqual, .agreement:
+      return "\(violated) at \(n.label): \(wrong) (\(holdings))"
+    case .stableHeld:
+      let digest = first?.digest.map { " \(name(of: $0))" } ?? ""
+      let holders = violation.witnesses.dropFirst().map(\.replica)
+      let replica: String = first.map(\.replica.description) ?? "a replica"
+      let others: String =
+        holders.isEmpty
+        ? "no other correct replica took it" : "only \(Self.list(holders)) also took it"
+      return
+        "\(violated) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
+        + "\(others) (f + 1 = \(cluster.weak) correct replicas needed)"
+    case .oneResult:
+      let results: String = violation.witnesses.map(executed).joined(separator: ", ")
+      return "\(violated) for \(request): \(wrong) (\(results))"
+    case .exactlyOnce:
+      let replica = first.map(\.replica.description) ?? "a replica"
+      let places = violation.witnesses.map { witness in
+        "\((witness.sequence ?? n).label)\(witness.result.map { " with result \(written($0))" } ?? "")"
+      }
+      return "\(violated): \(replica) executed \(request) twice, at \(Self.list(places))"
+    case .onlyRequested:
+      let replica = first.map(\.replica.description) ?? "a replica"
+      let client = violation.request?.client.description ?? "the client"
+      return
+        "\(violated): \(replica) executed \(request) at \(n.label), but \(client) never sent that "
+        + "request"
+    case .withinWindow:
+      let replica = first.map(\.replica.description) ?? "a replica"
+      let window = violation.window.map { " (h = \($0.low.number), H = \($0.high.number))" } ?? ""
+      return
+        "\(violated): \(replica) accepted or executed \(n.label) outside its watermarks\(window)"
+    case .clientAgrees:
+      let client = violation.request?.client.description ?? "a client"
+      let accepted = violation.accepted.map(written) ?? "a result"
+      let agreed =
+        violation.witnesses.isEmpty
+        ? "no correct replica has executed it"
+        : Self.list(violation.witnesses.map(executed))
+      return "\(violated): \(client) accepted \(accepted) for \(request), but \(agreed)"
+    }
+  }
+
+  /// `R1 executed it at seq 2 with result ab`.
+  private func executed(_ witness: Violation.Witness) -> String {
+    let place = witness.sequence.map { " at \($0.label)" } ?? ""
+    let result = witness.result.map { " with result \(written($0))" } ?? ""
+    return "\(witness.replica) executed it\(place)\(result)"
+  }
+
+  /// The faults against f: `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 has crashed)`.
+  package func sentence(_ guarantee: Guarantee) -> String {
+    let whose = guarantee.faults.map(clause).joined(separator: ", ")
+    guard let tolerated = guarantee.faultsTolerated else {
+      return "\(guarantee.count) faulty" + (whose.isEmpty ? "" : " (\(whose))")
+    }
+    let count =
+      guarantee.countsLiars
+      ? "\(guarantee.crashes) crashed (\(tolerated) tolerated), \(guarantee.liars) "
+        + "Byzantine (0 tolerated)"
+      : "\(guarantee.count) faulty, \(tolerated) tolerated"
+    if guarantee.isVoid { return "\(count): no guarantee (\(whose))" }
+    return guarantee.faults.isEmpty ? count : "\(count): the guarantee holds (\(whose))"
+  }
+
+  private func clause(_ fault: Guarantee.Fault) -> String {
+    let down = fault.isCrashed ? "has crashed" : fault.isRecovering ? "is recovering" : nil
+    let acts = fault.misbehaviours.map(verb) + (fault.hasTwin ? ["runs as two copies"] : [])
+    let past =
+      fault.isForGood && acts.isEmpty
+      ? fault.hasForgotten ? "has lost its state" : "misbehaved earlier" : nil
+    let words = acts + [past, down].compactMap { $0 }
+    return "\(fault.replica) \(words.joined(separator: " and "))"
+  }
+
+  /// The misbehaviour of a replica, as the end of a sentence about it.
+  func verb(_ order: Misbehaviour.Order) -> String {
+    switch order {
+    case .silence: "is silent"
+    case .equivocation: "equivocates"
+    case .misconduct(let misconduct): misconduct.kind.title
+    }
+  }
+
+  /// `f + 1 = 2`; where n > 3f + 1 only the number.
+  private var blocking: String {
+    cluster.blocking == cluster.weak ? "f + 1 = \(cluster.weak)" : "\(cluster.blocking)"
+  }
+
+  /// What is wrong where this invariant does not hold.
+  package func sentence(_ invariant: Invariant) -> String {
+    "\(invariant.name) is violated: \(fault(violating: invariant))"
+  }
+
+  /// A clause that describes a violation of the invariant.
+  private func fault(violating invariant: Invariant) -> String {
+    switch invariant {
+    case .preparedUnique: "correct replicas prepared different requests in the same view"
+    case .committedMeansPrepared:
+      "a request was committed before \(blocking) correct replicas prepared it"
+    case .committedSurvives: "a new view lost a committed request"
+    case .agreement: "correct replicas executed different requests"
+    case .oneResult: "correct replicas got different results for the same request"
+    case .exactlyOnce: "a correct replica executed a request twice"
+    case .onlyRequested: "a correct replica executed a request that no client sent"
+    case .checkpointsEqual: "correct replicas took different checkpoints"
+    case .stableHeld:
+      "a checkpoint became stable before f + 1 = \(cluster.weak) correct replicas took it"
+    case .withinWindow: "a correct replica used a sequence number outside its watermarks"
+    case .clientAgrees: "a client accepted a result that no correct replica computed"
+    case .restartConsistent: "a restarted replica contradicted its earlier messages"
+    case .heldOnce: "correct replicas have different requests at the same position"
+    case .decidedMeansHeld: "a request was decided before a majority of correct replicas had it"
+    case .decidedSurvives: "a later \(viewWord) lost a decided request"
+    }
+  }
+}

@@ -1,0 +1,55 @@
+internal import Language
+internal import PBFT
+internal import Simulation
+
+extension Speaker {
+  /// A misbehaviour that begins: `from now on R0 withholds every COMMIT (withhold), towards R1 and R2`.
+  func sentence(_ replica: ReplicaID, _ misconduct: Misconduct) -> String {
+    var sentence = "from now on \(replica) \(deed(misconduct)) (\(misconduct.kind.word))"
+    let target = misconduct.target
+    if let recipients = target.recipients {
+      sentence += ", towards \(Self.list(recipients.map(\.description)))"
+    }
+    if let numbers = target.numbers {
+      sentence += ", at " + Self.span(numbers.lowerBound.label, numbers.upperBound.label)
+    }
+    if let views = target.views {
+      sentence += ", in " + Self.span(label(views.lowerBound), label(views.upperBound))
+    }
+    return sentence
+  }
+
+  /// What it does, with the values in it.
+  private func deed(_ misconduct: Misconduct) -> String {
+    switch (misconduct.kind, misconduct.parameter) {
+    case (.withhold, .message(let kind)): "withholds every \(kind.rawValue)"
+    case (.censor, .client(let client)):
+      "proposes the null request in place of every request from \(client)"
+    case (.slow, .time(let pause)):
+      "delays each PRE-PREPARE by \(pause.text) and sends at most one in that time"
+    case (.repeatVotes, .count(let count)):
+      "sends each PREPARE and COMMIT \(count) times"
+    case (.askForView, .view(let view)):
+      "requests \(label(view)) and repeats the request after each resend period"
+    case (.forgeSender, .replica(let name)):
+      "sends a copy of each of its messages in the name of \(name), signed with its own key"
+    case (.wrongVotes, let part):
+      "changes the \(part?.text ?? "digest") of each of its PREPAREs and COMMITs"
+    case (.bogusState, .word("checkpoint")):
+      "sends CHECKPOINTs for a fabricated state and serves that state on request"
+    case (.bogusState, _): "answers each FETCH for a state with a fabricated state"
+    case (.thinNewView, .word("twice")):
+      "sends a NEW-VIEW that includes two VIEW-CHANGEs from the same replica"
+    case (.thinNewView, .word("other")):
+      "sends a NEW-VIEW that includes a VIEW-CHANGE for a different view"
+    case (.thinNewView, _):
+      "sends a NEW-VIEW with only \(cluster.isOfPaper ? "2f = " : "")\(cluster.prepares) "
+        + "VIEW-CHANGEs"
+    default: misconduct.kind.sentence
+    }
+  }
+
+  private static func span<Bound: Equatable>(_ low: Bound, _ high: Bound) -> String {
+    low == high ? "\(low)" : "\(low) to \(high)"
+  }
+}

@@ -1,0 +1,135 @@
+internal import Language
+internal import PBFT
+
+/// What replicas and clients tell of themselves: in a line of the plain trace, and as a sentence.
+extension Speaker {
+  /// The word of the trace.
+  func plainKind(_ observation: Observation) -> String {
+    switch observation {
+    case .judged, .judgedLater: "judge"
+    case .held: "rule"
+    case .phase: "phase"
+    case .executed: "execute"
+    case .executedBatch: "executed"
+    case .stable: "stable"
+    case .transferred: "transfer"
+    case .view: "view"
+    case .accepted: "accept"
+    case .requested: "request"
+    case .epoch: "epoch"
+    }
+  }
+
+  /// What stands in the line behind who tells it.
+  func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
+    switch observation {
+    case .judged(let finding), .held(let finding): plain(finding)
+    case .judgedLater(let message, let finding):
+      ["\(traceLabel(message)) of \(message.author)"] + plain(finding)
+    case .phase(let phase, let view, let n, let digest, let finding):
+      ["\(phase.word) \(view) \(n) \(name(of: digest))"] + plain(finding)
+    case .executed(let n, let index, let request, let result, let skipped):
+      [
+        "\(n) \(index)", "\(request) \(request.operation.text)",
+        skipped ? "skipped" : "= \(written(result))",
+      ]
+    case .executedBatch(let n, let digest), .transferred(let n, let digest):
+      ["\(n) \(name(of: digest))"]
+    case .stable(let proof, let low, let high):
+      [
+        "\(proof.sequence) \(proof.digest.map(name(of:)) ?? "-")", "h \(low.number)",
+        "H \(high.number)",
+      ]
+    case .view(let view, let active, let entrance):
+      ["\(view) \(active ? "active" : "changing")"] + plain(entrance?.selection)
+    case .accepted(let timestamp, let result, let replicas):
+      [
+        "\(owner)/\(timestamp.number)", "= \(written(result))",
+        "from " + replicas.map(\.description).joined(separator: " "),
+      ]
+    case .requested(let request): ["\(request)", request.operation.text]
+    case .epoch(let members):
+      [
+        "\(members.epoch) \(members.since)",
+        members.leaders.map(\.description).joined(separator: " "),
+      ]
+    }
+  }
+
+  private func plain(_ selection: Selection?) -> [String] {
+    guard let selection else { return [] }
+    let rows = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
+    let taken = selection.taken.map { "\($0.sequence) \(name(of: $0.digest))" }
+    return ["min-s \(selection.minS.number)", "max-s \(selection.maxS.number)"] + taken
+      + (selection.believed == nil ? [] : ["O should be {\(rows.joined(separator: ", "))}"])
+  }
+
+  /// The same as a sentence.
+  func sentence(_ observation: Observation, of owner: Principal) -> String {
+    switch observation {
+    case .judged(let finding), .held(let finding):
+      return "\(owner)\(verdictNote(finding)): \(sentence(finding))"
+    case .judgedLater(let message, let finding):
+      return
+        "\(owner) processes \(message.author)'s buffered "
+        + "\(short(message))\(verdictNote(finding)): \(sentence(finding))"
+    case .phase(let phase, let view, let n, let digest, let finding):
+      let place = "\(owner) has \(phase.word) \(name(of: digest)) at \(n.label) in \(label(view))"
+      return "\(place): \(reason(for: phase, finding))"
+    case .executed(let n, _, let request, let result, let skipped):
+      return skipped
+        ? "\(owner) skips \(request) at \(n.label), because it was already executed"
+        : "\(owner) executes \(request) at \(n.label): \(request.operation.text) returns "
+          + "\(quoted(result))"
+    case .executedBatch(let n, let digest):
+      return "\(owner) has executed \(name(of: digest)) at \(n.label)"
+    case .stable(let proof, let low, let high):
+      return
+        "\(owner)'s checkpoint at \(proof.sequence.label) is stable; its watermarks are now h = "
+        + "\(low.number) and H = \(high.number)"
+    case .transferred(let n, _):
+      return "\(owner) installs the state of the checkpoint at \(n.label)"
+    case .view(let ballot, let active, _) where `protocol` == .paxos:
+      return "\(owner) \(active ? "adopts" : "starts") ballot \(ballot.name)"
+    case .view(let view, let active, let entrance):
+      return active
+        ? "\(owner) enters \(label(view))\(taken(entrance?.selection))"
+        : "\(owner) starts a view change to \(label(view))"
+    case .accepted(let timestamp, let result, let replicas):
+      return
+        "\(owner) accepts the result \(quoted(result)) for \(owner)/\(timestamp.number) from "
+        + "\(Self.list(replicas))"
+    case .epoch(let members):
+      return
+        "\(owner) enters epoch \(members.epoch), in which \(Self.list(members.replicas)) order "
+        + "the requests after \(members.since.label)"
+    case .requested(let request):
+      return "\(owner) requests \(request.operation.text) as \(request)"
+    }
+  }
+
+  /// The tally of a phase, without naming the phase once more.
+  private func reason(for phase: Phase, _ finding: Finding) -> String {
+    let sentence: String = sentence(finding)
+    let endings: [String] = [", so the request is \(phase.word)", ": \(phase.word)"]
+    guard let end = endings.first(where: { sentence.hasSuffix($0) }) else { return sentence }
+    return String(sentence.dropLast(end.count))
+  }
+
+  /// What a new view takes over.
+  private func taken(_ selection: Selection?) -> String {
+    guard let selection else { return "" }
+    var rows = selection.taken.prefix(20).map { "\($0.sequence.label) \(name(of: $0.digest))" }
+    let more = selection.taken.count + selection.omitted - rows.count
+    if more > 0 { rows.append("and \(more) more") }
+    let kept: String = rows.isEmpty ? "nothing" : rows.joined(separator: ", ")
+    let omitted: String =
+      selection.omitted > 0 ? "; the NEW-VIEW omits \(selection.omitted) of them" : ""
+    let right = selection.rows.prefix(20).map { "\($0.sequence.label) \(name(of: $0.digest))" }
+    let expected: String = right.isEmpty ? "nothing" : right.joined(separator: ", ")
+    let wrong: String =
+      selection.believed == nil ? "" : ". A correct NEW-VIEW would re-propose \(expected)"
+    let span: String = "min-s = \(selection.minS.number), max-s = \(selection.maxS.number)"
+    return ", which re-proposes \(kept) (\(span))\(omitted)\(wrong)"
+  }
+}

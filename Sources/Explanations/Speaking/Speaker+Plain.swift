@@ -1,0 +1,163 @@
+internal import Language
+package import PBFT
+package import Simulation
+
+extension Speaker {
+  /// One thing that happened, as a line with stable columns: step, seconds, kind, who, and the rest.
+  package func plain(_ happening: Happening) -> String {
+    let kind = plainKind(happening.kind)
+    let (who, rest) = plainFields(happening.kind)
+    let time = Self.decimal(happening.time.microseconds, atLeast: 3)
+    let decimals = time.split(separator: ".").last?.count ?? 3
+    let line = [
+      Self.right("\(happening.step)", 5),
+      Self.right(time, decimals + 5) + String(repeating: " ", count: max(0, 6 - decimals)),
+      Self.left(kind, 9), Self.left(who, 11),
+    ]
+    let text = (line + rest).joined(separator: "  ")
+    return String(text.reversed().drop { $0 == " " }.reversed())
+  }
+
+  static func left(_ text: String, _ width: Int) -> String {
+    text + String(repeating: " ", count: max(0, width - text.count))
+  }
+
+  static func right(_ text: String, _ width: Int) -> String {
+    String(repeating: " ", count: max(0, width - text.count)) + text
+  }
+
+  /// The word of the trace for this kind of happening.
+  private func plainKind(_ kind: Happening.Kind) -> String {
+    switch kind {
+    case .command: "command"
+    case .send: "send"
+    case .receive: "receive"
+    case .drop: "drop"
+    case .duplicate: "duplicate"
+    case .hold: "hold"
+    case .release: "release"
+    case .alter: "alter"
+    case .ofTwin(let kind): plainKind(kind)
+    case .observed(_, let observation): plainKind(observation)
+    case .timerSet, .timerFired, .timerStopped: "timer"
+    case .crash: "crash"
+    case .restart: "restart"
+    case .write: "write"
+    case .fault: "fault"
+    case .violation: "violation"
+    }
+  }
+
+  /// Who it happened to, and the other fields.
+  private func plainFields(_ kind: Happening.Kind) -> (who: String, rest: [String]) {
+    switch kind {
+    case .command(let command), .fault(let command): ("-", [command.text])
+    case .send(let id, let message, let from, let to, let arrives):
+      ("\(from) -> \(to)", [traced(id, message, from)] + (arrives.map { [Self.due($0)] } ?? []))
+    case .receive(let id, let message, let from, let to, let finding):
+      ("\(to) <- \(from)", [traced(id, message, from)] + plain(finding))
+    case .drop(let id, let message, let from, let to, let loss):
+      ("\(from) -> \(to)", [traced(id, message, from), loss.rawValue])
+    case .duplicate(let id, let original, let message, let from, let to, let arrives):
+      ("\(from) -> \(to)", [traced(id, message, from), "of #\(original)", Self.due(arrives)])
+    case .hold(let id, let message, let from, let to):
+      ("\(from) -> \(to)", [traced(id, message, from)])
+    case .release(let id, let message, let from, let to, let arrives):
+      ("\(from) -> \(to)", [traced(id, message, from), Self.due(arrives)])
+    case .alter(let id, let message, let from, let to, let alteration):
+      ("\(from) -> \(to)", [traced(id, message, from), alteration.text])
+    case .ofTwin(let kind): ofTwin(plainFields(kind))
+    case .observed(let principal, let observation):
+      ("\(principal)", plainFields(observation, of: principal))
+    case .timerSet(let principal, let timer, let due):
+      ("\(principal)", ["\(timer.word) set", Self.due(due)])
+    case .timerFired(let principal, let timer): ("\(principal)", ["\(timer.word) fired"])
+    case .timerStopped(let principal, let timer): ("\(principal)", ["\(timer.word) stopped"])
+    case .crash(let replica), .restart(let replica): ("\(replica)", [])
+    case .write(let replica, let record): ("\(replica)", [short(record, of: replica)])
+    case .violation(let violation):
+      (
+        "-",
+        ["\(violation.invariant.name) \(violation.view) \(violation.sequence)"]
+          + violation.witnesses.map { witness in
+            let result = witness.result.map { " " + written($0) } ?? ""
+            return "\(witness.replica) \(witness.digest.map(name(of:)) ?? "-")\(result)"
+          }
+          + (violation.request.map { [$0.description] } ?? [])
+      )
+    }
+  }
+
+  private func ofTwin(_ fields: (who: String, rest: [String])) -> (who: String, rest: [String]) {
+    (fields.who, fields.rest + ["second copy"])
+  }
+
+  /// `#31 PREPARE v0 seq 1 A`, with the author where another one sends it.
+  package func numbered(_ id: Int, _ message: Message, _ from: Principal) -> String {
+    "#\(id) " + (message.author == from ? "" : "\(message.author)'s ") + short(message)
+  }
+
+  /// A message as the trace prints it: `#31 PREPARE v0 n1 A`.
+  private func traced(_ id: Int, _ message: Message, _ from: Principal) -> String {
+    "#\(id) \(traceLabel(message))" + (message.author == from ? "" : " of \(message.author)")
+  }
+
+  /// The label of a message in the trace, whose stable format has `n1` for `seq 1` and `normal` for `last normal`.
+  func traceLabel(_ message: Message) -> String {
+    switch message {
+    // These quote an operation or a result, and have no sequence number.
+    case .request, .reply: short(message)
+    default:
+      short(message).replacing("seq ", with: "n").replacing(" last normal ", with: " normal ")
+    }
+  }
+
+  private static func due(_ instant: Instant) -> String {
+    "at " + decimal(instant.microseconds, atLeast: 3)
+  }
+
+  /// `accepted`, and `prepare-counts 2 of 2`; where there is no tally, the values by name.
+  func plain(_ finding: Finding) -> [String] {
+    [finding.verdict.word, ([finding.rule.name] + plain(finding.values)).joined(separator: " ")]
+  }
+
+  private func plain(_ values: Values) -> [String] {
+    let hasTally = values[.have] != nil && values[.need] != nil
+    var words: [String] = []
+    if hasTally, let have = values[.have], let need = values[.need] {
+      words.append("\(have) of \(need)")
+    }
+    for (name, number) in values.all where !(hasTally && [.have, .need, .n].contains(name)) {
+      words.append(plain(name, number))
+    }
+    return words
+  }
+
+  private func plain(_ name: Quantity, _ number: Int) -> String {
+    switch name {
+    case .none: ""
+    case .n: "n=\(number)"
+    case .low: "h=\(number)"
+    case .high: "H=\(number)"
+    case .view: "view=\(View(number).name)"
+    case .ownView: "own-view=\(View(number).name)"
+    case .have: "have=\(number)"
+    case .need: "need=\(number)"
+    case .replica: "replica=" + (Facts.replica(number) ?? "\(number)")
+    case .client: "client=" + (Facts.client(number) ?? "\(number)")
+    case .timestamp: "t=\(number)"
+    case .lastTimestamp: "last-t=\(number)"
+    case .held: "held=\(self.name(ofDigestNumbered: number))"
+    case .offered: "offered=\(self.name(ofDigestNumbered: number))"
+    case .heldTimestamp, .heldView: "held=\(number)"
+    case .duration: "duration=\(Times.text(microseconds: number))"
+    case .minS: "min-s=\(number)"
+    case .maxS: "max-s=\(number)"
+    case .interval: "K=\(number)"
+    case .window: "W=\(number)"
+    case .executed: "executed=\(number)"
+    case .clock: "clock=\(number)"
+    case .ownClock: "own-clock=\(number)"
+    }
+  }
+}

@@ -1,0 +1,299 @@
+package import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// Reasons in sentences: why a request waits, why a number has not come further.
+extension Speaker {
+  /// Why a request waits, in one line: each link of the chain with the command that helps.
+  package func sentence(_ waiting: Waiting) -> String {
+    "\(waiting.request) is waiting: \(sentence(waiting.reason))"
+  }
+
+  /// A chain in one line.
+  package func sentence(_ reason: Reason) -> String {
+    Self.joinedAsSentences(clauses(of: reason, under: nil).map(\.text))
+  }
+
+  /// The first link of a chain, with the first command that helps anywhere in it.
+  package func head(_ reason: Reason) -> String {
+    let head = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
+    let remedy = reason.remedies.first(where: Self.isWorthSaying)
+    return head + (remedy.map { " (try `\($0.text)`)" } ?? "")
+  }
+
+  /// The first link of a chain, without which view a primary is primary of.
+  package func brief(_ fact: Reason.Fact) -> String {
+    switch fact {
+    case .requestMissing(let request, let primary, _):
+      "\(primaryWord) \(primary) has not received \(request)"
+    case .primary(let primary, _, let trouble): "\(primaryWord) \(primary) \(self.trouble(trouble))"
+    case .notProposed(let primary, _, let n):
+      "\(primaryWord) \(primary) has not proposed \(n.label)"
+    case .viewChanges(let replica, _, isPrimary: true, let have, let need):
+      "\(replica) has \(Self.share(have, of: need, .viewChange))"
+    case .election(let kind, _, let replica, let have, let need):
+      "\(replica) has \(Self.share(have, of: need, kind))"
+    default: clause(fact, under: nil)
+    }
+  }
+
+  /// How far the second copy of a replica has come with a request: `R0' has proposed the request as seq 1`.
+  package func sentence(_ copy: SecondCopy) -> String {
+    let done =
+      switch copy.progress {
+      case .none, .received: "received the request"
+      case .reached(.prePrepared, let n) where copy.isPrimary: "proposed the request as \(n.label)"
+      case .reached(let phase, let n): "\(phase.word) the request at \(n.label)"
+      case .executed: "executed the request"
+      }
+    return "\(copy.replica)' has \(done)"
+  }
+
+  /// A chain as lines, each cause further in than what it causes.
+  package func lines(_ reason: Reason) -> [String] {
+    clauses(of: reason, under: nil).map { String(repeating: "  ", count: $0.depth) + $0.text }
+  }
+
+  /// Each link of a chain once: a repeated link is left out with all its reasons.
+  private func clauses(of reason: Reason, under parent: Reason.Fact?) -> [Clause] {
+    var found: [Clause] = []
+    add(reason, under: parent, depth: 0, to: &found)
+    return found
+  }
+
+  private typealias Clause = (text: String, depth: Int, isExplained: Bool)
+
+  private func add(
+    _ reason: Reason, under parent: Reason.Fact?, depth: Int, to found: inout [Clause]
+  ) {
+    // The next link counts the votes, so this one need not say that the number has not come this far.
+    if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
+      case .votes(_, _, replica, _, _) = reason.causes[0].fact
+    {
+      return add(reason.causes[0], under: parent, depth: depth, to: &found)
+    }
+    var text = clause(reason.fact, under: parent) + choice(reason)
+    if let remedy = reason.remedy, Self.isWorthSaying(remedy) { text += " (try `\(remedy.text)`)" }
+    // A link that was only mentioned before is repeated with its causes.
+    guard !found.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
+    else { return }
+    found.append((text, depth, !reason.causes.isEmpty))
+    for cause in reason.causes { add(cause, under: reason.fact, depth: depth + 1, to: &found) }
+  }
+
+  /// `1 of 3 required COMMITs`.
+  private static func share(_ have: Int, of need: Int, _ kind: Message.Kind) -> String {
+    "\(have) of \(need) required \(need == 1 ? kind.rawValue : kind.plural)"
+  }
+
+  /// `; any 2 of R0, R1 and R3 would be enough`, where more votes are missing than it takes.
+  private func choice(_ reason: Reason) -> String {
+    let missing: Int
+    var counter: ReplicaID?
+    var causes = reason.causes
+    switch reason.fact {
+    case .votes(_, _, let replica, let have, let need): (missing, counter) = (need - have, replica)
+    case .viewChanges(_, _, _, let have, let need):
+      missing = need - have
+      // Views never go back: who is beyond this one does not ask for it any more.
+      causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
+    default: return ""
+    }
+    // Two copies may be on their way from one.
+    let senders = Set(causes.compactMap { Self.sender($0, to: counter) })
+    guard missing > 0, senders.count > missing else { return "" }
+    let list = Self.list(senders.sorted())
+    return missing == 1
+      ? "; any one of \(list) would be enough"
+      : "; any \(missing) of \(list) would be enough"
+  }
+
+  /// Whose vote is missing, where that is what a cause tells; not where it has voted otherwise.
+  private static func sender(_ cause: Reason, to counter: ReplicaID?) -> ReplicaID? {
+    switch cause.fact {
+    // What it would vote for has not reached it.
+    case .message(_, .replica(counter), .replica(let voter), _): voter
+    case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
+      .misbehaves(let replica, _),
+      .notYet(let replica, _, _), .elsewhere(let replica, _, _), .notAsked(let replica, _),
+      .awaitsNewView(let replica, _, _):
+      replica
+    default: nil
+    }
+  }
+
+  /// Time passes whether it is said or not.
+  private static func isWorthSaying(_ remedy: Command) -> Bool {
+    if case .run = remedy { false } else { true }
+  }
+
+  private func clause(_ fact: Reason.Fact, under parent: Reason.Fact?) -> String {
+    switch fact {
+    case .replies(let client, let have, let need):
+      "\(client) has \(Self.share(have, of: need, .reply))"
+    case .requestMissing(let request, let primary, let view):
+      "\(leads(primary, view)) has not received \(request)"
+    case .primary(let primary, let view, let trouble):
+      "\(leads(primary, view)) \(self.trouble(trouble))"
+    case .nobodySuspects(let replicas):
+      "no view-change timer is running, because \(Self.list(replicas)) "
+        + "\(replicas.count == 1 ? "has" : "have") not received the request"
+    case .message(let kind, let from, let to, let trace):
+      clause(kind, from, to, trace, under: parent)
+    case .down(let replica): "\(replica) has crashed"
+    case .recovering(let replica): "\(replica) is recovering its state"
+    case .misbehaves(let replica, let misbehaviour): "\(replica) \(verb(misbehaviour))"
+    case .timer(let owner, let name, let due):
+      "\(owner)'s \(name.word) timer expires at \(seconds(due))"
+    case .noTimer(let owner, let name, let why): idle(owner, name, why)
+    case .nothingRequested: "no client has sent another request"
+    case .ruleOff(let rule): "the rule \(rule.name) is disabled"
+    case .apart(let replica, let peer): "\(peer) talks only to the second copy of \(replica)"
+    case .epochUnknown(.replica(let replica), let epoch):
+      "\(replica) does not yet know about epoch \(epoch)"
+    case .epochUnknown(let client, let epoch):
+      "\(client) has no proof of epoch \(epoch), so it rejects replies from that epoch"
+    case .epochEnds(let replica, let epoch, let n):
+      "epoch \(epoch) ends with the checkpoint at \(n.label), which is not yet stable at \(replica)"
+    case .hasLeft(let replica, let epoch):
+      "\(replica) is not a member in epoch \(epoch), so it no longer executes requests"
+    case .election(let kind, let view, let replica, let have, let need):
+      "\(leads(replica, view)) has \(Self.share(have, of: need, kind))"
+    case .split: "the link faults prevent any new request from committing"
+    case .next(let due): "the next event is at \(seconds(due))"
+    case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: view(fact)
+    default: number(fact)
+    }
+  }
+
+  private func number(_ fact: Reason.Fact) -> String {
+    switch fact {
+    case .votes(let kind, let n, let replica, let have, let need):
+      "\(replica) has \(Self.share(have, of: need, kind)) for \(n.label)"
+    case .notYet(let replica, let milestone, let n):
+      "\(replica) has not \(milestone.word) \(n.label)"
+    case .votedOtherwise(let replica, let n):
+      "\(replica) has accepted a different request for \(n.label)"
+    case .notProposed(let primary, let view, let n):
+      "\(leads(primary, view)) has not proposed \(n.label)"
+    case .requestsUnknown(let replica, let n):
+      "\(replica) has only the digest for \(n.label) and is fetching the requests"
+    case .waitsForLower(let replica, let n, let lower):
+      "\(replica) has committed \(n.label) but must execute \(lower.label) first"
+    case .decidedByOthers(let replica, let n, let epoch, let members):
+      "\(n.label) belongs to epoch \(epoch), whose members are \(Speaker.list(members)), not "
+        + "\(replica)"
+    case .windowFull(let replica, let n, let high):
+      "\(n.label) is above \(replica)'s high watermark (H = \(high.number))"
+    case .flowControl(let primary, let n, let executed, let assignAhead):
+      "\(primary) cannot propose \(n.label) yet, because its window (W = \(assignAhead)) ends at "
+        + "seq \(executed.number + assignAhead)"
+    case .transfer(let replica, let n, let source, let attempt):
+      "\(replica) is fetching the state at \(n.label) from \(source) (attempt \(attempt))"
+    case .outdated(let replica, let n, let checkpoint, let holder, let isKnown):
+      "\(holder) has discarded \(n.label), so \(replica) needs the state of \(holder)'s stable "
+        + "checkpoint at \(checkpoint.label) or later"
+        + (isKnown ? "" : "; \(replica) has too few CHECKPOINTs to fetch it")
+    default: ""
+    }
+  }
+
+  private func view(_ fact: Reason.Fact) -> String {
+    switch fact {
+    case .viewChanges(let replica, let view, let isPrimary, let have, let need):
+      (isPrimary ? leads(replica, view) : "\(replica)")
+        + " has \(Self.share(have, of: need, .viewChange))"
+        + (isPrimary ? "" : " for view \(view.name) or later")
+    case .notAsked(let replica, let view):
+      "\(replica) has not started a view change to view \(view.name)"
+    case .elsewhere(let replica, let view, let isActive): whereabouts(replica, view, isActive)
+    case .awaitsNewView(let replica, let view, let primary):
+      "\(replica) is waiting for \(primary)'s NEW-VIEW for view \(view.name)"
+    case .fewActive(let view, let have, let need):
+      "\(have) of \(need) required replicas \(have == 1 ? "is" : "are") active in \(viewWord) "
+        + "\(view.name)"
+    default: ""
+    }
+  }
+
+  /// What a view is called: each proposer of Multi-Paxos has ballots of its own.
+  package var viewWord: String { `protocol` == .paxos ? "ballot" : "view" }
+
+  private func leads(_ primary: ReplicaID, _ view: View) -> String {
+    `protocol` == .paxos
+      ? "\(primary), the owner of ballot \(view.name),"
+      : "\(primary), the primary of view \(view.name),"
+  }
+
+  private func whereabouts(_ replica: ReplicaID, _ view: View, _ isActive: Bool) -> String {
+    "\(replica) is \(isActive ? "in" : "changing to") \(viewWord) \(view.name)"
+  }
+
+  private func trouble(_ trouble: Reason.Trouble) -> String {
+    switch trouble {
+    case .crashed: "has crashed"
+    case .recovering: "is recovering and needs the log of another primary"
+    case .steppedDown: "has stepped down"
+    case .misbehaves(let misbehaviour): verb(misbehaviour)
+    case .elsewhere(let view, let isActive):
+      "is \(isActive ? "in" : "changing to") \(viewWord) \(view.name)"
+    }
+  }
+
+  private func idle(_ owner: Principal, _ name: TimerName, _ why: Reason.Idleness) -> String {
+    let timer = "\(owner)'s \(name.word) timer is not running"
+    return switch why {
+    case .rests(let rest): "\(timer): \(self.why(rest))"
+    case .unaware: "\(timer): \(owner) does not know that it is missing anything"
+    }
+  }
+
+  /// Why a view-change timer does not run: `no request is waiting`.
+  package func why(_ rest: TimerState.Rest) -> String {
+    let f = cluster.faultsTolerated
+    let fewer = f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
+    return switch rest {
+    case .leads: "it is the primary, and \(fewer) requested a later view"
+    case .nothingWaits: "no request is waiting"
+    case .earlierRequestMissing: "an earlier request from the same client has not arrived"
+    case .nothingProposed:
+      "no waiting request has been proposed, and the rule timer-on-request is disabled"
+    case .transfers: "a state transfer is in progress"
+    case .fewViewChanges(_, let need): "the timer starts only after \(need) VIEW-CHANGEs"
+    case .unset: "the timer expired with no effect, or has not been set since a rule was toggled"
+    }
+  }
+
+  /// A missing message: only `R2's COMMIT` where the parent has named the recipient.
+  private func clause(
+    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ trace: Reason.Trace,
+    under parent: Reason.Fact?
+  ) -> String {
+    let what =
+      Self.isSaid(kind, by: parent)
+      ? "\(from)'s \(kind.rawValue)" : "\(kind.rawValue) from \(from) to \(to)"
+    return switch trace {
+    case .copy(.onItsWay(let due), let id): "\(what) (#\(id ?? 0)) arrives at \(seconds(due))"
+    case .copy(.held, let id): "\(what) (#\(id ?? 0)) is held back"
+    case .copy(.judged(let finding), _): "\(what) was rejected: \(sentence(finding))"
+    case .copy: "\(what) is lost"
+    case .heldOnLink: "\(what) is held back on link \(from)>\(to)"
+    case .cut(let ofSome):
+      "\(what) is lost, because link \(from)>\(to) is cut" + (ofSome ? " for such messages" : "")
+    case .lossy(let percent, let ofSome):
+      "\(what) is lost on link \(from)>\(to), which loses \(percent)%"
+        + (ofSome ? " of such messages" : " of its messages")
+    }
+  }
+
+  private static func isSaid(_ kind: Message.Kind, by parent: Reason.Fact?) -> Bool {
+    switch parent {
+    case .votes(kind, _, _, _, _): true
+    case .viewChanges: kind == .viewChange
+    case .awaitsNewView: kind == .newView
+    case .replies: kind == .reply
+    default: false
+    }
+  }
+}

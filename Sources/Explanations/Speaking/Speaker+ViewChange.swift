@@ -1,0 +1,91 @@
+internal import Language
+internal import PBFT
+
+extension Speaker {
+  func viewChange(_ message: ViewChange) -> [Field] {
+    guard case .proofs(let stable, _) = message.evidence else {
+      return [Field("v view", "\(message.view.name)"), Field("C P", "claims without certificates")]
+    }
+    let signers = stable.checkpoints.map(\.replica.description).joined(separator: " ")
+    var fields = [
+      Field("v view", "\(message.view.name)"),
+      Field("n checkpoint", "\(stable.sequence.number)"),
+      Field("C checkpoints", signers.isEmpty ? "none (the initial state needs no proof)" : signers),
+    ]
+    if message.prepared.isEmpty { fields.append(Field("P prepared", "nothing")) }
+    for proof in message.prepared {
+      let senders = proof.prepares.map(\.replica.description).joined(separator: " ")
+      let prepares: String = senders.isEmpty ? "no PREPAREs" : "PREPAREs from \(senders)"
+      fields.append(
+        Field(
+          "P \(proof.sequence.label)",
+          "\(name(of: proof.digest)) in \(label(proof.view)): PRE-PREPARE from "
+            + "\(proof.prePrepare.replica), \(prepares)"
+        ))
+    }
+    return fields
+  }
+
+  /// *V* with every VIEW-CHANGE opened, and *O* with what each of its choices rests on.
+  func newView(_ message: NewView) -> [Field] {
+    var fields = [Field("v view", "\(message.view.name)")]
+    for change in message.viewChanges {
+      let isFor = change.view == message.view ? "" : ", but for \(label(change.view))"
+      let honest = change.isOfAuthor ? "" : ", not signed by \(change.replica)"
+      fields.append(
+        Field("V \(change.replica)", "\(change.replica)'s VIEW-CHANGE\(isFor)\(honest)"))
+      fields += viewChange(change).dropFirst().map { Field("  " + $0.name, $0.value) }
+    }
+    if message.prePrepares.isEmpty { fields.append(Field("O", "nothing to re-propose")) }
+    for prePrepare in message.prePrepares {
+      let ground = ground(of: prePrepare, in: message)
+      fields.append(
+        Field("O \(prePrepare.sequence.label)", "\(name(of: prePrepare.digest)): \(ground)"))
+    }
+    return fields
+  }
+
+  /// What in *V* makes this the digest to propose again: the proof of the highest view, or that there is none
+  /// (§4.4).
+  private func ground(of prePrepare: PrePrepare, in message: NewView) -> String {
+    let proofs = message.viewChanges.flatMap { change in
+      change.prepared.filter { $0.sequence == prePrepare.sequence }.map { (change.replica, $0) }
+    }
+    guard let highest = proofs.map(\.1.view).max() else {
+      return prePrepare.digest == Batch.null.digest
+        ? "V has no prepared certificate for \(prePrepare.sequence.label), so the null request "
+          + "fills it"
+        : "V has no prepared certificate for this request"
+    }
+    let holders = proofs.filter { $0.1.view == highest && $0.1.digest == prePrepare.digest }
+    guard !holders.isEmpty else {
+      return "V's latest prepared certificate (\(label(highest))) is for a different request"
+    }
+    return "prepared in \(label(highest)), with a certificate from \(Self.list(holders.map(\.0)))"
+  }
+
+  func status(_ message: Status) -> [Field] {
+    let lacks = message.lacks.map { lack in
+      Self.incomplete(
+        lack.sequence, hasPrePrepare: lack.hasPrePrepare,
+        prepares: lack.prepares.nonzeroBitCount, commits: lack.commits.nonzeroBitCount)
+    }
+    return [
+      Field("v view", "\(message.view.name)"),
+      Field("active", message.isActive ? "yes" : "no, it is changing views"),
+      Field("h low watermark", "\(message.lowWatermark.number)"),
+      Field("last executed", "\(message.lastExecuted.number)"),
+      Field("incomplete", lacks.isEmpty ? "nothing" : lacks.joined(separator: ", ")),
+    ]
+  }
+
+  /// `seq 3 (has 1 PREPARE, 0 COMMITs)`: what the sender of a STATUS has for an unfinished sequence number.
+  private static func incomplete(
+    _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
+  ) -> String {
+    let proposal: String = hasPrePrepare ? "" : "no PRE-PREPARE, "
+    let prepared: String = "\(prepares) PREPARE\(prepares == 1 ? "" : "s")"
+    let committed: String = "\(commits) COMMIT\(commits == 1 ? "" : "s")"
+    return "\(n.label) (has \(proposal)\(prepared), \(committed))"
+  }
+}

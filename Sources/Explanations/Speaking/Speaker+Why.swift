@@ -1,0 +1,137 @@
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// Why something happened: the rule, what it says and where, and the numbers it was decided on.
+extension Speaker {
+  /// Why this happened, line by line; `step` is everything that happened at the same step, of which the first
+  /// is the cause of the rest.
+  package func why(_ happening: Happening, among step: [Happening] = []) -> [String] {
+    var lines = [sentence(happening)]
+    if case .violation(let violation) = happening.kind {
+      let invariant = violation.invariant
+      lines.append(
+        "invariant \(invariant.name) (\(Self.citation(invariant.section))): "
+          + "\(cluster.counted(invariant.sentence))"
+      )
+    }
+    let finding = finding(of: happening.kind)
+    let behind = rule(behind: happening.kind, among: step)
+    if let rule = finding?.rule ?? behind.flatMap({ $0.isOf(`protocol`) ? $0 : nil }) {
+      let place = happening.kind.place
+      let told =
+        finding
+        ?? step.lazy.filter { place == nil || $0.kind.place == place }
+        .compactMap { self.finding(of: $0.kind) }.first { $0.rule == rule }
+      let (section, sentence) = (rule.section(in: `protocol`), rule.sentence(in: `protocol`))
+      lines.append("rule \(rule.name) (\(Self.citation(section))): \(cluster.counted(sentence))")
+      // What was found of it there, unless that has just been said.
+      if let reason = told.map(reason), !lines[0].contains(reason) {
+        lines.append("\(place.map { "at \($0)" } ?? "in this case"): \(reason)")
+      }
+    }
+    if let cause = cause(of: happening, among: step) {
+      lines.append("because \(sentence(cause))")
+    }
+    return lines
+  }
+
+  /// The first happening of a step causes the others; a person's command causes what follows it.
+  private func cause(of happening: Happening, among step: [Happening]) -> Happening? {
+    guard let first = step.first, first != happening, step.contains(happening) else { return nil }
+    return first
+  }
+
+  private func finding(of kind: Happening.Kind) -> Finding? {
+    switch kind {
+    case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)),
+      .observed(_, .held(let finding)), .observed(_, .phase(_, _, _, _, let finding)):
+      finding
+    default: nil
+    }
+  }
+
+  /// The rule by which something follows that carries no finding of its own.
+  private func rule(behind kind: Happening.Kind, among step: [Happening]) -> Rule? {
+    switch kind {
+    case .send(_, let message, _, _, _): sending(message.kind, among: step)
+    case .observed(_, .executed(_, _, _, _, let skipped)): skipped ? .exactlyOnce : .executeInOrder
+    case .observed(_, .executedBatch): .executeInOrder
+    case .observed(_, .accepted): `protocol`.isBenign ? .firstReply : .replyQuorum
+    case .observed(_, .stable): .stableCheckpoint
+    case .observed(_, .transferred): .dataDigest
+    case .observed(_, .epoch): held([.stableHandOver, .epochProof], among: step) ?? .epochProof
+    case .observed(_, .view(_, let isActive, _)):
+      isActive
+        ? held([.newViewQuorum, .newViewComputed], among: step) ?? .newViewComputed
+        : held([.join, .timeout], among: step) ?? .timeout
+    case .timerSet(_, let name, _):
+      held([.newViewTimer, .timerOnRequest, .pendingWaits], among: step, for: name) ?? running(name)
+    case .timerFired(_, let name):
+      name == .viewChange ? .timeout : running(name)
+    case .timerStopped(_, let name): name == .viewChange ? .timerStops : nil
+    default: nil
+    }
+  }
+
+  private func running(_ name: TimerName) -> Rule {
+    switch name {
+    case .viewChange: .timerOnRequest
+    case .resend: .resend
+    case .retry: .rebroadcast
+    case .idle: .idleNull
+    }
+  }
+
+  private func sending(_ kind: Message.Kind, among step: [Happening]) -> Rule? {
+    if `protocol`.isBenign {
+      switch kind {
+      case .prepare: return `protocol` == .vr ? .requestAtPrimary : .ballotOwner
+      case .commit: return .commitTold
+      default: break
+      }
+    }
+    return switch kind {
+    case .request: held([.rebroadcast, .relayRequest], among: step)
+    case .prePrepare: .assignNumber
+    case .prepare: .onePrePrepare
+    case .commit: .prepared
+    case .reply: held([.requestFresh], among: step) ?? .executeInOrder
+    case .checkpoint: .checkpointInterval
+    case .viewChange: held([.join, .resend, .timeout], among: step) ?? .timeout
+    case .newView: .newViewQuorum
+    case .status: .resend
+    case .fetch: .stateTransfer
+    case .data: .dataHeld
+    case .epoch: held([.stableHandOver], among: step) ?? .statusHelps
+    default: sendingAmongCousins(kind)
+    }
+  }
+
+  private func sendingAmongCousins(_ kind: Message.Kind) -> Rule? {
+    switch kind {
+    case .prepareOk: .logInOrder
+    case .startViewChange: .oneVoiceCalls
+    case .doViewChange: .twoExchanges
+    case .startView: .doViewChangeQuorum
+    case .getState, .newState: .transferKeepsLog
+    case .recovery, .recoveryResponse: .recoveryQuorum
+    case .promise: .promiseHigher
+    case .accept: .majorityPromises
+    case .accepted: .promiseKept
+    case .nack: .nackTells
+    case .catchUp, .learn: .commitOwnBallot
+    default: nil
+    }
+  }
+
+  /// The first of these rules that came to hold at the same step.
+  private func held(
+    _ rules: [Rule], among step: [Happening], for name: TimerName = .viewChange
+  ) -> Rule? {
+    guard name == .viewChange else { return nil }
+    return rules.first { rule in
+      step.contains { finding(of: $0.kind)?.rule == rule }
+    }
+  }
+}

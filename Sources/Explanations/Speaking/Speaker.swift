@@ -1,0 +1,114 @@
+internal import Language
+package import PBFT
+package import Simulation
+
+/// Tells what happened, and why, in sentences.
+///
+/// It knows the names that the digests have on the screen.
+package struct Speaker: Hashable, Sendable {
+  /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
+  package var digests: DigestList
+  package var cluster: Cluster
+  /// What the replicas go by that it speaks of.
+  package var `protocol` = ReplicationProtocol.pbft
+  /// Those of earlier epochs: what was decided then is told with their numbers.
+  package var earlier: [Cluster] = []
+  /// Whether it tells moments to a hundredth of a second, as the screen does; else to the microsecond.
+  package var rounds: Bool
+
+  package init(digests: DigestList = [], cluster: Cluster = .four, rounds: Bool = false) {
+    self.digests = digests
+    self.cluster = cluster
+    self.rounds = rounds
+  }
+
+  /// Who speaks of a world.
+  package init(_ world: World, rounds: Bool = false) {
+    self.init(digests: world.letters, cluster: world.cluster, rounds: rounds)
+    earlier = world.earlierClusters
+    `protocol` = world.settings.protocol
+  }
+
+  /// From now on others decide.
+  package mutating func follow(_ members: Membership) {
+    guard members.cluster != cluster else { return }
+    earlier.append(cluster)
+    cluster = members.cluster
+  }
+
+  /// The name of a digest: its letter, `null` for the null request, or its first four digits.
+  package func name(of digest: Digest) -> String {
+    if digest == Batch.null.digest { return null }
+    if let index = digests.firstIndex(of: digest) { return Letters.name(of: index) }
+    return Self.digits(of: digest.first)
+  }
+
+  /// The name of the digest whose first eight bytes these are.
+  func name(ofDigestNumbered number: Int) -> String {
+    let first = UInt64(bitPattern: Int64(number))
+    if first == Batch.null.digest.first { return null }
+    if let index = digests.firstIndex(beginning: first) {
+      return Letters.name(of: index)
+    }
+    return Self.digits(of: first)
+  }
+
+  /// A view in a sentence: `view 1`, or in Multi-Paxos `ballot 1.1`.
+  func label(_ view: View) -> String { "\(viewWord) \(view.name)" }
+
+  /// A reference such as `section 4.2`; sources other than the PBFT paper keep their own name.
+  static func citation(_ section: String) -> String {
+    section.first?.isNumber == true ? "section \(section)" : section
+  }
+
+  /// Joins clauses as separate sentences, without a final full stop.
+  ///
+  /// Client names stay in lower case.
+  static func joinedAsSentences(_ clauses: [String]) -> String {
+    let rest: [String] = clauses.dropFirst().map { (clause: String) -> String in
+      let word: String = String(clause.prefix { $0.isLetter || $0.isNumber })
+      let isClient: Bool = (0...255).contains { (number: Int) in Facts.client(number) == word }
+      return isClient ? clause : clause.prefix(1).uppercased() + String(clause.dropFirst())
+    }
+    return (Array(clauses.prefix(1)) + rest).joined(separator: ". ")
+  }
+
+  /// The name of the null request, as the language writes it.
+  package var null: String { "null" }
+
+  /// The first four of the sixteen digits.
+  private static func digits(of number: UInt64) -> String {
+    let digits = String(number >> 48, radix: 16)
+    return String(repeating: "0", count: 4 - digits.count) + digits
+  }
+
+  /// A moment in seconds, as exact as sentences need it: `3.42 s`.
+  func seconds(_ instant: Instant) -> String {
+    rounds ? "\(instant.rounded) s" : Self.seconds(instant)
+  }
+
+  /// A moment in seconds, to the microsecond: `3.42 s`.
+  package static func seconds(_ instant: Instant) -> String {
+    decimal(instant.microseconds, atLeast: 2) + " s"
+  }
+
+  /// So many microseconds in seconds, with this many decimals or more.
+  static func decimal(_ microseconds: Int, atLeast least: Int) -> String {
+    let magnitude = microseconds.magnitude
+    let fraction = Times.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: least)
+    return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction
+  }
+
+  /// Names in a row: `R0, R1 and R2`.
+  static func list(_ names: [String]) -> String {
+    guard let last = names.last, names.count > 1 else { return names.joined() }
+    return names.dropLast().joined(separator: ", ") + " and " + last
+  }
+
+  static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
+}
+
+extension World {
+  /// Tells of this world with the names that its digests have in it.
+  package var speaker: Speaker { Speaker(self) }
+}

@@ -1,0 +1,77 @@
+package import Evidence
+internal import Language
+package import PBFT
+
+/// Why a number is carried into a new view (§4.4).
+extension Speaker {
+  /// Why a number carries this digest into the new view: the longest way to say it first.
+  package func reasons(_ row: ChoiceRow, _ rulesOff: RuleSet) -> [String] {
+    if row.isWrong { return wrong(row) }
+    guard let computed = row.computed else {
+      return [
+        "V has no certificate for \(row.sequence.label), which stays empty because null-request is disabled",
+        "stays empty, as null-request is disabled", "null-request is disabled",
+      ]
+    }
+    guard case .proof(let view, let holders) = computed.reason else {
+      return [
+        "V has no certificate for \(row.sequence.label), so a null request fills the gap and later requests can execute",
+        "no certificate, so a null request fills the gap", "null request fills the gap",
+      ]
+    }
+    let digest = name(of: computed.digest)
+    let others = row.proofs.filter { $0.digest != computed.digest }
+    if rulesOff.contains(.highestView), row.proofs.count > 1 {
+      return [
+        "highest-view is disabled, so the lowest view (view \(view.name)) wins",
+        "highest-view is disabled",
+      ]
+    }
+    let whose = holders.sorted().map(\.description).joined(separator: " ")
+    if let other = others.first {
+      let loser = "\(name(of: other.digest)) from view \(other.view.name)"
+      return other.view == view
+        ? [
+          "two requests prepared in view \(view.name), so the first in V wins",
+          "conflict in view \(view.name), first in V wins",
+        ]
+        : [
+          "the certificate from the highest view (view \(view.name), sent by \(whose)) overrides \(loser)",
+          "the certificate from view \(view.name) overrides \(loser)",
+          "view \(view.name) overrides \(loser)", "the highest view (\(view)) wins",
+        ]
+    }
+    if row.proofs.count > 1 {
+      return [
+        "\(digest) prepared in \(row.proofs.count) views, and the highest (view \(view.name)) counts",
+        "\(digest) in every view, the highest being view \(view.name)", "\(digest) in every view",
+      ]
+    }
+    if holders.count == 1 {
+      return [
+        "one certificate (from \(whose)) is enough, as \(digest) may have committed in view \(view.name)",
+        "one certificate is enough, as \(digest) may have committed in view \(view.name)",
+        "one certificate is enough, as \(digest) may have committed",
+        "one certificate is enough",
+      ]
+    }
+    return [
+      "\(digest) is the only prepared request (view \(view.name), reported by \(whose))",
+      "\(digest) is the only prepared request", "only \(digest) prepared",
+    ]
+  }
+
+  private func wrong(_ row: ChoiceRow) -> [String] {
+    let should = row.computed.map { name(of: $0.digest) }
+    let does = row.proposed.map { name(of: $0) }
+    switch (does, should) {
+    case (nil, let should?):
+      return ["wrong: O omits this seq, but V requires \(should)", "omitted: must be \(should)"]
+    case (let does?, let should?):
+      return [
+        "wrong: O proposes \(does), but V requires \(should)", "wrong: must be \(should)",
+      ]
+    default: return ["wrong: V does not justify this entry", "wrong: not in V"]
+    }
+  }
+}

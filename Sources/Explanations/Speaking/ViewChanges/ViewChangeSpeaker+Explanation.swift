@@ -1,0 +1,61 @@
+internal import Language
+internal import PBFT
+
+/// An explanation of view changes, for a page without any.
+extension ViewChangeSpeaker {
+  /// Step by step, as it would be with the rules that are on.
+  package var explanation: [String] {
+    [
+      "1. A backup's timer expires. " + unless(.timeout, "The backup does nothing.", firstStep),
+      "2. "
+        + unless(
+          .join, "No replica joins, however many VIEW-CHANGEs it receives.",
+          "A replica that receives \(need(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
+        ),
+      "3. The new primary \(primary) collects V, a set of \(need(.newView)) VIEW-CHANGEs. From V it computes O, "
+        + "the PRE-PREPAREs for \(name), and sends both in a NEW-VIEW.",
+      "4. "
+        + unless(
+          .newViewComputed,
+          "Each backup enters \(name) without checking O.",
+          "Each backup recomputes O from V and enters \(name) if the result matches. Otherwise it waits for "
+            + "the next view."),
+    ]
+  }
+
+  /// What a backup does when its timer expires.
+  private var firstStep: String {
+    let votes: String =
+      isOff(.active)
+      ? "keeps accepting PRE-PREPAREs, PREPAREs and COMMITs (rule active is disabled)"
+      : "stops accepting PRE-PREPAREs, PREPAREs and COMMITs"
+    let prepared: String =
+      isOff(.proofsInViewChange)
+      ? "no prepared certificates (rule \(Rule.proofsInViewChange.name) is disabled)"
+      : "its prepared certificates above h (P)"
+    return "The backup \(votes). It sends a VIEW-CHANGE for \(name) with its last stable "
+      + "checkpoint (h), the checkpoint proof (C) and \(prepared)."
+  }
+
+  /// What happens; where the rule is off, what happens instead.
+  private func unless(_ rule: Rule, _ instead: String, _ text: String) -> String {
+    isOff(rule) ? "\(instead) (Rule \(rule.name) is disabled.)" : text
+  }
+
+  /// The same in one breath.
+  package var summary: String {
+    let ask =
+      isOff(.timeout)
+      ? "Backups ignore timeouts (rule timeout is disabled)"
+      : "A backup that times out sends VIEW-CHANGE"
+    let join =
+      isOff(.join)
+      ? "No replica joins (rule join is disabled)"
+      : "A replica that receives \(need(.join)) of these joins in"
+    let check =
+      isOff(.newViewComputed)
+      ? "no backup checks (rule new-view-computed is disabled)" : "every backup checks"
+    return
+      "\(ask). \(join). \(primary) collects \(need(.newView).now) and sends a NEW-VIEW, which \(check)."
+  }
+}

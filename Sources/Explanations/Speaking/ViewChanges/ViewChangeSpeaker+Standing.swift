@@ -1,0 +1,126 @@
+internal import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// Where each replica stands with the change, and what it waits for.
+extension ViewChangeSpeaker {
+  /// Where it stands, and what it waits for.
+  package func sentence(_ id: ReplicaID) -> String {
+    switch story.standing(of: id, in: world) {
+    case .crashed(let since):
+      return "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
+    case .beyond(let view, let isActive):
+      return isActive
+        ? "has moved on to view \(view.name)"
+        : "has started a further view change, to view \(view.name)"
+    case .works(let since, let leads):
+      let when = since.map { " at \($0.rounded) s" } ?? ""
+      if leads {
+        if !story.newViews.isEmpty, story.newViews.allSatisfy(\.isKeptBack) {
+          return "entered \(name) alone\(when) and withholds the NEW-VIEW"
+        }
+        return story.isAlone(id, in: world)
+          ? "entered \(name) alone\(when), and no backup has accepted its NEW-VIEW"
+          : "sent the NEW-VIEW and became the primary of \(name)\(when)"
+      }
+      if let accepted = story.newViews.first(where: { $0.arrival(at: id).counts }) {
+        let what =
+          !story.isChecked(at: accepted.arrival(at: id).step, in: world)
+          ? "accepted the NEW-VIEW unchecked (the rule was disabled)"
+          : "verified O against V"
+        return "\(what) and entered \(name)\(when)"
+      }
+      return "entered \(name)\(when)"
+    case .notAsked(let lower, let isActive, let have, let need):
+      guard world.settings(of: lower).members.contains(id) else {
+        return "is a new member and has not reached epoch \(view.epoch) yet"
+      }
+      let leads = world.settings(of: lower).primary(of: lower) == id
+      let place =
+        isActive
+        ? "\(leads ? "is the primary of" : "is a backup in") view \(lower.name)"
+        : "is still changing to view \(lower.name)"
+      guard have > 0 else { return hasBegun ? "\(place) and has not requested \(name)" : place }
+      return isOff(.join)
+        ? "\(place) and has \(have) of \(need) VIEW-CHANGEs, but rule join is disabled"
+        : "\(place) and has \(have) of the \(need.now) VIEW-CHANGEs needed to join"
+    case .collects(let have, let need):
+      guard have < need.now else {
+        return "has \(have) of \(need.now) VIEW-CHANGEs but sends no NEW-VIEW\(misbehaving(id))"
+      }
+      return
+        "has \(have) of \(need.now) VIEW-CHANGEs and waits for \(missing(id, need.now - have))"
+    case .waitsForOthers(let have, let need):
+      return
+        "has \(have) of \(need.now) VIEW-CHANGEs and waits for \(missing(id, need.now - have))"
+    case .waitsForNewView(let arrival): return awaiting(arrival, id)
+    }
+  }
+
+  /// What it made of O, in short.
+  func verdict(_ id: ReplicaID) -> String {
+    guard let accepted = story.newViews.first(where: { $0.arrival(at: id).counts }) else {
+      return ""
+    }
+    if story.isChecked(at: accepted.arrival(at: id).step, in: world) {
+      return "\(marks.done) verified O, "
+    }
+    // A replica that does not compute O again may have received another one.
+    return story.derivation(of: accepted, in: world).isRight
+      ? "O unchecked, " : "\(marks.refused) accepted a wrong O, "
+  }
+
+  private func misbehaving(_ id: ReplicaID) -> String {
+    world.misbehaviour(of: id) == nil ? "" : " because it is faulty"
+  }
+
+  /// Whose VIEW-CHANGEs it lacks, and where each is, those that will arrive first; of which so many are enough.
+  private func missing(_ id: ReplicaID, _ count: Int) -> String {
+    let lacks = story.lacks(id, in: world).map { lack -> (due: Instant?, text: String) in
+      if let arrives = lack.arrival?.fate.arrives {
+        return (arrives, "\(lack.sender) (arrives at \(arrives.rounded) s)")
+      }
+      return (nil, "\(lack.sender) (\(whereabouts(of: lack.sender, lack.arrival?.fate)))")
+    }
+    let coming = lacks.filter { $0.due != nil }.sorted {
+      ($0.due ?? .start, $0.text) < ($1.due ?? .start, $1.text)
+    }
+    let texts = (coming + lacks.filter { $0.due == nil }).map(\.text)
+    if count == 1 { return texts.joined(separator: " or ") }
+    return (texts.count > count ? "\(count) of " : "") + texts.joined(separator: ", ")
+  }
+
+  /// Why a VIEW-CHANGE is not there, in a word or two.
+  private func whereabouts(of sender: ReplicaID, _ fate: CopyFate?) -> String {
+    switch fate?.mark {
+    case .held: return "held back"
+    case .lost, .withheld: return "lost"
+    case .refused: return "rejected"
+    default:
+      let replica = world.summary(of: sender)
+      if world.isCrashed(sender) { return "crashed" }
+      if replica.view > view { return "in a later view" }
+      return replica.view == view ? "not sent here" : "not sent yet"
+    }
+  }
+
+  private func awaiting(_ arrival: Arrival?, _ id: ReplicaID) -> String {
+    switch arrival?.fate {
+    case .judged(let finding) where finding.verdict == .refused:
+      return "rejected the NEW-VIEW at \(arrival?.time.rounded ?? "") s: "
+        + speaker.sentence(finding)
+    case .onItsWay(let arrives):
+      return "waits for the NEW-VIEW, which arrives at \(arrives.rounded) s"
+    case .held: return "waits for the NEW-VIEW, which is held back"
+    case .lost(.withheld): return "waits for the NEW-VIEW, which \(primary) withholds"
+    case .lost: return "waits for the NEW-VIEW, which was lost"
+    default:
+      if world.isCrashed(primary) {
+        return "waits for the NEW-VIEW from \(primary), which has crashed"
+      }
+      return
+        "waits for the NEW-VIEW, which \(primary) has not sent\(story.newViews.isEmpty ? "" : " to \(id)")"
+    }
+  }
+}

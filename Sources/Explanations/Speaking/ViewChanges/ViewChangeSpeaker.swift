@@ -1,0 +1,155 @@
+package import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// Tells how one view comes about: how far the change to it has come, and where each replica stands.
+package struct ViewChangeSpeaker: Sendable {
+  let speaker: Speaker
+  let world: World
+  package let story: ViewStory
+  /// Whether a replica has asked for the view; otherwise it is the view that would come next.
+  package let hasBegun: Bool
+  let marks: Marks
+  let alarms: [Alarm]
+  /// Those of the view's epoch.
+  let settings: Settings
+
+  /// What stands for a word where there is little room.
+  package struct Marks: Sendable {
+    let done, refused, onItsWay, faulty: String
+
+    package init(done: String, refused: String, onItsWay: String, faulty: String) {
+      (self.done, self.refused) = (done, refused)
+      (self.onItsWay, self.faulty) = (onItsWay, faulty)
+    }
+  }
+
+  package init(
+    _ story: ViewStory, in world: World, hasBegun: Bool, _ speaker: Speaker, _ marks: Marks
+  ) {
+    (self.speaker, self.world, self.story) = (speaker, world, story)
+    (self.hasBegun, self.marks) = (hasBegun, marks)
+    alarms = world.alarms
+    settings = world.settings(of: story.view)
+  }
+
+  package var view: View { story.view }
+  /// Those who are to agree on the view.
+  package var members: [ReplicaID] { settings.members.replicas }
+  package var primary: ReplicaID { settings.primary(of: view) }
+  /// What a step takes: the paper's number, and another where a rule is off.
+  package func need(_ step: Need.Step) -> Need { settings.need(step) }
+  package func isOff(_ rule: Rule) -> Bool { world.rulesOff.contains(rule) }
+  /// The view as it is said in a sentence.
+  package var name: String { "view \(view.name)" }
+
+  package func names(_ replicas: [ReplicaID]) -> String {
+    replicas.map(\.description).joined(separator: " ")
+  }
+
+  /// `R1, R2 and R3`.
+  package func list(_ replicas: [ReplicaID]) -> String { Speaker.list(replicas) }
+
+  /// How the primary follows from the view.
+  package var order: String {
+    if view.epoch > 0 {
+      // Who leads is not the one with that number: those who stay come first.
+      return "position \(view.place % members.count + 1) in "
+        + names(settings.members.leaders)
+    }
+    return settings.primaries == .inTurn
+      ? "\(view.place) mod \(settings.members.cluster.replicaCount)" : "permuted order"
+  }
+
+  /// How far the change has come, in a sentence or two.
+  package func states(byName: Bool = true) -> String {
+    guard hasBegun else {
+      return "No view change yet. \(reasonToAsk)"
+    }
+    let ids = members
+    let asked = ids.filter { story.asked[$0.index] != nil }
+    let entered = ids.filter { story.entered[$0.index] != nil }
+    if let newView = story.newViews.first {
+      return newViewState(newView, entered, byName)
+    }
+    let gone = ids.filter { story.movedOn[$0.index] != nil }
+    if let next = gone.compactMap({ story.movedOn[$0.index]?.view }).min(),
+      gone.count >= settings.needs.weak
+    {
+      return
+        "View \(view.name) never started, because \(primary) sent no NEW-VIEW. \(replicaNames(gone, byName, list)) "
+        + "\(gone.count == 1 ? "has" : "have") moved on, first to view \(next.name)."
+    }
+    guard !asked.isEmpty else {
+      return "A message names this view, but no replica following the protocol has requested it."
+    }
+    let join = need(.join)
+    let held = story.gathered(in: world).count
+    let told =
+      "\(replicaNames(asked, byName, list)) \(asked.count == 1 ? "has" : "have") requested \(name)"
+    if asked.count < join.now {
+      return isOff(.join)
+        ? "\(told). No other replica will join, because rule join is disabled."
+        : "\(told). Other replicas join only when they have \(join) VIEW-CHANGEs."
+    }
+    let newView = need(.newView)
+    if held >= newView.now {
+      return
+        "\(told). \(primary) has \(held) of \(newView.now) VIEW-CHANGEs but has sent no NEW-VIEW."
+    }
+    // Those who work below the view may still join.
+    let others = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
+    let effect =
+      others && !isOff(.join) ? ", enough for others to join (\(join))" : ""
+    return "\(told)\(effect). \(primary) has \(held) of the \(newView.now) VIEW-CHANGEs it needs."
+  }
+
+  /// By name, or where that is too long by number.
+  private func replicaNames(
+    _ ids: [ReplicaID], _ byName: Bool, _ names: ([ReplicaID]) -> String
+  ) -> String {
+    byName || ids.count < 4 ? names(ids) : "\(ids.count) replicas"
+  }
+
+  private func newViewState(
+    _ newView: Sent<NewView>, _ entered: [ReplicaID], _ byName: Bool
+  ) -> String {
+    let sent = story.newViews.count { !$0.isKeptBack }
+    guard sent > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
+    let versions: String = sent > 1 ? "\(sent) different NEW-VIEWs" : "NEW-VIEW"
+    let inView: String = entered.isEmpty ? "No replica" : replicaNames(entered, byName, list)
+    var parts: [String] = ["\(versions) sent at \(newView.time.rounded) s"]
+    let others = members.filter { !entered.contains($0) }
+    func those(_ fits: (CopyFate.Mark) -> Bool) -> [ReplicaID] {
+      others.filter { id in
+        !world.isCrashed(id) && story.newViews.contains { fits($0.arrival(at: id).fate.mark) }
+      }
+    }
+    let coming = those { $0 == .onItsWay }
+    let refusing = those { $0 == .refused }
+    let late = those { $0 == .late }.filter { !refusing.contains($0) && !coming.contains($0) }
+    let missing = others.filter {
+      !coming.contains($0) && !refusing.contains($0) && !late.contains($0) && !world.isCrashed($0)
+    }
+    if !coming.isEmpty { parts.append("in flight to \(replicaNames(coming, byName, names))") }
+    if !refusing.isEmpty { parts.append("rejected by \(replicaNames(refusing, byName, names))") }
+    if !late.isEmpty { parts.append("too late for \(replicaNames(late, byName, names))") }
+    if !missing.isEmpty { parts.append("not received by \(replicaNames(missing, byName, names))") }
+    return parts.joined(separator: ", ") + ". \(inView) entered \(name)."
+  }
+
+  private var reasonToAsk: String {
+    let wait = seconds(settings.viewChangeTimeout)
+    let others = world.ownTimeouts.map { ", or \($0.text) at \($0.replica)" }.joined()
+    return
+      "A backup starts one when a request has waited for the timeout T = \(wait)\(others) (section 4.4)."
+  }
+
+  /// `2 s`, `2.50 s`.
+  func seconds(_ duration: Duration) -> String {
+    duration.microseconds % 1_000_000 == 0
+      ? "\(duration.microseconds / 1_000_000) s"
+      : "\(Instant(microseconds: duration.microseconds).rounded) s"
+  }
+}

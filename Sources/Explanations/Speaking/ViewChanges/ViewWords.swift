@@ -1,0 +1,68 @@
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// Which view the correct replicas work in, which they ask for, and who leads.
+package struct ViewWords: Hashable, Sendable {
+  /// `view 0`; while a higher one is asked for that nobody has entered, `view 0 ► 1`.
+  package let change: String
+  /// `primary R0`, `primary R0 crashed`, or of a view that its primary has not entered, `next primary R1`.
+  package let leader: String
+  /// `v0 R0`, where there is no room for more.
+  package let short: String
+  /// The same to be read aloud.
+  package let spoken: String
+}
+
+extension World {
+  /// Who leads, and where.
+  ///
+  /// Replicas may have asked for a view in which none of them works yet: VIEW-CHANGE takes a replica out of its view,
+  /// and only NEW-VIEW into the next (§4.4).
+  package func viewWords(arrow: String) -> ViewWords {
+    guard let known = `protocol` else { return leaderWords }
+    let (asked, entered) = highestViews
+    let primary = settings.primary(of: asked)
+    // In Multi-Paxos there is no view that all pass through, only the highest ballot that anybody has promised.
+    let view = known == .paxos ? "ballot" : "view"
+    let whose = known.isBenign ? "\(known.name) " : ""
+    if entered == asked {
+      let leader = leader(primary, of: asked)
+      return ViewWords(
+        change: "\(whose)\(view) \(asked.name)", leader: leader, short: "v\(asked.name) \(primary)",
+        spoken: "\(whose)\(view) \(asked.name), \(leader)")
+    }
+    guard let entered else {
+      return ViewWords(
+        change: "\(whose)to \(view) \(asked.name)", leader: "next \(title(primary))",
+        short: "\(arrow)v\(asked.name) \(primary)",
+        spoken: "\(whose)changing to \(view) \(asked.name), next \(title(primary))")
+    }
+    let present = settings.primary(of: entered)
+    let isLed = leads(present, entered)
+    return ViewWords(
+      change: "\(whose)\(view) \(entered.name) \(arrow) \(asked.name)",
+      leader: isLed ? title(present) : "next \(title(primary))",
+      short: "v\(entered.name)\(arrow)\(asked.name) \(isLed ? present : primary)",
+      spoken: "\(whose)\(view) \(entered.name), \(leader(present, of: entered)); "
+        + "a change to \(view) \(asked.name) has started, next \(title(primary))")
+  }
+
+  /// Of a protocol that may have no views.
+  private var leaderWords: ViewWords {
+    let leaders = runningLeaders
+    let words =
+      leaders.isEmpty
+      ? "no leader" : (leaders.count == 1 ? "leader " : "leaders ") + Speaker.list(leaders)
+    return ViewWords(
+      change: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
+  }
+
+  private func title(_ primary: ReplicaID) -> String { "\(speaker.primaryWord) \(primary)" }
+
+  private func leader(_ primary: ReplicaID, of view: View) -> String {
+    if isCrashed(primary) { return "\(title(primary)) crashed" }
+    if let own = stand(of: primary)?.view, own > view { return "former \(title(primary))" }
+    return leads(primary, view) ? title(primary) : "next \(title(primary))"
+  }
+}

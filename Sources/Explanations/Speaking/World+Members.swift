@@ -1,0 +1,49 @@
+internal import Language
+package import PBFT
+package import Simulation
+
+/// What other members would mean (added here).
+extension World {
+  /// `replicas 4 -> 5, f 1 -> 1, quorum 3 -> 4`, and whether more than f of them would be faulty.
+  package func numbers(after change: MembersChange) -> String {
+    if let next = pendingMembers {
+      return
+        "will be rejected: epoch \(next.epoch) is pending until \(next.since.label) is executed"
+    }
+    let staying = members.replicas.filter { !change.leaving.contains($0) }
+    let next = staying + change.joining.filter { !staying.contains($0) }
+    guard let cluster = Cluster(replicaCount: next.count) else {
+      if next.count > 16 { return "will be rejected: the maximum is 16 members" }
+      return "will be rejected: the minimum is 4 members, and \(next.count) would remain"
+    }
+    let before = members.cluster
+    let (liars, faulty) = (
+      next.count(where: isFaulty), next.count { isFaulty($0) || isCrashed($0) }
+    )
+    let numbers =
+      "replicas \(before.replicaCount) -> \(cluster.replicaCount), f \(before.faultsTolerated) -> "
+      + "\(cluster.faultsTolerated), quorum \(before.quorum) -> \(cluster.quorum)"
+    return faulty > cluster.tolerated(liars: liars)
+      ? "\(numbers); no guarantee with \(faulty) faulty" : numbers
+  }
+
+  /// The change that puts another machine in the place of a member, or this one in the place of the primary.
+  package func replacement(of replica: ReplicaID) -> MembersChange? {
+    let isMember = members.contains(replica)
+    guard
+      let other = isMember
+        ? machines.first(where: { !members.contains($0) && !isCrashed($0) })
+        : members.leaders.first
+    else { return nil }
+    return MembersChange(
+      for: members.epoch, joining: [isMember ? other : replica],
+      leaving: [isMember ? replica : other])
+  }
+
+  /// What somebody means who points at a machine: where 4 are left, another one takes its place.
+  package func likelyChange(of replica: ReplicaID) -> MembersChange {
+    let change = change(of: replica)
+    let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4
+    return isTooSmall ? replacement(of: replica) ?? change : change
+  }
+}

@@ -1,0 +1,37 @@
+package import PBFT
+package import Simulation
+
+extension World {
+  /// The replica that the word `primary` stands for, which the status line also names.
+  ///
+  /// During a view change it is the old primary for as long as that still leads, and then the next one.
+  var currentPrimary: ReplicaID? {
+    guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
+    let (asked, entered): (View, View?) = highestViews
+    if let entered, leads(settings.primary(of: entered), entered) {
+      return settings.primary(of: entered)
+    }
+    return settings.primary(of: asked)
+  }
+
+  /// The highest view that a correct replica has asked for, and the highest that one is active in.
+  package var highestViews: (asked: View, entered: View?) {
+    var stands: [Stand] = (correct.isEmpty ? machines : correct).compactMap(stand)
+    // A replica that has not reached the current epoch is in none of its views.
+    if settings.protocol.hasReconfiguration { stands.removeAll { $0.view.epoch != members.epoch } }
+    return (
+      stands.map(\.view).max() ?? View(0, in: members.epoch),
+      stands.filter(\.isActive).map(\.view).max()
+    )
+  }
+
+  /// The replicas that act as leader and have not crashed.
+  package var runningLeaders: [ReplicaID] {
+    machines.filter { summary(of: $0).leads && !isCrashed($0) }
+  }
+
+  /// Whether a replica is running and acts as the leader of this view.
+  package func leads(_ replica: ReplicaID, _ view: View) -> Bool {
+    summary(of: replica).leads && !isCrashed(replica) && stand(of: replica)?.view == view
+  }
+}

@@ -1,0 +1,100 @@
+internal import Explanations
+package import Language
+package import PBFT
+package import Simulation
+
+/// What a page hands over: free play, or a task whose goals are judged.
+package struct Assignment: Hashable, Sendable {
+  package let text: String
+  /// Its goals give points.
+  package let isTask: Bool
+  /// What is said once something is so.
+  package var remarks: [Remark] = []
+  package var goals: [LessonLine.Goal] = []
+  /// The first words of the commands that may be given; without any, all but `rule`.
+  package var allowed: [String] = []
+  package var mostCommands: Int?
+  package var mostFaults: Int?
+  /// How long after the last command a goal may still come true.
+  package var patience = Duration.seconds(60)
+  package var hints: [String] = []
+  /// The shortest known way.
+  package var solution: [Command] = []
+
+  package struct Remark: Hashable, Sendable {
+    package let condition: Condition
+    package let text: String
+  }
+
+  /// What all goals together are worth.
+  package var points: Int { goals.reduce(0) { $0 + $1.points } }
+
+  /// Why a command may not be given; nil where it may.
+  package func obstacle(to command: Command) -> String? {
+    guard command.counts else { return nil }
+    let word = command.word
+    guard !allowed.isEmpty else {
+      return word == "rule" ? "rules cannot be changed here" : nil
+    }
+    return allowed.contains(word)
+      ? nil : "\(word) is not allowed here; you may use \(allowed.joined(separator: ", "))"
+  }
+}
+
+extension Command {
+  /// The name of the command itself, inside any `in PROTOCOL` or `if any`.
+  package var word: String { String(unwrapped.text.prefix { $0 != " " }) }
+
+  /// Whether it counts towards a task's command limit; letting time pass does not.
+  package var counts: Bool {
+    switch unwrapped {
+    case .step, .run, .runUntil: false
+    default: true
+    }
+  }
+
+  private var unwrapped: Command {
+    switch self {
+    case .among(_, let inner), .ifAny(let inner): inner.unwrapped
+    default: self
+    }
+  }
+}
+
+extension Script {
+  /// What a line hands over, with the lines that belong to it.
+  package func assignment(at index: Int) -> Assignment? {
+    var assignment: Assignment
+    switch lines[index].statement {
+    case .lesson(.free(let text)): assignment = Assignment(text: text, isTask: false)
+    case .lesson(.task(let text)): assignment = Assignment(text: text, isTask: true)
+    default: return nil
+    }
+    for line in lines[(index + 1)...] {
+      guard case .lesson(let part) = line.statement, part.isPart else { break }
+      switch part {
+      case .when(let condition, let text):
+        assignment.remarks.append(Assignment.Remark(condition: condition, text: text))
+      case .until(let condition, let text):
+        assignment.goals.append(LessonLine.Goal(condition, text: text))
+      case .goal(let goal): assignment.goals.append(goal)
+      case .allow(let words): assignment.allowed += words
+      case .limit(.commands(let count)): assignment.mostCommands = count
+      case .limit(.faults(let count)): assignment.mostFaults = count
+      case .limit(.time(let time)): assignment.patience = time
+      case .hint(let text): assignment.hints.append(text)
+      case .solution(let command): assignment.solution.append(command)
+      default: break
+      }
+    }
+    return assignment
+  }
+
+  /// The task of an exercise; nil for a page that has none.
+  package var exercise: (line: Int, assignment: Assignment)? {
+    for index in lines.indices {
+      if let assignment = assignment(at: index), assignment.isTask { return (index, assignment) }
+    }
+    return nil
+  }
+}

@@ -1,0 +1,168 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// How far somebody has come with an assignment, on the present line of a history.
+///
+/// The same judge looks at what is done on the screen, at a submission and at the solution of the page.
+package struct Attempt: Sendable {
+  package let assignment: Assignment
+  /// The step at which it was handed over.
+  package let start: Int
+  /// Where each goal came true; of one that is to be kept, where it was broken.
+  package private(set) var decided: [Int?]
+  /// Where each remark came true.
+  package private(set) var remarked: [Int?]
+  /// The commands that count.
+  package private(set) var commands: [Command] = []
+  /// The first thing that is against the rules of the task: no goal counts from there on.
+  package private(set) var breach: Breach?
+  /// Whether every `goal` is reached, after which nothing changes the points.
+  private var hasReachedGoals: Bool = false
+  private var lastCommand: Instant
+  private var trail = Trail()
+  /// How far it has looked.
+  private var seen: Int
+
+  package struct Breach: Hashable, Sendable {
+    package let step: Int
+    package let text: String
+  }
+
+  /// An attempt that begins at the present moment of a history.
+  package init(_ assignment: Assignment, from history: History) {
+    self.assignment = assignment
+    (start, seen) = (history.step, history.step)
+    lastCommand = history.world.now
+    decided = Array(repeating: nil, count: assignment.goals.count)
+    remarked = Array(repeating: nil, count: assignment.remarks.count)
+    _ = trail.turn(to: history)
+    look(at: history.world)
+  }
+
+  /// Looks at all that has happened since; after a way back, at the whole way again.
+  package mutating func follow(_ history: History) {
+    let common = trail.turn(to: history)
+    guard history.step != seen || common < seen else { return }
+    guard common >= start, history.step >= start else { return }
+    if common < seen || history.step < seen {
+      // The line is another, or one is further back on it.
+      var beginning = history
+      beginning.seek(start)
+      var again = Attempt(assignment, from: beginning)
+      again.walk(to: history)
+      again.trail = trail
+      self = again
+    } else {
+      walk(to: history)
+    }
+  }
+
+  /// Looks at the one step that has been gone since, or at none; for those who go on and never back.
+  package mutating func goOn(with history: History) {
+    guard history.step > seen else { return }
+    look(at: history.world, after: history.deed(after: history.step - 1))
+    seen = history.step
+  }
+
+  private mutating func walk(to history: History) {
+    guard history.step > seen else { return }
+    if history.step > seen + 1 {
+      var past = history
+      past.seek(seen)
+      while past.step + 1 < history.step {
+        past.seek(past.step + 1)
+        look(at: past.world, after: history.deed(after: past.step - 1))
+      }
+    }
+    look(at: history.world, after: history.deed(after: history.step - 1))
+    seen = history.step
+  }
+
+  private mutating func look(at world: World, after deed: Deed?) {
+    if case .command(let command)? = deed, command.counts { take(command, world) }
+    // A faulty spare starts to count when it joins, which is some steps after the command.
+    if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
+    look(at: world)
+  }
+
+  private mutating func take(_ command: Command, _ world: World) {
+    commands.append(command)
+    lastCommand = world.now
+    if let obstacle = assignment.obstacle(to: command) { breach(obstacle, world.step) }
+    if let most = assignment.mostCommands, commands.count > most {
+      breach("this is command \(commands.count), but the limit is \(most)", world.step)
+    }
+    checkFaults(in: world)
+  }
+
+  private mutating func checkFaults(in world: World) {
+    guard let most = assignment.mostFaults, case let faults = world.faultCount, faults > most else {
+      return
+    }
+    let faulty: String = faults == 1 ? "1 replica is" : "\(faults) replicas are"
+    breach("\(faulty) faulty, but the limit is \(most)", world.step)
+  }
+
+  private mutating func breach(_ text: String, _ step: Int) {
+    if breach == nil { breach = Breach(step: step, text: text) }
+  }
+
+  private mutating func look(at world: World) {
+    for (index, remark) in assignment.remarks.enumerated()
+    where remarked[index] == nil && world.holds(remark.condition) {
+      remarked[index] = world.step
+    }
+    if hasReachedGoals { return }
+    let isLate =
+      world.now.microseconds - lastCommand.microseconds > assignment.patience.microseconds
+    for (index, goal) in assignment.goals.enumerated() where decided[index] == nil {
+      if goal.isKept {
+        if !world.holds(goal.condition) { decided[index] = world.step }
+      } else if breach == nil, !isLate, world.holds(goal.condition) {
+        decided[index] = world.step
+      }
+    }
+    let goals: [LessonLine.Goal] = assignment.goals
+    hasReachedGoals =
+      goals.contains { !$0.isKept }
+      && goals.indices.allSatisfy { goals[$0].isKept || decided[$0] != nil }
+  }
+}
+
+extension Attempt {
+  /// Whether a goal is reached; one that is to be kept only counts beside one that is reached.
+  package func isReached(_ index: Int) -> Bool {
+    guard assignment.goals[index].isKept else { return decided[index] != nil }
+    let others = assignment.goals.indices.filter { !assignment.goals[$0].isKept }
+    return decided[index] == nil && (breach == nil || hasReachedGoals)
+      && (others.isEmpty || others.contains { decided[$0] != nil })
+  }
+
+  package var points: Int {
+    assignment.goals.indices.reduce(0) {
+      $0 + (isReached($1) ? assignment.goals[$1].points : 0)
+    }
+  }
+
+  /// Whether every goal is reached.
+  package var isSolved: Bool {
+    !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)
+  }
+
+  /// Lets time go on until every goal is reached, or until none can be any more.
+  ///
+  /// The attempt must have seen the history up to its present step.
+  package mutating func wait(in history: inout History, atMost steps: Int = .max) {
+    let end = history.world.now + assignment.patience
+    let last = history.step + Swift.min(steps, 1 << 40)
+    while !isSettled, history.step < last, let due = history.world.next?.due, due <= end {
+      guard (try? history.perform(.step)) != nil else { return }
+      goOn(with: history)
+    }
+  }
+
+  /// Whether waiting can no longer change the points.
+  private var isSettled: Bool { breach != nil || hasReachedGoals }
+}

@@ -1,0 +1,18 @@
+internal import Explanations
+package import Language
+internal import Simulation
+
+/// The setup and goals of an exercise without its wording, by which its saved sessions are recognised.
+package struct ExerciseIdentity: Hashable, Sendable {
+  private let setup: [Command]
+  private let goals: [Condition]
+
+  /// Nil for a scenario without a task.
+  package init?(_ script: Script) {
+    guard let (task, assignment) = script.exercise else { return nil }
+    setup = script.lines[..<task].compactMap {
+      if case .command(let command) = $0.statement { command } else { nil }
+    }
+    goals = assignment.goals.map(\.condition)
+  }
+}

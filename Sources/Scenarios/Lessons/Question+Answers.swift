@@ -1,0 +1,119 @@
+internal import Explanations
+package import Language
+
+/// How a question is answered.
+extension Question {
+  /// Whether choices are picked by the labels 1, 2, 3.
+  ///
+  /// Where a choice is itself a number, such as `5` or `R2`, there are no labels and the value is typed.
+  /// Labels stay if two choices start with the same number, which then is the value of neither.
+  package var hasLabels: Bool {
+    let values: [String] = numbers.compactMap { $0 }
+    return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
+  }
+
+  /// Each choice as it is listed: `2) It waits`, or `[5]` without labels.
+  package var listedChoices: [String] {
+    hasLabels ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
+  }
+
+  /// For each choice, the number that it stands for.
+  private var numbers: [String?] {
+    choices.map { choice in
+      let first: String = String(choice.prefix { $0 != " " && $0 != "," })
+      return Self.number(in: choice)
+        ?? (first.first?.isNumber == true ? Self.number(in: first) : nil)
+    }
+  }
+
+  /// The digits of `3`, `R3`, `n = 3`, `view 3` or `1.2`; nil for any other text.
+  private static func number(in text: String) -> String? {
+    let digits: Substring = text.drop { !$0.isNumber }
+    let name: String = text[..<digits.startIndex].lowercased().filter { $0 != " " && $0 != "=" }
+    guard ["", "r", "n", "v", "f", "h", "seq", "view", "ballot"].contains(name), !digits.isEmpty,
+      digits.allSatisfy({ $0.isNumber || $0 == "." })
+    else { return nil }
+    return String(digits)
+  }
+
+  /// The choice that one digit picks without Enter: by its label, or by its value if no other begins with it.
+  package func choice(for digit: Character) -> Int? {
+    if hasLabels { return choices.indices.first { "\($0 + 1)" == String(digit) } }
+    let numbers: [String?] = numbers
+    return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil
+  }
+
+  /// Whether a typed answer may start with this character; `letters` are the requests that exist.
+  package func canBegin(with character: Character, letters: Int) -> Bool {
+    switch kind {
+    case nil where hasLabels:
+      character.isLowercase && choices.contains { $0.first == character && !$0.contains(" ") }
+    case nil:
+      character.isNumber || choices.contains { $0.first == character }
+        || (character == "n" && choices.contains { $0.hasPrefix("seq ") })
+    case .truth: "yn".contains(character)
+    case .number: character.isNumber || "nv".contains(character)
+    case .replica, .replicas: character.isNumber || "Rrn{".contains(character)
+    case .digest:
+      character == "n" || Letters.index(of: String(character)).map { $0 < letters } == true
+    case .proposals: character.isNumber || "{One".contains(character)
+    case .rule, .word: character.isNumber || character.isLowercase
+    }
+  }
+
+  /// Reads an answer: the label of a choice, or a value.
+  ///
+  /// With `acceptsPlace`, for scripts, a number that is the value of no choice counts as its place in the list.
+  ///
+  /// - Throws: `LanguageError` for an answer of another kind; it says what was expected.
+  package func guess(parsing text: String, in vocabulary: Vocabulary, acceptsPlace: Bool = false)
+    throws(LanguageError) -> Guess
+  {
+    let text: String = Typography.tidied(text).trimmed
+    if let kind {
+      return .fact(try Fact(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
+    }
+    if hasLabels || acceptsPlace && !numbers.contains(text), let label = naturalNumber(text),
+      choices.indices.contains(label - 1)
+    {
+      return .choice(label - 1)
+    }
+    // A choice such as `seq 1, seq 2` may also be typed as `n = 1, n = 2`.
+    let typed: String = text.lowercased()
+    let spellings: [String] = [typed, typed.replacing("n = ", with: "seq ")]
+    if let place = choices.firstIndex(where: { spellings.contains($0.lowercased()) }) {
+      return .choice(place)
+    }
+    let matches: [Int] = choices.indices.filter { place in
+      Self.number(in: text).map { $0 == numbers[place] }
+        ?? spellings.contains(where: { choices[place].lowercased().hasPrefix($0) })
+    }
+    if matches.count == 1, !hasLabels { return .choice(matches[0]) }
+    throw LanguageError(
+      line: 1, column: 1, problem: "\"\(text.visible)\" is not one of the choices",
+      expected: hasLabels
+        ? "a number from 1 to \(choices.count)" : "one of " + listedChoices.joined(separator: " "))
+  }
+
+  /// Rewrites the notation of the lessons, such as `O = {1: A, 2: null}`, in that of ``Fact``.
+  private static func normalised(_ text: String, _ kind: Fact.Kind) -> String {
+    let words: [String] = text.split { " ,;:={}()".contains($0) }.map(String.init)
+    switch kind {
+    case .number: return number(in: text) ?? text
+    case .replica, .replicas:
+      if words.isEmpty, text.contains("{") { return "none" }
+      return words.map { naturalNumber($0) == nil ? $0 : "R" + $0 }.joined(separator: " ")
+    case .proposals:
+      let entries: [String] = words.dropFirst(words.first?.uppercased() == "O" ? 1 : 0).filter {
+        !["n", "seq", "and"].contains($0)
+      }
+      if entries.isEmpty, text.contains("{") { return "empty" }
+      return entries.map { entry in
+        let rest: Substring = entry.dropFirst(entry.hasPrefix("n") ? 1 : 0)
+        let digits: Substring = rest.prefix(while: \.isNumber)
+        return digits.isEmpty ? entry : " \(digits):\(rest[digits.endIndex...])"
+      }.joined().trimmed
+    case .truth, .digest, .rule, .word: return text
+    }
+  }
+}

@@ -1,0 +1,92 @@
+internal import Explanations
+package import Language
+package import Simulation
+
+/// What a student did in a saved session of an exercise, from the start of its task.
+package struct SessionAnswer: Sendable {
+  /// One line of the session that made steps.
+  package struct Move: Sendable {
+    package let line: Int
+    package let action: Deed
+    /// The step that it leads to.
+    package let end: Int
+
+    /// The part of the move between two steps; nil if there is none.
+    package func part(after first: Int, upTo last: Int) -> Move? {
+      guard case .steps(let count) = action else { return first < end && end <= last ? self : nil }
+      let kept: Int = min(end, last) - max(end - count, first)
+      return kept > 0 ? Move(line: line, action: .steps(kept), end: min(end, last)) : nil
+    }
+  }
+
+  /// The scenario as the file has it, which is never run because the student may have edited it.
+  package let scenario: Script
+  /// The moves to the end of the branch on which the session was saved.
+  package private(set) var moves: [Move] = []
+  /// The step at which it was saved, which may be before the end of that branch.
+  package private(set) var savedStep: Int = 0
+  /// Why the session was not read to its end, or holds no attempt at the task.
+  package private(set) var problem: LanguageError?
+
+  /// The longest scenario before the `session` line, in bytes.
+  private static let longestScenario: Int = 200_000
+
+  /// Reads a session with the names of the exercise's own cluster; nil if the text has no `session` line.
+  ///
+  /// - Throws: `LanguageError` if the scenario or the `session` line cannot be read.
+  package init?(_ text: String, in configuration: Configuration) throws(LanguageError) {
+    guard let heading = Self.headingLine(of: text) else { return nil }
+    var lines: TextLines = TextLines(text)
+    var head: String = ""
+    while lines.number < heading, let line = lines.next() { head += line + "\n" }
+    scenario = try Script(parsing: head)
+    guard let format = scenario.session?.heading else { return nil }
+    var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
+    let vocabulary: Vocabulary = Vocabulary(configuration)
+    do throws(LanguageError) {
+      while let line = lines.next() {
+        // Checks and checksums are most of a journal, and a student could recompute them.
+        if line.utf8.starts(with: "check".utf8) || TextLines.isBlank(line) { continue }
+        guard let entry = try format.entry(in: line, number: lines.number, vocabulary).entry else {
+          continue
+        }
+        // A last line `heal` may be the beginning of `heal R1>R2`.
+        guard lines.hadLineEnding || entry.isComplete(as: line, in: vocabulary) else { break }
+        try tree.take(entry, line: lines.number)
+      }
+    } catch { problem = error }
+    savedStep = tree.position.step
+    if let moves = start(in: tree).flatMap(tree.moves(after:)) {
+      self.moves = moves
+    } else if problem == nil {
+      problem = LanguageError(
+        line: heading, column: 1,
+        problem: "the session was saved on a branch where the task has not started; "
+          + "start the exercise with Space (Enter in plain mode), solve it, and save again")
+    }
+  }
+
+  private static func headingLine(of text: String) -> Int? {
+    var lines: TextLines = TextLines(text)
+    var length: Int = 0
+    while length <= longestScenario, let line = lines.next() {
+      length += line.utf8.count + 1
+      let word: String.UTF8View = Typography.tidied(line).utf8
+      if word.starts(with: "session ".utf8), word.dropFirst(8).first.map(isDigit) == true {
+        return lines.number
+      }
+    }
+    return nil
+  }
+
+  private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
+
+  /// Where the task was handed over.
+  private func start(in tree: SessionTree) -> Moment? {
+    guard let task = scenario.exercise?.line, let stop = scenario.stops.firstIndex(of: task) else {
+      return nil
+    }
+    // Without a setup, a student can begin before pressing Space.
+    return tree.stops[stop + 1] ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
+  }
+}

@@ -1,0 +1,111 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The branches of a saved session, worked out from its lines without simulating anything.
+///
+/// In a file that `save` wrote, `step 12` is twelve steps and every other command is one. The cost
+/// therefore depends only on the length of the file, whatever cluster and engine it was made with.
+struct SessionTree {
+  private struct Branch {
+    let parent: Int?
+    let fork: Int
+    var name: String?
+    var moves: [SessionAnswer.Move] = []
+
+    var end: Int { moves.last?.end ?? fork }
+  }
+
+  /// Where the lines so far have led.
+  private(set) var position: Moment = Moment(branch: 0, step: 0)
+  /// Where each stop of the scenario was reached, by its number.
+  private(set) var stops: [Int: Moment] = [:]
+  private var branches: [Branch] = [Branch(parent: nil, fork: 0, name: "main")]
+  private var indices: [String: Int] = ["main": 0]
+  private let clientCount: Int
+
+  init(clientCount: Int) { self.clientCount = clientCount }
+
+  mutating func take(_ entry: Session.Entry, line: Int) throws(LanguageError) {
+    switch entry {
+    case .command(.step): append(.steps(1), line: line)
+    case .command(let command): append(.command(command.meant(clients: clientCount)), line: line)
+    case .skipped(let command): append(.skipped(command), line: line)
+    case .reached(0): stops = [:]
+    case .reached(let stop): stops[stop] = position
+    case .state, .check, .checksum, .heading: break
+    case .time(let command):
+      guard take(command, line: line) else {
+        throw LanguageError(
+          line: line, column: 1, problem: "`\(command.text)` does not fit the saved session",
+          expected: "a session as `save` writes it")
+      }
+    }
+  }
+
+  /// Returns false if the place that the command leads to is unknown.
+  private mutating func take(_ command: TimeCommand, line: Int) -> Bool {
+    switch command {
+    case .forward(let count):
+      let known: Int = min(count, branches[position.branch].end - position.step)
+      position = Moment(branch: position.branch, step: position.step + known)
+      if count > known { append(.steps(count - known), line: line) }
+    case .back(let count): return go(to: position.step - count, of: position.branch)
+    case .goTo(let step, let name):
+      guard let branch = name.map({ indices[$0.lowercased()] }) ?? position.branch else {
+        return false
+      }
+      return go(to: step ?? branches[branch].end, of: branch)
+    case .name(let name):
+      if let old = branches[position.branch].name { indices[old] = nil }
+      branches[position.branch].name = name.lowercased()
+      indices[name.lowercased()] = position.branch
+    case .note, .breakAt, .breakOff, .watch, .watchOff, .forget: break
+    case .backFor, .backUntil, .next, .previous, .goToTime: return false
+    }
+    return true
+  }
+
+  private mutating func go(to step: Int, of branch: Int) -> Bool {
+    guard (0...branches[branch].end).contains(step) else { return false }
+    position = Moment(branch: branch, step: step)
+    return true
+  }
+
+  private mutating func append(_ action: Deed, line: Int) {
+    var branch: Int = position.branch
+    if position.step < branches[branch].end {
+      branches.append(Branch(parent: branch, fork: position.step))
+      branch = branches.count - 1
+    }
+    let count: Int = if case .steps(let count) = action { count } else { 1 }
+    position = Moment(branch: branch, step: position.step + count)
+    branches[branch].moves.append(
+      SessionAnswer.Move(line: line, action: action, end: position.step))
+  }
+
+  /// The moves from a moment to the end of the present branch; nil if it does not lead through that moment.
+  func moves(after start: Moment) -> [SessionAnswer.Move]? {
+    guard start.step <= branches[position.branch].end,
+      owner(of: start) == owner(of: Moment(branch: position.branch, step: start.step))
+    else { return nil }
+    var stretches: [[SessionAnswer.Move]] = []
+    var (next, last): (Int?, Int) = (position.branch, .max)
+    while let index = next {
+      stretches.append(
+        branches[index].moves.compactMap { $0.part(after: start.step, upTo: last) })
+      (next, last) = (branches[index].parent, min(last, branches[index].fork))
+    }
+    return Array(stretches.reversed().joined())
+  }
+
+  /// The branch on which a moment was first reached.
+  private func owner(of moment: Moment) -> Int {
+    var branch: Int = moment.branch
+    while let parent = branches[branch].parent, moment.step <= branches[branch].fork {
+      branch = parent
+    }
+    return branch
+  }
+}

@@ -1,0 +1,82 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// What a lesson says is held against the cluster while it is played.
+extension Player {
+  /// Checks a line that teaches: what it points at, what it says is right, and that its tasks can be done.
+  mutating func teach(_ index: Int) {
+    guard case .lesson(let lesson) = script.lines[index].statement else { return }
+    switch lesson {
+    // What it points at must be there when it waits.
+    case .point(_?), .show(.message(_?)): pointed.append(index)
+    case .point(nil): pointed = []
+    case .reveal:
+      // That a question is missing, or never answered, is seen without playing: `oversights`.
+      guard let asked = script.question(revealedAt: index) else { return }
+      do throws(Refusal) {
+        solutions[index] = try asked.solution(in: history.world)
+        conclude(index, nil)
+      } catch { conclude(index, error.description) }
+    case .free, .task: attempt(index)
+    default: break
+    }
+  }
+
+  /// At a stop: whether all is there that is pointed at.
+  mutating func checkPointers() {
+    for index in pointed {
+      switch script.lines[index].statement {
+      case .lesson(.point(let pointer?)): conclude(index, pointer.absence(in: history.world))
+      case .lesson(.show(.message(let message?))):
+        conclude(index, Pointer.message(message).absence(in: history.world))
+      default: break
+      }
+    }
+    pointed = []
+  }
+
+  private mutating func conclude(_ index: Int, _ failure: String?, because reasons: [String] = []) {
+    let line = script.lines[index]
+    outcomes.append(
+      Outcome(
+        line: line.number, text: line.statement.text, failure: failure, because: reasons))
+  }
+
+  /// Does what the page knows as the shortest way, on a history of its own; the lesson goes on from here.
+  private mutating func attempt(_ index: Int) {
+    guard let assignment = script.assignment(at: index), !assignment.goals.isEmpty else { return }
+    var trial = history
+    var attempt = Attempt(assignment, from: trial)
+    if let known = assignment.goals.indices.first(where: {
+      !assignment.goals[$0].isKept && attempt.decided[$0] != nil
+    }) {
+      let goal = assignment.goals[known].condition.text
+      return conclude(index, "`\(goal)` is already true at the start")
+    }
+    for command in assignment.solution {
+      do throws(Refusal) {
+        try trial.perform(command)
+      } catch {
+        return conclude(index, "the solution fails at `\(command.text)`: \(error.description)")
+      }
+    }
+    attempt.follow(trial)
+    attempt.wait(in: &trial)
+    if let breach = attempt.breach {
+      return conclude(index, "the solution breaks the rules of the task: \(breach.text)")
+    }
+    guard let missed = assignment.goals.indices.first(where: { !attempt.isReached($0) }) else {
+      return conclude(index, nil)
+    }
+    let condition = assignment.goals[missed].condition
+    let told =
+      assignment.solution.isEmpty
+      ? "waiting does not make `\(condition.text)` true; add `solution` lines with commands that do"
+      : "the solution does not make `\(condition.text)` true"
+    conclude(
+      index, told,
+      because: trial.world.speaker.whyNot(condition, in: trial.world))
+  }
+}

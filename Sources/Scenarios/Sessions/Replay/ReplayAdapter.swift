@@ -1,0 +1,91 @@
+internal import Explanations
+internal import Language
+internal import Simulation
+
+/// Fits saved commands to an engine that behaves differently, so that no branch or note is lost.
+///
+/// Every saved step becomes at least one replayed step. A command that no longer applies, or an event
+/// that no longer happens, becomes an empty step. Events that now happen during a saved wait are
+/// extra steps, and later step numbers shift by their count.
+struct ReplayAdapter: Sendable {
+  private(set) var skipped: [ReplayReport.SkippedCommand] = []
+  /// The extra steps of each branch, by its id, in order.
+  private var extraSteps: [Int: [Range<Int>]] = [:]
+  /// Where the present line started, and how many steps all branches had then.
+  private var origin: Moment = Moment(branch: 0, step: 0)
+  private var stepsBefore: Int = 0
+
+  func stepMap(of branch: Int, in history: History) -> StepMap {
+    if extraSteps.isEmpty { return StepMap(extra: []) }
+    return StepMap(
+      extra: history.line(of: branch).flatMap { stretch in
+        extraSteps[history.branches[stretch.branch].id, default: []].filter {
+          $0.lowerBound <= stretch.last
+        }
+      })
+  }
+
+  mutating func start(_ command: Command, in history: inout History) -> Undertaking {
+    markOrigin(in: history)
+    guard case .run = command, history.endOfWait(command) == nil else {
+      return Undertaking(again: command)
+    }
+    // A wait that opened a branch would now follow the parent. It does nothing, and `finish` skips it.
+    if history.step < history.end { return Undertaking(.forward(0)) }
+    return Undertaking(command, ignoring: history.breakpoints)
+  }
+
+  mutating func start(_ command: TimeCommand, in history: History) -> Undertaking {
+    markOrigin(in: history)
+    guard case .goTo(let saved?, let name) = command, saved <= history.stepCount else {
+      return Undertaking(command)
+    }
+    let branch: Int = name.flatMap(history.index(named:)) ?? history.branch
+    return Undertaking(.goTo(step: stepMap(of: branch, in: history)[saved], branch: name))
+  }
+
+  private mutating func markOrigin(in history: History) {
+    origin = Moment(branch: history.branch, step: history.step)
+    stepsBefore = history.stepCount
+  }
+
+  /// Accounts for a command that made another number of steps than the one it was saved as.
+  mutating func finish(_ line: Session.Line, in history: inout History) throws(Refusal) {
+    guard case .command = line.entry else { return }
+    let added: Int = history.stepCount - stepsBefore
+    if added == 0 {
+      history.go(to: origin.branch, step: origin.step)
+      throw Refusal("it no longer starts a separate branch")
+    }
+    if added > 1 {
+      extraSteps[history.branches[history.branch].id, default: []].append(
+        (origin.step + 1)..<history.step)
+    }
+  }
+
+  /// Skips a refused line, or throws the refusal if a changed engine cannot explain it.
+  mutating func recover(
+    from refusal: Refusal, _ line: Session.Line, in history: inout History
+  ) throws(Refusal) {
+    var reason: String = refusal.reason
+    switch line.entry {
+    case .command(let command): try history.skip(command)
+    case .time(.forward(let count)) where count <= SessionWriter.interval:
+      reason = "the replay has only \(history.step - origin.step) of these events"
+      while history.step < origin.step + count { try history.skip(.step) }
+    case .time(.breakAt), .time(.breakOff), .time(.watch), .time(.watchOff): break
+    default: throw refusal
+    }
+    skipped.append(ReplayReport.SkippedCommand(line: line, reason: reason))
+  }
+}
+
+/// Translates the saved step numbers of one branch into those of the replay.
+struct StepMap {
+  /// The replayed steps that the saved run did not have, in order.
+  let extra: [Range<Int>]
+
+  subscript(saved: Int) -> Int {
+    extra.reduce(saved) { step, range in range.lowerBound <= step ? step + range.count : step }
+  }
+}

@@ -1,0 +1,92 @@
+internal import Explanations
+package import Language
+internal import PBFT
+internal import Simulation
+
+/// What a user should know about a session that has been replayed.
+package struct ReplayReport: Sendable {
+  /// Where a branch first differs from the saved run.
+  package struct Difference: Sendable {
+    let branchID: Int
+    package internal(set) var branch: String
+    /// One step; in format 1, the steps between two `state` lines.
+    package let steps: ClosedRange<Int>
+
+    var text: String {
+      let place: String =
+        steps.count == 1
+        ? "step \(steps.lowerBound)" : "a step between \(steps.lowerBound) and \(steps.upperBound)"
+      return "branch \(branch) differs from the saved run, starting at \(place)"
+    }
+  }
+
+  /// A saved command that no longer applies.
+  package struct SkippedCommand: Sendable {
+    package let line: Session.Line
+    let reason: String
+  }
+
+  package private(set) var differences: [Difference] = []
+  package private(set) var skipped: [SkippedCommand] = []
+  /// The report as text; empty if an intact file replayed as it was saved.
+  package internal(set) var lines: [String] = []
+
+  /// Whether the replay is the run that was saved.
+  package var matches: Bool { differences.isEmpty && skipped.isEmpty }
+
+  package init() {}
+
+  /// The report of a finished replay.
+  ///
+  /// A file that was read in part is not expected to end with a checksum.
+  init(_ replay: SessionReplay, of session: Session, isPartial: Bool) {
+    skipped = replay.adapter.skipped
+    differences = replay.verifier.differences.map { difference in
+      var renamed: Difference = difference
+      renamed.branch =
+        replay.history.branches.first { $0.id == difference.branchID }?.name ?? difference.branch
+      return renamed
+    }
+    lines = differences.map(\.text)
+    // The warning about the last line also explains a missing checksum.
+    let isPartial: Bool = isPartial || session.ignoredLine != nil
+    if !matches {
+      lines.append(session.causeOfDifference(isPartial: isPartial))
+    } else if let damage = session.damage(isPartial: isPartial) {
+      lines.append(damage)
+    }
+    if let release = replay.plan.release {
+      let rules: String = release == .first ? "reconnect is disabled" : "compat=\(release.rawValue)"
+      lines.append(
+        "\(matches ? "" : "probably ")saved by an earlier release, whose rules apply: \(rules)"
+      )
+    }
+    lines += skipped.map {
+      "line \($0.line.number): `\($0.line.entry.text)` no longer applies: \($0.reason)"
+    }
+  }
+}
+
+extension Session {
+  /// What the checksums say is wrong with the file; nil if nothing is, or in format 1.
+  func damage(isPartial: Bool) -> String? {
+    if let lines = checksum.mismatch {
+      return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"
+    }
+    guard lastHeading.version > 1, checksum.hasUncoveredLines, !isPartial else { return nil }
+    return "the file was edited or truncated: no checksum follows line \(checksum.lastLine + 1)"
+  }
+
+  /// Why a replay is not the saved run, as far as the file can show.
+  func causeOfDifference(isPartial: Bool) -> String {
+    guard let engine = lastHeading.engine else {
+      return
+        "either the engine has changed or the file was edited; session format 1 does not record which"
+    }
+    let file: String =
+      damage(isPartial: isPartial)
+      ?? (checksum.isIntact ? "the file is intact" : "the file was not read as far as its checksum")
+    return engine == engineRevision
+      ? file : "the engine has changed from revision \(engine) to \(engineRevision), and \(file)"
+  }
+}

@@ -1,0 +1,60 @@
+internal import Explanations
+internal import Language
+internal import Simulation
+
+/// Compares a replay with the `check` and `state` lines of its session.
+struct ReplayVerifier: Sendable {
+  /// The first difference on each branch that does not inherit one from its parent.
+  private(set) var differences: [ReplayReport.Difference] = []
+  /// The last line that matched.
+  private(set) var lastMatch: Session.Line?
+  /// Whether a `state` line had a hash that only release 4009fe6 computed.
+  private(set) var sawFirstRelease: Bool = false
+  /// By the id of a branch: its last step that matched, and the place of its difference.
+  private var matchedSteps: [Int: Int] = [:]
+  private var differenceIndices: [Int: Int] = [:]
+
+  /// Where the present branch first differs from the saved run; nil if the line matches.
+  mutating func compare(
+    _ line: Session.Line, with history: History, _ map: StepMap
+  ) -> ReplayReport.Difference? {
+    let id: Int = history.branches[history.branch].id
+    guard let steps = differingSteps(line.entry, history, map) else {
+      lastMatch = line
+      matchedSteps[id] = history.step
+      return nil
+    }
+    for stretch in history.line(of: history.branch) {
+      guard let index = differenceIndices[history.branches[stretch.branch].id] else { continue }
+      if differences[index].steps.upperBound <= stretch.last { return differences[index] }
+    }
+    differenceIndices[id] = differences.count
+    differences.append(
+      ReplayReport.Difference(
+        branchID: id, branch: history.branches[history.branch].name, steps: steps))
+    return differences.last
+  }
+
+  private mutating func differingSteps(
+    _ entry: Session.Entry, _ history: History, _ map: StepMap
+  ) -> ClosedRange<Int>? {
+    switch entry {
+    case .check(let check):
+      let saved: Int? = check.firstDifference {
+        history.eventHash(at: Moment(branch: history.branch, step: map[$0]))
+      }
+      return saved.map { map[$0 - 1] + 1 }.map { $0...$0 }
+    case .state(_, let hash):
+      if hash == history.world.stateHash { return nil }
+      if hash == history.world.firstReleaseStateHash {
+        sawFirstRelease = true
+        return nil
+      }
+      let matched: [Int] = history.line(of: history.branch).map {
+        min(matchedSteps[history.branches[$0.branch].id] ?? 0, $0.last)
+      }
+      return min((matched.max() ?? 0) + 1, history.step)...history.step
+    default: return nil
+    }
+  }
+}

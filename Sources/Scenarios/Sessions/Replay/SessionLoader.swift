@@ -1,0 +1,125 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Replays a session in up to four passes, and stops at the first that reaches the end.
+///
+/// 1. Exactly as written.
+/// 2. With the rules of each earlier release that may have written it. Only the hashes tell them apart.
+/// 3. Tolerating differences, if a changed engine can explain them.
+struct SessionLoader: Sendable {
+  /// A pass that stopped, and what it had found.
+  private struct FailedPass {
+    let plan: SessionReplay.Plan
+    let verifier: ReplayVerifier
+    let problem: SessionProblem
+    let failure: SessionReplay.Failure
+
+    /// Whether every command applied and the step count was right.
+    var failedOnHashOnly: Bool { if case .differs = failure { true } else { false } }
+  }
+
+  let script: Script
+  private let session: Session
+  private let isPartial: Bool
+  private let node: (any Node.Type)?
+  private(set) var replay: SessionReplay
+  /// The pass that came closest to the saved run.
+  private var best: FailedPass?
+
+  /// Nil for a scenario without a session.
+  init?(
+    _ script: Script, limit: Int, isPartial: Bool = false, playedBy node: (any Node.Type)? = nil
+  ) {
+    guard let session = script.session else { return nil }
+    (self.script, self.session, self.isPartial, self.node) = (script, session, isPartial, node)
+    replay = SessionReplay(script, plan: SessionReplay.Plan(), limit: limit, playedBy: node)
+  }
+
+  /// The plan by which a script's session replays best.
+  static func plan(for script: Script, limit: Int) -> SessionReplay.Plan {
+    var script: Script = script
+    // Real signatures change no event, and take most of the time.
+    script.configuration.scheme = .ideal
+    var loader: SessionLoader? = SessionLoader(script, limit: limit)
+    var steps: Int = .max
+    let hasLoaded: Bool = (try? loader?.proceed(for: &steps)) == true
+    return (hasLoaded ? loader?.replay.plan : loader?.best?.plan) ?? SessionReplay.Plan()
+  }
+
+  var report: ReplayReport { ReplayReport(replay, of: session, isPartial: isPartial) }
+
+  /// Replays at most `steps` steps and subtracts them; returns whether the session is loaded.
+  mutating func proceed(for steps: inout Int) throws(SessionProblem) -> Bool {
+    while !replay.isFinished {
+      guard steps > 0 else { return false }
+      do throws(SessionReplay.Failure) {
+        try replay.advance(for: &steps)
+      } catch {
+        let plan: SessionReplay.Plan = try nextPlan(after: error)
+        replay = SessionReplay(script, plan: plan, limit: replay.history.limit, playedBy: node)
+      }
+    }
+    return true
+  }
+
+  private mutating func nextPlan(
+    after failure: SessionReplay.Failure
+  ) throws(SessionProblem) -> SessionReplay.Plan {
+    let problem: SessionProblem = SessionProblem(failure, in: replay, session, isPartial: isPartial)
+    if case .refused = failure, replay.history.isFull { throw problem }
+    guard replay.plan.toleratesAfter == .max else { throw problem }
+    var pass: FailedPass = FailedPass(
+      plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
+    if let best, !fitsBetter(earlier: pass, than: best) { pass = best }
+    best = pass
+    guard isChecked(pass.problem.line) else { throw pass.problem }
+    if replay.plan.release == nil, mayBeOfFirstRelease {
+      return SessionReplay.Plan(release: .first)
+    }
+    if replay.plan.release != .second, session.heading.version == 1 {
+      return SessionReplay.Plan(release: .second)
+    }
+    guard session.checksum.isIntact || session.lastHeading.engine != engineRevision else {
+      throw pass.problem
+    }
+    return SessionReplay.Plan(
+      release: pass.plan.release,
+      toleratesAfter: pass.verifier.lastMatch?.number ?? 0
+    )
+  }
+
+  /// Whether the rules of an earlier release explain the file better than those tried before, though neither matches it.
+  private func fitsBetter(earlier old: FailedPass, than current: FailedPass) -> Bool {
+    if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
+    if old.plan.release == .second {
+      // Only that release wrote format 1 with spare machines.
+      return script.configuration.settings.spare > 0
+        || (old.failedOnHashOnly && !current.failedOnHashOnly)
+    }
+    if old.verifier.sawFirstRelease { return true }
+    if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
+    // Nothing tells the releases apart. 4009fe6 is likelier, since it hashed invariants that were
+    // corrected later; it is assumed where `reconnect` can matter.
+    return restoresLinks
+  }
+
+  /// Whether a check covers a line; one without was written by hand, and its mistake is the user's.
+  private func isChecked(_ line: Int) -> Bool {
+    session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
+  }
+
+  /// Whether release 4009fe6 had this format and these settings.
+  private var mayBeOfFirstRelease: Bool {
+    let settings: Settings = script.configuration.settings
+    return session.heading.version == 1 && settings.existedInFirstRelease
+      && !settings.rulesOff.contains(.reconnect)
+  }
+
+  private var restoresLinks: Bool {
+    session.lines.contains {
+      if case .command(let command) = $0.entry { command.canRestoreLink } else { false }
+    }
+  }
+}

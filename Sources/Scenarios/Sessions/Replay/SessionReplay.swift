@@ -1,0 +1,121 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// One pass over the lines of a session, which rebuilds its history and compares it with the saved run.
+struct SessionReplay: Sendable {
+  /// How the lines are replayed; ``SessionLoader`` chooses.
+  struct Plan: Sendable {
+    /// Replays as this earlier release did.
+    var release: Release?
+    /// After this line a difference from the saved run is reported, and does not stop the replay.
+    var toleratesAfter: Int = .max
+
+    func apply(to settings: inout Settings) {
+      guard let release else { return }
+      settings.compatibility = release
+      if release == .first { settings.rulesOff.insert(.reconnect) }
+    }
+  }
+
+  /// Why a line could not be replayed.
+  enum Failure: Error {
+    case refused(Refusal)
+    /// A check is for this step, and the replay is at another.
+    case wrongStep(saved: Int)
+    case differs(ReplayReport.Difference)
+    case missingStop(Int)
+  }
+
+  let plan: Plan
+  private let lines: [Session.Line]
+  let stopCount: Int
+  private(set) var history: History
+  private(set) var verifier: ReplayVerifier = ReplayVerifier()
+  private(set) var adapter: ReplayAdapter = ReplayAdapter()
+  /// How many lines have been started.
+  private(set) var position: Int = 0
+  private var stops: [SessionWriter.Stop] = []
+  /// The command of the present line, while it runs.
+  private var operation: Undertaking?
+
+  /// Hashing the internal state takes about as long as this many steps.
+  private static let costOfStateHash: Int = 100
+
+  init(_ script: Script, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
+    var configuration: Configuration = script.configuration
+    plan.apply(to: &configuration.settings)
+    self.plan = plan
+    lines = script.session?.lines ?? []
+    stopCount = script.stopCount
+    history = History(configuration, limit: limit, playedBy: node)
+  }
+
+  var isFinished: Bool { position == lines.count && operation == nil }
+
+  /// The line that was started last; there must be one.
+  var line: Session.Line { lines[position - 1] }
+
+  /// The stops of the scenario that were reached on a branch that still exists.
+  var reached: [ReachedStop] {
+    stops.compactMap { stop in
+      history.branches.firstIndex { $0.id == stop.place.branch }.map {
+        ReachedStop(stop.number, Moment(branch: $0, step: stop.place.step))
+      }
+    }
+  }
+
+  private var isTolerant: Bool { line.number > plan.toleratesAfter }
+
+  /// Continues the present line or starts the next, for at most `steps` steps, and subtracts them.
+  mutating func advance(for steps: inout Int) throws(Failure) {
+    if operation == nil {
+      position += 1
+      steps -= 1
+      try start(&steps)
+    }
+    do throws(Refusal) {
+      guard try operation?.proceed(in: &history, for: &steps) == true else { return }
+      operation = nil
+      if isTolerant { try adapter.finish(line, in: &history) }
+    } catch {
+      operation = nil
+      guard isTolerant else { throw .refused(error) }
+      do throws(Refusal) { try adapter.recover(from: error, line, in: &history) } catch {
+        throw .refused(error)
+      }
+    }
+  }
+
+  private mutating func start(_ steps: inout Int) throws(Failure) {
+    switch line.entry {
+    case .checksum, .heading: break
+    case .state(let step, _):
+      steps -= Self.costOfStateHash
+      try verify(step)
+    case .check(let check): try verify(check.step)
+    case .reached(0): stops = []
+    case .reached(let stop):
+      guard stop <= stopCount else { throw .missingStop(stop) }
+      stops.append(SessionWriter.Stop(number: stop, place: SessionWriter.present(history)))
+    case .skipped(let command):
+      do throws(Refusal) { try history.skip(command) } catch { throw .refused(error) }
+    case .command(let saved):
+      let command: Command = saved.meant(clients: history.world.configuration.clientCount)
+      operation = isTolerant ? adapter.start(command, in: &history) : Undertaking(again: command)
+    case .time(let command):
+      operation = isTolerant ? adapter.start(command, in: history) : Undertaking(command)
+    }
+  }
+
+  private mutating func verify(_ saved: Int) throws(Failure) {
+    let steps: StepMap = adapter.stepMap(of: history.branch, in: history)
+    guard saved <= history.step, steps[saved] == history.step else {
+      throw .wrongStep(saved: saved)
+    }
+    if let difference = verifier.compare(line, with: history, steps), !isTolerant {
+      throw .differs(difference)
+    }
+  }
+}

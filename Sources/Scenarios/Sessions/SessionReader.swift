@@ -1,0 +1,153 @@
+internal import Explanations
+package import Language
+internal import PBFT
+package import Simulation
+
+/// Parses a scenario and its session, and replays the session.
+///
+/// ``read(_:limit:upTo:playedBy:)`` does it at once. A long one can be read piece by piece, and looked at meanwhile:
+///
+/// ```swift
+/// var reader = SessionReader(text)
+/// while try !reader.proceed(for: 1_000) { show(reader.history) }
+/// open(reader.loaded)
+/// ```
+package struct SessionReader: Sendable {
+  /// A page, and what was done on it.
+  package struct Loaded: Sendable {
+    /// The page, with those lines of its session that were played.
+    package internal(set) var script: Script
+    package internal(set) var history: History
+    package internal(set) var reached: [ReachedStop] = []
+    /// How many lines of the session were played.
+    package internal(set) var linesPlayed = 0
+    /// Whether the text had comments, which are not written down again.
+    package internal(set) var hasComments = false
+    package internal(set) var report: ReplayReport = ReplayReport()
+  }
+
+  private var lines: TextLines
+  /// How many lines there are to read, for a progress report.
+  package let lineCount: Int
+  /// Whether parsing stopped before the end of the text.
+  private var isCutShort: Bool = false
+  private let limit: Int
+  /// The protocol that the session was played by, where that is not PBFT.
+  private let guest: (any Node.Type)?
+  /// The line before which it stops.
+  private let end: Int
+  private var page = PageReader()
+  /// Replays the session, once it has been parsed.
+  private var loader: SessionLoader?
+  /// What is wrong; it is thrown when the lines before it have been replayed.
+  private var problem: SessionProblem?
+
+  /// Reads a page and its session, if it has one, into a history that keeps so many steps at most; of the
+  /// session only what stands before a line, if one is named.
+  ///
+  /// - Throws: `SessionProblem`, with what could be loaded.
+  package static func read(
+    _ text: String, limit: Int = History.ordinaryLimit, upTo line: Int? = nil,
+    playedBy guest: (any Node.Type)? = nil
+  ) throws(SessionProblem) -> Loaded {
+    var reader = SessionReader(text, limit: limit, upTo: line, playedBy: guest)
+    while !(try reader.proceed(for: .max)) {}
+    return reader.loaded
+  }
+
+  /// A reader that has read nothing yet.
+  package init(
+    _ text: String, limit: Int = History.ordinaryLimit, upTo line: Int? = nil,
+    playedBy guest: (any Node.Type)? = nil
+  ) {
+    self.limit = limit
+    self.guest = guest
+    end = line ?? .max
+    lines = TextLines(text)
+    lineCount = min(text.utf8.count { $0 == 0x0A } + 1, end - 1)
+  }
+
+  /// What has been replayed so far.
+  package var history: History {
+    loader?.replay.history ?? History(page.script.configuration, limit: limit, playedBy: guest)
+  }
+
+  /// The line that is being parsed or replayed.
+  package var position: Int {
+    guard let replay = loader?.replay, replay.position > 0 else { return lines.number }
+    return replay.line.number
+  }
+
+  /// The result, once ``proceed(for:)`` has returned true.
+  package var loaded: Loaded {
+    var loaded: Loaded = Loaded(
+      script: page.script, history: history, hasComments: page.hasComments)
+    guard let loader else { return loaded }
+    loaded.script = loader.script
+    loaded.script.configuration = loaded.history.world.configuration
+    loaded.reached = loader.replay.reached
+    loaded.linesPlayed = loader.replay.position
+    loaded.report = loader.report
+    if let ignored = loader.script.session?.ignoredLine {
+      loaded.report.lines.insert(ignored.warning, at: 0)
+    }
+    return loaded
+  }
+
+  /// Reads on for about as long as this many steps take; returns whether all has been read.
+  ///
+  /// - Throws: `SessionProblem`, with what could be loaded.
+  package mutating func proceed(for steps: Int) throws(SessionProblem) -> Bool {
+    var steps: Int = steps
+    if loader == nil {
+      guard try parse(for: &steps) else { return false }
+      let isPartial: Bool = problem != nil || isCutShort
+      loader = SessionLoader(page.script, limit: limit, isPartial: isPartial, playedBy: guest)
+    }
+    do throws(SessionProblem) {
+      if try loader?.proceed(for: &steps) == false { return false }
+    } catch {
+      // The lines before it are replayed again, because the failed one may have run in part.
+      problem = error
+      var script: Script = page.script
+      script.session?.lines.removeAll { $0.number >= error.upTo }
+      loader = SessionLoader(script, limit: limit, isPartial: true, playedBy: guest)
+      return false
+    }
+    guard var problem else { return true }
+    problem.step = problem.step ?? loader?.replay.history.step
+    problem.loaded = loaded
+    throw problem
+  }
+
+  /// Parses at most `count` lines and subtracts them; returns whether no more are to be parsed.
+  ///
+  /// - Throws: `SessionProblem` for a mistake in the scenario, since nothing can be loaded then.
+  private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {
+    while problem == nil, !isCutShort {
+      guard count > 0 else { return false }
+      count -= 1
+      let line: String? = lines.next()
+      isCutShort = lines.number >= end && line.map(isInSession) == true
+      if isCutShort { break }
+      do throws(LanguageError) {
+        guard let line else {
+          _ = try page.whole()
+          break
+        }
+        try page.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
+      } catch {
+        let found: SessionProblem = SessionProblem(
+          line: error.line, column: error.column, problem: error.message, help: nil,
+          upTo: error.line)
+        guard let line, isInSession(line) else { throw found }
+        problem = found
+      }
+    }
+    return true
+  }
+
+  private func isInSession(_ line: String) -> Bool {
+    page.script.session != nil || PageReader.isHeading(line)
+  }
+}

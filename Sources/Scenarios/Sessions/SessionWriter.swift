@@ -1,0 +1,137 @@
+internal import Explanations
+package import Language
+internal import PBFT
+package import Simulation
+
+/// Where a stop of a page was reached.
+package struct ReachedStop: Hashable, Sendable {
+  /// Counted from one.
+  package let number: Int
+  package let moment: Moment
+
+  package init(_ number: Int, _ moment: Moment) {
+    self.number = number
+    self.moment = moment
+  }
+}
+
+/// Tells a history line by line, so that a ``SessionReader`` gives it back.
+///
+/// A writer remembers how much it has told; the next time it tells only what is new. What a new writer tells
+/// the first time is the whole session.
+package struct SessionWriter: Sendable {
+  /// There is a `check` line at every step that is a multiple of this, and after each part of a branch.
+  package static let interval: Int = 1_024
+
+  /// What the reader knows of a branch.
+  struct Told: Sendable {
+    let id: Int
+    let parent: Int?
+    var name: String
+    var end: Int
+    var notes: [Note] = []
+  }
+
+  /// A moment; its branch is named by what lasts.
+  struct Place: Hashable, Sendable {
+    let branch: Int
+    let step: Int
+  }
+
+  struct Stop: Hashable, Sendable {
+    let number: Int
+    let place: Place
+  }
+
+  /// Those of the history that the reader knows: the first ones, in the same order.
+  var branches = [Told(id: 0, parent: nil, name: "main", end: 0)]
+  /// Where the reader stands.
+  var place = Place(branch: 0, step: 0)
+  var breakpoints: [Condition] = []
+  var watched: [Gauge] = []
+  var stops: [Stop] = []
+  /// What is being told.
+  var lines: [String] = []
+  private var checksum: TextChecksum = TextChecksum()
+  /// Written before the first new line in a file of another format or engine revision.
+  private var pendingHeading: Session.Heading?
+
+  /// A writer whose reader stands at the beginning of a world and knows nothing else.
+  package init() {}
+
+  /// A writer that appends to the file of a session, whose replay gave this history.
+  package init(
+    continuing session: Session, _ history: History, reached: [ReachedStop] = [], program: String
+  ) {
+    checksum = session.checksum
+    if session.lastHeading.engine != engineRevision {
+      pendingHeading = Session.Heading(program: program, protocol: session.heading.protocol)
+    }
+    branches = history.branches.map { branch in
+      Told(
+        id: branch.id, parent: branch.parent.map { history.branches[$0].id }, name: branch.name,
+        end: branch.end, notes: branch.notes)
+    }
+    place = Self.present(history)
+    breakpoints = history.breakpoints
+    watched = history.watched
+    stops = Self.stops(reached, history)
+  }
+
+  /// The lines that bring a reader from what was told to what is now.
+  package mutating func lines(_ history: History, reached: [ReachedStop] = []) -> [String] {
+    lines = []
+    tellForgotten(history)
+    tellNames(history)
+    for index in history.branches.indices { tellDeeds(of: index, history) }
+    for index in history.branches.indices { tellNotes(of: index, history) }
+    tellStops(Self.stops(reached, history))
+    tellKept(\.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
+    tellKept(\.watched, now: history.watched, TimeCommand.watch, TimeCommand.watchOff)
+    go(to: Self.present(history))
+    if lines.isEmpty { return [] }
+    if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
+    pendingHeading = nil
+    return withChecksum(lines)
+  }
+
+  private mutating func withChecksum(_ lines: [String]) -> [String] {
+    for line in lines { checksum.add(line) }
+    return lines + [Session.Entry.checksum(checksum.finish()).text]
+  }
+
+  /// The whole file of a session: the page that was played, or nothing but its world, and all that was done.
+  package static func file(
+    _ page: Script, _ history: History, reached: [ReachedStop] = [], program: String
+  ) -> String {
+    var writer = SessionWriter()
+    let beginning: String = writer.beginning(page, program: program)
+    return beginning + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
+  }
+
+  /// The start of a new file: the scenario, the `session` line and their checksum.
+  package mutating func beginning(_ page: Script, program: String) -> String {
+    var page = page
+    let heading: Session.Heading = Session.Heading(
+      program: program, protocol: page.configuration.settings.protocol)
+    page.session = Session(heading: heading, number: 0)
+    return withChecksum(Array(TextLines(page.text))).map { $0 + "\n" }.joined()
+  }
+
+  static func present(_ history: History) -> Place {
+    Place(branch: history.branches[history.branch].id, step: history.step)
+  }
+
+  /// The stops that lie on a branch that there still is.
+  private static func stops(_ reached: [ReachedStop], _ history: History) -> [Stop] {
+    reached.compactMap { stop in
+      let moment = stop.moment
+      guard history.branches.indices.contains(moment.branch),
+        (0...history.branches[moment.branch].end).contains(moment.step)
+      else { return nil }
+      return Stop(
+        number: stop.number,
+        place: Place(branch: history.branches[moment.branch].id, step: moment.step))
+    }
+  }
+}

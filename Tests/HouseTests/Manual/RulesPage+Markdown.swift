@@ -1,0 +1,144 @@
+import Evidence
+import Explanations
+import PBFT
+import Simulation
+
+/// Generates the rule catalogue of the manual.
+extension RulesPage {
+  /// The manual's Rules.md.
+  ///
+  /// `scripts` are the demos that show what happens without a rule.
+  static func markdown(_ examples: Examples, scripts: [String]) -> String {
+    var lines: [String] = [introduction]
+    lines += rules(examples, scripts)
+    lines += invariants
+    lines += reasons(examples)
+    lines += misconducts
+    return lines.joined(separator: "\n") + "\n"
+  }
+
+  /// The title and the explanation of the terms that the entries use.
+  private static let introduction: String = """
+    # Rule catalogue
+
+    Every protocol rule, invariant, reason for waiting and Byzantine behaviour in PBFTScope.
+
+    A test generates this page from the source code. Each example is the first message of its kind
+    from running the demos and the test scenarios.
+
+    ## How to read an entry
+
+    Each rule lists its name, its source and what it protects. Use the name in commands, as in
+    `rule quorum off` or `pbftscope rules quorum`.
+
+    | Source | Meaning |
+    |---|---|
+    | section 4.2 | That section of *Practical Byzantine Fault Tolerance* (Castro and Liskov, OSDI '99) |
+    | VRR 4.1 | That section of *Viewstamped Replication Revisited* (Liskov and Cowling, 2012) |
+    | PMS 2.2 | That section of *Paxos Made Simple* (Lamport, 2001) |
+    | extension | A rule that PBFTScope adds to the paper |
+    | stable storage | An added rule that lets a replica restart from its disk |
+    | membership | An added rule for reconfiguration, which adds or removes replicas. An epoch is the period of one membership |
+
+    A rule protects safety (no wrong results), liveness (every request is executed promptly) or
+    resources (bounded memory and work). A redundant rule has no known failure without it.
+
+    The examples are labelled with the outcome of the check:
+
+    | Outcome | Meaning |
+    |---|---|
+    | Accepted | The message counts, or the rule's condition is met |
+    | Buffered | The replica stores the message but does not count it yet |
+    | Rejected | The message breaks the rule |
+    | Not yet | The rule's condition is not met yet |
+    | Ignored | The message is a duplicate or arrived too late to matter |
+    """
+
+  private static func rules(_ examples: Examples, _ scripts: [String]) -> [String] {
+    var lines = ["", "## Rules"]
+    for rule in Rule.allCases {
+      lines += [
+        "", "### \(rule.title)", "",
+        "`\(rule.name)`, \(section(rule.section)), \(rule.protects.phrase).", "",
+        rule.sentence, "",
+      ]
+      lines += Self.examples(of: rule, examples)
+      if let reason = rule.cannotBeOff { lines.append("- Cannot be disabled because \(reason).") }
+      if let belt = rule.belt { lines.append("- Redundant because \(belt).") }
+      for script in scripts where isAbout(rule, script) {
+        lines.append("- Demo without this rule: `\(script)`.")
+      }
+    }
+    return lines
+  }
+
+  private static func examples(of rule: Rule, _ examples: Examples) -> [String] {
+    var lines: [String] = []
+    if let kinds = kinds(passing: rule) { lines.append("- Applies to \(kinds).") }
+    for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
+      guard let told = examples[rule, verdict] else { continue }
+      let label: String = verdict.label
+      lines.append("- " + capitalised(told.hasPrefix(label) ? told : "\(label): \(told)"))
+    }
+    return lines
+  }
+
+  private static var invariants: [String] {
+    var lines = [
+      "", "## Invariants", "",
+      "The simulator checks the invariants of the running protocol after every event.", "",
+    ]
+    for invariant in Invariant.allCases {
+      lines.append(
+        "- `\(invariant.name)` (\(section(invariant.section))): \(invariant.sentence)")
+    }
+    return lines
+  }
+
+  private static func reasons(_ examples: Examples) -> [String] {
+    var lines = [
+      "", "## Reasons for waiting", "",
+      "PBFTScope gives these reasons when it explains why something has not happened yet.", "",
+    ]
+    for topic in Reason.Topic.allCases {
+      lines.append("- \(topic.sentence)" + (examples[topic].map { " Example: \"\($0)\"" } ?? ""))
+    }
+    return lines
+  }
+
+  private static var misconducts: [String] {
+    var lines = [
+      "", "## Byzantine behaviours", "",
+      "Give a replica one of these behaviours with `misbehave`, as in `misbehave R0 wrong-digest`.",
+    ]
+    for role in MisconductKind.Role.allCases {
+      lines += ["", "### \(heading(role))", ""]
+      for kind in MisconductKind.all(role) {
+        lines.append("- `\(kind.word)`: The replica \(kind.sentence).")
+      }
+    }
+    return lines
+  }
+
+  /// The heading above the behaviours that need this role.
+  private static func heading(_ role: MisconductKind.Role) -> String {
+    switch role {
+    case .primary: "As the primary"
+    case .replica: "As any replica"
+    case .newPrimary: "As the primary of a new view"
+    }
+  }
+
+  /// `prepared.pbft` and `prepared-2.pbft` are about `prepared`, and `prepared-proofs.pbft` is not.
+  private static func isAbout(_ rule: Rule, _ script: String) -> Bool {
+    guard let file = script.split(separator: "/").last else { return false }
+    let name = String(file.prefix { $0 != "." })
+    guard name.hasPrefix(rule.name) else { return false }
+    let rest = name.dropFirst(rule.name.count)
+    return rest.allSatisfy { $0 == "-" || $0.isNumber }
+  }
+
+  private static func capitalised(_ text: String) -> String {
+    text.prefix(1).uppercased() + text.dropFirst()
+  }
+}
