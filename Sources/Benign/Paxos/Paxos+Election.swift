@@ -58,7 +58,7 @@ extension PaxosReplica {
       adopt(entry, &effects)
     }
     let highest = promises.flatMap(\.accepted).map(\.sequence).max() ?? executed
-    next = max(highest, entries.last?.sequence ?? .zero, executed).next
+    next = max(highest, end, executed).next
     execute(&effects)
     // What is chosen already it proposes no more: who lacks it is told soon.
     announced = .zero

@@ -2,34 +2,20 @@ public import PBFT
 
 /// Who leads orders requests: a promise for its ballot holds for every later number, and phase 2 alone is enough (PMS 3).
 extension PaxosReplica {
-  mutating func take(
-    _ request: Request, _ link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
-    if let finding = attendant.judge(request, in: promised, &effects) { return finding }
-    guard leads else {
-      return attendant.passOn(
-        request, link, to: role == .candidate || leader == id ? nil : leader, in: promised,
-        &effects)
-    }
-    guard !isOrdered(request) else {
-      return .nothingNew(.requestNewest, Attendant.newest(request))
-    }
-    propose(request, &effects)
-    return .accepted(.requestAtPrimary, Values(.n, next.number - 1))
-  }
+  var requestRejection: Finding? { nil }
+
+  var knownLeader: ReplicaID? { role == .candidate || leader == id ? nil : leader }
 
   /// Whether it has accepted it, or a later one of its client, at a number that is not executed.
-  private func isOrdered(_ request: Request) -> Bool {
+  func isOrdered(_ request: Request) -> Bool {
     open.contains { $0.batch.orders(request) }
   }
 
-  private mutating func propose(_ request: Request, _ effects: inout [Effect]) {
-    propose(Batch([request]), at: next, &effects)
-    next = next.next
-  }
-
-  mutating func proposeWaiting(_ effects: inout [Effect]) {
-    for request in attendant.waiting where !isOrdered(request) { propose(request, &effects) }
+  mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber {
+    let n: SequenceNumber = next
+    propose(Batch([request]), at: n, &effects)
+    next = n.next
+    return n
   }
 
   /// Accepts it itself, and asks all others to.

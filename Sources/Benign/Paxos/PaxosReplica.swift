@@ -5,7 +5,9 @@ public import PBFT
 /// Every replica proposes, accepts and learns. There is no view that all pass through: each knows the highest ballot that
 /// it has promised, and takes the owner of that one for the leader. A ballot is written as a view: `1.2` is the second
 /// round of R2, counted from zero.
-public struct PaxosReplica: Equatable, Sendable {
+public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
+  public static var protocolName: String { ReplicationProtocol.paxos.name }
+
   public enum Role: Int, Hashable, Sendable {
     case follower, candidate, leader
 
@@ -92,7 +94,9 @@ public struct PaxosReplica: Equatable, Sendable {
   public var leader: ReplicaID { settings.primary(of: promised) }
   public var leads: Bool { role == .leader }
 
-  func isOff(_ rule: Rule) -> Bool { attendant.isOff(rule) }
+  var currentView: View { promised }
+  var end: SequenceNumber { entries.last?.sequence ?? .zero }
+  static var heartbeatKinds: [Message.Kind] { [.accept, .commit] }
 
   /// What it has accepted at a number, or nil.
   public subscript(n: SequenceNumber) -> Accepted? { place(of: n).map { entries[$0] } }
@@ -103,7 +107,7 @@ public struct PaxosReplica: Equatable, Sendable {
   }
 
   /// The place of the first number that is not lower.
-  func firstPlace(from n: SequenceNumber) -> Int {
+  package func firstPlace(from n: SequenceNumber) -> Int {
     entries.firstIndex(from: n)
   }
 
@@ -129,22 +133,10 @@ public struct PaxosReplica: Equatable, Sendable {
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> Finding {
-    let finding = take(message, link, &effects)
-    if settings.heartbeat != nil, message.author == .replica(leader), message.view == promised,
-      [.accept, .commit].contains(message.kind)
-    {
-      bells.heard += 1
-    }
-    settleTimers(&effects)
-    return finding
+    handle(message, link, &effects)
   }
 
-  private mutating func take(
-    _ message: Message, _ link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
-    if case .request(let request) = message { return take(request, link, &effects) }
-    guard case .benign(let message) = message else { return .refused(.authentic) }
-    if let refusal = attendant.refusal(of: message) { return refusal }
+  mutating func take(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding {
     switch message.content {
     case .ask(let start): return promise(from: start, message, &effects)
     case .promise(let accepted): return count(accepted, message, &effects)
@@ -177,21 +169,6 @@ public struct PaxosReplica: Equatable, Sendable {
       if leads { announced = .zero }
     }
     settleTimers(&effects)
-  }
-
-  // MARK: Words
-
-  /// In the ballot that it has promised: its own, where it leads.
-  func say(_ content: BenignMessage.Content) -> Message {
-    attendant.message(content, in: promised)
-  }
-
-  func values(_ message: BenignMessage) -> Values {
-    Values(.view, message.view.number, .ownView, promised.number)
-  }
-
-  func tell(_ finding: @autoclosure () -> Finding, _ effects: inout [Effect]) {
-    attendant.tell(finding(), &effects)
   }
 
   /// What it promises and accepts is on the disk before the answer leaves (PMS 2.5).

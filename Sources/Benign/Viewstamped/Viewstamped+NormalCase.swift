@@ -2,43 +2,28 @@ public import PBFT
 
 /// The normal case: the primary orders, backups acknowledge, and it tells them what is committed (VRR 4.1).
 extension ViewstampedReplica {
-  mutating func take(
-    _ request: Request, _ link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
-    if status == .recovering {
-      return .refused(.recoveringSilent, Values(.replica, id.index))
-    }
-    if let finding = attendant.judge(request, in: view, &effects) { return finding }
-    guard leads else {
-      return attendant.passOn(
-        request, link, to: status == .normal ? primary : nil, in: view, &effects)
-    }
-    guard !isOrdered(request) else {
-      return .nothingNew(.requestNewest, Attendant.newest(request))
-    }
-    propose(request, &effects)
-    return .accepted(.requestAtPrimary, Values(.n, end.number))
+  /// A recovering replica answers nobody (VRR 4.3).
+  var requestRejection: Finding? {
+    status == .recovering ? .refused(.recoveringSilent, Values(.replica, id.index)) : nil
   }
+
+  var knownLeader: ReplicaID? { status == .normal ? primary : nil }
 
   /// Whether the log holds it, or a later one of its client, above what is executed.
   ///
   /// It is looked up in the log itself: whatever replaces the log can never leave a request blocked.
-  private func isOrdered(_ request: Request) -> Bool {
+  func isOrdered(_ request: Request) -> Bool {
     entries.dropFirst(executed.number).contains { $0.orders(request) }
   }
 
   /// The primary appends a request and sends it to all, with what has been executed so far (VRR 4.1).
-  mutating func propose(_ request: Request, _ effects: inout [Effect]) {
+  mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber {
     let batch = Batch([request])
     append(batch, &effects)
     broadcast(batch, at: end, &effects)
     // Without the rule `majority` it may be enough already.
     if needed == 0 { commit(&effects) }
-  }
-
-  /// What is not new for a new view is not proposed again.
-  mutating func proposeWaiting(_ effects: inout [Effect]) {
-    for request in attendant.waiting where !isOrdered(request) { propose(request, &effects) }
+    return end
   }
 
   /// With each PREPARE all hear how far it has executed.

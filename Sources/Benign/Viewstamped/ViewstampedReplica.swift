@@ -4,7 +4,9 @@ public import PBFT
 /// out.
 ///
 /// It stands crashes and a network that loses, delays and repeats. It believes what it is told.
-public struct ViewstampedReplica: Equatable, Sendable {
+public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
+  public static var protocolName: String { ReplicationProtocol.vr.name }
+
   /// What it takes part in (VRR 4).
   public enum Status: Int, Hashable, Sendable {
     case normal, viewChange, recovering
@@ -127,7 +129,8 @@ public struct ViewstampedReplica: Equatable, Sendable {
   /// It leads, and its view has begun.
   public var leads: Bool { isPrimary && status == .normal }
 
-  func isOff(_ rule: Rule) -> Bool { attendant.isOff(rule) }
+  var currentView: View { view }
+  static var heartbeatKinds: [Message.Kind] { [.prepare, .commit, .startView] }
 
   /// Signs with another key of the same owner from now on.
   public mutating func use(_ signer: Signer) { attendant.signer = signer }
@@ -145,22 +148,10 @@ public struct ViewstampedReplica: Equatable, Sendable {
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> Finding {
-    let finding = take(message, link, &effects)
-    if settings.heartbeat != nil, message.author == .replica(primary), message.view == view,
-      [.prepare, .commit, .startView].contains(message.kind)
-    {
-      bells.heard += 1
-    }
-    settleTimers(&effects)
-    return finding
+    handle(message, link, &effects)
   }
 
-  private mutating func take(
-    _ message: Message, _ link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
-    if case .request(let request) = message { return take(request, link, &effects) }
-    guard case .benign(let message) = message else { return .refused(.authentic) }
-    if let refusal = attendant.refusal(of: message) { return refusal }
+  mutating func take(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding {
     if status == .recovering {
       guard case .recoveryResponse(let nonce, let log) = message.content else {
         // It votes for nothing and answers nobody (VRR 4.3).
@@ -205,18 +196,6 @@ public struct ViewstampedReplica: Equatable, Sendable {
     if recovery != nil { return askToRecover(&effects) }
     // Whether it has missed anything, nobody may tell it for a long time (added here).
     if status == .normal { ask(view, after: end, &effects) }
-  }
-
-  // MARK: Words
-
-  func say(_ content: BenignMessage.Content) -> Message { attendant.message(content, in: view) }
-
-  func values(_ message: BenignMessage) -> Values {
-    Values(.view, message.view.number, .ownView, view.number)
-  }
-
-  func tell(_ finding: @autoclosure () -> Finding, _ effects: inout [Effect]) {
-    attendant.tell(finding(), &effects)
   }
 
   func write(_ effects: inout [Effect]) {

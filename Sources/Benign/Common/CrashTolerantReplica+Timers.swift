@@ -1,0 +1,69 @@
+internal import PBFT
+
+/// The three timers of VR and Multi-Paxos: view change, resend, and the COMMIT of an idle leader.
+extension CrashTolerantReplica {
+  /// How long a leader that has executed something waits for the next request before it sends a COMMIT.
+  private static var commitDelay: Duration { .milliseconds(100) }
+
+  /// How often a leader repeats a COMMIT to replicas that lag.
+  private static var reminderLimit: Int { 6 }
+
+  /// Starts the timers that are needed and stops the others; called after every event.
+  mutating func settleTimers(_ effects: inout [Effect]) {
+    var timers: Bells = bells
+    timers.patience.settle(patience, seen: executed.number + timers.heard, &effects)
+    timers.again.settle(resendPeriod, &effects)
+    timers.silence.settle(idlePeriod, seen: executed.number + end.number, &effects)
+    bells = timers
+  }
+
+  /// The time until it resends; nil if there is nothing to resend.
+  private var resendPeriod: Duration? {
+    if isOff(.resend) { return nil }
+    if awaitsAnswer { return settings.resendPeriod }
+    guard leads, reminders < Self.reminderLimit,
+      (0..<settings.cluster.replicaCount).contains(where: { isLagging(ReplicaID($0)) })
+    else { return nil }
+    return settings.resendPeriod.doubled(reminders)
+  }
+
+  /// The time until an idle leader sends a COMMIT; nil if it sends none.
+  private var idlePeriod: Duration? {
+    guard leads else { return nil }
+    return executed > announced ? Self.commitDelay : settings.heartbeat
+  }
+
+  /// Handles an expired timer, unless it has been restarted or stopped since.
+  mutating func ring(_ name: TimerName, _ token: Int, _ effects: inout [Effect]) {
+    switch name {
+    case .viewChange where bells.patience.rings(token):
+      if !isOff(.timeout) { timeOut(&effects) }
+    case .resend where bells.again.rings(token):
+      tell(
+        .accepted(.resend, Values(.executed, executed.number, .view, currentView.number)), &effects)
+      resend(&effects)
+    case .idle where bells.silence.rings(token):
+      guard leads else { return }
+      announced = executed
+      effects.append(.broadcast(say(.commit(executed))))
+    default: tell(.nothingNew(.timerCurrent, Values(.replica, id.index)), &effects)
+    }
+  }
+
+  /// The leader repeats its COMMIT to the replicas that lag.
+  mutating func remindLagging(_ effects: inout [Effect]) {
+    reminders += 1
+    for replica in settings.cluster.replicas where isLagging(replica) {
+      effects.append(.send(say(.commit(executed)), to: .replica(replica)))
+    }
+  }
+}
+
+extension Settings {
+  /// Who comes after a replica in turn, oneself left out.
+  func replica(after replica: ReplicaID, butNot own: ReplicaID) -> ReplicaID {
+    let count = cluster.replicaCount
+    let next = ReplicaID((replica.index + 1) % count)
+    return next == own ? ReplicaID((next.index + 1) % count) : next
+  }
+}

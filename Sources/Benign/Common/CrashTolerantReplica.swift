@@ -1,0 +1,113 @@
+internal import PBFT
+
+/// What a replica of VR or Multi-Paxos provides, so that both share their handling of requests and timers.
+protocol CrashTolerantReplica {
+  /// The messages from the leader that count as a heartbeat.
+  static var heartbeatKinds: [Message.Kind] { get }
+
+  var attendant: Attendant { get set }
+  var bells: Bells { get set }
+  /// The highest sequence number that it has announced as committed.
+  var announced: SequenceNumber { get set }
+  /// How often it has repeated that announcement since it last executed something.
+  var reminders: Int { get set }
+
+  var id: ReplicaID { get }
+  var settings: Settings { get }
+  var executed: SequenceNumber { get }
+  var leads: Bool { get }
+  /// Its view, or the ballot that it has promised.
+  var currentView: View { get }
+  /// The highest sequence number in its log.
+  var end: SequenceNumber { get }
+
+  /// Handles a message from another replica whose sender has been checked.
+  mutating func take(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding
+
+  // MARK: Requests
+
+  /// Why it ignores all requests at present; nil if it handles them.
+  var requestRejection: Finding? { get }
+  /// The replica to which it relays requests; nil while it knows of no leader.
+  var knownLeader: ReplicaID? { get }
+
+  /// Whether the unexecuted part of its log holds this request, or a later one of the same client.
+  func isOrdered(_ request: Request) -> Bool
+
+  /// Proposes a request, and returns its sequence number.
+  mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber
+
+  // MARK: Timers
+
+  /// How long it waits for the leader; nil if it is not waiting.
+  var patience: Duration? { get }
+  /// Whether it has sent something that still needs an answer.
+  var awaitsAnswer: Bool { get }
+
+  /// Whether a replica has yet to acknowledge the last executed sequence number to this leader.
+  func isLagging(_ replica: ReplicaID) -> Bool
+
+  /// The view-change timer has expired.
+  mutating func timeOut(_ effects: inout [Effect])
+
+  /// The resend timer has expired.
+  mutating func resend(_ effects: inout [Effect])
+}
+
+extension CrashTolerantReplica {
+  func isOff(_ rule: Rule) -> Bool { attendant.isOff(rule) }
+
+  /// A message in its current view.
+  func say(_ content: BenignMessage.Content) -> Message {
+    attendant.message(content, in: currentView)
+  }
+
+  /// The view of a message and its own, for a finding.
+  func values(_ message: BenignMessage) -> Values {
+    Values(.view, message.view.number, .ownView, currentView.number)
+  }
+
+  func tell(_ finding: @autoclosure () -> Finding, _ effects: inout [Effect]) {
+    attendant.tell(finding(), &effects)
+  }
+
+  /// Handles any message, and then updates the timers.
+  mutating func handle(
+    _ message: Message, _ link: Principal, _ effects: inout [Effect]
+  ) -> Finding {
+    let finding: Finding =
+      switch message {
+      case .request(let request): requestRejection ?? take(request, link, &effects)
+      case .benign(let message): attendant.refusal(of: message) ?? take(message, &effects)
+      default: .refused(.authentic)
+      }
+    if settings.heartbeat != nil, message.author == .replica(settings.primary(of: currentView)),
+      message.view == currentView, Self.heartbeatKinds.contains(message.kind)
+    {
+      bells.heard += 1
+    }
+    settleTimers(&effects)
+    return finding
+  }
+
+  /// The leader proposes a new request, and any other replica relays it (VRR 4.1, PMS 3).
+  private mutating func take(
+    _ request: Request, _ link: Principal, _ effects: inout [Effect]
+  ) -> Finding {
+    let view: View = currentView
+    if let finding = attendant.judge(request, in: view, &effects) { return finding }
+    guard leads else {
+      let leader: ReplicaID? = knownLeader
+      return attendant.passOn(request, link, to: leader, in: view, &effects)
+    }
+    guard !isOrdered(request) else {
+      return .nothingNew(.requestNewest, Attendant.newest(request))
+    }
+    return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
+  }
+
+  /// A new leader proposes the waiting requests that its log does not hold.
+  mutating func proposeWaiting(_ effects: inout [Effect]) {
+    for request in attendant.waiting where !isOrdered(request) { _ = propose(request, &effects) }
+  }
+}
