@@ -91,8 +91,7 @@ package struct BenignWalk: Sendable {
       if down < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
     case .start:
       guard let crashed = world.machines.first(where: world.isCrashed) else { return }
-      // Only Viewstamped Replication can recover what is lost.
-      let forgets = world.protocol == .vr && dice.chance(50)
+      let forgets = world.settings.protocol.hasRecovery && dice.chance(50)
       trial.attempt(forgets ? .restartEmpty(crashed) : .restart(crashed))
     }
   }

@@ -9,7 +9,7 @@ extension Dice {
   /// Any misbehaviour of the catalogue, with whatever it needs to know, directed at whomever.
   package mutating func misconduct(in world: World) -> Misconduct {
     let replicas = world.machines
-    let kind = one(of: MisconductKind.all(in: .pbft))
+    let kind = one(of: MisconductKind.all(in: world.settings.protocol))
     let parameter: Misconduct.Parameter? =
       switch kind.form {
       case .none: nil

@@ -12,7 +12,8 @@ extension Walk {
     .init(5) { $0.behave($1) },
     .init(16) { $0.attempt(.misbehave($1, $0.dice.misconduct(in: $0.world))) },
     .init(6) {
-      $0.attempt($0.dice.one(of: MisconductKind.all(in: .pbft)).suggestion(for: $1, in: $0.world))
+      let kinds: [MisconductKind] = MisconductKind.all(in: $0.world.settings.protocol)
+      $0.attempt($0.dice.one(of: kinds).suggestion(for: $1, in: $0.world))
     },
     .init(5) { $0.attempt(.honest($1)) },
     .init(16) { $0.alter(messagesOf: .replica($1)) },

@@ -59,7 +59,8 @@ extension Walk {
   private mutating func loseOneKind(at replica: ReplicaID) {
     let kind: Message.Kind = dice.one(
       of: dice.chance(60)
-        ? [.prePrepare, .checkpoint, .newView, .epoch] : Message.Kind.all(in: .pbft))
+        ? [.prePrepare, .checkpoint, .newView, .epoch]
+        : Message.Kind.all(in: world.settings.protocol))
     let isIncoming: Bool = dice.chance(80)
     let link: LinkPattern = LinkPattern(
       from: isIncoming ? nil : .replica(replica), to: isIncoming ? .replica(replica) : nil,

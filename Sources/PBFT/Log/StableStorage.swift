@@ -150,6 +150,14 @@ public struct StableStorage: Hashable, Sendable {
   /// A disk of such a replica.
   public init(_ benign: BenignDisk) { self.benign = benign }
 
+  /// What is left of this disk after a replica has lost it: at most the view, in a protocol with recovery (VRR 4.3).
+  package func erased(under settings: Settings) -> StableStorage {
+    guard settings.protocol.isBenign else { return StableStorage() }
+    let keepsView: Bool =
+      settings.protocol.hasRecovery && !settings.rulesOff.contains(.viewSurvives)
+    return StableStorage((benign ?? BenignDisk()).lost(keepingView: keepsView))
+  }
+
   public subscript(n: SequenceNumber) -> Entry? { entries.first { $0.sequence == n } }
 
   /// Writes a record.

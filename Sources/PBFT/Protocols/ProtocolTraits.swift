@@ -89,6 +89,14 @@ extension ReplicationProtocol {
     }
   }
 
+  /// Whether a value is decided as soon as a majority holds it in one view, even if no replica knows that (PMS 2.2).
+  package var decidesOnAcceptance: Bool {
+    switch self {
+    case .paxos: true
+    case .pbft, .vr: false
+    }
+  }
+
   /// Whether it has checkpoints and watermarks (§4.3).
   package var hasCheckpoints: Bool {
     switch self {

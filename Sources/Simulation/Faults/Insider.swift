@@ -13,13 +13,14 @@ struct Insider {
   var others: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
 
   /// What it holds above what is executed, in order, each with its number.
-  var open: [(sequence: SequenceNumber, batch: Batch)] {
-    if let own = node as? ViewstampedReplica {
-      return own.entries.indices.dropFirst(own.executed.number).map {
-        (SequenceNumber($0 + 1), own.entries[$0])
-      }
+  var open: [(sequence: SequenceNumber, batch: Batch)] { node.loggedBatches(after: node.executed) }
+
+  /// Builds the messages of its protocol.
+  var messages: any MessageBuilder.Type {
+    guard let builder = settings.protocol.player else {
+      preconditionFailure("faults cannot be injected into a custom protocol")
     }
-    return (node as? PaxosReplica)?.open.map { ($0.sequence, $0.batch) } ?? []
+    return builder
   }
 
   func say(_ content: BenignMessage.Content, in view: View) -> Message {
@@ -41,10 +42,7 @@ struct Insider {
   }
 
   func propose(_ batch: Batch, at n: SequenceNumber) -> Message {
-    let content: BenignMessage.Content =
-      settings.protocol == .vr
-      ? .prepare(batch, n, committed: node.executed) : .accept(batch, n, committed: node.executed)
-    return say(content, in: view)
+    say(messages.proposal(of: batch, at: n, committed: node.executed), in: view)
   }
 
   /// A request in the name of a client that has never made it.
@@ -53,15 +51,5 @@ struct Insider {
       Request(
         .put(key: "x", value: "INVENTED"), timestamp: Timestamp(1), client: ClientID(0), by: signer)
     ])
-  }
-}
-
-extension World {
-  /// The replica whose effects are being carried out, as its adversaries see it.
-  func insider(_ replica: ReplicaID) -> Insider {
-    let twin = actsAsTwin ? twins[replica.index]?.guest : nil
-    return Insider(
-      id: replica, signer: configuration.signer(of: .replica(replica)),
-      node: (twin ?? guests[replica.index]).node)
   }
 }

@@ -41,37 +41,23 @@ public struct Misbehaviour: Sendable {
 
   /// What really leaves for this recipient in place of a message; nothing withholds it.
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+    _ message: Message, to recipient: Principal, from host: any AdversaryHost, at now: Instant
   ) -> [Outgoing] {
-    guard reach.covers(message, to: recipient, in: replica.view) else { return [Outgoing(message)] }
-    return adversary.outgoing(message, to: recipient, from: replica, at: now)
+    guard reach.covers(message, to: recipient, in: host.view) else { return [Outgoing(message)] }
+    return host.outgoing(message, to: recipient, through: &adversary, at: now)
   }
 
   /// What it sends on its own account after the replica has taken a step.
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter] {
-    adversary.ownMessages(of: replica, at: now).filter {
-      reach.covers($0.message, to: $0.to, in: replica.view)
-    }
-  }
-
-  /// The same among replicas that trust one another.
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
-  ) -> [Outgoing] {
-    guard reach.covers(message, to: recipient, in: insider.view) else { return [Outgoing(message)] }
-    return adversary.outgoing(message, to: recipient, from: insider)
-  }
-
-  mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter] {
-    adversary.ownMessages(of: insider, at: now).filter {
-      reach.covers($0.message, to: $0.to, in: insider.view)
+  mutating func ownMessages(of host: any AdversaryHost, at now: Instant) -> [Letter] {
+    host.ownMessages(of: &adversary, at: now).filter {
+      reach.covers($0.message, to: $0.to, in: host.view)
     }
   }
 
   /// What it answers to a message on its own account.
-  func answers(to message: Message, at replica: Replica) -> [Letter] {
-    adversary.answers(to: message, at: replica).filter {
-      reach.covers($0.message, to: $0.to, in: replica.view)
+  func answers(to message: Message, at host: any AdversaryHost) -> [Letter] {
+    host.answers(of: adversary, to: message).filter {
+      reach.covers($0.message, to: $0.to, in: host.view)
     }
   }
 }

@@ -18,8 +18,12 @@ extension MisconductKind {
 
   /// Why it does not do it at once, and from when on it will; nil when it can begin now.
   public func delay(for replica: ReplicaID, in world: World) -> String? {
-    guard !world.hasGuests else { return nil }
-    let own = world.replicas[replica.index]
+    world.adversaryHost(replica).delay(of: self)
+  }
+
+  /// The delay at a PBFT replica.
+  func delay(for own: Replica) -> String? {
+    let replica: ReplicaID = own.id
     guard let led = own.nextLed else {
       return role == .replica
         ? nil : "the fault starts once \(replica) has joined the cluster and is the primary"
@@ -60,9 +64,12 @@ extension Misconduct {
   /// Why a replica could never do this, or nil: the obstacles of the kind, and those of its parameter and
   /// target.
   func obstacle(for replica: ReplicaID, in world: World) -> Refusal? {
-    if let refusal = kind.obstacle(for: replica, in: world) { return refusal }
-    if world.hasGuests { return nil }
-    let own = world.replicas[replica.index]
+    kind.obstacle(for: replica, in: world) ?? world.adversaryHost(replica).obstacle(to: self)
+  }
+
+  /// The obstacles of its parameter and target at a PBFT replica.
+  func obstacle(for own: Replica) -> Refusal? {
+    let replica: ReplicaID = own.id
     if let refusal = parameterObstacle(for: own) { return refusal }
     if let views = target.views, let refusal = obstacle(own, views) { return refusal }
     if let numbers = target.numbers {

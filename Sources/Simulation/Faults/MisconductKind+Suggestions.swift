@@ -3,9 +3,7 @@ public import PBFT
 extension MisconductKind {
   /// A command with sensible parameters for this replica at this moment, for a menu.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
-    let own = world.hasGuests ? nil : world.replicas[replica.index]
-    let isPrimary = own?.isPrimary ?? world.summary(of: replica).leads
-    let view = world.stand(of: replica)?.view ?? View(0)
+    let host: any AdversaryHost = world.adversaryHost(replica)
     let others = world.machines.filter { $0 != replica }
     let last = Principal.replica(others[others.count - 1])
     var parameter: Misconduct.Parameter?
@@ -15,18 +13,16 @@ extension MisconductKind {
     case .message:
       // A primary leaves one backup in the dark, a backup keeps its votes.
       let known = world.settings.protocol
-      let proposal: Message.Kind = known == .pbft ? .prePrepare : known == .vr ? .prepare : .accept
-      let vote: Message.Kind = known == .pbft ? .commit : known == .vr ? .prepareOk : .accepted
-      parameter = .message(isPrimary ? proposal : vote)
-      if isPrimary { target = Target(to: [last]) }
+      parameter = .message(host.isPrimary ? known.proposalKind : known.voteKind)
+      if host.isPrimary { target = Target(to: [last]) }
     case .client:
-      parameter = .client(own?.waiting.first?.request.client ?? world.clients[0].id)
+      parameter = .client(host.firstWaitingClient ?? world.clients[0].id)
     case .time:
       // Just below T: slow, and never suspected.
       parameter = .time(
         Duration(microseconds: world.settings.viewChangeTimeout.microseconds / 10 * 9))
     case .count: parameter = .count(3)
-    case .view: parameter = .view((0..<5).reduce(view) { view, _ in view.next })
+    case .view: parameter = .view((0..<5).reduce(host.view) { view, _ in view.next })
     case .replica: parameter = .replica(others[others.count - 1])
     case .words(let words): parameter = words.first.map { .word($0) }
     }

@@ -71,7 +71,8 @@ public enum MisconductKind: String, Hashable, Sendable, CaseIterable {
   /// Whether a replica of this protocol can do it.
   public func isOf(_ protocol: ReplicationProtocol) -> Bool {
     switch self {
-    case .falseVotes, .hideLog, .inventLog, .replaceLog: `protocol`.isBenign
+    // These exploit votes and logs that no certificate backs.
+    case .falseVotes, .hideLog, .inventLog, .replaceLog: !`protocol`.hasCertificates
     case .withhold, .lieToClients, .askForView, .forgeSender, .inventRequest, .byHand: true
     default: !`protocol`.isBenign
     }

@@ -18,4 +18,30 @@ struct Twin: Equatable, Sendable {
   func talks(_ other: Principal, toSecond isSecond: Bool) -> Bool {
     isSecond ? !first.contains(other) : !second.contains(other)
   }
+
+  /// Delivers a message to the second copy.
+  mutating func receive(
+    _ message: Message, over link: Principal, into effects: inout [Effect]
+  ) -> Finding? {
+    replica?.receive(message, over: link, into: &effects)
+      ?? guest?.node.receive(message, over: link, into: &effects)
+  }
+
+  /// Passes any other event to the second copy.
+  mutating func step(_ event: Event, into effects: inout [Effect]) {
+    replica?.step(event, into: &effects)
+    guest?.node.step(event, into: &effects)
+  }
+
+  /// Gives the second copy new settings.
+  mutating func use(_ settings: Settings, into effects: inout [Effect]) {
+    replica?.use(settings, into: &effects)
+    guest?.node.use(settings, into: &effects)
+  }
+
+  /// Gives the second copy another key of the same owner.
+  mutating func use(_ signer: Signer) {
+    replica?.use(signer)
+    guest?.node.use(signer)
+  }
 }

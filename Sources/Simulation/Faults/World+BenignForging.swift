@@ -39,7 +39,7 @@ extension World {
     let executed = lastExecuted(of: forger)
     let n = told.sequence ?? executed.next
     switch kind {
-    case .prepare where settings.protocol == .paxos: return .ask(from: n)
+    case .prepare where kind.role(in: settings.protocol) == .elect: return .ask(from: n)
     case .prepare: return .prepare(try onlyBatch(told, kind), n, committed: executed)
     case .accept: return .accept(try onlyBatch(told, kind), n, committed: executed)
     case .prepareOk: return .prepareOk(n)
@@ -98,14 +98,5 @@ extension World {
     try batches(told).enumerated().map {
       Accepted(n + $0.offset, told.origin ?? View(0), $0.element, isChosen: areChosen)
     }
-  }
-
-  /// What stands behind a digest, where some replica holds it.
-  func benignBatch(_ digest: Digest) -> Batch? {
-    for replica in machines {
-      let held = viewstamped(replica)?.log ?? paxos(replica)?.accepted.map(\.batch) ?? []
-      if let batch = held.first(where: { $0.digest == digest }) { return batch }
-    }
-    return nil
   }
 }

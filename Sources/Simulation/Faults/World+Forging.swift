@@ -74,7 +74,7 @@ extension World {
         Epoch(
           epoch, proofs: [try proof(of: epoch, members, signers, by: forger)],
           sender: .replica(name), by: key))
-    case .told(let kind, _): throw Self.unknown(kind, in: .pbft)
+    case .told(let kind, _): throw Self.unknown(kind, in: settings.protocol)
     }
   }
 
@@ -182,15 +182,7 @@ extension World {
             "a request gets its letter when it is first proposed, so use a name such as `alice/1`")
       }
       let digest = letters[index]
-      if hasGuests { return (digest, benignBatch(digest)) }
-      for replica in replicas {
-        for slot in replica.log.slots {
-          if let batch = slot.batches.first(where: { $0.digest == digest }) {
-            return (digest, batch)
-          }
-        }
-      }
-      return (digest, nil)
+      return (digest, allReplicas.batch(with: digest))
     case .requests(let names):
       var requests: [Request] = []
       for name in names { requests.append(try find(name)) }

@@ -38,15 +38,13 @@ extension World {
     _ happenings: inout [Happening]
   ) {
     let one = replica.index
+    let host: any AdversaryHost = adversaryHost(replica)
     var leaving = [Outgoing(message)]
     for index in misbehaviours[one].indices where index != author {
       var next: [Outgoing] = []
       for outgoing in leaving {
-        let allowed =
-          hasGuests
-          ? misbehaviours[one][index].outgoing(outgoing.message, to: to, from: insider(replica))
-          : misbehaviours[one][index].outgoing(
-            outgoing.message, to: to, from: acting(replica), at: now)
+        let allowed = misbehaviours[one][index].outgoing(
+          outgoing.message, to: to, from: host, at: now)
         for later in allowed {
           let delay = outgoing.delay.microseconds + later.delay.microseconds
           next.append(Outgoing(later.message, after: Duration(microseconds: delay)))
@@ -68,12 +66,9 @@ extension World {
   /// What the adversaries in a replica add after it has taken a step.
   mutating func sendOwnMessages(of replica: ReplicaID, _ happenings: inout [Happening]) {
     let one = replica.index
+    let host: any AdversaryHost = adversaryHost(replica)
     for index in misbehaviours[one].indices {
-      let letters =
-        hasGuests
-        ? misbehaviours[one][index].ownMessages(of: insider(replica), at: now)
-        : misbehaviours[one][index].ownMessages(of: replicas[one], at: now)
-      for (message, to) in letters {
+      for (message, to) in misbehaviours[one][index].ownMessages(of: host, at: now) {
         betray(message, of: replica, to: to, author: index, &happenings)
       }
     }
@@ -83,11 +78,10 @@ extension World {
   mutating func answerAsVillain(
     to message: Message, _ replica: ReplicaID, _ happenings: inout [Happening]
   ) {
-    // Only those of PBFT have answers of their own.
-    if hasGuests { return }
     let one = replica.index
+    let host: any AdversaryHost = adversaryHost(replica)
     for index in misbehaviours[one].indices {
-      for (answer, to) in misbehaviours[one][index].answers(to: message, at: replicas[one]) {
+      for (answer, to) in misbehaviours[one][index].answers(to: message, at: host) {
         betray(answer, of: replica, to: to, author: index, &happenings)
       }
     }

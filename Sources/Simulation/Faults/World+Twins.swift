@@ -62,9 +62,7 @@ extension World {
       return
     }
     judge.service.condemn(replica, at: now)
-    twins[replica.index] = Twin(
-      replica: hasGuests ? nil : replicas[replica.index],
-      guest: hasGuests ? guests[replica.index] : nil, groups: groups)
+    twins[replica.index] = allReplicas.twin(of: replica, groups: groups)
     hasTwins = true
     for alarm in alarms where alarm.owner == .replica(replica) && !alarm.isTwin {
       var copy = alarm
@@ -121,11 +119,8 @@ extension World {
   ) {
     moveClockOfTwin(replica)
     guard
-      let finding = hasGuests
-        ? twins[replica.index]?.guest?.node.receive(
-          envelope.message, over: envelope.from, into: &answer)
-        : twins[replica.index]?.replica?.receive(
-          envelope.message, over: envelope.from, into: &answer)
+      let finding = twins[replica.index]?.receive(
+        envelope.message, over: envelope.from, into: &answer)
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
     actsAsTwin = true
     happened(
@@ -149,8 +144,7 @@ extension World {
     guard hasTwin(replica), !settings.followsEarlierRelease else { return }
     actsAsTwin = true
     moveClockOfTwin(replica)
-    twins[replica.index]?.replica?.use(own, into: &answer)
-    twins[replica.index]?.guest?.node.use(own, into: &answer)
+    twins[replica.index]?.use(own, into: &answer)
     carryOut(of: .replica(replica), &happenings)
     actsAsTwin = false
   }
@@ -163,8 +157,7 @@ extension World {
   mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ happenings: inout [Happening]) {
     actsAsTwin = true
     moveClockOfTwin(replica)
-    twins[replica.index]?.replica?.step(event, into: &answer)
-    twins[replica.index]?.guest?.node.step(event, into: &answer)
+    twins[replica.index]?.step(event, into: &answer)
     carryOut(of: .replica(replica), &happenings)
     actsAsTwin = false
   }

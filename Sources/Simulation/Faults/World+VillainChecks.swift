@@ -34,31 +34,13 @@ extension World {
     }
   }
 
-  /// Shares are proposals: only a primary makes them, and nothing is proposed that has been executed.
   private func check(_ replica: ReplicaID, _ plan: Equivocation) throws(Refusal) {
     try checkIsUp(replica)
     for share in plan.shares {
       try check(.client(share.request.client))
       for other in share.replicas { try check(.replica(other)) }
     }
-    if hasGuests { return }
-    let own = replicas[replica.index]
-    for share in plan.shares {
-      guard own.isPrimary else {
-        throw Refusal(
-          "\(replica) is a backup in view \(own.view.name) and cannot propose \(share.request)",
-          help: "use the primary, \(own.primary), or run `equivocate \(replica)` alone for "
-            + "conflicting votes")
-      }
-      if let last = own.state.replies[share.request.client],
-        last.timestamp >= share.request.timestamp
-      {
-        throw Refusal(
-          "\(share.request) has already been executed and will not be proposed again",
-          help: "the client's next request would be "
-            + "\(share.request.client)/\(last.timestamp.number + 1)")
-      }
-    }
+    if let refusal = adversaryHost(replica).obstacle(to: plan) { throw refusal }
   }
 
   private func check(_ replica: ReplicaID, _ misconduct: Misconduct) throws(Refusal) {
@@ -92,5 +74,28 @@ extension World {
       throw Refusal("`to` needs at least one recipient", help: "omit `to` to affect all recipients")
     }
     if let refusal = misconduct.obstacle(for: replica, in: self) { throw refusal }
+  }
+}
+
+extension Equivocation {
+  /// Why a PBFT replica cannot make these proposals: only a primary proposes, and never an executed request.
+  func obstacle(for own: Replica) -> Refusal? {
+    for share in shares {
+      guard own.isPrimary else {
+        return Refusal(
+          "\(own.id) is a backup in view \(own.view.name) and cannot propose \(share.request)",
+          help: "use the primary, \(own.primary), or run `equivocate \(own.id)` alone for "
+            + "conflicting votes")
+      }
+      if let last = own.state.replies[share.request.client],
+        last.timestamp >= share.request.timestamp
+      {
+        return Refusal(
+          "\(share.request) has already been executed and will not be proposed again",
+          help: "the client's next request would be "
+            + "\(share.request.client)/\(last.timestamp.number + 1)")
+      }
+    }
+    return nil
   }
 }

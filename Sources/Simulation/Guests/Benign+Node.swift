@@ -2,8 +2,6 @@ public import Benign
 public import PBFT
 
 extension ViewstampedReplica: Node {
-  public static var protocolName: String { ReplicationProtocol.vr.name }
-
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: Tells
@@ -24,26 +22,30 @@ extension ViewstampedReplica: Node {
     }
   }
 
-  public var portrait: Portrait { tail(.max) }
+  public var portrait: Portrait { portrait(ofLast: .max) }
 
-  fileprivate func tail(_ count: Int) -> Portrait {
+  public func portrait(ofLast count: Int) -> Portrait {
     Portrait(
       leads: leads, role: role, columns: ["log", "committed", "exec"],
-      numbers: entries.indices.suffix(count).compactMap { row(SequenceNumber($0 + 1)) })
+      numbers: entries.indices.suffix(count).compactMap { logRow(at: SequenceNumber($0 + 1)) })
   }
 
-  fileprivate func row(_ n: SequenceNumber) -> Portrait.Number? {
+  public func logRow(at n: SequenceNumber) -> Portrait.Number? {
     guard n > .zero, n <= end else { return nil }
     let tally: Portrait.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
     return Portrait.Number(
       n, entries[n.number - 1].digest,
       n <= executed ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
   }
+
+  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+    entries.indices.dropFirst(max(n.number, 0)).map { (SequenceNumber($0 + 1), entries[$0]) }
+  }
+
+  public var currentTimeout: Duration { wait }
 }
 
 extension PaxosReplica: Node {
-  public static var protocolName: String { ReplicationProtocol.paxos.name }
-
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: Tells
@@ -55,15 +57,17 @@ extension PaxosReplica: Node {
 
   public var stand: Stand? { Stand(promised, isActive: role != .candidate) }
 
-  public var portrait: Portrait { tail(.max) }
+  public var portrait: Portrait { portrait(ofLast: .max) }
 
-  fileprivate func tail(_ count: Int) -> Portrait {
+  public func portrait(ofLast count: Int) -> Portrait {
     Portrait(
       leads: leads, role: role.word, columns: ["accepted", "chosen", "exec"],
       numbers: entries.suffix(count).map(row))
   }
 
-  fileprivate func row(_ entry: Accepted) -> Portrait.Number {
+  public func logRow(at n: SequenceNumber) -> Portrait.Number? { self[n].map(row) }
+
+  private func row(_ entry: Accepted) -> Portrait.Number {
     let tally: Portrait.Cell? = votes(for: entry.sequence).map {
       .tally(have: $0.count, need: settings.needs.quorum)
     }
@@ -74,29 +78,19 @@ extension PaxosReplica: Node {
         entry.sequence <= executed ? .reached : .empty,
       ])
   }
-}
 
-/// Parts of a portrait, without visiting the whole log: VR and Multi-Paxos never truncate theirs.
-extension Node {
-  func portrait(ofLast count: Int) -> Portrait {
-    if let replica = self as? ViewstampedReplica { return replica.tail(count) }
-    if let replica = self as? PaxosReplica { return replica.tail(count) }
-    let whole: Portrait = portrait
-    return Portrait(
-      leads: whole.leads, role: whole.role, columns: whole.columns,
-      numbers: whole.numbers.suffix(count))
+  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+    entries[firstPlace(from: n.next)...].map { ($0.sequence, $0.batch) }
   }
 
-  func logRow(at n: SequenceNumber) -> Portrait.Number? {
-    if let replica = self as? ViewstampedReplica { return replica.row(n) }
-    if let replica = self as? PaxosReplica { return replica[n].map(replica.row) }
-    return portrait.numbers.first { $0.sequence == n }
-  }
+  public var currentTimeout: Duration { wait }
+
+  public func commitments(missingFrom disk: StableStorage) -> [Finding] { disk.forgotten(by: self) }
 }
 
 extension ReplicationProtocol {
   /// What plays it; nil: the replicas of PBFT, which a world knows.
-  var player: (any Node.Type)? {
+  var player: (any (Node & MessageBuilder).Type)? {
     switch self {
     case .pbft: nil
     case .vr: ViewstampedReplica.self

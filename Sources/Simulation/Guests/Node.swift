@@ -42,6 +42,46 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
 
   /// How it shows itself.
   var portrait: Portrait { get }
+
+  /// Its portrait with only the last sequence numbers.
+  ///
+  /// The default shortens ``portrait``. Implement it if the log is long.
+  func portrait(ofLast count: Int) -> Portrait
+
+  /// One sequence number of its portrait; nil if it holds nothing there.
+  ///
+  /// The default searches ``portrait``. Implement it if the log is long.
+  func logRow(at n: SequenceNumber) -> Portrait.Number?
+
+  /// The batches in its log above a sequence number, in order; none by default.
+  func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
+
+  /// How long it waits for its leader at present; by default the timeout of its settings.
+  var currentTimeout: Duration { get }
+
+  /// The commitments that it would forget by restarting from this disk; none by default.
+  func commitments(missingFrom disk: StableStorage) -> [Finding]
+}
+
+extension Node {
+  public func portrait(ofLast count: Int) -> Portrait {
+    let whole: Portrait = portrait
+    return Portrait(
+      leads: whole.leads, role: whole.role, columns: whole.columns,
+      numbers: whole.numbers.suffix(count))
+  }
+
+  public func logRow(at n: SequenceNumber) -> Portrait.Number? {
+    portrait.numbers.first { $0.sequence == n }
+  }
+
+  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+    []
+  }
+
+  public var currentTimeout: Duration { settings.viewChangeTimeout }
+
+  public func commitments(missingFrom disk: StableStorage) -> [Finding] { [] }
 }
 
 /// A view, and whether a replica takes part in it or is only on its way there.

@@ -27,19 +27,14 @@ extension World {
 
   /// The highest number that a replica has executed, whatever protocol it follows.
   public func lastExecuted(of replica: ReplicaID) -> SequenceNumber {
-    hasGuests ? guests[replica.index].node.executed : replicas[replica.index].lastExecuted
+    allReplicas.lastExecuted(of: replica)
   }
 
   /// What the service of a replica holds.
-  public func state(of replica: ReplicaID) -> Snapshot {
-    hasGuests ? guests[replica.index].node.state : replicas[replica.index].state
-  }
+  public func state(of replica: ReplicaID) -> Snapshot { allReplicas.state(of: replica) }
 
   /// Where a replica stands in the order of views, where its protocol has any.
-  public func stand(of replica: ReplicaID) -> Stand? {
-    guard !hasGuests else { return guests[replica.index].node.stand }
-    return Stand(replicas[replica.index].view, isActive: replicas[replica.index].isActive)
-  }
+  public func stand(of replica: ReplicaID) -> Stand? { allReplicas.stand(of: replica) }
 
   /// The protocol that its replicas follow; nil where the house knows nothing of it.
   public var `protocol`: ReplicationProtocol? {
@@ -48,19 +43,16 @@ extension World {
 
   /// A replica of Viewstamped Replication; nil where it follows another protocol.
   public func viewstamped(_ replica: ReplicaID) -> ViewstampedReplica? {
-    hasGuests ? guests[replica.index].node as? ViewstampedReplica : nil
+    node(replica) as? ViewstampedReplica
   }
 
   /// A replica of Multi-Paxos; nil where it follows another protocol.
   public func paxos(_ replica: ReplicaID) -> PaxosReplica? {
-    hasGuests ? guests[replica.index].node as? PaxosReplica : nil
+    node(replica) as? PaxosReplica
   }
 
   /// How long a replica waits for its leader at present.
-  public func wait(of replica: ReplicaID) -> Duration {
-    guard hasGuests else { return replicas[replica.index].timeout }
-    return viewstamped(replica)?.wait ?? paxos(replica)?.wait ?? settings.viewChangeTimeout
-  }
+  public func wait(of replica: ReplicaID) -> Duration { allReplicas.currentTimeout(of: replica) }
 
   /// Whether nothing goes on but that who leads says so, and the others wait for it to say so again.
   var hasOnlyHeartbeats: Bool {
@@ -95,7 +87,7 @@ extension World {
 
   /// A condition must be about something that the replicas of this world have.
   func checkProtocol(_ condition: Condition) throws(Refusal) {
-    guard hasGuests ? condition.isOfPBFT(in: self) : condition.isOfOthers else { return }
+    guard condition.isOfPBFT(in: self) else { return }
     if let known = `protocol` { throw known.refusal(of: condition) }
     throw Refusal(
       refusalForGuests,
@@ -104,7 +96,7 @@ extension World {
 }
 
 extension Condition {
-  /// Whether it means nothing of the replicas of this world, because only those of PBFT have it.
+  /// Whether it asks about something that the protocol of this simulation does not have.
   func isOfPBFT(in world: World) -> Bool {
     switch self {
     case .phase(let phase, _, _, _):
@@ -116,12 +108,6 @@ extension Condition {
     case .contains, .disk: !world.supports(.certificates)
     default: false
     }
-  }
-
-  /// Whether it asks for a phase that there is not in PBFT.
-  fileprivate var isOfOthers: Bool {
-    guard case .phase(let phase, _, _, _) = self else { return false }
-    return !Phase.all(in: .pbft).contains(phase)
   }
 }
 

@@ -70,10 +70,14 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   /// Whether it is judged in worlds of a protocol; nil: of one that the house does not know.
   public func isOf(_ protocol: ReplicationProtocol?) -> Bool {
     switch self {
-    // Neither of the others takes checkpoints.
-    case .checkpointsEqual: `protocol`?.isBenign != true
-    case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.isBenign == true
-    default: isOfService || `protocol` == .pbft
+    case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .clientAgrees: true
+    // A custom protocol may take checkpoints.
+    case .checkpointsEqual: `protocol`?.hasCheckpoints ?? true
+    case .stableHeld, .withinWindow: `protocol`?.hasCheckpoints == true
+    case .preparedUnique, .committedMeansPrepared, .committedSurvives, .restartConsistent:
+      `protocol`?.hasCertificates == true
+    // Their counterparts where only the leader counts votes.
+    case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
     }
   }
 

@@ -28,7 +28,7 @@ extension Judge {
       let witnesses = [Violation.Witness(replica, digest), .init(witness, other.digest)]
       if other.view == view { report(Violation(.heldOnce, n, view, witnesses), &found) }
       // In Multi-Paxos the acceptances tell whether it is decided, in VR the first execution does.
-      guard settings.protocol == .paxos else { continue }
+      guard settings.protocol.decidesOnAcceptance else { continue }
       let (earlier, later) = own.view < other.view ? (own, other) : (other, own)
       if earlier.view < later.view, isHeldWidely(earlier) {
         report(Violation(.decidedSurvives, n, later.view, witnesses), &found)

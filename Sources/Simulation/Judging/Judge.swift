@@ -38,7 +38,7 @@ struct Judge: Equatable, Sendable {
     lows = Array(repeating: .zero, count: settings.machineCount)
     service = ServiceJudge(
       machines: settings.machineCount, clients: clients, forgetful: forgetful,
-      needsSignatures: !settings.protocol.isBenign)
+      needsSignatures: settings.protocol.signsMessages)
     chronicle = Chronicle(forgetful: forgetful)
   }
 

@@ -2,9 +2,14 @@ public import PBFT
 
 /// Who decides, who did, and who will (added here).
 extension World {
+  /// Whether the settings allow reconfiguration and the replicas implement it.
+  var canChangeMembers: Bool {
+    @inline(__always) get { settings.isReconfigurable && !hasGuests }
+  }
+
   /// Those who are to follow them: a correct member has executed the change, and it has not taken effect.
   public var pendingMembers: Membership? {
-    guard settings.isReconfigurable, !hasGuests else { return nil }
+    guard canChangeMembers else { return nil }
     let epoch = members.epoch
     return correct.lazy.compactMap { replicas[$0.index].pendingMembers }
       .first { $0.epoch > epoch }
@@ -21,7 +26,7 @@ extension World {
   }
 
   private func settings(for members: Membership) -> Settings {
-    guard settings.isReconfigurable, !hasGuests else { return settings }
+    guard canChangeMembers else { return settings }
     var settings = settings
     settings.adopt(members)
     return settings
@@ -44,7 +49,7 @@ extension World {
 
   /// Whether a machine is a member, or was one and still serves those who follow.
   public func takesPart(_ replica: ReplicaID) -> Bool {
-    members.contains(replica) || (!hasGuests && replicas[replica.index].successors != nil)
+    members.contains(replica) || allReplicas.servesSuccessors(replica)
   }
 
   /// The same at an earlier step.

@@ -124,10 +124,7 @@ extension World {
   /// What a replica goes by: what all do, with its own T (§4.4).
   func settings(of replica: ReplicaID) -> Settings {
     var own = settings
-    own.viewChangeTimeout =
-      hasGuests
-      ? guests[replica.index].node.settings.viewChangeTimeout
-      : replicas[replica.index].settings.viewChangeTimeout
+    own.viewChangeTimeout = allReplicas.baseTimeout(of: replica)
     return own
   }
 }

@@ -22,7 +22,7 @@ extension World {
 
   /// Whom a principal sends what is for all: the members that it knows; that an epoch has begun, every machine.
   private func listeners(to message: Message, of from: Principal) -> [ReplicaID] {
-    if !settings.isReconfigurable || hasGuests || message.kind == .epoch { return machines }
+    if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): acting(replica).settings.members.replicas
     // A client that is answered by nobody it knows asks every machine.

@@ -13,14 +13,24 @@ public enum Capability: Hashable, Sendable, CaseIterable {
   /// Byzantine behaviour, rules that are switched off, and altered timers.
   case faultInjection
 
-  /// The table of capabilities; a custom ``Node`` has none of them.
-  fileprivate var entry: (protocols: [ReplicationProtocol], name: String) {
+  /// Whether a built-in protocol offers it; a custom ``Node`` offers none.
+  fileprivate func isOffered(by protocol: ReplicationProtocol) -> Bool {
     switch self {
-    case .certificates: ([.pbft], "PBFT votes or certificates")
-    case .checkpoints: ([.pbft], "checkpoints or watermarks")
-    case .generatedLessons: ([.pbft], "tour or quiz")
-    case .inspection: ([.pbft, .vr, .paxos], "explanations or watched values")
-    case .faultInjection: ([.pbft, .vr, .paxos], "Byzantine faults or rules to disable")
+    case .certificates: `protocol`.hasCertificates
+    case .checkpoints: `protocol`.hasCheckpoints
+    case .generatedLessons: `protocol` == .pbft
+    case .inspection, .faultInjection: true
+    }
+  }
+
+  /// What an error message calls it.
+  fileprivate var name: String {
+    switch self {
+    case .certificates: "PBFT votes or certificates"
+    case .checkpoints: "checkpoints or watermarks"
+    case .generatedLessons: "tour or quiz"
+    case .inspection: "explanations or watched values"
+    case .faultInjection: "Byzantine faults or rules to disable"
     }
   }
 }
@@ -28,14 +38,14 @@ public enum Capability: Hashable, Sendable, CaseIterable {
 extension World {
   /// Whether the protocol of this simulation offers it.
   public func supports(_ capability: Capability) -> Bool {
-    `protocol`.map(capability.entry.protocols.contains) ?? false
+    `protocol`.map(capability.isOffered) ?? false
   }
 
   /// Refuses in a sentence unless the protocol offers it.
   package func require(_ capability: Capability) throws(Refusal) {
     guard supports(capability) else {
       throw Refusal(
-        "\(protocolName) has no \(capability.entry.name)",
+        "\(protocolName) has no \(capability.name)",
         help: "start a PBFT cluster with `world protocol=pbft`")
     }
   }

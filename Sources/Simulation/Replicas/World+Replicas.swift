@@ -2,12 +2,13 @@ public import PBFT
 
 /// Reading replicas safely under every protocol. Modules above `Simulation` use these, never ``World/replicas``.
 extension World {
-  /// What every protocol can say of one of the ``machines``.
-  public func summary(of replica: ReplicaID) -> ReplicaSummary {
-    hasGuests
-      ? ReplicaSummary(guests[replica.index].node, as: replica)
-      : ReplicaSummary(replicas[replica.index])
+  /// The replicas, for reading what all protocols have in common.
+  var allReplicas: any ReplicaCollection {
+    @inline(__always) get { hasGuests ? guests : replicas }
   }
+
+  /// What every protocol can say of one of the ``machines``.
+  public func summary(of replica: ReplicaID) -> ReplicaSummary { allReplicas.summary(of: replica) }
 
   /// The summaries of all machines, in order.
   public var summaries: [ReplicaSummary] { machines.map(summary) }
@@ -30,7 +31,8 @@ extension World {
     node(replica)?.logRow(at: n)
   }
 
-  private func node(_ replica: ReplicaID) -> (any Node)? {
+  /// A replica of another protocol; nil under PBFT, or if there is no such machine.
+  func node(_ replica: ReplicaID) -> (any Node)? {
     guests.indices.contains(replica.index) ? guests[replica.index].node : nil
   }
 }

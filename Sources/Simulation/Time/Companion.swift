@@ -89,8 +89,8 @@ extension Configuration {
     guard `protocol` != settings.protocol else { return self }
     let faults = settings.cluster.faultsTolerated
     var own = Settings(of: `protocol`, like: settings)
-    // Of two that trust their replicas the sizes mean the same.
-    let isAlike = settings.protocol.isBenign == `protocol`.isBenign
+    // Protocols that allow the same sizes tolerate the same number of faults at each.
+    let isAlike = settings.protocol.sizes == `protocol`.sizes
     own.cluster =
       isAlike
       ? settings.cluster

@@ -109,28 +109,18 @@ public struct ReplicaFacts: Hashable, Sendable {
     executed = replica.lastExecuted
     low = replica.watermarks?.lowerBound ?? .zero
     high = replica.watermarks?.upperBound ?? .zero
-    stable = world.pbft(id)?.stable.sequence ?? .zero
+    stable = world.allReplicas.stableCheckpoint(of: id) ?? .zero
     numbers = Self.log(of: replica, in: world)
     values = replica.state.store.entries.map { Entry(key: $0.key, value: $0.value) }
     state = replica.state.digest
   }
 
   private static func log(of replica: ReplicaSummary, in world: World) -> [Number] {
-    func entry(_ n: SequenceNumber, _ digest: Digest, _ phase: Phase) -> Number {
+    world.allReplicas.proposals(of: replica.id, in: world.protocol).map { n, digest, phase in
       Number(
         sequence: n, digest: digest, phase: phase,
         isExecuted: n <= replica.lastExecuted
           && world.executed(insteadOf: digest, at: n, by: replica.id) == nil)
-    }
-    if let own = world.pbft(replica.id) {
-      return own.log.slots.compactMap { slot in
-        slot.prePrepare.map { entry(slot.sequence, $0.digest, slot.phase(in: own.settings)) }
-      }
-    }
-    let phases: [Phase] = world.protocol.map(Phase.all) ?? []
-    return (world.portrait(of: replica.id, last: 200)?.numbers ?? []).compactMap { row in
-      let phase: Phase = zip(phases, row.cells).filter { $1 == .reached }.last?.0 ?? .empty
-      return row.digest.map { entry(row.sequence, $0, phase) }
     }
   }
 }

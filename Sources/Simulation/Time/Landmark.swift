@@ -135,10 +135,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
 extension World {
   /// The highest view that a replica is in.
   var latestView: View {
-    if hasGuests {
-      return machines.compactMap(stand).filter(\.isActive).map(\.view).max() ?? View(0)
-    }
-    return replicas.filter(\.isActive).map(\.view).max() ?? View(0)
+    machines.compactMap(stand).filter(\.isActive).map(\.view).max() ?? View(0)
   }
 
   /// Whether no other replica has been in this phase for this digest in this view.

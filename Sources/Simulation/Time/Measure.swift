@@ -18,7 +18,7 @@ public enum Measure: String, Hashable, Sendable, CaseIterable {
     case .executed: world.lastExecuted(of: replica).number
     case .view: stand.flatMap { $0.isActive ? $0.view.number : nil }
     case .changing: stand.flatMap { $0.isActive ? nil : $0.view.number }
-    case .stable: world.hasGuests ? nil : world.replicas[replica.index].low.number
+    case .stable: world.allReplicas.lowWatermark(of: replica)?.number
     }
   }
 }

@@ -10,10 +10,19 @@ public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
 
   /// Those of a protocol, in order.
   public static func all(in protocol: ReplicationProtocol) -> [Milestone] {
-    switch `protocol` {
-    case .pbft: [.prePrepared, .prepared, .committed, .executed]
-    case .vr: [.logged, .committed, .executed]
-    case .paxos: [.accepted, .chosen, .executed]
+    `protocol`.phases.compactMap(Milestone.init(reaching:)) + [.executed]
+  }
+
+  /// The milestone of reaching a phase; nil for the empty phase.
+  private init?(reaching phase: Phase) {
+    switch phase {
+    case .empty: return nil
+    case .prePrepared: self = .prePrepared
+    case .prepared: self = .prepared
+    case .committed: self = .committed
+    case .logged: self = .logged
+    case .accepted: self = .accepted
+    case .chosen: self = .chosen
     }
   }
 
@@ -50,12 +59,6 @@ extension World {
   public func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Bool {
-    guard hasGuests else { return milestone.isReached(n, at: replicas[replica.index]) }
-    if n <= lastExecuted(of: replica) { return true }
-    let place =
-      settings.protocol.isBenign
-      ? Milestone.all(in: settings.protocol).firstIndex(of: milestone) : nil
-    let number = logRow(at: n, of: replica)
-    return place.flatMap { number?.cells[$0] } == .reached
+    allReplicas.hasReached(milestone, n, at: replica, in: `protocol`)
   }
 }

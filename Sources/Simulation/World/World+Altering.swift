@@ -94,8 +94,7 @@ extension World {
     guard case .replica(let sender) = envelope.from else {
       preconditionFailure("\(envelope.message.kind.rawValue) of \(envelope.from) has no fields")
     }
-    return hasGuests
-      ? configuration.signer(of: .replica(sender)) : replicas[sender.index].signer
+    return allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender))
   }
 
   /// The change that the words stand for; nil where no field is changed.

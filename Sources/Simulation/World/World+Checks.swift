@@ -3,7 +3,7 @@ internal import PBFT
 /// What makes a command impossible here: found before anything is changed.
 extension World {
   func check(_ command: Command) throws(Refusal) {
-    if hasGuests { try checkForGuests(command) }
+    try checkForGuests(command)
     switch command {
     case .step, .run: break
     case .runUntil(let condition, _): try resolve(condition)

@@ -1,4 +1,3 @@
-internal import Benign
 internal import PBFT
 
 /// Disks: what replicas write, and starting again with what is left.
@@ -26,14 +25,9 @@ extension World {
   /// In Viewstamped Replication it recovers from the others (VRR 4.3), and until it has it counts as crashed. Everywhere
   /// else it may contradict itself from now on.
   mutating func restartEmpty(_ replica: ReplicaID, _ happenings: inout [Happening]) {
-    let recovers = `protocol` == .vr
-    if !recovers { judge.service.condemn(replica, at: now, forgetting: true) }
+    if !settings.protocol.hasRecovery { judge.service.condemn(replica, at: now, forgetting: true) }
     crashed[replica.index] = false
-    let disk = disks[replica.index].benign ?? BenignDisk()
-    let keepsView = recovers && !rulesOff.contains(.viewSurvives)
-    disks[replica.index] =
-      settings.protocol.isBenign
-      ? StableStorage(disk.lost(keepingView: keepsView)) : StableStorage()
+    disks[replica.index] = disks[replica.index].erased(under: settings)
     if !mustRecover(replica) { judge.service.restarted(replica, at: now) }
     happened(.fault(.restartEmpty(replica)), &happenings)
     restore(replica, &happenings)
@@ -42,7 +36,7 @@ extension World {
 
   /// Whether it has lost its disk and has to ask the others before it takes part again: also after another crash.
   private func mustRecover(_ replica: ReplicaID) -> Bool {
-    `protocol` == .vr && !rulesOff.contains(.recoveringSilent)
+    settings.protocol.hasRecovery && !rulesOff.contains(.recoveringSilent)
       && disks[replica.index].benign?.isEmpty == true
   }
 
@@ -50,11 +44,9 @@ extension World {
   private mutating func restore(_ replica: ReplicaID, _ happenings: inout [Happening]) {
     let disk = disks[replica.index]
     if hasGuests {
-      if let crashed = paxos(replica) {
-        tellForgotten(disk.forgotten(by: crashed), replica, &happenings)
-      }
-      let kind = type(of: guests[replica.index].node)
-      guests[replica.index].node = kind.init(
+      let crashed: any Node = guests[replica.index].node
+      tellForgotten(crashed.commitments(missingFrom: disk), replica, &happenings)
+      guests[replica.index].node = type(of: crashed).init(
         restoring: disk, as: replica, settings: settings(of: replica),
         signer: configuration.signer(of: .replica(replica)), telling: records.tells)
       return

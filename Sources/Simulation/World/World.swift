@@ -241,8 +241,7 @@ public struct World: Sendable {
       guests[index].node.use(configuration.signer(of: .replica(ReplicaID(index))))
     }
     for index in twins.indices {
-      twins[index]?.replica?.use(configuration.signer(of: .replica(ReplicaID(index))))
-      twins[index]?.guest?.node.use(configuration.signer(of: .replica(ReplicaID(index))))
+      twins[index]?.use(configuration.signer(of: .replica(ReplicaID(index))))
     }
     for index in clients.indices {
       clients[index].use(configuration.signer(of: .client(clients[index].id)))

@@ -1,3 +1,4 @@
+internal import Benign
 internal import PBFT
 
 /// Acknowledges the number after its last one without having it, and again after each resend period in which it does
@@ -11,13 +12,7 @@ struct FalseVotes: Adversary {
     guard leader != insider.id else { return [] }
     last = now
     let n = (insider.open.last?.sequence ?? insider.node.executed).next
-    let isViewstamped = insider.settings.protocol == .vr
-    return [
-      (
-        insider.say(isViewstamped ? .prepareOk(n) : .accepted(n), in: insider.view),
-        .replica(leader)
-      )
-    ]
+    return [(insider.say(insider.messages.vote(for: n), in: insider.view), .replica(leader))]
   }
 
   func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }

@@ -1,3 +1,4 @@
+internal import Benign
 internal import PBFT
 
 /// Asks for a view that nobody needs, and asks again after each resend period in which it does anything.
@@ -23,14 +24,11 @@ struct AskForView: Adversary {
   func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }
 
   mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter] {
-    let isViewstamped = insider.settings.protocol == .vr
-    // A ballot has its owner in its name.
-    let wanted = isViewstamped ? view : View(insider.id.index, in: max(view.epoch, view.place))
+    let (call, wanted): (BenignMessage.Content, View) = insider.messages.viewChange(
+      to: view, by: insider.id, executed: insider.node.executed)
     guard wanted > insider.view else { return [] }
     if let last, now < last + insider.settings.resendPeriod { return [] }
     last = now
-    let call: BenignMessage.Content =
-      isViewstamped ? .startViewChange : .ask(from: insider.node.executed.next)
     return insider.others.map { (insider.say(call, in: wanted), .replica($0)) }
   }
 }

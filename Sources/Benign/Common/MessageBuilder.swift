@@ -1,0 +1,50 @@
+package import PBFT
+
+/// Builds the messages that play the same part in VR and Multi-Paxos, for faults that apply to both.
+package protocol MessageBuilder {
+  /// The leader's proposal of a batch at a sequence number.
+  static func proposal(
+    of batch: Batch, at n: SequenceNumber, committed: SequenceNumber
+  ) -> BenignMessage.Content
+
+  /// A follower's acknowledgement of a sequence number.
+  static func vote(for n: SequenceNumber) -> BenignMessage.Content
+
+  /// The message with which a replica asks for a view, and the view that the message names.
+  static func viewChange(
+    to view: View, by replica: ReplicaID, executed: SequenceNumber
+  ) -> (content: BenignMessage.Content, view: View)
+}
+
+extension ViewstampedReplica: MessageBuilder {
+  package static func proposal(
+    of batch: Batch, at n: SequenceNumber, committed: SequenceNumber
+  ) -> BenignMessage.Content {
+    .prepare(batch, n, committed: committed)
+  }
+
+  package static func vote(for n: SequenceNumber) -> BenignMessage.Content { .prepareOk(n) }
+
+  package static func viewChange(
+    to view: View, by replica: ReplicaID, executed: SequenceNumber
+  ) -> (content: BenignMessage.Content, view: View) {
+    (.startViewChange, view)
+  }
+}
+
+extension PaxosReplica: MessageBuilder {
+  package static func proposal(
+    of batch: Batch, at n: SequenceNumber, committed: SequenceNumber
+  ) -> BenignMessage.Content {
+    .accept(batch, n, committed: committed)
+  }
+
+  package static func vote(for n: SequenceNumber) -> BenignMessage.Content { .accepted(n) }
+
+  package static func viewChange(
+    to view: View, by replica: ReplicaID, executed: SequenceNumber
+  ) -> (content: BenignMessage.Content, view: View) {
+    // A replica can start only a ballot that it owns (PMS 2.5).
+    (.ask(from: executed.next), View(replica.index, in: max(view.epoch, view.place)))
+  }
+}

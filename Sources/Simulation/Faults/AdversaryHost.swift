@@ -1,0 +1,92 @@
+internal import PBFT
+
+/// A replica that is, or is about to be, controlled by an adversary.
+///
+/// A PBFT `Replica` conforms directly, and a replica of another protocol through `Insider`.
+protocol AdversaryHost {
+  var view: View { get }
+
+  /// What the adversary sends to a recipient in place of a message.
+  func outgoing(
+    _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
+    at now: Instant
+  ) -> [Outgoing]
+
+  /// What the adversary sends of its own accord after a step.
+  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [Letter]
+
+  /// What the adversary answers to a message, in addition to the replica's own answer.
+  func answers(of adversary: any Adversary, to message: Message) -> [Letter]
+
+  /// Whether it is the replica that proposes in its view.
+  var isPrimary: Bool { get }
+
+  /// The client of the first request that it is waiting to execute, if known.
+  var firstWaitingClient: ClientID? { get }
+
+  /// Why its state makes a fault impossible; nil if it does not.
+  func obstacle(to misconduct: Misconduct) -> Refusal?
+
+  /// Why its state makes an equivocation impossible; nil if it does not.
+  func obstacle(to plan: Equivocation) -> Refusal?
+
+  /// Why a fault cannot start at once; nil if it can.
+  func delay(of kind: MisconductKind) -> String?
+}
+
+extension Replica: AdversaryHost {
+  func outgoing(
+    _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
+    at now: Instant
+  ) -> [Outgoing] {
+    adversary.outgoing(message, to: recipient, from: self, at: now)
+  }
+
+  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [Letter] {
+    adversary.ownMessages(of: self, at: now)
+  }
+
+  func answers(of adversary: any Adversary, to message: Message) -> [Letter] {
+    adversary.answers(to: message, at: self)
+  }
+
+  var firstWaitingClient: ClientID? { waiting.first?.request.client }
+
+  func obstacle(to misconduct: Misconduct) -> Refusal? { misconduct.obstacle(for: self) }
+  func obstacle(to plan: Equivocation) -> Refusal? { plan.obstacle(for: self) }
+  func delay(of kind: MisconductKind) -> String? { kind.delay(for: self) }
+}
+
+/// Adversaries in other protocols answer no messages, and their faults are accepted in any state.
+extension Insider: AdversaryHost {
+  func outgoing(
+    _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
+    at now: Instant
+  ) -> [Outgoing] {
+    adversary.outgoing(message, to: recipient, from: self)
+  }
+
+  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [Letter] {
+    adversary.ownMessages(of: self, at: now)
+  }
+
+  func answers(of adversary: any Adversary, to message: Message) -> [Letter] { [] }
+
+  var isPrimary: Bool { leads }
+  var firstWaitingClient: ClientID? { nil }
+
+  func obstacle(to misconduct: Misconduct) -> Refusal? { nil }
+  func obstacle(to plan: Equivocation) -> Refusal? { nil }
+  func delay(of kind: MisconductKind) -> String? { nil }
+}
+
+extension World {
+  /// A replica as its adversaries see it: its second copy while that copy's effects are being carried out.
+  func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
+    guard hasGuests else { return acting(replica) }
+    let twin: Guest? = actsAsTwin ? twins[replica.index]?.guest : nil
+    return Insider(
+      id: replica, signer: configuration.signer(of: .replica(replica)),
+      node: (twin ?? guests[replica.index]).node)
+  }
+}

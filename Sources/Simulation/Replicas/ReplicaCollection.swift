@@ -1,0 +1,149 @@
+internal import PBFT
+
+/// Read access to the replicas of a simulation, whatever their protocol.
+///
+/// The two arrays of ``World`` conform, not their elements: an array fits in an existential, so no `Replica` is boxed.
+protocol ReplicaCollection {
+  /// A proposal in a replica's log, and how far it has come.
+  typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
+
+  func summary(of replica: ReplicaID) -> ReplicaSummary
+  func lastExecuted(of replica: ReplicaID) -> SequenceNumber
+  func state(of replica: ReplicaID) -> Snapshot
+  func stand(of replica: ReplicaID) -> Stand?
+
+  /// *T* as configured for this replica.
+  func baseTimeout(of replica: ReplicaID) -> Duration
+
+  /// *T* after back-off.
+  func currentTimeout(of replica: ReplicaID) -> Duration
+
+  /// *h*; nil in a protocol without checkpoints.
+  func lowWatermark(of replica: ReplicaID) -> SequenceNumber?
+
+  /// The last stable checkpoint; nil in a protocol without checkpoints.
+  func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber?
+
+  /// The key of the replica's epoch; nil in a protocol in which keys never change.
+  func epochSigner(of replica: ReplicaID) -> Signer?
+
+  /// Whether the replica still serves the members that have replaced it.
+  func servesSuccessors(_ replica: ReplicaID) -> Bool
+
+  /// Whether a sequence number has reached a milestone; the protocol is nil for a custom ``Node``.
+  func hasReached(
+    _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
+    in protocol: ReplicationProtocol?
+  ) -> Bool
+
+  /// The proposals in a replica's log, in order; the last 200 of a log that is never truncated.
+  func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal]
+
+  /// The batch with this digest, if any replica holds it.
+  func batch(with digest: Digest) -> Batch?
+
+  /// A second copy of a replica in its present state.
+  func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin
+}
+
+extension Parties: ReplicaCollection where Member == Replica {
+  func summary(of replica: ReplicaID) -> ReplicaSummary { ReplicaSummary(self[replica.index]) }
+  func lastExecuted(of replica: ReplicaID) -> SequenceNumber { self[replica.index].lastExecuted }
+  func state(of replica: ReplicaID) -> Snapshot { self[replica.index].state }
+
+  func stand(of replica: ReplicaID) -> Stand? {
+    Stand(self[replica.index].view, isActive: self[replica.index].isActive)
+  }
+
+  func baseTimeout(of replica: ReplicaID) -> Duration {
+    self[replica.index].settings.viewChangeTimeout
+  }
+
+  func currentTimeout(of replica: ReplicaID) -> Duration { self[replica.index].timeout }
+  func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { self[replica.index].low }
+
+  func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? {
+    self[replica.index].stable.sequence
+  }
+
+  func epochSigner(of replica: ReplicaID) -> Signer? { self[replica.index].signer }
+  func servesSuccessors(_ replica: ReplicaID) -> Bool { self[replica.index].successors != nil }
+
+  func hasReached(
+    _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
+    in protocol: ReplicationProtocol?
+  ) -> Bool {
+    milestone.isReached(n, at: self[replica.index])
+  }
+
+  func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
+    let own: Replica = self[replica.index]
+    return own.log.slots.compactMap { slot in
+      slot.prePrepare.map { (slot.sequence, $0.digest, slot.phase(in: own.settings)) }
+    }
+  }
+
+  func batch(with digest: Digest) -> Batch? {
+    for replica in self {
+      for slot in replica.log.slots {
+        if let batch = slot.batches.first(where: { $0.digest == digest }) { return batch }
+      }
+    }
+    return nil
+  }
+
+  func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
+    Twin(replica: self[replica.index], groups: groups)
+  }
+}
+
+extension [Guest]: ReplicaCollection {
+  func summary(of replica: ReplicaID) -> ReplicaSummary {
+    ReplicaSummary(self[replica.index].node, as: replica)
+  }
+
+  func lastExecuted(of replica: ReplicaID) -> SequenceNumber { self[replica.index].node.executed }
+  func state(of replica: ReplicaID) -> Snapshot { self[replica.index].node.state }
+  func stand(of replica: ReplicaID) -> Stand? { self[replica.index].node.stand }
+
+  func baseTimeout(of replica: ReplicaID) -> Duration {
+    self[replica.index].node.settings.viewChangeTimeout
+  }
+
+  func currentTimeout(of replica: ReplicaID) -> Duration { self[replica.index].node.currentTimeout }
+  func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { nil }
+  func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? { nil }
+  func epochSigner(of replica: ReplicaID) -> Signer? { nil }
+  func servesSuccessors(_ replica: ReplicaID) -> Bool { false }
+
+  func hasReached(
+    _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
+    in protocol: ReplicationProtocol?
+  ) -> Bool {
+    if n <= lastExecuted(of: replica) { return true }
+    guard let column = `protocol`.flatMap({ Milestone.all(in: $0).firstIndex(of: milestone) })
+    else { return false }
+    return self[replica.index].node.logRow(at: n)?.cells[column] == .reached
+  }
+
+  func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
+    let phases: [Phase] = `protocol`?.phases ?? []
+    return self[replica.index].node.portrait(ofLast: 200).numbers.compactMap { row in
+      let phase: Phase = zip(phases, row.cells).filter { $1 == .reached }.last?.0 ?? .empty
+      return row.digest.map { (row.sequence, $0, phase) }
+    }
+  }
+
+  func batch(with digest: Digest) -> Batch? {
+    for guest in self {
+      let held: (sequence: SequenceNumber, batch: Batch)? =
+        guest.node.loggedBatches(after: .zero).first { $0.batch.digest == digest }
+      if let held { return held.batch }
+    }
+    return nil
+  }
+
+  func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
+    Twin(guest: self[replica.index], groups: groups)
+  }
+}
