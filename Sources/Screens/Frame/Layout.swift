@@ -25,10 +25,6 @@ enum Target: Hashable, Sendable {
   case action(Action)
   /// A step of the present line.
   case moment(Int)
-  /// A line of the fault menu.
-  case fault(Int)
-  /// A line of the window of places.
-  case place(Int)
   /// A line of a window, which it is then chosen in.
   case line(Overlay)
   /// What a number has reached at a replica, and why.

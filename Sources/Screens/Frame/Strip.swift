@@ -14,6 +14,9 @@ struct Strip {
 }
 
 extension Scene {
+  /// The division of the screen at its current size, or at the smallest size if that is not known yet.
+  var currentStrip: Strip { strip(Layout(model.size.isEmpty ? leastSize : model.size).body) }
+
   func strip(_ region: Region) -> Strip {
     var rest: Region = region
     func take(_ rows: Int) -> Region {

@@ -12,11 +12,7 @@ extension Scene {
     let first = min(scroll, most)
     let more = first < most ? "\(text(glyphs.arrowDown)) more  " : ""
     let inside = drawFrame(&buffer, area, title, keys: "\(more)\(keys)Esc: close")
-    for (row, line) in wrapped.dropFirst(first).prefix(inside.rows).enumerated() {
-      buffer.put(
-        line, at: Position(x: inside.x + 1, y: inside.y + row), maxWidth: inside.columns - 2,
-        ellipsis: glyphs.ellipsis)
-    }
+    put(&buffer, Array(wrapped.dropFirst(first)), in: inside.inset(horizontally: 1))
   }
 
   /// Where a window is, its lines broken to its width, and how far they can be scrolled.

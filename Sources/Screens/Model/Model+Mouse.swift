@@ -32,8 +32,6 @@ extension Model {
     case .moment(let step):
       isScrubbing = true
       act(.goTo(step: step, branch: nil))
-    case .fault(let place): overlay = .faults(choice: place)
-    case .place(let place): overlay = .places(choice: place)
     case .line(let window): overlay = window
     case .why(let id, let cell): ask(cell, at: id)
     case .action(.quit) where overlay != nil: overlay = nil

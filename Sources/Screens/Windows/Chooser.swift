@@ -14,13 +14,15 @@ struct Chooser {
   /// About the chosen line; broken where the window ends.
   let detail: [[Span]]
   let keys: String
+
+  /// The index in `lines` of the chosen item.
+  var selectedLine: Int? { lines.firstIndex { $0.choice == chosen } }
 }
 
 /// Where the parts of a chooser are, for drawing and for clicking alike.
 struct ChooserPlaces {
-  let area, list, detail: Region
-  /// The first line of the list that is seen.
-  let first: Int
+  let area, detail: Region
+  let list: ListViewport
 
   /// In as much of a region as the lines want.
   init(_ chooser: Chooser, in region: Region) {
@@ -32,9 +34,9 @@ struct ChooserPlaces {
     let inside = area.inset(by: 1)
     let (below, above) = inside.split(bottom: said)
     detail = below.inset(horizontally: 1)
-    list = above.split(bottom: said > 0 ? 1 : 0).rest.inset(horizontally: 1)
-    let row = chooser.lines.firstIndex { $0.choice == chooser.chosen } ?? 0
-    first = max(min(row - list.rows / 2, chooser.lines.count - list.rows), 0)
+    list = ListViewport(
+      above.split(bottom: said > 0 ? 1 : 0).rest.inset(horizontally: 1), count: chooser.lines.count,
+      centring: chooser.selectedLine ?? 0)
   }
 }
 
@@ -42,29 +44,9 @@ extension Scene {
   func drawChooser(_ buffer: inout CellBuffer, _ region: Region, _ chooser: Chooser) {
     let places = ChooserPlaces(chooser, in: region)
     let inside = drawFrame(&buffer, places.area, chooser.title, keys: chooser.keys)
-    let list = places.list
-    for (row, line) in chooser.lines.dropFirst(places.first).prefix(list.rows).enumerated() {
-      let position = Position(x: list.x, y: list.y + row)
-      buffer.put(line.spans, at: position, maxWidth: list.columns, ellipsis: glyphs.ellipsis)
-      if line.choice == chooser.chosen {
-        markChosen(&buffer, list.row(row))
-      }
-    }
-    drawMore(&buffer, list, from: places.first, of: chooser.lines.count)
-    let detail = places.detail
-    guard detail.rows > 0 else { return }
-    buffer.horizontalLine(
-      at: Position(x: inside.x, y: detail.y - 1), length: inside.columns,
-      glyph: glyphs.light.horizontal, style: Style(.frame))
-    drawLines(&buffer, detail, chooser.detail)
-  }
-
-  /// Arrows at the right of a list that goes on above or below.
-  func drawMore(_ buffer: inout CellBuffer, _ list: Region, from first: Int, of count: Int) {
-    guard !list.isEmpty else { return }
-    if first > 0 { buffer[list.endX, list.y] = Cell(glyphs.arrowUp, .label) }
-    if first + list.rows < count {
-      buffer[list.endX, list.endY - 1] = Cell(glyphs.arrowDown, .label)
+    drawList(&buffer, places.list, selected: chooser.selectedLine) { chooser.lines[$0].spans }
+    if places.detail.rows > 0 {
+      drawDetails(&buffer, chooser.detail, in: places.detail, of: inside)
     }
   }
 

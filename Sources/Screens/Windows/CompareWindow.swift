@@ -40,11 +40,8 @@ extension Scene {
       buffer.put(spans, at: above.row(row).origin, maxWidth: above.columns)
     }
     let body = replicaLines(comparison, half)
-    let first = min(view.scroll, max(body.count - below.rows, 0))
-    for (row, spans) in body.dropFirst(first).prefix(below.rows).enumerated() {
-      buffer.put(spans, at: below.row(row).origin, maxWidth: below.columns)
-    }
-    drawMore(&buffer, below, from: first, of: body.count)
+    let list: ListViewport = ListViewport(below, count: body.count, offset: view.scroll)
+    drawList(&buffer, list, usesEllipsis: false) { body[$0] }
   }
 
   /// The heading, the replicas, and how wide each side is.

@@ -98,8 +98,7 @@ extension Model {
     if hasRoom(in: size) {
       let scene = Scene(self)
       // Beyond the end there is nothing from which one would first have to come back.
-      view.scroll = min(
-        view.scroll, scene.mostScroll(shown, in: scene.strip(Layout(size).body).above))
+      view.scroll = min(view.scroll, scene.mostScroll(shown, in: scene.currentStrip.above))
     }
     overlay = .compare(view)
   }

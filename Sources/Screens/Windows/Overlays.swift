@@ -15,49 +15,43 @@ extension Scene {
       guard let window = scrolledWindow(region) else { return }
       drawWindow(&buffer, region, window.title, window.lines, scroll, keys: window.keys)
     case .palette: drawPalette(&buffer, region)
-    case .alterations(let message, let choice):
-      drawChooser(&buffer, region, alterationChooser(message, choice))
-    case .faults(let choice): drawChooser(&buffer, region, faultChooser(choice))
     case .compare(let view): drawCompare(&buffer, region, view)
-    case .places(let choice): drawChooser(&buffer, region, placesChooser(choice))
-    case .invariants(let choice): drawChooser(&buffer, region, invariantsChooser(choice))
-    case .gauges(let choice): drawChooser(&buffer, region, gaugesChooser(choice))
-    case .setting(let window): drawChooser(&buffer, region, settingChooser(window))
     case .why(let cell): drawWhy(&buffer, region, cell)
-    case .ladderFilter(let choice): drawChooser(&buffer, region, ladderFilterChooser(choice))
+    case .alterations, .faults, .places, .invariants, .gauges, .setting, .ladderFilter:
+      if let chooser { drawChooser(&buffer, region, chooser) }
     }
   }
 
   /// What can be clicked in the window that is open.
   func overlayTarget(at position: Position, _ region: Region) -> Target? {
-    func line(_ chooser: Chooser) -> Int? { choice(at: position, chooser, in: region) }
-    switch model.overlay {
-    case .faults(let choice): return line(faultChooser(choice)).map(Target.fault)
-    case .places(let choice): return line(placesChooser(choice)).map(Target.place)
-    case .invariants(let choice):
-      return line(invariantsChooser(choice)).map { .line(.invariants(choice: $0)) }
-    case .gauges(let choice): return line(gaugesChooser(choice)).map { .line(.gauges(choice: $0)) }
-    case .alterations(let message, let choice):
-      return line(alterationChooser(message, choice)).map {
-        .action(.onPage(MessageAction.chooseAlteration($0)))
-      }
-    case .setting(let window):
-      return line(settingChooser(window)).map { .action(.onPage(StartAction.pointAtValue($0))) }
-    case .ladderFilter(let choice):
-      return line(ladderFilterChooser(choice)).map {
-        .action(.onPage(LadderAction.changeFilter($0)))
-      }
-    case .why(let cell): return whyTarget(at: position, region, cell)
-    case .help, .state, .question, .replayReport, .text, .palette, .compare, nil: return nil
+    if case .why(let cell) = model.overlay { return whyTarget(at: position, region, cell) }
+    guard let chooser, let line = ChooserPlaces(chooser, in: region).list.index(at: position),
+      let choice = chooser.lines[line].choice
+    else { return nil }
+    return switch model.overlay {
+    case .faults: .line(.faults(choice: choice))
+    case .places: .line(.places(choice: choice))
+    case .invariants: .line(.invariants(choice: choice))
+    case .gauges: .line(.gauges(choice: choice))
+    case .alterations: .action(.onPage(MessageAction.chooseAlteration(choice)))
+    case .setting: .action(.onPage(StartAction.pointAtValue(choice)))
+    case .ladderFilter: .action(.onPage(LadderAction.changeFilter(choice)))
+    case .help, .state, .question, .replayReport, .text, .palette, .compare, .why, nil: nil
     }
   }
 
-  /// The line of a list that is at a place.
-  private func choice(at position: Position, _ chooser: Chooser, in region: Region) -> Int? {
-    let places = ChooserPlaces(chooser, in: region)
-    let line = places.first + position.y - places.list.y
-    guard places.list.contains(position), chooser.lines.indices.contains(line) else { return nil }
-    return chooser.lines[line].choice
+  /// The contents of the open window, if it is a list to choose from.
+  private var chooser: Chooser? {
+    switch model.overlay {
+    case .alterations(let message, let choice): alterationChooser(message, choice)
+    case .faults(let choice): faultChooser(choice)
+    case .places(let choice): placesChooser(choice)
+    case .invariants(let choice): invariantsChooser(choice)
+    case .gauges(let choice): gaugesChooser(choice)
+    case .setting(let window): settingChooser(window)
+    case .ladderFilter(let choice): ladderFilterChooser(choice)
+    default: nil
+    }
   }
 
   /// The title, the lines and the keys of the window that scrolls, if one is open.
@@ -80,7 +74,7 @@ extension Scene {
 
   /// How far the open window can be scrolled on a screen of the size last told.
   var mostScroll: Int {
-    let region = strip(Layout(model.size.isEmpty ? leastSize : model.size).body).above
+    let region: Region = currentStrip.above
     return scrolledWindow(region).map { windowPlaces(region, $0.lines).most } ?? 0
   }
 }

@@ -23,19 +23,16 @@ struct WhyPlaces {
     max(min((grid.columns - label) / count, 16), 3)
   }
 
-  /// The place of the first number when the window shows `rows` rows.
-  static func first(of numbers: [Int], _ rows: Int, chosen: SequenceNumber) -> Int {
-    let place = numbers.firstIndex(of: chosen.number) ?? 0
-    return max(min(place - rows / 2, numbers.count - rows), 0)
+  /// The rows of the grid below its heading, one for each sequence number.
+  var numberList: ListViewport {
+    ListViewport(
+      grid.inset(top: 1), count: numbers.count, centring: numbers.firstIndex(of: chosen.number) ?? 0
+    )
   }
 
   /// The cell at a place; the milestone of the chosen one where the number itself is meant.
   func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
-    let first = Self.first(of: numbers, max(grid.rows - 1, 0), chosen: chosen)
-    let row = first + position.y - grid.y - 1
-    guard grid.contains(position), position.y > grid.y, numbers.indices.contains(row) else {
-      return nil
-    }
+    guard let row = numberList.index(at: position) else { return nil }
     let column = (position.x - grid.x - Self.label) / Self.cellWidth(grid, milestones.count)
     let isCell = position.x >= grid.x + Self.label && column < milestones.count
     return WhyCell(

@@ -14,17 +14,14 @@ extension Scene {
     let keys = "arrows: select  Enter: run\(places.isCut ? "  PgDn: more" : "")  Esc: close"
     _ = drawFrame(&buffer, places.area, "Why: progress at \(model.replica)", keys: keys)
     drawLines(&buffer, places.event, places.told)
-    drawWhyGrid(&buffer, places.grid, replica, places.numbers, cell)
+    drawWhyGrid(&buffer, places, replica, cell)
     let (rest, reasons) = (places.rest, places.reasons)
     buffer.horizontalLine(
       at: Position(x: rest.x - 1, y: rest.y), length: rest.columns + 2,
       glyph: glyphs.light.horizontal, style: Style(.frame))
-    let list = rest.split(top: 1).rest
-    let first = min(cell.scroll, max(reasons.count - list.rows, 0))
-    for (row, line) in reasons.dropFirst(first).prefix(list.rows).enumerated() {
-      buffer.put(line, at: Position(x: list.x, y: list.y + row), maxWidth: list.columns)
-    }
-    drawMore(&buffer, list, from: first, of: reasons.count)
+    let list: ListViewport = ListViewport(
+      rest.inset(top: 1), count: reasons.count, offset: cell.scroll)
+    drawList(&buffer, list, usesEllipsis: false) { reasons[$0] }
   }
 
   /// What the window holds and where, for drawing and for clicking alike.
@@ -53,10 +50,9 @@ extension Scene {
 
   /// A table of numbers and milestones with the chosen cell in reverse.
   private func drawWhyGrid(
-    _ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID, _ numbers: [Int],
-    _ cell: WhyCell
+    _ buffer: inout CellBuffer, _ places: WhyPlaces, _ replica: ReplicaID, _ cell: WhyCell
   ) {
-    let milestones = Milestone.all(in: settings.protocol)
+    let (region, milestones): (Region, [Milestone]) = (places.grid, places.milestones)
     let width = WhyPlaces.cellWidth(region, milestones.count)
     func x(_ column: Int) -> Int { region.x + WhyPlaces.label + column * width }
     buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
@@ -65,9 +61,8 @@ extension Scene {
         milestone.word, at: Position(x: x(column) + min(column, 1), y: region.y), style: .label,
         maxWidth: width)
     }
-    let rows = max(region.rows - 1, 0)
-    let first = WhyPlaces.first(of: numbers, rows, chosen: cell.sequence)
-    for (row, number) in numbers.dropFirst(first).prefix(rows).enumerated() {
+    let list: ListViewport = places.numberList
+    for (row, number) in places.numbers[list.visibleIndices].enumerated() {
       let n = SequenceNumber(number)
       let y = region.y + 1 + row
       let digest = world.digest(at: n, of: replica).map(sign) ?? text(glyphs.empty)
@@ -92,7 +87,7 @@ extension Scene {
           ], at: Position(x: x(column), y: y), maxWidth: width)
       }
     }
-    drawMore(&buffer, region.split(top: 1).rest, from: first, of: numbers.count)
+    drawMore(&buffer, list.region, from: list.first, of: list.count)
   }
 
   /// `✓ 2/3`: whether a number has reached the milestone, and how many of the needed votes it has.

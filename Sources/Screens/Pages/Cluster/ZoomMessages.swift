@@ -11,8 +11,8 @@ extension Scene {
   func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
     let title = [Span(" in flight \(inFlight.count) ", Style(.focus))]
     let inside = drawZoomFrame(&buffer, region, title)
-    let places = messageRows(region)
-    let shown = Array(inFlight.dropFirst(places.first).prefix(places.list.rows))
+    let list: ListViewport = messageRows(region)
+    let shown = Array(inFlight[list.visibleIndices])
     guard !shown.isEmpty else {
       buffer.put(
         model.keys.translated("no message is in flight; press n to send a new request"),
@@ -20,30 +20,25 @@ extension Scene {
         style: .quiet, maxWidth: inside.columns, ellipsis: glyphs.ellipsis)
       return
     }
-    let table = Table(messageColumns(shown), width: places.list.columns)
-    buffer.put(table.heading, at: inside.origin.moved(right: 1), maxWidth: places.list.columns)
+    let table = Table(messageColumns(shown), width: list.region.columns)
+    buffer.put(table.heading, at: inside.origin.moved(right: 1), maxWidth: list.region.columns)
     for (row, envelope) in shown.enumerated() {
-      let line = places.list.row(row)
-      buffer.put(
-        table.row(row), at: line.origin, maxWidth: line.columns, ellipsis: glyphs.ellipsis)
+      let line = list.region.row(row)
+      put(&buffer, [table.row(row)], in: line)
       if envelope.id == model.selected?.id { markChosen(&buffer, line) }
     }
   }
 
   /// The rows of the list, and how many messages have been scrolled over.
-  func messageRows(_ region: Region) -> (list: Region, first: Int) {
+  func messageRows(_ region: Region) -> ListViewport {
     let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
     let chosen = inFlight.firstIndex { $0.id == model.selected?.id } ?? 0
-    let most = max(inFlight.count - list.rows, 0)
-    return (list, min(max(chosen - list.rows / 2, 0), most))
+    return ListViewport(list, count: inFlight.count, centring: chosen)
   }
 
   /// The message whose row is at a place.
   func messageRow(at position: Position, _ region: Region) -> Target? {
-    let places = messageRows(region)
-    let row = places.first + position.y - places.list.y
-    guard places.list.contains(position), inFlight.indices.contains(row) else { return nil }
-    return .message(inFlight[row].id)
+    messageRows(region).index(at: position).map { .message(inFlight[$0].id) }
   }
 
   private func messageColumns(_ shown: [Envelope]) -> [Table.Column] {

@@ -23,26 +23,12 @@ extension Scene {
     let inside = drawZoomFrame(
       &buffer, region, [" ", title(replica, width: region.columns - 6), " "])
     let places = zoomPlaces(inside, replica)
-    let (left, grid) = (places.left, places.grid)
-    for (row, line) in places.status.enumerated() {
-      buffer.put(
-        line, at: Position(x: left.x, y: left.y + row), maxWidth: left.columns,
-        ellipsis: glyphs.ellipsis)
-    }
+    let grid: Region = places.grid
+    put(&buffer, places.status, in: places.left)
     let table = Table(sequenceColumns(replica, places.numbers), width: grid.columns)
     buffer.put(table.heading, at: grid.origin, maxWidth: grid.columns)
-    for row in places.numbers.indices {
-      buffer.put(
-        table.row(row), at: Position(x: grid.x, y: grid.y + 1 + row), maxWidth: grid.columns,
-        ellipsis: glyphs.ellipsis)
-    }
-    if let state = places.state {
-      for (row, line) in stateLines.enumerated() where row + 1 < state.rows {
-        buffer.put(
-          line, at: Position(x: state.x, y: state.y + 1 + row), maxWidth: state.columns,
-          ellipsis: glyphs.ellipsis)
-      }
-    }
+    put(&buffer, places.numbers.indices.map(table.row), in: grid.inset(top: 1))
+    if let state = places.state { put(&buffer, stateLines, in: state.inset(top: 1)) }
     drawLog(&buffer, places.log, of: .replica(replica))
   }
 

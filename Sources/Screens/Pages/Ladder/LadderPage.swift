@@ -47,7 +47,7 @@ extension Scene {
   func ladderSheet(_ rows: Int) -> LadderSheet {
     let view = model.ladder
     let rungs = view.shown
-    let first = max(min(view.index - rows / 2, rungs.count - rows), 0)
+    let first = ListViewport.first(centring: view.index, of: rungs.count, in: rows)
     let seen = Array(rungs.dropFirst(first).prefix(rows))
     let pieces = view.book.pieces(from: seen.first?.place.step ?? 1, upTo: world.step)
     let selected =
@@ -63,9 +63,7 @@ extension Scene {
     let keys = "   /: edit filter, Esc: show all"
     let told = fitting(
       region.columns, ["\(what): \(count)\(keys)", "\(what): \(count)   /: edit filter", what])
-    buffer.put(
-      told, at: region.origin, style: Style(.notice), maxWidth: region.columns,
-      ellipsis: glyphs.ellipsis)
+    put(&buffer, [[Span(told, Style(.notice))]], in: region)
   }
 
   /// What the marks mean: first of those that are on the screen, then of others while there is room.

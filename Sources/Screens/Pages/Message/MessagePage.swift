@@ -14,23 +14,14 @@ extension Scene {
       drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), notSent)
       return
     }
-    let title = messageTitle(sending, chosen, places.title.columns)
-    buffer.put(
-      title, at: places.title.origin, maxWidth: places.title.columns, ellipsis: glyphs.ellipsis)
-    let columns = copyColumns(sending, places.list.columns)
+    put(&buffer, [messageTitle(sending, chosen, places.title.columns)], in: places.title)
+    let width: Int = places.list.region.columns
+    let columns = copyColumns(sending, width)
     buffer.put(
       columns.heading, at: places.heading.origin, style: .label, maxWidth: places.heading.columns)
-    for row in 0..<places.list.rows where sending.copies.indices.contains(places.first + row) {
-      let copy = sending.copies[places.first + row]
-      let line = places.list.row(row)
-      buffer.put(
-        copySpans(copy, sending, columns, line.columns), at: line.origin, maxWidth: line.columns,
-        ellipsis: glyphs.ellipsis)
-      if copy.id == chosen.id {
-        markChosen(&buffer, line)
-      }
+    drawList(&buffer, places.list, selected: sending.copies.firstIndex { $0.id == chosen.id }) {
+      copySpans(sending.copies[$0], sending, columns, width)
     }
-    drawMore(&buffer, places.list, from: places.first, of: sending.copies.count)
     drawTold(&buffer, places, chosen)
   }
 
@@ -48,13 +39,9 @@ extension Scene {
       name, at: places.line.origin.moved(right: 2), style: isReading ? Style(.focus) : .label)
     let told = copyDetails(copy, places)
     for (region, lines) in told {
-      let most = max(lines.count - region.rows, 0)
-      let first = min(model.inspected.scroll, most)
-      for (row, line) in lines.dropFirst(first).prefix(region.rows).enumerated() {
-        buffer.put(
-          line.spans, at: Position(x: region.x, y: region.y + row), maxWidth: region.columns)
-      }
-      drawMore(&buffer, region, from: first, of: lines.count)
+      let list: ListViewport = ListViewport(
+        region, count: lines.count, offset: model.inspected.scroll)
+      drawList(&buffer, list, usesEllipsis: false) { lines[$0].spans }
     }
     let most = mostScroll(told)
     if most > 0 {
@@ -150,15 +137,14 @@ extension Scene {
     guard let sending = model.inspected.sending, let chosen = model.inspected.copy else {
       return nil
     }
-    let row = places.first + position.y - places.list.y
-    if places.list.contains(position), sending.copies.indices.contains(row) {
+    if let row = places.list.index(at: position) {
       return .action(.onPage(MessageAction.choose(sending.copies[row].id)))
     }
     if places.line.contains(position) { return .action(.onPage(MessageAction.pane)) }
-    for (region, lines) in copyDetails(chosen, places) where region.contains(position) {
-      let first = min(model.inspected.scroll, max(lines.count - region.rows, 0))
-      let line = first + position.y - region.y
-      if lines.indices.contains(line), lines[line].alters {
+    for (region, lines) in copyDetails(chosen, places) {
+      let list: ListViewport = ListViewport(
+        region, count: lines.count, offset: model.inspected.scroll)
+      if let line = list.index(at: position), lines[line].alters {
         return .action(.onPage(MessageAction.alter))
       }
     }
@@ -168,11 +154,10 @@ extension Scene {
 
 /// Where the parts of the page are, for drawing and for clicking alike.
 struct MessagePlaces {
-  let title, heading, list, line: Region
+  let title, heading, line: Region
+  let list: ListViewport
   /// The details of the chosen copy; the second region where there is room for two columns.
   let told: [Region]
-  /// The first copy that is seen.
-  let first: Int
 }
 
 extension Scene {
@@ -188,8 +173,8 @@ extension Scene {
     let isWide = region.columns >= 130
     return MessagePlaces(
       title: title.inset(horizontally: 1), heading: heading.inset(horizontally: 2),
-      list: list.inset(horizontally: 2), line: line.inset(horizontally: 1),
-      told: isWide ? inner.columns(2, gap: 4) : [inner],
-      first: max(min(here - list.rows / 2, copies.count - list.rows), 0))
+      line: line.inset(horizontally: 1),
+      list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: here),
+      told: isWide ? inner.columns(2, gap: 4) : [inner])
   }
 }

@@ -42,8 +42,7 @@ extension Scene {
   /// How far the details of the chosen copy can be scrolled on the present size of the screen.
   var mostMessageScroll: Int {
     guard let copy = model.inspected.copy else { return 0 }
-    let size = model.size.isEmpty ? leastSize : model.size
-    return mostScroll(copyDetails(copy, messagePagePlaces(strip(Layout(size).body).above)))
+    return mostScroll(copyDetails(copy, messagePagePlaces(currentStrip.above)))
   }
 
   // MARK: The verdict

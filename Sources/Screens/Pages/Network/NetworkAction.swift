@@ -24,9 +24,7 @@ enum NetworkAction: PageAction {
     case .chooseLink(let pair): model.link = pair
     case .moveLink(let distance):
       let scene: Scene = Scene(model)
-      let size: Size = model.size.isEmpty ? leastSize : model.size
-      let pairs: [NodePair] = scene.networkLayout(scene.strip(Layout(size).body).rest).links.map(
-        \.pair)
+      let pairs: [NodePair] = scene.networkLayout(scene.currentStrip.rest).links.map(\.pair)
       let next: Int =
         (model.link.flatMap(pairs.firstIndex) ?? (distance > 0 ? -1 : pairs.count)) + distance
       model.link = pairs.indices.contains(next) ? pairs[next] : nil

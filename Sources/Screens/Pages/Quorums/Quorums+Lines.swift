@@ -44,7 +44,7 @@ struct QuorumsContent {
       let rows = parts[opened].rows
       let place = selected.flatMap { rows.firstIndex(of: $0) } ?? 0
       let seen = max(min(room, rows.count), 0)
-      let first = max(min(place - seen / 2, rows.count - seen), 0)
+      let first = ListViewport.first(centring: place, of: rows.count, in: seen)
       shown[opened] = Array(rows.dropFirst(first).prefix(seen))
       room -= seen
     }

@@ -8,11 +8,7 @@ extension Scene {
   func drawQuorumsPage(_ buffer: inout CellBuffer, _ region: Region) {
     let content = quorumsContent
     let places = quorumsPlaces(region, content)
-    for (row, line) in places.title.enumerated() {
-      buffer.put(
-        line, at: Position(x: region.x + 1, y: region.y + row), maxWidth: region.columns - 2,
-        ellipsis: glyphs.ellipsis)
-    }
+    put(&buffer, places.title, in: region.inset(horizontally: 1))
     drawHeading(&buffer, places, content.table)
     for (row, line) in places.lines.enumerated() {
       drawLine(&buffer, places, line, y: places.list.y + row, content)
@@ -59,7 +55,7 @@ extension Scene {
     let cell = min(max((width - label) / count, count < 14 ? 5 : 6), 26)
     let fitting = min(max((width - label) / cell, 1), count)
     // The column of the focused replica is always among those seen.
-    let first = min(max(model.replica.index - fitting / 2, 0), count - fitting)
+    let first = ListViewport.first(centring: model.replica.index, of: count, in: fitting)
     func widened(_ region: Region) -> Region {
       Region(x: region.x - 1, y: region.y, columns: region.columns + 2, rows: region.rows)
     }

@@ -9,51 +9,32 @@ internal import Simulation
 extension Scene {
   func drawRulesPage(_ buffer: inout CellBuffer, _ region: Region) {
     let places = rulesPlaces(region)
-    let columns = RuleColumns(width: places.list.columns)
+    let columns = RuleColumns(width: places.list.region.columns)
     buffer.put(
       columns.heading, at: places.heading.origin, style: Style(.label, .bold),
       maxWidth: places.heading.columns)
-    let first = firstRule(places.list.rows)
-    for row in 0..<places.list.rows {
-      guard first + row < model.rules.count else { break }
-      let line = places.list.row(row)
-      let isChosen = first + row == model.rule
-      buffer.put(
-        ruleSpans(model.rules[first + row], columns), at: line.origin, maxWidth: line.columns,
-        ellipsis: glyphs.ellipsis)
-      if isChosen { markChosen(&buffer, line) }
-    }
-    drawMore(&buffer, places.list, from: first, of: model.rules.count)
-    buffer.horizontalLine(
-      at: Position(x: places.all.x, y: places.detail.y - 1), length: places.all.columns,
-      glyph: glyphs.light.horizontal, style: Style(.frame))
-    drawLines(&buffer, places.detail, ruleDetail(model.selectedRule))
+    let rules: [Rule] = model.rules
+    drawList(&buffer, places.list, selected: model.rule) { ruleSpans(rules[$0], columns) }
+    drawDetails(&buffer, ruleDetail(model.selectedRule), in: places.detail, of: region)
   }
 
   /// The rule whose row is there.
   func rulesTarget(at position: Position, _ region: Region) -> Target? {
-    let list = rulesPlaces(region).list
-    let rule = firstRule(list.rows) + position.y - list.y
-    guard list.contains(position), rule < model.rules.count else { return nil }
-    return .action(.onPage(RulesAction.choose(rule)))
+    rulesPlaces(region).list.index(at: position).map { .action(.onPage(RulesAction.choose($0))) }
   }
 
   /// Where the parts of the page are.
   private func rulesPlaces(
     _ region: Region
-  ) -> (all: Region, heading: Region, list: Region, detail: Region) {
+  ) -> (heading: Region, list: ListViewport, detail: Region) {
     let said = min(6, max(region.rows * 2 / 5, 0))
     let (below, above) = region.split(bottom: said)
     let (heading, list) = above.split(bottom: 1).rest.split(top: 1)
     return (
-      region, heading.inset(horizontally: 2), list.inset(horizontally: 2),
+      heading.inset(horizontally: 2),
+      ListViewport(list.inset(horizontally: 2), count: model.rules.count, centring: model.rule),
       below.inset(horizontally: 2)
     )
-  }
-
-  /// The first rule that a list of `rows` rows shows.
-  private func firstRule(_ rows: Int) -> Int {
-    max(min(model.rule - rows / 2, model.rules.count - rows), 0)
   }
 
   private func ruleSpans(_ rule: Rule, _ columns: RuleColumns) -> [Span] {

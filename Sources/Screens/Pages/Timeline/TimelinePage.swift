@@ -7,11 +7,10 @@ internal import Simulation
 
 /// Where the parts of the page of the tree are.
 struct TimelinePlaces {
-  let heading, list, detail: Region
+  let heading, detail: Region
+  let list: ListViewport
   /// The columns of a row.
   let names, bars, facts: Region
-  /// The first row that is seen.
-  let first: Int
   let bar: TimelineBar
 }
 
@@ -29,8 +28,9 @@ extension Scene {
     let bars = middle.inset(right: 1)
     let row = tree.row(of: model.branchChoice)
     return TimelinePlaces(
-      heading: heading, list: list, detail: rest.split(top: 1).rest, names: left, bars: bars,
-      facts: right, first: max(min(row - list.rows / 2, tree.rows.count - list.rows), 0),
+      heading: heading, detail: rest.split(top: 1).rest,
+      list: ListViewport(list, count: tree.rows.count, centring: row), names: left, bars: bars,
+      facts: right,
       bar: TimelineBar(last: tree.end, columns: bars.columns))
   }
 
@@ -41,8 +41,7 @@ extension Scene {
     drawTreeHeading(&buffer, places)
     let verticals = drawVerticals(&buffer, places, tree)
     let present = history.line(of: history.branch)
-    for row in 0..<places.list.rows where places.first + row < tree.rows.count {
-      let line = tree.rows[places.first + row]
+    for (row, line) in tree.rows[places.list.visibleIndices].enumerated() {
       drawName(&buffer, places.names.row(row), line)
       let stretch = present.first { $0.branch == line.branch }
       let branch = history.branches[line.branch]
@@ -57,19 +56,15 @@ extension Scene {
         here: here.branch == line.branch ? here.step : nil)
       buffer.put(facts(line.branch), at: places.facts.row(row).origin, maxWidth: 22)
     }
-    drawMore(&buffer, places.list, from: places.first, of: tree.rows.count)
-    buffer.horizontalLine(
-      at: Position(x: region.x, y: places.detail.y - 1), length: region.columns,
-      glyph: glyphs.light.horizontal, style: Style(.frame))
-    drawLines(&buffer, places.detail, branchDetail(model.branchChoice))
+    drawMore(&buffer, places.list.region, from: places.list.first, of: tree.rows.count)
+    drawDetails(&buffer, branchDetail(model.branchChoice), in: places.detail, of: region)
   }
 
   /// The branch whose row is at a place, and its moment if its bar is.
   func branchTarget(at position: Position, _ region: Region) -> Target? {
     let tree = BranchTree(model.history.branches)
     let places = treePlaces(region, tree)
-    let row = places.first + position.y - places.list.y
-    guard places.list.contains(position), tree.rows.indices.contains(row) else { return nil }
+    guard let row = places.list.index(at: position) else { return nil }
     let index = tree.rows[row].branch
     let branch = model.history.branches[index]
     let cell = position.x - places.bars.x
@@ -100,15 +95,15 @@ extension Scene {
   private func drawVerticals(
     _ buffer: inout CellBuffer, _ places: TimelinePlaces, _ tree: BranchTree
   ) -> Set<Int> {
+    let (list, first): (Region, Int) = (places.list.region, places.list.first)
     var passed: Set<Int> = []
     for (place, row) in tree.rows.enumerated() {
-      guard let parent = row.parent, place > places.first else { continue }
+      guard let parent = row.parent, place > first else { continue }
       let cell = places.bar.cell(of: model.history.branches[row.branch].fork)
-      let top = max(parent + 1 - places.first, 0)
-      for y in top..<max(min(place - places.first, places.list.rows), top) {
-        buffer[places.bars.x + cell, places.list.y + y] = Cell(
-          glyphs.light.vertical, Style(.frame))
-        let other = tree.rows[places.first + y].branch
+      let top = max(parent + 1 - first, 0)
+      for y in top..<max(min(place - first, list.rows), top) {
+        buffer[places.bars.x + cell, list.y + y] = Cell(glyphs.light.vertical, Style(.frame))
+        let other = tree.rows[first + y].branch
         if places.bar.cell(of: model.history.branches[other].fork) == cell { passed.insert(y) }
       }
     }

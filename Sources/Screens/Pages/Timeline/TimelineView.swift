@@ -77,10 +77,9 @@ extension Model {
     guard page == .timeline, hasRoom(in: size) else { return }
     let tree = BranchTree(history.branches)
     let scene = Scene(self)
-    let places = scene.treePlaces(scene.strip(Layout(size).body).above, tree)
+    let list: ListViewport = scene.treePlaces(scene.currentStrip.above, tree).list
     summaries += Array(repeating: nil, count: max(history.branches.count - summaries.count, 0))
-    for row in tree.rows.dropFirst(places.first).prefix(places.list.rows)
-    where known(row.branch) == nil {
+    for row in tree.rows[list.visibleIndices] where known(row.branch) == nil {
       let branch = history.branches[row.branch]
       summaries[row.branch] = KnownSummary(
         id: branch.id, end: branch.end, summary: history.summary(of: row.branch))

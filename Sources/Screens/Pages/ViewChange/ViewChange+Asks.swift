@@ -120,7 +120,7 @@ extension ViewChangeTelling {
           line.links.append((start..<start + span.columns, ViewChangeAction.choose(.copy(copy))))
         }
         line.spans.append(Span(span.text, span.style))
-        line.spans.append(Span(String(repeating: " ", count: max(cellWidth - span.columns, 0))))
+        line.spans.append(Span("".left(cellWidth - span.columns)))
       }
       lines.append(line.trimmed)
     }

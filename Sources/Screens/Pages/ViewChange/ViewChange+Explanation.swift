@@ -17,7 +17,7 @@ extension ViewChangeTelling {
     let short: [String] = [speaker.summary, key]
     func lines(_ texts: [String], gap: Bool) -> [ViewChangeLine] {
       texts.flatMap { text in
-        (gap ? [.blank] : []) + [Span(text)].wrapped(width: width).map { ViewChangeLine($0) }
+        (gap ? [.blank] : []) + ViewChangeLine.wrapping([Span(text)], width: width)
       } + [.blank]
     }
     let long = speaker.explanation + [key]

@@ -123,9 +123,8 @@ extension ViewChangeTelling {
     var lines: [ViewChangeLine] = []
     for member in derivation.members {
       let text = scene.speaker.short(.viewChange(member))
-      for line in [Span("  V  \(member.replica)  \(text)")].wrapped(width: width) {
-        lines.append(ViewChangeLine([line].flatMap { $0 }, item, isFirst: false))
-      }
+      lines += ViewChangeLine.wrapping(
+        [Span("  V  \(member.replica)  \(text)")], width: width, under: item)
     }
     lines += derivation.newView.map { journeys($0) } ?? []
     return lines

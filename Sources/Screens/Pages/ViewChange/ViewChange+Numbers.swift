@@ -125,10 +125,8 @@ extension ViewChangeTelling {
       )
     }
     if let told = speaker.executed(row) { texts.append(told) }
-    return texts.flatMap { text in
-      [Span(text)].wrapped(width: max(width - 5, 10)).map {
-        ViewChangeLine([Span("     ")] + $0, item, isFirst: false)
-      }
+    return texts.flatMap {
+      ViewChangeLine.wrapping([Span($0)], width: width, indent: 5, under: item)
     }
   }
 }

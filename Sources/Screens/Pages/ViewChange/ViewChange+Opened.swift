@@ -99,11 +99,7 @@ extension ViewChangeTelling {
         Span("the message claims to be from \(sent.sender) but is signed by \(signer)", .fault)
       ])
     }
-    return lines.flatMap { line in
-      line.wrapped(width: max(width - 7, 10)).map {
-        ViewChangeLine([Span("       ")] + $0, item, isFirst: false)
-      }
-    }
+    return lines.flatMap { ViewChangeLine.wrapping($0, width: width, indent: 7, under: item) }
   }
 
   /// To each replica the copy that tells most, to be looked at on the page Message.

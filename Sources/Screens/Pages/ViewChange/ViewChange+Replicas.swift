@@ -38,7 +38,7 @@ extension ViewChangeTelling {
       let wrapped = [Span(texts, Style.plain.changed(if: isNew(id)))].wrapped(width: width - indent)
       return wrapped.enumerated().map { row, spans in
         ViewChangeLine(
-          [row == 0 ? head(id) : Span(String(repeating: " ", count: indent))] + spans, .replica(id),
+          [row == 0 ? head(id) : Span("".left(indent))] + spans, .replica(id),
           isFirst: row == 0)
       } + secondCopy(id, width, indent) + opened(id, width)
     }

@@ -58,7 +58,7 @@ struct ViewChangeTelling {
     var line = ViewChangeLine([Span(change, Style(.viewChange, .bold)), Span(told)])
     if !choice.isEmpty {
       let start = width - choice.spans.columns
-      line.spans += [Span(String(repeating: " ", count: max(start - line.spans.columns, 0)))]
+      line.spans += [Span("".left(start - line.spans.columns))]
       let shift = line.spans.columns
       line.spans += choice.spans
       line.links = choice.links.map {

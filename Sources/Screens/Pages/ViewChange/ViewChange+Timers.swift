@@ -8,10 +8,8 @@ internal import Scenarios
 extension ViewChangeTelling {
   func opened(_ id: ReplicaID, _ width: Int) -> [ViewChangeLine] {
     guard scene.model.viewChange.opened.contains(.replica(id)) else { return [] }
-    return speaker.timerDetails(id).flatMap { text in
-      [Span(text)].wrapped(width: max(width - 7, 10)).map {
-        ViewChangeLine([Span("       ")] + $0, .replica(id), isFirst: false)
-      }
+    return speaker.timerDetails(id).flatMap {
+      ViewChangeLine.wrapping([Span($0)], width: width, indent: 7, under: .replica(id))
     }
   }
 }

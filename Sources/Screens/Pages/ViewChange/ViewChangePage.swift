@@ -17,6 +17,15 @@ struct ViewChangeLine {
   }
 
   static let blank = ViewChangeLine([])
+
+  /// Wraps text into indented lines that continue the lines of an item, if there is one.
+  static func wrapping(
+    _ spans: [Span], width: Int, indent: Int = 0, under item: ViewChangeItem? = nil
+  ) -> [ViewChangeLine] {
+    spans.wrapped(width: max(width - indent, 10)).map {
+      ViewChangeLine([Span("".left(indent))] + $0, item, isFirst: false)
+    }
+  }
 }
 
 /// A part of the page in several lengths, the longest first.
@@ -37,10 +46,9 @@ struct ViewChangeSection {
 
 /// Where the parts of the page are, for drawing and for clicking alike.
 struct ViewChangePlaces {
-  let heading, list: Region
+  let heading: Region
+  let list: ListViewport
   let headingLines, lines: [ViewChangeLine]
-  /// The first line of the list that is seen.
-  let first: Int
 }
 
 /// How one view comes about.
@@ -82,44 +90,35 @@ extension Scene {
     let sections = telling.sections(inside.columns - 1).fitted(to: list.rows)
     let lines = sections.flatMap(\.lines)
     // The chosen row is seen to its end, and as much of what is above it as there is room for.
-    var first = 0
+    var centre: Int = 0
     if let item = model.viewChange.item,
       let start = lines.firstIndex(where: { $0.item == item }),
       let end = lines.lastIndex(where: { $0.item == item })
     {
-      let centre = (start + min(end, start + list.rows - 1)) / 2
-      first = max(min(centre - list.rows / 2, lines.count - list.rows), 0)
+      centre = (start + min(end, start + list.rows - 1)) / 2
     }
     return ViewChangePlaces(
-      heading: heading, list: list, headingLines: headingLines, lines: lines, first: first)
+      heading: heading, list: ListViewport(list, count: lines.count, centring: centre),
+      headingLines: headingLines, lines: lines)
   }
 
   func drawViewChangePage(_ buffer: inout CellBuffer, _ region: Region) {
     let places = viewChangePlaces(region)
-    for (row, line) in places.headingLines.prefix(places.heading.rows).enumerated() {
-      draw(&buffer, line, places.heading.row(row))
+    put(&buffer, places.headingLines.map(\.spans), in: places.heading)
+    let list: ListViewport = places.list
+    put(&buffer, places.lines[list.visibleIndices].map(\.spans), in: list.region)
+    for index in list.visibleIndices where places.lines[index].isFirst {
+      guard let item = places.lines[index].item, item == model.viewChange.item else { continue }
+      markChosen(&buffer, list.row(of: index).inset(right: 1))
     }
-    let list = places.list
-    for (row, line) in places.lines.dropFirst(places.first).prefix(list.rows).enumerated() {
-      draw(&buffer, line, list.row(row))
-      if let item = line.item, item == model.viewChange.item {
-        if line.isFirst { markChosen(&buffer, list.row(row).inset(right: 1)) }
-      }
-    }
-    drawMore(
-      &buffer, list.inset(right: 1), from: places.first, of: places.lines.count)
-  }
-
-  private func draw(_ buffer: inout CellBuffer, _ line: ViewChangeLine, _ region: Region) {
-    buffer.put(
-      line.spans, at: region.origin, maxWidth: region.columns, ellipsis: glyphs.ellipsis)
+    drawMore(&buffer, list.region.inset(right: 1), from: list.first, of: list.count)
   }
 
   /// Where the page tells what has become of a copy; nil where that is not seen.
   func viewChangePlace(ofCopy id: Int, _ region: Region) -> Region? {
     let places = viewChangePlaces(region)
-    let list = places.list
-    for (row, line) in places.lines.dropFirst(places.first).prefix(list.rows).enumerated() {
+    let list: Region = places.list.region
+    for (row, line) in places.lines[places.list.visibleIndices].enumerated() {
       for link in line.links {
         if case .choose(.copy(id)) = link.action {
           return Region(
@@ -134,17 +133,13 @@ extension Scene {
   /// What can be clicked there.
   func viewChangeTarget(at position: Position, _ region: Region) -> Target? {
     let places = viewChangePlaces(region)
-    let line: ViewChangeLine
-    let x: Int
-    if places.heading.contains(position) {
-      let row = position.y - places.heading.y
-      guard places.headingLines.indices.contains(row) else { return nil }
-      (line, x) = (places.headingLines[row], position.x - places.heading.x)
-    } else {
-      let row = places.first + position.y - places.list.y
-      guard places.list.contains(position), places.lines.indices.contains(row) else { return nil }
-      (line, x) = (places.lines[row], position.x - places.list.x)
-    }
+    let heading: ListViewport = ListViewport(
+      places.heading, count: places.headingLines.count, offset: 0)
+    let line: ViewChangeLine? =
+      heading.index(at: position).map { places.headingLines[$0] }
+      ?? places.list.index(at: position).map { places.lines[$0] }
+    guard let line else { return nil }
+    let x: Int = position.x - places.heading.x
     if let link = line.links.first(where: { $0.columns.contains(x) }) {
       return .action(.onPage(link.action))
     }

@@ -1,0 +1,74 @@
+internal import Cells
+
+/// The visible part of a list with one item per row, for both drawing and hit testing.
+struct ListViewport {
+  let region: Region
+  /// The number of items in the whole list.
+  let count: Int
+  /// The index of the item in the top row.
+  let first: Int
+
+  /// Scrolls down by `offset` rows, but not past the end of the list.
+  init(_ region: Region, count: Int, offset: Int) {
+    (self.region, self.count) = (region, count)
+    first = max(min(offset, count - region.rows), 0)
+  }
+
+  /// Scrolls an item as near to the middle as the ends of the list allow.
+  init(_ region: Region, count: Int, centring index: Int) {
+    self.init(region, count: count, offset: Self.first(centring: index, of: count, in: region.rows))
+  }
+
+  /// The first of `length` consecutive items that have `index` as near to their middle as possible.
+  static func first(centring index: Int, of count: Int, in length: Int) -> Int {
+    max(min(index - length / 2, count - length), 0)
+  }
+
+  var visibleIndices: Range<Int> { first..<min(first + region.rows, count) }
+
+  /// The row that shows a visible item.
+  func row(of index: Int) -> Region { region.row(index - first) }
+
+  /// The item at a position on the screen, if any.
+  func index(at position: Position) -> Int? {
+    let index: Int = first + position.y - region.y
+    return region.contains(position) && index < count ? index : nil
+  }
+}
+
+extension Scene {
+  /// Draws the visible items of a list, the mark of the selected one, and the scroll arrows.
+  func drawList(
+    _ buffer: inout CellBuffer, _ list: ListViewport, selected: Int? = nil,
+    usesEllipsis: Bool = true,
+    line: (Int) -> [Span]
+  ) {
+    for index in list.visibleIndices {
+      let row: Region = list.row(of: index)
+      buffer.put(
+        line(index), at: row.origin, maxWidth: row.columns,
+        ellipsis: usesEllipsis ? glyphs.ellipsis : nil)
+      if index == selected { markChosen(&buffer, row) }
+    }
+    drawMore(&buffer, list.region, from: list.first, of: list.count)
+  }
+
+  /// Arrows at the right of a list that goes on above or below.
+  func drawMore(_ buffer: inout CellBuffer, _ list: Region, from first: Int, of count: Int) {
+    guard !list.isEmpty else { return }
+    if first > 0 { buffer[list.endX, list.y] = Cell(glyphs.arrowUp, .label) }
+    if first + list.rows < count {
+      buffer[list.endX, list.endY - 1] = Cell(glyphs.arrowDown, .label)
+    }
+  }
+
+  /// Draws the details of the selected item, below a line as wide as `parent`.
+  func drawDetails(
+    _ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region, of parent: Region
+  ) {
+    buffer.horizontalLine(
+      at: Position(x: parent.x, y: region.y - 1), length: parent.columns,
+      glyph: glyphs.light.horizontal, style: Style(.frame))
+    drawLines(&buffer, region, lines)
+  }
+}
