@@ -93,32 +93,6 @@ extension CellBuffer {
     }
   }
 
-  /// Copies another buffer's cells to here, its top left corner at `position`.
-  ///
-  /// - Parameters:
-  ///   - other: The picture to copy.
-  ///   - part: The part of it that is wanted; without one, all of it. A list taller than its pane is
-  ///     scrolled by moving this.
-  ///   - position: Where the part's top left corner goes.
-  package mutating func blit(_ other: CellBuffer, part: Region? = nil, at position: Position) {
-    let source = part ?? other.region
-    let (right, down) = (source.x - position.x, source.y - position.y)
-    let there = source.intersection(other.region)
-    let target = Region(
-      x: there.x - right, y: there.y - down, columns: there.columns, rows: there.rows
-    ).intersection(region)
-    guard !target.isEmpty else { return }
-    for y in target.y..<target.endY {
-      cut(target.x..<target.endX, y)
-      let row = y * size.columns
-      for x in target.x..<target.endX { cells[row + x] = other[x + right, y + down] }
-      // What the edges of the part have cut through.
-      let (first, last) = (row + target.x, row + target.endX - 1)
-      if cells[first].isRightHalf { cells[first] = Cell(" ", cells[first].style) }
-      if cells[last].isLeftHalf { cells[last] = Cell(" ", cells[last].style) }
-    }
-  }
-
   /// Makes `?` of all that is not ASCII, one for each column: names and values may hold any character.
   package mutating func keepASCII() {
     for index in cells.indices where !cells[index].isASCII {

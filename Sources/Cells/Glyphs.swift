@@ -69,8 +69,6 @@ package struct Glyphs: Hashable, Sendable {
   package var crashed: Unicode.Scalar
   /// Under an adversary's control.
   package var faulty: Unicode.Scalar
-  /// A request's origin.
-  package var client: Unicode.Scalar
 
   // MARK: Messages
 
@@ -87,8 +85,6 @@ package struct Glyphs: Hashable, Sendable {
   package var arrowDown: Unicode.Scalar
   /// Held on a link until somebody releases it.
   package var held: Unicode.Scalar
-  /// Never arrives.
-  package var lost: Unicode.Scalar
   /// The path of a message where the link is cut or slow.
   package var dashed: Unicode.Scalar
   /// The lane of a replica or client with a faulty link.
@@ -109,8 +105,6 @@ package struct Glyphs: Hashable, Sendable {
   package var differs: Unicode.Scalar
   /// Stands for text that was cut off.
   package var ellipsis: Unicode.Scalar
-  /// Separates items on one line.
-  package var separator: Unicode.Scalar
   /// The place where typed text goes.
   package var cursor: Unicode.Scalar
   /// The left edge of what a lesson says.
@@ -121,10 +115,6 @@ package struct Glyphs: Hashable, Sendable {
   package var shade: Unicode.Scalar
   /// One of several that are counted off.
   package var tick: Unicode.Scalar
-  /// At most; two columns in ASCII.
-  package var lessOrEqual: String
-  /// At least; two columns in ASCII.
-  package var greaterOrEqual: String
 }
 
 extension Glyphs {
@@ -132,42 +122,21 @@ extension Glyphs {
   package static let unicode = Glyphs(
     isASCII: false, light: .light, heavy: .heavy,
     received: "●", kept: "○", empty: "·", refused: "✗", done: "✓",
-    primary: "★", crashed: "✗", faulty: "◆", client: "□",
+    primary: "★", crashed: "✗", faulty: "◆",
     arrowRight: "►", arrowLeft: "◄", arrowUp: "▲", arrowDown: "▼",
-    held: "■", lost: "⊘", dashed: "╌", dashedDown: "┆",
+    held: "■", dashed: "╌", dashedDown: "┆",
     running: "►", paused: "■", here: "●", mark: "•",
     differs: "≠",
-    ellipsis: "…", separator: "·", cursor: "█", margin: "▌", full: "█", shade: "░", tick: "▐",
-    lessOrEqual: "≤", greaterOrEqual: "≥")
+    ellipsis: "…", cursor: "█", margin: "▌", full: "█", shade: "░", tick: "▐")
 
   /// For all others; every glyph is below 128.
   package static let ascii = Glyphs(
     isASCII: true, light: .ascii, heavy: .asciiHeavy,
     received: "*", kept: "o", empty: ".", refused: "x", done: "+",
-    primary: "*", crashed: "x", faulty: "!", client: "c",
+    primary: "*", crashed: "x", faulty: "!",
     arrowRight: ">", arrowLeft: "<", arrowUp: "^", arrowDown: "v",
-    held: "%", lost: "/", dashed: "~", dashedDown: ":",
+    held: "%", dashed: "~", dashedDown: ":",
     running: ">", paused: "#", here: "@", mark: ",",
     differs: "!",
-    ellipsis: "~", separator: ".", cursor: "_", margin: "|", full: "#", shade: ".", tick: "#",
-    lessOrEqual: "<=", greaterOrEqual: ">=")
-
-  /// Every glyph of the set that is one character, lines included.
-  package var all: [Unicode.Scalar] {
-    [light, heavy].flatMap(\.all) + [
-      received, kept, empty, refused, done, primary, crashed, faulty, client,
-      arrowRight, arrowLeft, arrowUp, arrowDown, held, lost, dashed, dashedDown,
-      running, paused, here, mark, differs,
-      ellipsis, separator, cursor, margin, full, shade, tick,
-    ]
-  }
-}
-
-extension LineGlyphs {
-  var all: [Unicode.Scalar] {
-    [
-      horizontal, vertical, topLeft, topRight, bottomLeft, bottomRight,
-      teeRight, teeLeft, teeDown, teeUp, cross,
-    ]
-  }
+    ellipsis: "~", cursor: "_", margin: "|", full: "#", shade: ".", tick: "#")
 }

@@ -132,8 +132,3 @@ extension String {
     self.columns <= columns ? self : prefix(columns: columns - ellipsis.columns) + ellipsis
   }
 }
-
-extension Substring {
-  /// The columns the text takes in a ``CellBuffer``.
-  package var columns: Int { String(self).columns }
-}

@@ -40,14 +40,6 @@ package struct LadderGlyphs: Hashable, Sendable {
     counts: "+", kept: "o", late: "\"", refused: "x", lost: "/", withheld: "_", held: "%",
     comingRight: ">", comingLeft: "<", travelling: ":", unknown: "?", copied: "&", copiedPath: "=",
     overtakenRight: "^", overtakenLeft: "^")
-
-  /// Every glyph of the set.
-  package var all: [Unicode.Scalar] {
-    [
-      counts, kept, late, refused, lost, withheld, held, comingRight, comingLeft, travelling,
-      unknown, copied, copiedPath, overtakenRight, overtakenLeft,
-    ]
-  }
 }
 
 extension Glyphs {

@@ -61,9 +61,6 @@ package struct Theme: Hashable, Sendable {
     self.monochrome = monochrome.map { Ink(emphasis: $0) }
   }
 
-  /// The terminal's own colours throughout.
-  package static let none = Theme(name: "none")
-
   /// What a style looks like.
   ///
   /// Emphasis adds to the role's own, but reversing what is reversed already sets it upright: what is

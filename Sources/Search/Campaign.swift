@@ -24,18 +24,6 @@ package struct Campaign: Sendable {
     isMixed = mixed
   }
 
-  /// Walks from each of these seeds in turn, until the caller stops it.
-  ///
-  /// It is asked before each walk and now and then during it, with what has come so far.
-  package mutating func run(
-    seeds: some Sequence<UInt64>, until isOver: (Campaign) -> Bool = { _ in false }
-  ) {
-    for seed in seeds {
-      if isOver(self) { return }
-      take(Self.outcome(of: seed, like: self) { isOver(self) })
-    }
-  }
-
   /// One walk, as such a campaign makes them.
   static func outcome(
     of seed: UInt64, like campaign: Campaign, until isOver: () -> Bool
@@ -51,11 +39,5 @@ package struct Campaign: Sendable {
   mutating func take(_ outcome: Outcome) {
     tally.add(outcome.tally)
     if !outcome.isFine, outcome.seed <= failure?.seed ?? .max { failure = outcome }
-  }
-
-  /// Adds what another campaign has found, as when both walked side by side.
-  package mutating func add(_ other: Campaign) {
-    tally.add(other.tally)
-    if let outcome = other.failure, outcome.seed <= failure?.seed ?? .max { failure = outcome }
   }
 }

@@ -38,17 +38,6 @@ import Testing
     #expect(buffer[0, 0] == .blank)
   }
 
-  @Test func `a part of a tall picture is scrolled into a pane`() {
-    var list = CellBuffer(size: Size(columns: 5, rows: 10))
-    for y in 0..<10 { list.put("row \(y)", at: Position(x: 0, y: y)) }
-    var buffer = CellBuffer(size: Size(columns: 7, rows: 4), filledWith: Cell("."))
-
-    buffer.blit(
-      list, part: Region(x: 0, y: 6, columns: 5, rows: 2), at: Position(x: 1, y: 1))
-
-    #expect(buffer.text == ".......\n.row 6.\n.row 7.\n.......")
-  }
-
   @Test func `restyling a row leaves its text`() {
     var buffer = CellBuffer(size: Size(columns: 4, rows: 2))
     buffer.put("abcd", at: .zero, style: Style(Role(2)))
@@ -56,7 +45,8 @@ import Testing
     buffer.restyle(Region(x: 0, y: 0, columns: 2, rows: 1)) { $0.reverse }
 
     #expect(buffer.text == "abcd\n")
-    #expect(buffer.styleMap == "aabb\n\na = role 2 reverse\nb = role 2")
+    let style = Style(Role(2))
+    #expect(buffer.row(0).map(\.style) == [style.reverse, style.reverse, style, style])
   }
 
   @Test(arguments: [0, 1, 3, 200], [0, 1, 2, 60])
@@ -72,7 +62,6 @@ import Testing
         buffer.box(region.inset(by: x), title: ["t"], lines: Glyphs.ascii.light)
         buffer.horizontalLine(at: place, length: y, glyph: "-")
         buffer.verticalLine(at: place, length: x, glyph: "|")
-        buffer.blit(buffer, part: region, at: place)
         buffer[x, y] = .blank
       }
     }

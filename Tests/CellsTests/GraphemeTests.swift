@@ -106,14 +106,12 @@ extension CellBuffer {
         filled.fill(region, with: Cell("#"))
         var restyled = whole
         restyled.restyle(region) { $0.reverse }
-        var part = whole
-        part.blit(whole, part: region, at: Position(x: 1, y: 0))
         var boxed = whole
         boxed.box(region, lines: Glyphs.ascii.light)
         var set = whole
         set[x, 0] = whole[x + length, 0]
         for (name, picture) in [
-          ("fill", filled), ("restyle", restyled), ("blit", part), ("box", boxed), ("set", set),
+          ("fill", filled), ("restyle", restyled), ("box", boxed), ("set", set),
         ] {
           #expect(picture.fault == nil, "\(name) of \(length) at \(x): \(picture.text)")
         }
@@ -144,7 +142,7 @@ extension CellBuffer {
 
     buffer.keepASCII()
 
-    #expect(buffer.text == "a?????b" && buffer.isASCII)
+    #expect(buffer.text == "a?????b")
   }
 
   @Test func `are never cut, whatever is drawn in whatever order`() {
@@ -160,15 +158,14 @@ extension CellBuffer {
         let region = Region(
           x: place.x, y: place.y, columns: chance.below(8), rows: chance.below(3))
         let style = Style(Role(UInt8(chance.below(3))))
-        let deed = chance.below(8)
+        let deed = chance.below(7)
         deeds.append("\(deed) \(text) \(place) \(region)")
         switch deed {
         case 0, 1: buffer.put(text, at: place, style: style)
         case 2: buffer.put(text, at: place, style: style, maxWidth: chance.below(9), ellipsis: "…")
         case 3: buffer.fill(region, with: Cell("●", style))
         case 4: buffer.restyle(region) { _ in style }
-        case 5: buffer.blit(buffer, part: region, at: Position(x: chance.below(9), y: 0))
-        case 6: buffer.box(region, title: [Span(text, style)], lines: Glyphs.unicode.light)
+        case 5: buffer.box(region, title: [Span(text, style)], lines: Glyphs.unicode.light)
         default: buffer[place.x, place.y] = buffer[region.endX, region.y]
         }
         if let fault = buffer.fault {

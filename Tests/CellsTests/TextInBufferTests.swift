@@ -42,11 +42,9 @@ import Testing
 
     #expect(buffer.text == "n1 ●●○")
     #expect(
-      buffer.styleMap == """
-           aab
-        a = role 3
-        b = role 3 bold
-        """)
+      buffer.row(0).prefix(7).map(\.style) == [
+        .plain, .plain, .plain, vote, vote, vote.bold, .plain,
+      ])
   }
 
   @Test func `runs can be pushed to the right`() {

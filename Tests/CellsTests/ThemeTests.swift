@@ -17,7 +17,7 @@ import Testing
 
   @Test func `a role without an entry looks plain`() {
     #expect(theme.ink(for: Style(Role(200)), depth: .indexed256).foreground == .index(255))
-    #expect(Theme.none.ink(for: Style(Role(200)), depth: .sixteen) == .standard)
+    #expect(Theme(name: "none").ink(for: Style(Role(200)), depth: .sixteen) == .standard)
   }
 
   @Test func `what is selected stands out even from what is reversed`() {
@@ -40,13 +40,14 @@ import Testing
     #expect(RGB(paletteIndex: 234).packed == 0x1C_1C1C)
   }
 
-  @Test func `the ASCII set is ASCII, and both sets are complete and one column wide`() {
-    #expect(Glyphs.ascii.all.allSatisfy { $0.isASCII && $0 != " " })
-    #expect(Glyphs.unicode.all.allSatisfy { $0.isOneColumnWide })
-    #expect(Glyphs.unicode.all.allSatisfy { !$0.properties.isEmoji })
-    let properties = Mirror(reflecting: Glyphs.unicode).children
-    let single = properties.filter { $0.value is Unicode.Scalar }.count
-    #expect(Glyphs.unicode.all.count == single + 2 * 11)
+  @Test func `the ASCII set is ASCII, and both sets are one column wide`() {
+    func all(_ glyphs: Glyphs) -> [Unicode.Scalar] {
+      ([glyphs, glyphs.light, glyphs.heavy] as [Any]).flatMap { Mirror(reflecting: $0).children }
+        .compactMap { $0.value as? Unicode.Scalar }
+    }
+    #expect(all(.ascii).count > 2 * 11)
+    #expect(all(.ascii).allSatisfy { $0.isASCII && $0 != " " })
+    #expect(all(.unicode).allSatisfy { $0.isOneColumnWide && !$0.properties.isEmoji })
   }
 
   @Test(arguments: [Glyphs.unicode, .ascii])
@@ -55,7 +56,7 @@ import Testing
     #expect(Set(votes).count == votes.count)
     let replicas = [glyphs.primary, glyphs.crashed, glyphs.faulty]
     #expect(Set(replicas).count == replicas.count)
-    let envelopes = [glyphs.ladder.kept, glyphs.held, glyphs.lost, glyphs.arrowRight]
+    let envelopes = [glyphs.ladder.kept, glyphs.held, glyphs.ladder.lost, glyphs.arrowRight]
     #expect(Set(envelopes).count == envelopes.count)
     #expect(glyphs.running != glyphs.paused && glyphs.here != glyphs.mark)
   }
@@ -63,8 +64,8 @@ import Testing
   @Test func `ASCII boxes make ASCII pictures`() {
     var buffer = CellBuffer(size: Size(columns: 6, rows: 3))
     buffer.box(buffer.region, lines: Glyphs.ascii.heavy)
-    #expect(buffer.isASCII)
+    #expect(buffer.text.allSatisfy { $0.isASCII })
     buffer[1, 1] = Cell(Glyphs.unicode.received)
-    #expect(!buffer.isASCII)
+    #expect(!buffer.text.allSatisfy { $0.isASCII })
   }
 }

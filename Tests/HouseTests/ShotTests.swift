@@ -137,8 +137,12 @@ import Testing
 
   @Test func `every glyph that is not of every font is drawn`() {
     let written: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
-    let others = Array("⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
-    for glyph in Glyphs.unicode.all + others where !written.contains(glyph) {
+    let others = Array("□⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
+    let sets: [Any] = [Glyphs.unicode, Glyphs.unicode.light, Glyphs.unicode.heavy]
+    let all = sets.flatMap { Mirror(reflecting: $0).children }.compactMap {
+      $0.value as? Unicode.Scalar
+    }
+    for glyph in all + others where !written.contains(glyph) {
       #expect(!svg(buffer([String(Character(glyph))])).contains("<text"), "\(glyph)")
     }
   }
@@ -160,7 +164,7 @@ import Testing
   @Test func `nothing gives an empty picture, and no control character gets into the text`() {
     #expect(svg(CellBuffer(size: .zero)).hasSuffix("</svg>\n"))
     let text = SVG.picture(
-      buffer(["x"]), theme: .none, title: "\u{1b}[31m\u{0}", description: "\u{9b}")
+      buffer(["x"]), theme: Theme(name: "none"), title: "\u{1b}[31m\u{0}", description: "\u{9b}")
     #expect(text.unicodeScalars.allSatisfy { $0.value >= 32 || $0 == "\n" })
     #expect(!text.unicodeScalars.contains("\u{9b}"))
   }

@@ -13,10 +13,7 @@ import Testing
     var campaign = Campaign()
     campaign.run(seeds: 1...6)
     var one = Campaign()
-    one.run(seeds: [1, 3, 5])
-    var other = Campaign()
-    other.run(seeds: [2, 4, 6])
-    one.add(other)
+    one.run(seeds: [1, 3, 5, 2, 4, 6])
     #expect(one.tally == campaign.tally)
     #expect(campaign.tally.worlds == 6 && campaign.failure == nil)
     #expect(campaign.tally.deliveries > 1_000 && campaign.tally.refusals.count > 5)
@@ -39,7 +36,7 @@ import Testing
 
   @Test func `ends when it is told to`() {
     var campaign = Campaign()
-    campaign.run(seeds: 1...) { $0.tally.worlds == 2 }
+    campaign.search(from: 1, jobs: 1) { $0.tally.worlds == 2 }
     #expect(campaign.tally.worlds == 2)
   }
 

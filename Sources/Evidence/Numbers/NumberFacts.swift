@@ -4,8 +4,6 @@ package import Simulation
 /// What a replica knows of one sequence number, and how far it has come with it.
 package struct NumberFacts: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// Whether anything has been noted for the number since h passed the one whose place it has.
-  package let isKnown: Bool
   /// The PRE-PREPARE that it has accepted in its view.
   package let prePrepare: PrePrepare?
   /// The requests of that, where it knows them.
@@ -39,7 +37,6 @@ package struct NumberFacts: Hashable, Sendable {
 
   init(_ n: SequenceNumber, _ slot: Slot?, _ settings: Settings) {
     sequence = n
-    isKnown = slot != nil
     (prePrepare, batch, certificate) = (slot?.prePrepare, slot?.batch, slot?.certificate)
     phase = slot?.phase(in: settings) ?? .empty
     prepares = QuorumTally(

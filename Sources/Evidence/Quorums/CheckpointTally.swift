@@ -4,9 +4,7 @@ package import Simulation
 /// What the CHECKPOINTs say that a replica holds for one number (§4.3).
 package struct CheckpointTally: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// The digest that is counted: that of its own state, or else the one that most have sent.
-  package let digest: Digest?
-  /// How many say that, of how many that make the checkpoint stable.
+  /// The votes for the replica's own digest, or else for the commonest, and how many make the checkpoint stable.
   package let tally: QuorumTally
   /// How many say something else.
   package let others: Int
@@ -24,7 +22,7 @@ extension World {
     let digest = mine ?? held.first { count($0.digest) == most }?.digest
     let have = digest.map(count) ?? 0
     return CheckpointTally(
-      sequence: n, digest: digest,
+      sequence: n,
       tally: QuorumTally(have: have, need: settings(at: n).needs.stable),
       others: held.count - have, isReached: mine != nil)
   }

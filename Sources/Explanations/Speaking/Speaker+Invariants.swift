@@ -114,11 +114,6 @@ extension Speaker {
     cluster.blocking == cluster.weak ? "f + 1 = \(cluster.weak)" : "\(cluster.blocking)"
   }
 
-  /// What is wrong where this invariant does not hold.
-  package func sentence(_ invariant: Invariant) -> String {
-    "\(invariant.name) is violated: \(fault(violating: invariant))"
-  }
-
   /// A clause that describes a violation of the invariant.
   private func fault(violating invariant: Invariant) -> String {
     switch invariant {

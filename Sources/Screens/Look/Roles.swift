@@ -38,16 +38,6 @@ extension Role {
   package static let digestC = Role(21)
   package static let digestD = Role(22)
 
-  /// Every meaning with its name, in order.
-  package static let named: [(name: String, role: Role)] = [
-    ("plain", .plain), ("quiet", .quiet), ("header", .header), ("alarm", .alarm),
-    ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),
-    ("commit", .commit), ("view-change", .viewChange), ("fault", .fault), ("client", .client),
-    ("upkeep", .upkeep), ("done", .done), ("leader", .leader), ("label", .label), ("key", .key),
-    ("lesson", .lesson), ("notice", .notice),
-    ("digest-a", .digestA), ("digest-b", .digestB), ("digest-c", .digestC), ("digest-d", .digestD),
-  ]
-
   /// The colour of a kind of message.
   init(_ kind: Message.Kind) {
     switch kind {

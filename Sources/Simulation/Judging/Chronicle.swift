@@ -98,13 +98,6 @@ struct Chronicle<Record: ChronicleRecord>: Sendable {
     }
   }
 
-  /// Changes every record there is.
-  mutating func changeAll(_ change: (inout Record) -> Void) {
-    for n in numbers(above: 0) {
-      if let place = place(of: n) { change(&self[place]) }
-    }
-  }
-
   private mutating func grow(to count: Int) {
     let old = ring
     ring = Array(repeating: Record(), count: max(64, 2 * count))

@@ -48,20 +48,6 @@ struct Judge: Equatable, Sendable {
 
   func isFaulty(_ replica: ReplicaID) -> Bool { service.isFaulty(replica) }
 
-  /// A replica is correct again; what it has said so far stays struck out.
-  mutating func absolve(_ replica: ReplicaID, at now: Instant) {
-    let others = ~(UInt16(1) << UInt16(replica.index))
-    chronicle.changeAll { record in
-      for index in record.agreements.indices {
-        record.agreements[index].reached.prePrepared &= others
-        record.agreements[index].reached.prepared &= others
-        record.agreements[index].reached.committed &= others
-      }
-    }
-    if !promises.isEmpty { promises[replica.index] = nil }
-    service.absolve(replica, at: now)
-  }
-
   mutating func forget(upTo n: Int) {
     chronicle.forget(upTo: n)
     service.forget(upTo: n)

@@ -78,11 +78,6 @@ struct Ledger: Sendable {
     return found
   }
 
-  /// Strikes out what all others than these replicas have executed.
-  mutating func keepOnly(_ replicas: UInt16) {
-    for place in entries.indices { entries[place].replicas &= replicas }
-  }
-
   /// Forgets what was executed up to n, and what was asked for before that, once it is worth the trouble.
   mutating func forget(upTo n: Int) {
     guard

@@ -51,17 +51,6 @@ struct ServiceJudge: Equatable, Sendable {
     faultiness.begin(replica, at: now)
   }
 
-  /// A replica is correct again; what it has said so far stays struck out.
-  mutating func absolve(_ replica: ReplicaID, at now: Instant) {
-    let others = ~(UInt16(1) << UInt16(replica.index))
-    chronicle.changeAll { record in
-      for index in record.executions.indices { record.executions[index].replicas &= others }
-      for index in record.checkpoints.indices { record.checkpoints[index].replicas &= others }
-    }
-    for index in ledgers.indices { ledgers[index].keepOnly(others) }
-    faultiness.end(replica, at: now)
-  }
-
   /// A client that misbehaves may sign what it has never sent as a request, and accept what it likes.
   mutating func condemn(_ client: ClientID) { faultyClients |= 1 << UInt64(client.index) }
 

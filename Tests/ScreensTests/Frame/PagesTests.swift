@@ -23,7 +23,7 @@ import Testing
       // The two differ in their characters alone.
       #expect(picture.size == ascii.size)
       let sheet = [
-        picture.text, "=== what each cell means", picture.styleMap(naming: roleName),
+        picture.text, "=== what each cell means", picture.styleMap,
         "=== without colour: b bold, r reverse, u underline", picture.emphasisMap,
         "=== in plain ASCII", ascii.text,
       ]
@@ -59,10 +59,6 @@ import Testing
       }
       #expect(deeds.map(\.action) == [.page(page)], "\(page.letter)")
     }
-  }
-
-  private func roleName(_ role: Role) -> String {
-    Role.named.first { $0.role == role }?.name ?? "role \(role.rawValue)"
   }
 }
 

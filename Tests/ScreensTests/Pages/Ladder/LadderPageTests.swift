@@ -256,10 +256,13 @@ import Testing
       }
       let marks = scene.ladderMarks
       #expect(Set(marks.map(\.right)).count == marks.count)
-      #expect(
-        glyphs.ladder.all.allSatisfy { $0.isOneColumnWide && !$0.properties.isEmoji || $0.isASCII })
+      for case let glyph as Unicode.Scalar in Mirror(reflecting: glyphs.ladder).children.map(
+        \.value)
+      {
+        #expect(
+          glyph.isASCII || !glyphs.isASCII && glyph.isOneColumnWide && !glyph.properties.isEmoji)
+      }
     }
-    #expect(Glyphs.ascii.ladder.all.allSatisfy { $0.isASCII })
   }
 
   @Test func `lanes never overlap, whatever the size and however many replicas`() throws {

@@ -1,0 +1,42 @@
+import Cells
+import Screens
+
+extension CellBuffer {
+  var isASCII: Bool { text.unicodeScalars.allSatisfy(\.isASCII) }
+
+  /// A letter for the style of each cell, in order of appearance, and then a legend of the letters.
+  ///
+  /// Plain cells are blank.
+  var styleMap: String {
+    let alphabet = Array("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ".unicodeScalars)
+    let emphases: [(Emphasis, String)] = [
+      (.bold, "bold"), (.reverse, "reverse"), (.underline, "underline"),
+    ]
+    var letters: [Style: Unicode.Scalar] = [.plain: " "]
+    var legend: [String] = []
+    for style in cells.map(\.style) where letters[style] == nil {
+      let letter = legend.count < alphabet.count ? alphabet[legend.count] : "#"
+      letters[style] = letter
+      let role = Role.named.first { $0.role == style.role }?.name ?? "role \(style.role.rawValue)"
+      let words = [role] + emphases.filter { style.emphasis.contains($0.0) }.map(\.1)
+      legend.append("\(letter) = \(words.joined(separator: " "))")
+    }
+    var map = CellBuffer(size: size)
+    for y in 0..<size.rows {
+      for x in 0..<size.columns { map[x, y] = Cell(letters[self[x, y].style] ?? " ") }
+    }
+    return ([map.text] + legend).joined(separator: "\n")
+  }
+}
+
+extension Role {
+  /// Every meaning with its name, in order.
+  static let named: [(name: String, role: Role)] = [
+    ("plain", .plain), ("quiet", .quiet), ("header", .header), ("alarm", .alarm),
+    ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),
+    ("commit", .commit), ("view-change", .viewChange), ("fault", .fault), ("client", .client),
+    ("upkeep", .upkeep), ("done", .done), ("leader", .leader), ("label", .label), ("key", .key),
+    ("lesson", .lesson), ("notice", .notice),
+    ("digest-a", .digestA), ("digest-b", .digestB), ("digest-c", .digestC), ("digest-d", .digestD),
+  ]
+}
