@@ -69,7 +69,7 @@ import Testing
       let json = JSON.array([.string(text)]).text
       return try JSONDecoder().decode([String].self, from: Data(json.utf8))[0].utf8
         .elementsEqual(text.utf8)
-        && JSONValue(parsing: Array(json.utf8)) == .array([.string(text)])
+        && JSON(parsing: Array(json.utf8)) == .array([.string(text)])
         && !json.unicodeScalars.contains { Self.controls[$0] != nil }
     }
   }

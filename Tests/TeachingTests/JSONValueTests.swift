@@ -4,8 +4,8 @@ import SeedSupport
 import Testing
 
 @Suite struct `Reading and comparing JSON` {
-  private func read(_ text: String) throws(JSONError) -> JSONValue {
-    try JSONValue(parsing: Array(text.utf8))
+  private func read(_ text: String) throws(JSONError) -> JSON {
+    try JSON(parsing: Array(text.utf8))
   }
 
   @Test(arguments: [
@@ -59,15 +59,15 @@ import Testing
 
   @Test func `the number of values is limited`() throws {
     let bytes = Array(#"[1,{"a":2}]"#.utf8)
-    #expect(try JSONValue(parsing: bytes, valueLimit: 4) == JSONValue(parsing: bytes))
-    #expect { try JSONValue(parsing: bytes, valueLimit: 3) } throws: {
+    #expect(try JSON(parsing: bytes, valueLimit: 4) == JSON(parsing: bytes))
+    #expect { try JSON(parsing: bytes, valueLimit: 3) } throws: {
       "\($0)" == "the number of values exceeds the limit of 3 at byte 9"
     }
   }
 
   @Test func `the number of keys in an object is limited`() {
     let text = "{" + (0...1_000).map { "\"\($0)\":0" }.joined(separator: ",") + "}"
-    #expect { try JSONValue(parsing: Array(text.utf8)) } throws: {
+    #expect { try JSON(parsing: Array(text.utf8)) } throws: {
       "\($0)".hasPrefix("the number of keys in an object exceeds the limit of 1000")
     }
   }
@@ -82,7 +82,7 @@ import Testing
         let byte = dice.chance(80) ? dice.one(of: line) : UInt8(dice.below(256))
         bytes.replaceSubrange(index..<index + dice.below(2), with: dice.chance(70) ? [byte] : [])
       }
-      guard let value = try? JSONValue(parsing: bytes) else { continue }
+      guard let value = try? JSON(parsing: bytes) else { continue }
       accepted += 1
       if try read(value.text) != value { fail("\(value.text) changes when it is read", seed) }
     }

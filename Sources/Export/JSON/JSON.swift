@@ -1,41 +1,71 @@
-/// A JSON value whose objects keep the order of their fields, so that equal values have equal bytes.
-package indirect enum JSON: Sendable {
+/// A JSON value whose objects keep the order of their fields.
+///
+/// Two values are equal if they differ only in white space, string escapes, the order of keys or
+/// the notation of numbers. Strings are compared by Unicode scalars, without normalisation.
+package enum JSON: Sendable, Equatable {
   case null
   case bool(Bool)
-  case number(Int)
+  case decimal(JSONNumber)
   case string(String)
   case array([JSON])
+  /// The names and values of the fields, in order.
   case object([(String, JSON)])
 
-  /// The value in one line.
-  package var text: String {
-    var text = ""
-    write(to: &text)
-    return text
+  package static func number(_ value: Int) -> JSON { .decimal(JSONNumber(value)) }
+
+  /// The most arrays and objects that may be nested in each other.
+  package static let depthLimit: Int = 64
+
+  /// The most values at all depths, which bounds the memory that a long line takes.
+  package static let valueLimit: Int = 5_000_000
+
+  /// Reads one value from UTF-8, such as a line of a trace.
+  ///
+  /// If an object repeats a name, its last value counts.
+  package init(parsing bytes: [UInt8], valueLimit: Int = JSON.valueLimit) throws(JSONError) {
+    var reader: JSONReader = JSONReader(bytes, valueLimit: valueLimit)
+    self = try reader.document()
   }
 
-  private func write(to text: inout String) {
+  package static func == (one: JSON, other: JSON) -> Bool {
+    one.canonicalText.utf8.elementsEqual(other.canonicalText.utf8)
+  }
+
+  /// The value on one line, with its keys in their original order.
+  package var text: String { text(sortingKeys: false) }
+
+  /// The value on one line with sorted keys, which is the same for all equal values.
+  package var canonicalText: String { text(sortingKeys: true) }
+
+  private func text(sortingKeys: Bool) -> String {
+    var output: String = ""
+    write(to: &output, sortingKeys: sortingKeys)
+    return output
+  }
+
+  private func write(to output: inout String, sortingKeys: Bool) {
     switch self {
-    case .null: text += "null"
-    case .bool(let value): text += value ? "true" : "false"
-    case .number(let value): text += String(value)
-    case .string(let value): value.appendQuotedForJSON(to: &text)
+    case .null: output += "null"
+    case .bool(let value): output += value ? "true" : "false"
+    case .decimal(let number): output += number.text
+    case .string(let string): string.appendQuotedForJSON(to: &output)
     case .array(let values):
-      text += "["
+      output += "["
       for (index, value) in values.enumerated() {
-        if index > 0 { text += "," }
-        value.write(to: &text)
+        if index > 0 { output += "," }
+        value.write(to: &output, sortingKeys: sortingKeys)
       }
-      text += "]"
-    case .object(let fields):
-      text += "{"
-      for (index, field) in fields.enumerated() {
-        if index > 0 { text += "," }
-        field.0.appendQuotedForJSON(to: &text)
-        text += ":"
-        field.1.write(to: &text)
+      output += "]"
+    case .object(var fields):
+      if sortingKeys { fields.sort { $0.0.utf8.lexicographicallyPrecedes($1.0.utf8) } }
+      output += "{"
+      for (index, (name, value)) in fields.enumerated() {
+        if index > 0 { output += "," }
+        name.appendQuotedForJSON(to: &output)
+        output += ":"
+        value.write(to: &output, sortingKeys: sortingKeys)
       }
-      text += "}"
+      output += "}"
     }
   }
 }

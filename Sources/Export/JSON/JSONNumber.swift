@@ -8,6 +8,8 @@ package struct JSONNumber: Hashable, Sendable {
   /// The most zeros that plain notation adds to the significant digits.
   private static let paddingLimit: Int = 20
 
+  init(_ integer: Int) { text = String(integer) }
+
   /// The number `digits` × 10 ^ `exponent`, from ASCII digits.
   init(isNegative: Bool, digits: [UInt8], exponent: Int) {
     let zero: UInt8 = UInt8(ascii: "0")

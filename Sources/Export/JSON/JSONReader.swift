@@ -18,15 +18,15 @@ struct JSONReader {
   init(_ bytes: [UInt8], valueLimit: Int) { (self.bytes, self.valueLimit) = (bytes, valueLimit) }
 
   /// Reads one value that takes up all the bytes.
-  mutating func document() throws(JSONError) -> JSONValue {
-    let result: JSONValue = try value(depth: 0)
+  mutating func document() throws(JSONError) -> JSON {
+    let result: JSON = try value(depth: 0)
     skipWhiteSpace()
     guard next == nil else { throw failure("unexpected text after the value") }
     return result
   }
 
   /// Reads a value that lies inside `depth` arrays and objects.
-  private mutating func value(depth: Int) throws(JSONError) -> JSONValue {
+  private mutating func value(depth: Int) throws(JSONError) -> JSON {
     skipWhiteSpace()
     valueCount += 1
     guard valueCount <= valueLimit else {
@@ -34,8 +34,8 @@ struct JSONReader {
     }
     switch next {
     case "{", "[":
-      guard depth < JSONValue.depthLimit else {
-        throw failure("the nesting exceeds the limit of \(JSONValue.depthLimit) levels")
+      guard depth < JSON.depthLimit else {
+        throw failure("the nesting exceeds the limit of \(JSON.depthLimit) levels")
       }
       return next == "{" ? try object(depth: depth + 1) : try array(depth: depth + 1)
     case "\"": return .string(try string())
@@ -44,13 +44,13 @@ struct JSONReader {
     case "n": return try literal("null", .null)
     default:
       guard next == "-" || isAtDigit else { throw failure("expected a value") }
-      return .number(try number())
+      return .decimal(try number())
     }
   }
 
-  private mutating func object(depth: Int) throws(JSONError) -> JSONValue {
+  private mutating func object(depth: Int) throws(JSONError) -> JSON {
     offset += 1
-    var members: [JSONValue.Member] = []
+    var members: [(String, JSON)] = []
     // Keyed by bytes, because Swift's strings are equal if they are canonically equivalent.
     var indices: [[UInt8]: Int] = [:]
     if takeToken("}") { return .object(members) }
@@ -59,7 +59,7 @@ struct JSONReader {
       guard next == "\"" else { throw failure("expected a key in double quotes") }
       let name: String = try string()
       guard takeToken(":") else { throw failure("expected a colon") }
-      let member: JSONValue.Member = (name, try value(depth: depth))
+      let member: (String, JSON) = (name, try value(depth: depth))
       let key: [UInt8] = Array(name.utf8)
       if let index: Int = indices[key] {
         members[index] = member
@@ -75,16 +75,16 @@ struct JSONReader {
     return .object(members)
   }
 
-  private mutating func array(depth: Int) throws(JSONError) -> JSONValue {
+  private mutating func array(depth: Int) throws(JSONError) -> JSON {
     offset += 1
-    var values: [JSONValue] = []
+    var values: [JSON] = []
     if takeToken("]") { return .array(values) }
     repeat { values.append(try value(depth: depth)) } while takeToken(",")
     guard takeToken("]") else { throw failure("expected a comma or ]") }
     return .array(values)
   }
 
-  private mutating func literal(_ word: String, _ value: JSONValue) throws(JSONError) -> JSONValue {
+  private mutating func literal(_ word: String, _ value: JSON) throws(JSONError) -> JSON {
     guard bytes[offset...].starts(with: word.utf8) else { throw failure("expected a value") }
     offset += word.utf8.count
     return value

@@ -7,21 +7,25 @@ internal import Simulation
 
 /// The fields of one line of a trace, in their order.
 struct TraceFields {
-  private let all: [JSONValue.Member]
+  private let all: [(name: String, value: JSON)]
   /// The values by the UTF-8 of their names.
-  private let values: [[UInt8]: JSONValue]
+  private let values: [[UInt8]: JSON]
 
   /// Reads a line; JSON that is not an object has no fields.
   init(parsing line: [UInt8]) throws(JSONError) {
-    if case .object(let members) = try JSONValue(parsing: line) { all = members } else { all = [] }
+    if case .object(let fields) = try JSON(parsing: line) {
+      all = fields.map { ($0, $1) }
+    } else {
+      all = []
+    }
     values = Dictionary(uniqueKeysWithValues: all.map { (Array($0.name.utf8), $0.value) })
   }
 
-  subscript(name: String) -> JSONValue? { values[Array(name.utf8)] }
+  subscript(name: String) -> JSON? { values[Array(name.utf8)] }
 
   /// The value of a field that is an integer.
   func number(_ name: String) -> Int? {
-    if case .number(let number)? = self[name] { number.integer } else { nil }
+    if case .decimal(let number)? = self[name] { number.integer } else { nil }
   }
 
   /// The value of a field as JSON, but a string without its quotation marks.

@@ -134,9 +134,8 @@ import Testing
         if ![1, 2].contains(result?.status) { fail("diff: \(String(describing: result))", seed) }
       }
       guard let text = try? DecodedText(bytes).text else { return false }
-      let values = TextLines(text).map { try? JSONValue(parsing: Array($0.utf8)) }
-      for case let value? in values where (try? JSONValue(parsing: Array(value.text.utf8))) != value
-      {
+      let values = TextLines(text).map { try? JSON(parsing: Array($0.utf8)) }
+      for case let value? in values where (try? JSON(parsing: Array(value.text.utf8))) != value {
         fail("a value changes when it is written and read again", seed)
       }
       return !values.contains(nil)
