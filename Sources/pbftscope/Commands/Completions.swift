@@ -34,10 +34,8 @@ extension CompletionKind {
       guard name.hasPrefix(begin), !name.hasPrefix(".") || begin.hasPrefix("."),
         name == name.visible
       else { return nil }
-      var status = stat()
-      let isFolder = stat(folder + name, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-      // Bash puts it there by itself.
-      return folder + name + (isFolder && CompletionShell.requesting != .bash ? "/" : "")
+      return folder + name
+        + (isFolder(folder + name) && CompletionShell.requesting != .bash ? "/" : "")
     }
   }
 }

@@ -39,9 +39,7 @@ struct Diff: ParsableCommand {
     } else {
       lines.append((lines.isEmpty ? "same: " : "otherwise the same: ") + report.length)
     }
-    var output = LineWriter()
-    for line in lines { output.write(line) }
-    try output.finish()
+    try LineWriter.print(lines)
     if lines.count > 1 || difference != nil { throw ExitCode(1) }
   }
 }

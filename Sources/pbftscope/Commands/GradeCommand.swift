@@ -85,7 +85,7 @@ struct GradeCommand: ParsableCommand {
     guard format.isOfOne, students.count > 1 else { return false }
     if let output {
       let isFile: Bool = output.lowercased().hasSuffix(".json") || FileIdentity(of: output) != nil
-      guard isFile, !Self.isFolder(output) else { return false }
+      guard isFile, !Self.namesFolder(output) else { return false }
       tell(["\(output) holds one result; to grade several students, give --output a folder"])
     } else if students.count(where: { $0.choose(for: exercise).likeness == .answer }) > 1 {
       throw fail(
@@ -119,7 +119,7 @@ struct GradeCommand: ParsableCommand {
   }
 
   private func write(_ report: GradeReport, labels: [String]) throws {
-    guard format.isOfOne, let output, report.grades.count > 1 || Self.isFolder(output) else {
+    guard format.isOfOne, let output, report.grades.count > 1 || Self.namesFolder(output) else {
       return try write(report, to: output)
     }
     try makeFolder(output)
@@ -137,8 +137,8 @@ struct GradeCommand: ParsableCommand {
     if !failures.isEmpty { throw ExitCode(2) }
   }
 
-  private static func isFolder(_ path: String) -> Bool {
-    path.hasSuffix("/") || ListedFile(Array(path.utf8), followingLink: true).kind == .folder
+  private static func namesFolder(_ path: String) -> Bool {
+    path.hasSuffix("/") || isFolder(path)
   }
 
   private func write(_ report: GradeReport, to path: String?) throws(Mistake) {

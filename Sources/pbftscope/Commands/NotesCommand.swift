@@ -36,7 +36,7 @@ struct NotesCommand: ParsableCommand {
       let notes = try Self.notes(path)
       if notes.text != shown {
         shown = notes.text
-        if !isScreen { try Self.tell(shown) }
+        if !isScreen { try LineWriter.print(text: shown) }
       }
       if once { return }
       if isScreen {
@@ -52,12 +52,6 @@ struct NotesCommand: ParsableCommand {
       }
       usleep(300_000)
     }
-  }
-
-  private static func tell(_ text: String) throws {
-    var output = LineWriter()
-    output.write(lines: text)
-    try output.finish()
   }
 
   /// What there is to say at the present stop of a session.

@@ -25,11 +25,7 @@ struct OutlineCommand: ParsableCommand {
   @Flag(help: "Print HTML instead of Markdown.")
   var html = false
 
-  func run() throws {
-    var output = LineWriter()
-    output.write(lines: String(try text().dropLast()))
-    try output.finish()
-  }
+  func run() throws { try LineWriter.print(text: text().dropLast()) }
 
   private func text() throws -> String {
     guard let lesson else {

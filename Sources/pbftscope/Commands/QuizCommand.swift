@@ -130,9 +130,7 @@ struct QuizCommand: ParsableCommand {
 
   /// Whether a path names a zip file, and not a folder that happens to have the extension.
   private static func isArchive(_ path: String) -> Bool {
-    var status: stat = stat()
-    let isFolder: Bool = stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-    return path.lowercased().hasSuffix(".zip") && !isFolder
+    path.lowercased().hasSuffix(".zip") && !isFolder(path)
   }
 
   private func write(_ sheet: Sheet, as format: Sheet.Format) throws {
@@ -142,11 +140,7 @@ struct QuizCommand: ParsableCommand {
       return try target.finishTelling()
     }
     let files: [Sheet.File] = sheet.files(format)
-    guard let output else {
-      var writer = LineWriter()
-      writer.write(lines: String(files[0].text.dropLast()))
-      return try writer.finish()
-    }
+    guard let output else { return try LineWriter.print(text: files[0].text.dropLast()) }
     if files.count > 1 {
       if let there = try? FileManager.default.contentsOfDirectory(atPath: output), !there.isEmpty {
         throw fail("\(output): this folder is not empty; expected a new one")

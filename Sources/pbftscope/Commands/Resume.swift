@@ -44,9 +44,7 @@ struct Resume: ParsableCommand {
       do { try folder.checkReadable() } catch { throw fail(error.line) }
     }
     if list {
-      var output = LineWriter()
-      for line in folder.list { output.write(line) }
-      try output.finish()
+      try LineWriter.print(folder.list)
       if folder.list.isEmpty {
         Standard.tell("pbftscope: there are no autosaved sessions yet")
       }

@@ -21,10 +21,8 @@ struct RulesCommand: ParsableCommand {
   var name: String?
 
   func run() throws {
-    var output = LineWriter()
     let lines = try name.map { RulesPage.entry(of: try rule($0)) } ?? RulesPage.overview
-    for line in lines { output.write(line) }
-    try output.finish()
+    try LineWriter.print(lines)
   }
 
   /// The rule with this name; the nearest right word where there is none.

@@ -75,11 +75,7 @@ struct Shot: ParsableCommand {
     for key in keys { _ = model.update(.key(key)) }
     model.lookUpAll()
     let text = PictureFile.text(of: model, size, format)
-    guard let target else {
-      var writer = LineWriter()
-      writer.write(lines: String(text.dropLast()))
-      return try writer.finish()
-    }
+    guard let target else { return try LineWriter.print(text: text.dropLast()) }
     target.write(text)
     try target.finishTelling()
   }

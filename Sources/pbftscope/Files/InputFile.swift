@@ -76,7 +76,7 @@ final class InputFile {
       // A terminal that has hung up, or a closed standard input, has simply ended.
       if descriptor == STDIN_FILENO, errno != EINTR { return [] }
       guard errno == EINTR else {
-        throw Mistake("\(name): cannot be read completely: \(String(cString: strerror(errno)))")
+        throw Mistake("\(name): cannot be read completely: \(lastSystemError)")
       }
     }
   }

@@ -33,6 +33,18 @@ struct LineWriter {
       throw Mistake("stdout: the output is incomplete: \(problem)")
     }
   }
+
+  /// Writes lines to stdout and finishes.
+  static func print(_ lines: [String]) throws(Mistake) {
+    var output: LineWriter = LineWriter()
+    for line in lines { output.write(line) }
+    try output.finish()
+  }
+
+  /// Writes a text to stdout, adds a line break and finishes.
+  static func print(text: some StringProtocol) throws(Mistake) {
+    try print(text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) })
+  }
 }
 
 /// Text that is collected and written in large pieces.

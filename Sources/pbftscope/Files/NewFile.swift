@@ -44,7 +44,7 @@ final class NewFile {
       writer = PieceWriter(descriptor)
       return
     }
-    for input in inputs where Self.isSame(input, old) {
+    for input in inputs where FileIdentity(of: input) == FileIdentity(old) {
       let name = input == path ? "the input file" : "the same file as the input \(input)"
       throw Mistake("\(path): this is \(name); choose another name")
     }
@@ -78,7 +78,7 @@ final class NewFile {
   var isStandardOutput: Bool {
     var (own, output) = (stat(), stat())
     return fstat(writer.descriptor, &own) == 0 && fstat(STDOUT_FILENO, &output) == 0
-      && Self.isSame(own, output) && own.st_mode & S_IFMT != S_IFCHR
+      && FileIdentity(own) == FileIdentity(output) && own.st_mode & S_IFMT != S_IFCHR
   }
 
   func write(_ text: String) { writer.write(text) }
@@ -99,7 +99,7 @@ final class NewFile {
     var other = stat()
     let isTaken = isNew && lstat(move.to, &other) == 0
     guard !isTaken, rename(move.from, move.to) == 0 else {
-      let reason = isTaken ? "another file now has this name" : String(cString: strerror(errno))
+      let reason = isTaken ? "another file now has this name" : lastSystemError
       throw Mistake("\(path): \(reason); the output is in \(move.from)")
     }
     JournalFile.syncFolder(folder(of: move.to))
@@ -134,9 +134,8 @@ final class NewFile {
   }
 
   static func refused(_ path: String) -> Mistake {
-    let reason = String(cString: strerror(errno))
-    return Mistake(
-      "\(path): cannot be written: \(reason); choose a folder that you can write to")
+    Mistake(
+      "\(path): cannot be written: \(lastSystemError); choose a folder that you can write to")
   }
 
   /// Where links lead, also those that lead to nothing yet.
@@ -151,22 +150,13 @@ final class NewFile {
     return path
   }
 
-  private static func isSame(_ path: String, _ other: stat) -> Bool {
-    var status = stat()
-    return stat(path, &status) == 0 && isSame(status, other)
-  }
-
-  private static func isSame(_ one: stat, _ other: stat) -> Bool {
-    one.st_dev == other.st_dev && one.st_ino == other.st_ino
-  }
-
   /// A file that is open for writing already, as `/dev/stdout` is after `> FILE`.
   private static func stream(to file: stat) -> Int32? {
     for descriptor in STDOUT_FILENO..<256 {
       var status = stat()
       let mode = fcntl(descriptor, F_GETFL)
       if mode >= 0, mode & O_ACCMODE != O_RDONLY, fstat(descriptor, &status) == 0,
-        isSame(status, file)
+        FileIdentity(status) == FileIdentity(file)
       {
         return dup(descriptor)
       }

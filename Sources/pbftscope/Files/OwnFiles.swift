@@ -8,15 +8,10 @@ struct OwnFiles {
     init?(of path: String) {
       var status = stat()
       guard stat(path, &status) == 0 else { return nil }
-      #if canImport(Darwin)
-        let written = status.st_mtimespec
-      #else
-        let written = status.st_mtim
-      #endif
       number = Int(truncatingIfNeeded: status.st_ino)
       size = Int(status.st_size)
-      seconds = Int(written.tv_sec)
-      nanoseconds = Int(written.tv_nsec)
+      seconds = Int(status.modificationTime.tv_sec)
+      nanoseconds = Int(status.modificationTime.tv_nsec)
     }
   }
 

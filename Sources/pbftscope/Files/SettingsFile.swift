@@ -36,7 +36,7 @@ struct SettingsFile {
     var status = stat()
     guard stat(path, &status) == 0 else {
       if errno == ENOENT || errno == ENOTDIR { return "" }
-      throw Mistake("the file cannot be read: \(String(cString: strerror(errno)))")
+      throw Mistake("the file cannot be read: \(lastSystemError)")
     }
     guard status.st_mode & S_IFMT != S_IFDIR else {
       throw Mistake("this is a folder; expected a file with lines such as `theme light`")

@@ -19,7 +19,7 @@ final class JournalFile {
     self.path = path
     length = 0
     descriptor = open(path, O_RDWR | O_APPEND | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-    guard descriptor >= 0 else { throw Mistake("\(path) cannot be created: \(Self.reason)") }
+    guard descriptor >= 0 else { throw Mistake("\(path) cannot be created: \(lastSystemError)") }
     try lock()
   }
 
@@ -29,7 +29,7 @@ final class JournalFile {
     length = 0
     // A link could lead anywhere by now; who names one has it followed before.
     descriptor = open(path, O_RDWR | O_APPEND | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK)
-    guard descriptor >= 0 else { throw Mistake("\(path) cannot be opened: \(Self.reason)") }
+    guard descriptor >= 0 else { throw Mistake("\(path) cannot be opened: \(lastSystemError)") }
     try lock()
     var status = stat()
     guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
@@ -40,13 +40,11 @@ final class JournalFile {
 
   deinit { if descriptor >= 0 { close(descriptor) } }
 
-  private static var reason: String { String(cString: strerror(errno)) }
-
   private func lock() throws(Mistake) {
     guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
       throw errno == EWOULDBLOCK
         ? Mistake("\(path) is open in a running pbftscope")
-        : Mistake("\(path) cannot be locked: \(Self.reason)")
+        : Mistake("\(path) cannot be locked: \(lastSystemError)")
     }
   }
 
@@ -66,7 +64,7 @@ final class JournalFile {
       if bytes.count >= most { return bytes }
       let count = pread(descriptor, &piece, piece.count, off_t(bytes.count))
       if count < 0, errno == EINTR { continue }
-      guard count >= 0 else { throw Mistake("\(path) cannot be read: \(Self.reason)") }
+      guard count >= 0 else { throw Mistake("\(path) cannot be read: \(lastSystemError)") }
       if count == 0 { return bytes }
       bytes += piece[..<count]
     }
@@ -89,7 +87,7 @@ final class JournalFile {
   /// Waits until what was written would survive a power cut.
   func sync() throws(Mistake) {
     guard Self.sync(descriptor) else {
-      throw Mistake("\(path) cannot be flushed to disk: \(Self.reason)")
+      throw Mistake("\(path) cannot be flushed to disk: \(lastSystemError)")
     }
   }
 

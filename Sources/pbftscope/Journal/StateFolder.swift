@@ -33,7 +33,7 @@ struct StateFolder {
   /// Without the right to read the folder it would seem empty.
   func checkReadable() throws(Mistake) {
     if access(path, R_OK | X_OK) != 0, errno != ENOENT {
-      throw Mistake("\(path) cannot be read: \(String(cString: strerror(errno)))")
+      throw Mistake("\(path) cannot be read: \(lastSystemError)")
     }
   }
 
@@ -57,12 +57,8 @@ struct StateFolder {
       guard lstat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
         return nil
       }
-      #if canImport(Darwin)
-        let time = status.st_mtimespec
-      #else
-        let time = status.st_mtim
-      #endif
-      return Entry(path: "\(path)/\(name)", time: time, length: Int(status.st_size))
+      return Entry(
+        path: "\(path)/\(name)", time: status.modificationTime, length: Int(status.st_size))
     }
     .sorted { one, other in
       (one.time.tv_sec, one.time.tv_nsec, one.path) > (

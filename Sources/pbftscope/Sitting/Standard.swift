@@ -64,7 +64,7 @@ enum Standard {
           // Somebody else has made it a stream that does not wait.
           usleep(1_000)
         } else if count == 0 || errno != EINTR {
-          return String(cString: strerror(errno))
+          return lastSystemError
         }
       }
       return nil
