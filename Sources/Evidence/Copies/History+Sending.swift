@@ -64,17 +64,11 @@ extension History {
         return found
       }
     }
-    // The last snapshot before it was sent.
-    var (low, high) = (0, end / Self.stride)
     guard id > 0 else { return nil }
-    while low < high {
-      let middle = (low + high + 1) / 2
-      if world(at: middle * Self.stride).copiesSent < id {
-        low = middle
-      } else {
-        high = middle - 1
-      }
-    }
+    // The last snapshot before it was sent.
+    let low: Int =
+      (1..<end / Self.stride + 1).partitionPoint { world(at: $0 * Self.stride).copiesSent >= id }
+      - 1
     var found: Leaving?
     let first = low * Self.stride + 1
     visit(first...max(first, min(first - 1 + Self.stride, end))) {

@@ -66,18 +66,14 @@ public struct QuorumTable: Hashable, Sendable {
     }
     (proposals, prepares) = (block(.prePrepare), block(.prepare))
     (commits, checkpoints) = (block(.commit), block(.checkpoint))
-    batches = makers.map(\.batches).joined().reduce(into: maker.batches) { known, batch in
-      if !known.contains(batch) { known.append(batch) }
-    }
+    batches = (maker.batches + makers.flatMap(\.batches)).uniqued()
     let seen =
       [proposals, prepares, commits].flatMap { block in
         block.rows.flatMap { row in
           row.lamps.flatMap { [$0.digest, $0.second?.digest].compactMap { $0 } }
         }
       } + columns.compactMap { $0.certificate?.digest }
-    let digests = seen.reduce(into: [Digest]()) { digests, digest in
-      if !digests.contains(digest) { digests.append(digest) }
-    }.sorted {
+    let digests = seen.uniqued().sorted {
       let (one, other) = (world.letters.firstIndex(of: $0), world.letters.firstIndex(of: $1))
       return (one ?? .max, $0.first) < (other ?? .max, $1.first)
     }
@@ -88,10 +84,7 @@ public struct QuorumTable: Hashable, Sendable {
     let requests = accepted.flatMap { digest in
       known.first { $0.digest == digest }?.requests ?? []
     }
-    replies = requests.reduce(into: []) { names, request in
-      let name = RequestName(request)
-      if !names.contains(name) { names.append(name) }
-    }.map(maker.replies)
+    replies = requests.map { RequestName($0) }.uniqued().map(maker.replies)
   }
 
   /// The same from only those stray votes and replies that concern the sequence number.

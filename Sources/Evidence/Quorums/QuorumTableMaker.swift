@@ -280,14 +280,13 @@ struct QuorumTableMaker {
   /// The requests of every digest that a log, a message on its way or one that was refused shows for the number.
   var batches: [Batch] {
     var found: [Batch] = []
-    func add(_ batch: Batch) { if !found.contains(batch) { found.append(batch) } }
     for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas) {
-      if let slot = replica.log[sequence] { for batch in slot.batches { add(batch) } }
+      if let slot = replica.log[sequence] { found += slot.batches }
     }
     for message in inFlight.map(\.message) + strays.map(\.message) {
-      if case .prePrepare(_, let batch?) = message { add(batch) }
+      if case .prePrepare(_, let batch?) = message { found.append(batch) }
     }
-    return found
+    return found.uniqued()
   }
 }
 

@@ -105,13 +105,8 @@ public struct KeyValueStore: Hashable, Sendable {
 
   /// Where a key is or belongs, by binary search.
   private func place(of key: String) -> (index: Int, found: Bool) {
-    var low = 0
-    var high = entries.count
-    while low < high {
-      let middle = (low + high) / 2
-      if entries[middle].key < key { low = middle + 1 } else { high = middle }
-    }
-    return (low, low < entries.count && entries[low].key == key)
+    let index: Int = entries.partitionPoint { $0.key >= key }
+    return (index, index < entries.count && entries[index].key == key)
   }
 }
 

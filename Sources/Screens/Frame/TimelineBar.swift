@@ -80,11 +80,7 @@ struct TimelinePainter {
 
   /// Whether one of these, which are in order, is among those steps.
   private static func isAny(of sorted: [Int], in steps: ClosedRange<Int>) -> Bool {
-    var (low, high) = (0, sorted.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if sorted[middle] < steps.lowerBound { low = middle + 1 } else { high = middle }
-    }
-    return low < sorted.count && sorted[low] <= steps.upperBound
+    let first: Int = sorted.partitionPoint { $0 >= steps.lowerBound }
+    return first < sorted.count && sorted[first] <= steps.upperBound
   }
 }

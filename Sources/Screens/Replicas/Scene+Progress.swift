@@ -68,11 +68,9 @@ extension Scene {
     digest: Digest, recipients: [ReplicaID]
   )] {
     guard let sent = world.conflictingProposals(of: id), sent.sequence == n else { return [] }
-    var sides: [(digest: Digest, recipients: [ReplicaID])] = []
-    for case let digest? in sent.digests where !sides.contains(where: { $0.digest == digest }) {
-      sides.append((digest, world.machines.filter { sent.digests[$0.index] == digest }))
+    return sent.digests.compactMap { $0 }.uniqued().map { digest in
+      (digest, world.machines.filter { sent.digests[$0.index] == digest })
     }
-    return sides
   }
 
   /// The phase in an equivocating primary's own log; nil for any other replica.

@@ -71,14 +71,8 @@ extension Scene {
 
   /// Why the last event did what it did: its rules with what they say and protect, each once.
   var lastReasons: [String] {
-    var lines: [String] = []
     let last = model.history.recent.last ?? []
-    for happening in last {
-      for line in rules(of: happening, among: last) where !lines.contains(line) {
-        lines.append(line)
-      }
-    }
-    return lines
+    return last.flatMap { rules(of: $0, among: last) }.uniqued()
   }
 
   /// The rule by which something happened, with what it protects and the values; not the event itself.

@@ -1,3 +1,5 @@
+internal import PBFT
+
 /// What was done on a branch, step by step.
 ///
 /// Hardly anything but one event after the other happens in a long history, so only what is something else takes
@@ -19,11 +21,7 @@ extension ActionList: RandomAccessCollection {
 
   subscript(index: Int) -> History.Action {
     precondition(indices.contains(index), "no action has this number")
-    var (low, high) = (0, others.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if others[middle].index < index { low = middle + 1 } else { high = middle }
-    }
-    return low < others.count && others[low].index == index ? others[low].action : .step
+    let found: Int = others.partitionPoint { $0.index >= index }
+    return found < others.count && others[found].index == index ? others[found].action : .step
   }
 }

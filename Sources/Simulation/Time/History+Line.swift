@@ -126,12 +126,8 @@ extension Branch {
   }
 
   fileprivate func viewEntered(in steps: ClosedRange<Int>) -> View? {
-    var (low, high) = (0, entered.count)
-    while low < high {
-      let middle = (low + high) / 2
-      if entered[middle].step <= steps.upperBound { low = middle + 1 } else { high = middle }
-    }
-    guard low > 0, entered[low - 1].step >= steps.lowerBound else { return nil }
-    return entered[low - 1].view
+    let end: Int = entered.partitionPoint { $0.step > steps.upperBound }
+    guard end > 0, entered[end - 1].step >= steps.lowerBound else { return nil }
+    return entered[end - 1].view
   }
 }

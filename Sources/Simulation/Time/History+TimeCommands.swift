@@ -64,16 +64,11 @@ extension History {
 
   /// The last step of this line at or before an instant.
   func latestStep(notAfter instant: Instant) -> Int {
-    var (low, high) = (0, step / Self.stride)
     // Time never goes back, so the snapshot before it can be searched for by halves.
-    while low < high {
-      let middle = (low + high + 1) / 2
-      if snapshot(atOrBefore: middle * Self.stride).now <= instant {
-        low = middle
-      } else {
-        high = middle - 1
-      }
-    }
+    let low: Int =
+      (1..<step / Self.stride + 1).partitionPoint {
+        snapshot(atOrBefore: $0 * Self.stride).now > instant
+      } - 1
     // A young branch keeps none yet: the one before may lie further back.
     var found = snapshot(atOrBefore: low * Self.stride).step
     _ = walk(from: found, to: min((low + 1) * Self.stride, step)) { world, _ in

@@ -41,13 +41,11 @@ extension Scene {
 
   /// The sequence number, and what each request there is.
   private func bigHeading(_ n: SequenceNumber, width: Int) -> [Span] {
-    var digests: [Digest] = []
-    for id in world.machines {
+    let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)
       let held: [Digest] = progress.remark == .withheld ? [] : [progress.digest].compactMap { $0 }
-      for digest in equivocation(at: n, by: id).map(\.digest) + held where !digests.contains(digest)
-      { digests.append(digest) }
-    }
+      return equivocation(at: n, by: id).map(\.digest) + held
+    }.uniqued()
     let batches: [Batch] = world.pbftReplicas.compactMap { world.facts(of: n, at: $0).batch }
     let start: [Span] = [
       Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),

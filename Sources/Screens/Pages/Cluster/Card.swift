@@ -103,13 +103,9 @@ extension Scene {
       world.correct.compactMap { world.summary(of: $0).watermarks?.lowerBound.number }.min() ?? 0
     let current: Int = world.sequenceInProgress.number
     let near: [Int] = Array(current..<current + 10) + (1..<10).map { current - $0 }
-    var wanted: [SequenceNumber] = [discussedSequence]
-    for n in [world.sequenceInConflict].compactMap({ $0 })
-      + near.filter({ $0 > low && $0 <= last }).map(SequenceNumber.init)
-    where !wanted.contains(n) {
-      wanted.append(n)
-    }
-    return (wanted, last - low)
+    let first: [SequenceNumber] = [discussedSequence, world.sequenceInConflict].compactMap { $0 }
+    let others: [SequenceNumber] = near.filter { $0 > low && $0 <= last }.map(SequenceNumber.init)
+    return ((first + others).uniqued(), last - low)
   }
 
   private func sequenceLines(_ n: SequenceNumber, at id: ReplicaID, width: Int, hasDetail: Bool)

@@ -27,16 +27,9 @@ extension Scene {
         + (0...active.count).reversed().map { line($0, isLong: false) })
     put(&buffer, [clients], in: row)
     guard !inFlight.isEmpty else { return }
-    var counts: [(kind: Message.Kind, count: Int)] = []
-    for kind in inFlight.map(\.message.kind) {
-      if let index = counts.firstIndex(where: { $0.kind == kind }) {
-        counts[index].count += 1
-      } else {
-        counts.append((kind, 1))
-      }
-    }
-    let kinds: [[Span]] = counts.map {
-      [Span("\($0.count) \($0.kind.rawValue)", Style(Role($0.kind)))]
+    let all: [Message.Kind] = inFlight.map(\.message.kind)
+    let kinds: [[Span]] = all.uniqued().map { kind in
+      [Span("\(all.count { $0 == kind }) \(kind.rawValue)", Style(Role(kind)))]
     }
     let end: [Span] = [Span(" in flight", .quiet)]
     buffer.put(

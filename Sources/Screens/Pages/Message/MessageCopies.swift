@@ -41,12 +41,9 @@ extension Scene {
   /// The fields in which the copies differ, the most telling ones first.
   private func differingFields(_ sending: Sending) -> [String] {
     guard let first = sending.copies.first?.message else { return [] }
-    var names: [String] = []
-    for copy in sending.copies.dropFirst() where copy.message != first {
-      for row in speaker.differences(first, copy.message) where !names.contains(row.name) {
-        names.append(row.name)
-      }
-    }
+    let names: [String] = sending.copies.filter { $0.message != first }.flatMap {
+      speaker.differences(first, $0.message).map(\.name)
+    }.uniqued()
     let telling = ["v view", "n sequence", "d digest", "d state digest", "r result", "sender"]
     let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
     // The requests differ because their digest does; the sender is told with the signature.

@@ -105,18 +105,11 @@ extension Scene {
         "This copy was altered by hand (\(alteration.text)) and is now \(speaker.short(copy.message)). "
           + "When it was sent, \(rows.joined(separator: ", ")).")
     }
-    var versions: [(message: Message, holders: [String])] = []
-    for other in sending.copies where other.message != copy.message {
-      let holder = "\(other.to)"
-      if let place = versions.firstIndex(where: { $0.message == other.message }) {
-        if !versions[place].holders.contains(holder) { versions[place].holders.append(holder) }
-      } else {
-        versions.append((other.message, [holder]))
-      }
-    }
-    for version in versions {
-      let holders = version.holders.joined(separator: ", ")
-      for row in speaker.differences(copy.message, version.message) {
+    let others: [SentCopy] = sending.copies.filter { $0.message != copy.message }
+    for version in others.map(\.message).uniqued() {
+      let holders = others.filter { $0.message == version }.map(\.to.description).uniqued().joined(
+        separator: ", ")
+      for row in speaker.differences(copy.message, version) {
         part.add(
           [
             Span("\(row.name): ", .label), Span(row.one, .fault),

@@ -11,10 +11,7 @@ extension Scene {
     let requests = table.digests.flatMap { digest in
       table.batches.first { $0.digest == digest }?.requests ?? []
     }
-    let names = requests.reduce(into: [RequestName]()) { names, request in
-      let name = RequestName(request)
-      if !names.contains(name) { names.append(name) }
-    }
+    let names = requests.map { RequestName($0) }.uniqued()
     let ideal = Cost(ofOneRequestIn: world.settings(at: table.sequence).members.cluster)
     guard !names.isEmpty else {
       return [

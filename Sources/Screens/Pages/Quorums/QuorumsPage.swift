@@ -165,8 +165,7 @@ extension Scene {
   /// The digests among which one is coloured: of requests, or of states.
   private func digests(of kind: Message.Kind, _ table: QuorumTable) -> [Digest] {
     guard kind == .checkpoint else { return table.digests }
-    let all = table.checkpoints.rows.flatMap { $0.lamps.compactMap(\.digest) }
-    return all.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+    return table.checkpoints.rows.flatMap { $0.lamps.compactMap(\.digest) }.uniqued()
   }
 
   /// The name of a line.

@@ -1,0 +1,22 @@
+extension RandomAccessCollection {
+  /// The first index at which a condition holds, or `endIndex`, by binary search.
+  ///
+  /// The condition must also hold for all later elements.
+  @inlinable package func partitionPoint(where holds: (Element) -> Bool) -> Index {
+    var (low, high): (Index, Index) = (startIndex, endIndex)
+    while low < high {
+      let middle: Index = index(low, offsetBy: distance(from: low, to: high) / 2)
+      if holds(self[middle]) { high = middle } else { low = index(after: middle) }
+    }
+    return low
+  }
+}
+
+extension Sequence where Element: Equatable {
+  /// The first occurrence of each element, in order.
+  ///
+  /// Takes quadratic time, so it is for short sequences.
+  @inlinable package func uniqued() -> [Element] {
+    reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+  }
+}
