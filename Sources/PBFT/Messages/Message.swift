@@ -1,23 +1,22 @@
 /// Everything that travels between replicas and clients.
 ///
-/// The votes of the three phases and the replies, by far the most frequent, lie in the value itself; the
-/// rest is boxed, so that a copy of a message costs little whatever it holds.
-public enum Message: Hashable, Sendable {
+/// Every case is boxed: a message is one word, and all copies of a broadcast share its content.
+public indirect enum Message: Hashable, Sendable {
   case request(Request)
   /// A PRE-PREPARE and, beside it, its requests; nil when only the digest is sent.
-  indirect case prePrepare(PrePrepare, Batch?)
+  case prePrepare(PrePrepare, Batch?)
   case prepare(Prepare)
   case commit(Commit)
   case reply(Reply)
   case checkpoint(Checkpoint)
-  indirect case viewChange(ViewChange)
-  indirect case newView(NewView)
-  indirect case status(Status)
-  indirect case fetch(Fetch)
-  indirect case data(DataMessage)
-  indirect case epoch(Epoch)
+  case viewChange(ViewChange)
+  case newView(NewView)
+  case status(Status)
+  case fetch(Fetch)
+  case data(DataMessage)
+  case epoch(Epoch)
   /// What replicas say that trust one another.
-  indirect case benign(BenignMessage)
+  case benign(BenignMessage)
 
   /// The kind of message, by the paper's name.
   public enum Kind: String, Hashable, Sendable, CaseIterable {

@@ -92,7 +92,7 @@ public struct Tells: OptionSet, Hashable, Sendable {
 
 /// What follows from an event, in order: what the world is to carry out, and what is only to be seen.
 ///
-/// The replica itself does nothing but answer.
+/// The replica itself does nothing but answer. Large payloads are boxed, so that an effect is three words.
 public enum Effect: Hashable, Sendable {
   case broadcast(Message)
   case send(Message, to: Principal)
@@ -103,7 +103,7 @@ public enum Effect: Hashable, Sendable {
   /// The timer of this name no longer runs.
   case stopTimer(TimerName)
   /// Nothing needs to be done for it.
-  case observed(Observation)
+  indirect case observed(Observation)
 }
 
 extension [Effect] {

@@ -15,6 +15,8 @@ struct InFlight: Sendable {
 
   private var groups: [[Entry]] = []
   private static var groupSize: Int { 4 }
+  private static func group(of place: Int) -> Int { place >> 2 }
+  private static func index(of place: Int) -> Int { place & 3 }
   /// The place that became free last; −1: none is free.
   private var firstFree = -1
   /// How many places there are, free ones among them.
@@ -28,7 +30,7 @@ struct InFlight: Sendable {
   @inline(__always)
   mutating func add(_ envelope: consuming Envelope, ticket: Int) {
     let place = nextPlace
-    let (group, index) = (place / Self.groupSize, place % Self.groupSize)
+    let (group, index) = (Self.group(of: place), Self.index(of: place))
     if place == count {
       if index == 0 {
         groups.append([])
@@ -37,15 +39,25 @@ struct InFlight: Sendable {
       groups[group].append(Entry(ticket: ticket, envelope: consume envelope))
       count += 1
     } else {
-      firstFree = ~self.ticket(at: place)
-      groups[group][index] = Entry(ticket: ticket, envelope: consume envelope)
+      firstFree = Self.put(consume envelope, ticket: ticket, in: &groups[group][index])
     }
+  }
+
+  /// Fills a free entry, and returns the next free place.
+  @inline(__always)
+  private static func put(_ envelope: consuming Envelope, ticket: Int, in entry: inout Entry) -> Int
+  {
+    let nextFree: Int = ~entry.ticket
+    entry.ticket = ticket
+    entry.envelope = consume envelope
+    entry.situation = 0
+    return nextFree
   }
 
   /// Takes out what lies at a place.
   mutating func remove(at place: Int) -> Envelope {
     let envelope = Self.take(
-      &groups[place / Self.groupSize][place % Self.groupSize], nextFree: firstFree)
+      &groups[Self.group(of: place)][Self.index(of: place)], nextFree: firstFree)
     firstFree = place
     return envelope
   }
@@ -62,19 +74,19 @@ struct InFlight: Sendable {
   /// Puts another copy in the place of one.
   mutating func replace(at place: Int, with envelope: Envelope) {
     let ticket = ticket(at: place)
-    groups[place / Self.groupSize][place % Self.groupSize] = Entry(
+    groups[Self.group(of: place)][Self.index(of: place)] = Entry(
       ticket: ticket, envelope: envelope)
   }
 
   /// The ticket of what lies at a place; not above zero where nothing does.
   @inline(__always)
   func ticket(at place: Int) -> Int {
-    groups[place / Self.groupSize][place % Self.groupSize].ticket
+    groups[Self.group(of: place)][Self.index(of: place)].ticket
   }
 
   /// What lies at a place, or nil.
   subscript(place: Int) -> Envelope? {
-    groups[place / Self.groupSize][place % Self.groupSize].envelope
+    groups[Self.group(of: place)][Self.index(of: place)].envelope
   }
 
   /// The places where something lies.

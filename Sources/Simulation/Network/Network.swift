@@ -2,7 +2,6 @@ public import PBFT
 
 /// A copy of a message on its way.
 public struct Envelope: Hashable, Sendable {
-  // It comes first: where both begin at the same place, the message can be read as soon as the envelope is copied.
   public let message: Message
   /// Counts the copies sent in this world, from 1.
   ///

@@ -89,26 +89,28 @@ extension World {
 
   /// Carries out what a principal has answered, then what the adversary in it adds.
   mutating func carryOut(of owner: Principal, _ happenings: inout [Happening]) {
-    if !answer.isEmpty {
-      // Taken out meanwhile: what follows at once is answered too.
-      var effects: [Effect] = []
-      swap(&effects, &answer)
-      for index in effects.indices { carryOut(effects, index, of: owner, &happenings) }
-      effects.removeAll(keepingCapacity: true)
-      swap(&effects, &answer)
-    }
+    if !answer.isEmpty { carryOutAnswer(of: owner, &happenings) }
     if villains != 0, !actsAsTwin, case .replica(let replica) = owner, misbehaves(replica) {
       sendOwnMessages(of: replica, &happenings)
     }
   }
 
+  @inline(never)
+  private mutating func carryOutAnswer(of owner: Principal, _ happenings: inout [Happening]) {
+    // Taken out meanwhile: what follows at once is answered too.
+    var effects: [Effect] = []
+    swap(&effects, &answer)
+    // Removing each from the end moves it out of the array, where reading it would copy it.
+    if effects.count > 1 { effects.reverseByMoving() }
+    while !effects.isEmpty { carryOut(effects.removeLast(), of: owner, &happenings) }
+    swap(&effects, &answer)
+  }
+
   /// Carries out one of the effects.
-  ///
-  /// It is read where it lies: only what is acted on is copied.
   private mutating func carryOut(
-    _ effects: [Effect], _ index: Int, of owner: Principal, _ happenings: inout [Happening]
+    _ effect: Effect, of owner: Principal, _ happenings: inout [Happening]
   ) {
-    switch effects[index] {
+    switch effect {
     case .broadcast(let message):
       judgeWord(message, of: owner, &happenings)
       if case .viewChange(let viewChange) = message, !actsAsTwin {
@@ -201,5 +203,13 @@ extension World {
       timer(owner, name),
       Alarm(owner: owner, name: name, due: due, token: token, isTwin: actsAsTwin), due: due)
     happened(.timerSet(owner, name, for: due), &happenings)
+  }
+}
+
+extension [Effect] {
+  /// Like `reverse()`, which copies and releases each element that it swaps.
+  fileprivate mutating func reverseByMoving() {
+    var span: MutableSpan<Effect> = mutableSpan
+    for index in 0..<span.count / 2 { span.swapAt(index, span.count - 1 - index) }
   }
 }
