@@ -139,7 +139,9 @@ public struct Client: Hashable, Sendable {
     // f + 1 valid replies of different replicas with the same t and r (§4.1).
     let matching = replies.count { $0.result == reply.result }
     if matching >= settings.needs.replies {
-      accept(replies.filter { $0.result == reply.result }, request, &effects)
+      let areAllAlike: Bool = matching == replies.count
+      accept(
+        areAllAlike ? replies : replies.filter { $0.result == reply.result }, request, &effects)
     }
     if settings.protocol.isBenign {
       return .accepted(.firstReply, Values(.timestamp, reply.timestamp.number))

@@ -82,38 +82,42 @@ extension Replica {
   ) -> (result: String, isSkipped: Bool)? {
     // A request at or below the last executed timestamp of its client is not run again: the stored reply
     // is sent (§4.1).
-    let last = state.replies[request.client]
-    if let last, last.hasExecuted(request.timestamp), !isOff(.exactlyOnce) {
+    if state.replies.hasExecuted(request), !isOff(.exactlyOnce),
+      let last = state.replies[request.client]
+    {
       return (last.result(of: request.timestamp) ?? last.result, true)
     }
-    guard isTurn(of: request, after: last?.timestamp ?? Timestamp(0), &effects) else { return nil }
+    let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
+    if settings.outstanding > 1, !isTurn(of: request, after: last, &effects) { return nil }
+    let operation: Operation = request.operation
     let result =
-      if case .members(let change) = request.operation {
+      if case .members(let change) = operation {
         self.change(change, by: request.client, at: n, &effects)
       } else {
-        state.store.execute(request.operation)
+        state.store.execute(operation)
       }
     let entry = ReplyTable.Entry(timestamp: request.timestamp, result: result)
     state.replies[request.client] =
       settings.outstanding == 1
       ? entry
-      : (last ?? ReplyTable.Entry(timestamp: Timestamp(0), result: "")).adding(
-        request.timestamp, result, keeping: settings.outstanding, inOrder: settings.keepsOrder)
+      : (state.replies[request.client] ?? ReplyTable.Entry(timestamp: Timestamp(0), result: ""))
+        .adding(
+          request.timestamp, result, keeping: settings.outstanding, inOrder: settings.keepsOrder)
     return (result, false)
   }
 
   /// Drops each waiting request that the last-reply table has overtaken.
   mutating func dropAnswered(_ client: ClientID) {
-    guard let last = state.replies[client] else { return }
+    guard let last = state.replies.lastTimestamp(of: client) else { return }
     if isOff(.requestNewest) || settings.outstanding > 1 {
-      waiting.removeAll {
-        $0.request.client == client && last.hasExecuted($0.request.timestamp)
+      waiting.removeAll { [replies = state.replies] in
+        $0.request.client == client && replies.hasExecuted($0.request)
       }
       return
     }
     // Of each client only the newest waits.
     guard let index = waiting.firstIndex(where: { $0.request.client == client }),
-      waiting[index].request.timestamp <= last.timestamp
+      waiting[index].request.timestamp <= last
     else { return }
     waiting.remove(at: index)
   }

@@ -8,10 +8,14 @@ extension Replica {
     state.epochs.last.flatMap { $0.epoch > view.epoch ? $0 : nil }
   }
 
+  /// Whether it knows of no change of the members.
+  @inline(__always)
+  var hasOnlyFounders: Bool { state.epochs.isEmpty && epochProofs.isEmpty }
+
   /// Those who decide on a number.
   @inline(__always)
   public func members(at n: SequenceNumber) -> Membership {
-    state.epochs.isEmpty && epochProofs.isEmpty ? settings.members : earlierMembers(at: n)
+    hasOnlyFounders ? settings.members : earlierMembers(at: n)
   }
 
   private func earlierMembers(at n: SequenceNumber) -> Membership {
@@ -40,8 +44,7 @@ extension Replica {
   /// How many of them each step takes.
   @inline(__always)
   func needs(at n: SequenceNumber) -> Thresholds {
-    state.epochs.isEmpty && epochProofs.isEmpty
-      ? needs : Thresholds(earlierMembers(at: n).cluster, without: settings.rulesOff)
+    hasOnlyFounders ? needs : Thresholds(earlierMembers(at: n).cluster, without: settings.rulesOff)
   }
 
   /// Goes by the members of its epoch: votes are counted again where these are others.

@@ -3,8 +3,9 @@ extension Replica {
   mutating func receive(
     _ request: Request, link: Principal, _ effects: inout [Effect]
   ) -> Finding {
-    let last = state.replies[request.client]
-    if let last, last.hasExecuted(request.timestamp), !isOff(.requestFresh) {
+    if state.replies.hasExecuted(request), !isOff(.requestFresh),
+      let last = state.replies[request.client]
+    {
       let values = Values(
         .timestamp, request.timestamp.number, .lastTimestamp, last.timestamp.number)
       guard let result = last.result(of: request.timestamp) else {
@@ -14,7 +15,8 @@ extension Replica {
       reply(request.timestamp, to: request.client, result, &effects)
       return .accepted(.requestFresh, values)
     }
-    if let finding = judgeJump(request, after: last?.timestamp ?? Timestamp(0), &effects) {
+    let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
+    if settings.outstanding > 1, let finding = judgeJump(request, after: last, &effects) {
       return finding
     }
     if !isOff(.requestNewest),
@@ -76,11 +78,7 @@ extension Replica {
 
   /// Puts a request among those that wait, in place of an older one of its client.
   mutating func takeIn(_ request: Request, evenIfExecuted: Bool = false) {
-    if let last = state.replies[request.client], last.hasExecuted(request.timestamp),
-      !evenIfExecuted
-    {
-      return
-    }
+    if state.replies.hasExecuted(request), !evenIfExecuted { return }
     if isBeforeFirst(request) { return }
     if isOff(.requestNewest) {
       if waiting.contains(where: { $0.request == request }) { return }
@@ -125,7 +123,9 @@ extension Replica {
       guard mayAssign(n) else { return }
       var requests: [Request] = []
       for index in waiting.indices
-      where !waiting[index].isAssigned && mayPropose(waiting[index].request) {
+      where !waiting[index].isAssigned
+        && (settings.outstanding == 1 || mayPropose(waiting[index].request))
+      {
         waiting[index].isAssigned = true
         requests.append(waiting[index].request)
         if requests.count == settings.batchSize { break }

@@ -12,7 +12,6 @@ extension Replica {
   func judgeJump(
     _ request: Request, after last: Timestamp, _ effects: inout [Effect]
   ) -> Finding? {
-    guard settings.outstanding > 1 else { return nil }
     let values = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, last.number, .need,
       settings.outstanding)
@@ -32,9 +31,8 @@ extension Replica {
       && !settings.followsEarlierRelease
   }
 
-  /// Whether a request may be executed after what has been executed of its client.
+  /// Whether one of several outstanding requests may be executed after what has been executed of its client.
   func isTurn(of request: Request, after last: Timestamp, _ effects: inout [Effect]) -> Bool {
-    guard settings.outstanding > 1 else { return true }
     guard settings.keepsOrder else { return isWithinReach(request.timestamp, of: last) }
     if isOff(.clientOrder) { return true }
     let values = Values(
@@ -84,9 +82,8 @@ extension Replica {
   @inline(__always)
   var waitsForRequests: Bool { !waiting.isEmpty && (periodsInVain < 3 || !oldestExecutable.isNil) }
 
-  /// As primary: whether the one before it has a number, so that this one may get one.
+  /// As primary: whether one of several outstanding requests may get a number, because the one before it has one.
   func mayPropose(_ request: Request) -> Bool {
-    guard settings.outstanding > 1 else { return true }
     guard settings.keepsOrder, !isOff(.clientOrder) else { return isExecutable(request) }
     let last = state.replies[request.client]?.timestamp ?? Timestamp(0)
     return request.timestamp <= last.next

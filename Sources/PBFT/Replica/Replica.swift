@@ -198,23 +198,8 @@ public struct Replica: Hashable, Sendable {
   private mutating func receive(
     _ message: Message, link: Principal, _ effects: inout [Effect]
   ) -> Finding {
-    // Votes are by far the most frequent: what they say is read where it lies.
-    let refusal =
-      switch message {
-      case .prepare(let vote):
-        refusal(by: .replica(vote.replica), at: vote.sequence, vote.isAuthentic(for: id))
-      case .commit(let vote):
-        refusal(by: .replica(vote.replica), at: vote.sequence, vote.isAuthentic(for: id))
-      case .checkpoint(let vote):
-        refusal(by: .replica(vote.replica), at: vote.sequence, vote.isAuthentic(for: id))
-      case .prePrepare(let proposal, _):
-        refusal(
-          by: .replica(proposal.replica), at: proposal.sequence, proposal.isAuthentic(for: id))
-      default: refusal(of: message)
-      }
-    if !refusal.isNil || !isMember {
-      askIfOfLaterEpoch(message, &effects)
-      if let finding = refusal ?? receiveOutside(message, &effects) { return finding }
+    if !isPlainVote(message) || !isMember, let finding = screen(message, &effects) {
+      return finding
     }
     switch message {
     case .request(let request): return receive(request, link: link, &effects)
@@ -233,27 +218,55 @@ public struct Replica: Hashable, Sendable {
     }
   }
 
-  /// What keeps a message from being looked at, whatever it says, or nil.
+  /// Whether a message is a vote that a member has signed, in a cluster whose members have never changed.
+  ///
+  /// Nearly all messages are, and ``refusal(of:)`` has nothing against them.
   @inline(__always)
-  private func refusal(
-    by author: Principal, at n: SequenceNumber, _ isAuthentic: Bool
-  ) -> Finding? {
-    // Who decides on a number has a say about it.
-    if case .replica(let sender) = author, !members(at: n).contains(sender) {
+  private func isPlainVote(_ message: Message) -> Bool {
+    let (sender, signature): (ReplicaID, Signature)
+    switch message {
+    case .prePrepare(let vote, _): (sender, signature) = (vote.replica, vote.signature)
+    case .prepare(let vote): (sender, signature) = (vote.replica, vote.signature)
+    case .commit(let vote): (sender, signature) = (vote.replica, vote.signature)
+    default: return false
+    }
+    return signature.isOf(sender) && settings.members.contains(sender) && hasOnlyFounders
+  }
+
+  /// Deals with a message that no handler may see, because of its sender or because this replica is no member.
+  ///
+  /// Returns nil for any other message.
+  @inline(never)
+  private mutating func screen(_ message: Message, _ effects: inout [Effect]) -> Finding? {
+    let refusal: Finding? = refusal(of: message)
+    if refusal.isNil, isMember { return nil }
+    askIfOfLaterEpoch(message, &effects)
+    return refusal ?? receiveOutside(message, &effects)
+  }
+
+  /// What keeps a message from being looked at, whatever it says, or nil.
+  private func refusal(of message: Message) -> Finding? {
+    if case .replica(let sender) = message.author, !mayBeSent(message, by: sender) {
       return stranger(sender)
     }
     // A message counts only if the one it names has signed it (§4.1).
-    return isAuthentic || isOff(.authentic) ? nil : .refused(.authentic)
+    return message.isAuthentic(for: id) || isOff(.authentic) ? nil : .refused(.authentic)
   }
 
-  /// The same for messages that are about no number.
-  private func refusal(of message: Message) -> Finding? {
-    if case .replica(let sender) = message.author, !settings.members.contains(sender) {
+  /// Whether a replica may send such a message.
+  private func mayBeSent(_ message: Message, by sender: ReplicaID) -> Bool {
+    // Who decides on a number has a say about it.
+    switch message {
+    case .prePrepare(let vote, _): return members(at: vote.sequence).contains(sender)
+    case .prepare(let vote): return members(at: vote.sequence).contains(sender)
+    case .commit(let vote): return members(at: vote.sequence).contains(sender)
+    case .checkpoint(let vote): return members(at: vote.sequence).contains(sender)
+    default:
+      if settings.members.contains(sender) { return true }
       // Who stands outside may ask, and help others to catch up.
-      let isHelp = [.status, .fetch, .data, .epoch].contains(message.kind)
-      guard isHelp, sender.index < settings.machineCount else { return stranger(sender) }
+      let isHelp: Bool = [.status, .fetch, .data, .epoch].contains(message.kind)
+      return isHelp && sender.index < settings.machineCount
     }
-    return message.isAuthentic(for: id) || isOff(.authentic) ? nil : .refused(.authentic)
   }
 
   private func stranger(_ sender: ReplicaID) -> Finding {

@@ -61,8 +61,9 @@ public struct Membership: Hashable, Sendable {
 
   /// The member that leads this view (§4); there is one for whatever number a message claims.
   @inlinable public func primary(of view: View) -> ReplicaID {
-    let place = UInt64(bitPattern: Int64(view.place)) % UInt64(cluster.replicaCount)
-    return ReplicaID(Int((order >> (4 * place)) & 15))
+    let place =
+      UInt64(truncatingIfNeeded: view.place) % UInt64(truncatingIfNeeded: cluster.replicaCount)
+    return ReplicaID(Int((order &>> (4 &* place)) & 15))
   }
 
   /// The members in order.

@@ -4,10 +4,10 @@
 ///
 /// All messages that mention a request share it: it is made once, never changes, and a copy is a reference.
 public struct Request: Hashable, Sendable, CustomStringConvertible {
-  private final class Content: Sendable {
+  @usableFromInline final class Content: Sendable {
     let operation: Operation
-    let timestamp: Timestamp
-    let client: ClientID
+    @usableFromInline let timestamp: Timestamp
+    @usableFromInline let client: ClientID
     let signature: Signature
     let digest: Digest
 
@@ -23,11 +23,11 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  private let content: Content
+  @usableFromInline let content: Content
 
   public var operation: Operation { content.operation }
-  public var timestamp: Timestamp { content.timestamp }
-  public var client: ClientID { content.client }
+  @inlinable public var timestamp: Timestamp { content.timestamp }
+  @inlinable public var client: ClientID { content.client }
   public var signature: Signature { content.signature }
   /// D(o, t, c).
   public var digest: Digest { content.digest }

@@ -140,6 +140,20 @@ public struct ReplyTable: Hashable, Sendable {
     }
   }
 
+  /// The timestamp of a client's entry, without copying the entry.
+  package func lastTimestamp(of client: ClientID) -> Timestamp? {
+    client.index < entries.count ? entries[client.index]?.timestamp : nil
+  }
+
+  /// Whether a request has been executed or passed over for good, without copying its client's entry.
+  package func hasExecuted(_ request: Request) -> Bool {
+    guard let last = lastTimestamp(of: request.client) else { return false }
+    if request.timestamp <= last { return true }
+    let index: Int = request.client.index
+    return entries[index]?.others.isEmpty == false
+      && entries[index]?.hasExecuted(request.timestamp) == true
+  }
+
   /// Every entry with its client, in order of the clients.
   public var all: [(client: ClientID, entry: Entry)] {
     entries.indices.compactMap { index in
