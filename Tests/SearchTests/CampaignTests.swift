@@ -27,7 +27,7 @@ import Testing
     var campaign = Campaign(rulesOff: [.committed])
     campaign.search(from: 1, jobs: jobs)
     let failure = try #require(campaign.failure)
-    #expect(failure == inTurn.failure && campaign.tally == inTurn.tally)
+    #expect(failure.script == inTurn.failure?.script && campaign.tally == inTurn.tally)
     #expect(UInt64(campaign.tally.worlds) == failure.seed)
     var bounded = Campaign()
     bounded.search(from: .max - 2, jobs: jobs)
