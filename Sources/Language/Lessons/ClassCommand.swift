@@ -49,11 +49,8 @@ package enum ClassCommand: Hashable, Sendable {
       var hands: [Int] = []
       repeat {
         let expected = "a number for each choice, such as hands 12 3 5"
-        let token = try parser.word(expected)
-        guard let number = naturalNumber(token.text), number <= Self.mostHands else {
-          throw parser.mistake("\(token.shown) is not a valid number of hands", at: token, expected)
-        }
-        hands.append(number)
+        hands.append(
+          try parser.number(as: "a valid number of hands", expected, in: 0...Self.mostHands))
       } while !parser.isAtEnd
       self = .hands(hands)
     } else {

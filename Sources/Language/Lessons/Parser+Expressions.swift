@@ -78,11 +78,9 @@ extension Parser {
     ]
     let words = kinds.map(\.rawValue)
     let expected = "a vote type: \(words.joined(separator: ", "))"
-    let token = try word(expected, among: words)
-    guard
-      let kind = kinds.first(where: { $0.rawValue == token.text.uppercased() })
-    else { throw mistake("\(token.shown) is not a vote type", at: token, expected, among: words) }
-    return kind
+    return try word(as: "a vote type", expected, among: words) { text in
+      kinds.first { $0.rawValue == text.uppercased() }
+    }
   }
 }
 

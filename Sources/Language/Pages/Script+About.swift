@@ -80,11 +80,7 @@ extension Parser {
   private mutating func topic() throws(LanguageError) -> Topic {
     let words = Topic.allCases.map(\.word)
     let expected = "a course topic, such as tallies or new-view"
-    let token = try word(expected, among: words)
-    guard let topic = Topic(rawValue: token.text.lowercased()) else {
-      throw mistake("\(token.shown) is not a topic", at: token, expected, among: words)
-    }
-    return topic
+    return try word(as: "a topic", expected, among: words) { Topic(rawValue: $0.lowercased()) }
   }
 
   private mutating func section() throws(LanguageError) -> String {

@@ -91,12 +91,7 @@ extension Parser {
   }
 
   private mutating func lineNumber() throws(LanguageError) -> Int {
-    let expected = "a line number, such as 56"
-    let token = try word(expected)
-    guard let number = naturalNumber(token.text), number > 0 else {
-      throw mistake("\(token.shown) is not a line number", at: token, expected)
-    }
-    return number
+    try number(as: "a line number", "a line number, such as 56", in: 1...greatestNumber)
   }
 }
 

@@ -101,10 +101,9 @@ extension Parser {
   mutating func timer() throws(LanguageError) -> TimerName {
     let words = TimerName.allCases.map(\.word)
     let expected = "a timer: \(words.joined(separator: ", "))"
-    let token = try word(expected, among: words)
-    guard let timer = TimerName.allCases.first(where: { $0.word == token.text.lowercased() })
-    else { throw mistake("\(token.shown) is not a timer", at: token, expected, among: words) }
-    return timer
+    return try word(as: "a timer", expected, among: words) { text in
+      TimerName.allCases.first { $0.word == text.lowercased() }
+    }
   }
 
   /// `tie`, `spread 250ms`, `spread`.

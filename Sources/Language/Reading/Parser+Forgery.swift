@@ -65,11 +65,7 @@ extension Parser {
 
   /// `1 R0 R1 R2 R4 from R0 R1 R2`.
   private mutating func epoch() throws(LanguageError) -> Forgery.Content {
-    let expected = "an epoch number, such as 1"
-    let token = try word(expected)
-    guard let number = naturalNumber(token.text) else {
-      throw mistake("\(token.shown) is not an epoch number", at: token, expected)
-    }
+    let number = try number(as: "an epoch number", "an epoch number, such as 1")
     var (members, signers) = ([ReplicaID](), [ReplicaID]())
     repeat { members.append(try replica()) } while !isAtEnd && !nextIs("from")
     if take("from") { repeat { signers.append(try replica()) } while !isAtEnd }

@@ -174,11 +174,7 @@ extension Parser {
   }
 
   private mutating func percent() throws(LanguageError) -> Int {
-    let expected = "a percentage from 0% to 100%"
-    let token = try word(expected)
-    guard let share = naturalNumber(token.text), share <= 100 else {
-      throw mistake("\(token.shown) is not a valid percentage", at: token, expected)
-    }
+    let share = try number(as: "a valid percentage", "a percentage from 0% to 100%", in: 0...100)
     try need(sign: "%", "% after the number, as in 10%")
     return share
   }

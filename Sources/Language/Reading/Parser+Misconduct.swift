@@ -6,11 +6,8 @@ extension Parser {
   mutating func misconduct() throws(LanguageError) -> Misconduct {
     let words = MisconductKind.allCases.map(\.word)
     let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
-    let token = try word(expected, among: words)
-    guard let kind = MisconductKind.allCases.first(where: { $0.word == token.text.lowercased() })
-    else {
-      throw mistake(
-        "\(token.shown) is not a Byzantine behaviour", at: token, expected, among: words)
+    let kind = try word(as: "a Byzantine behaviour", expected, among: words) { text in
+      MisconductKind.allCases.first { $0.word == text.lowercased() }
     }
     let parameter = try parameter(of: kind)
     return Misconduct(kind, parameter, target: try target())
@@ -32,11 +29,7 @@ extension Parser {
     case .count:
       let counts = MisconductKind.counts
       let expected = "a number from \(counts.lowerBound) to \(counts.upperBound)"
-      let token = try word(expected)
-      guard let count = naturalNumber(token.text), counts.contains(count) else {
-        throw mistake("\(token.shown) is not a valid count", at: token, expected)
-      }
-      return .count(count)
+      return .count(try number(as: "a valid count", expected, in: counts))
     case .words(let words):
       guard let token = next, !nextIs("to"), !nextIs("n"), !nextIs("v") else { return nil }
       guard token.kind == .word, words.contains(token.text.lowercased()) else {

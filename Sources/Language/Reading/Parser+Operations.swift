@@ -33,9 +33,8 @@ extension Parser {
   /// `0: +R4 -R2`.
   private mutating func membersChange() throws(LanguageError) -> MembersChange {
     let expected = "the number of the epoch to reconfigure and a colon, such as 0:"
-    let token = try word(expected)
-    guard token.text.hasSuffix(":"), let epoch = naturalNumber(token.text.dropLast()) else {
-      throw mistake("\(token.shown) is not an epoch number with a colon", at: token, expected)
+    let epoch = try word(as: "an epoch number with a colon", expected) {
+      $0.hasSuffix(":") ? naturalNumber($0.dropLast()) : nil
     }
     var (joining, leaving) = ([ReplicaID](), [ReplicaID]())
     repeat {
@@ -74,12 +73,7 @@ extension Parser {
   }
 
   private mutating func amount() throws(LanguageError) -> Int {
-    let expected = "a whole number such as 5 or -3"
     _ = take(sign: "+")
-    let token = try word(expected)
-    guard let amount = Int(token.text) else {
-      throw mistake("\(token.shown) is not a whole number", at: token, expected)
-    }
-    return amount
+    return try word(as: "a whole number", "a whole number such as 5 or -3") { Int($0) }
   }
 }

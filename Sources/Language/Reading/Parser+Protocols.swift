@@ -17,12 +17,9 @@ extension Parser {
 
   mutating func protocolName() throws(LanguageError) -> ReplicationProtocol {
     let names = ReplicationProtocol.allCases.map(\.rawValue)
-    let expected = "pbft, vr or paxos"
-    let token = try word(expected, among: names)
-    guard let named = ReplicationProtocol(rawValue: token.text.lowercased()) else {
-      throw mistake("\(token.shown) is not a protocol", at: token, expected, among: names)
+    return try word(as: "a protocol", "pbft, vr or paxos", among: names) {
+      ReplicationProtocol(rawValue: $0.lowercased())
     }
-    return named
   }
 
   /// Reads on with the names of the worlds of these protocols.

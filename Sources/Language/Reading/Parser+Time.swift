@@ -99,12 +99,10 @@ extension Parser {
   private mutating func branchName() throws(LanguageError) -> String {
     let expected =
       "1 to \(Branch.longestName) letters, digits, - or _, but not digits alone, as in crash-R2"
-    let token = try word(expected)
-    let name = composed(token.text)
-    guard Branch.isName(name) else {
-      throw mistake("\(token.shown) is not a valid branch name", at: token, expected)
+    return try word(as: "a valid branch name", expected) { text in
+      let name: String = composed(text)
+      return Branch.isName(name) ? name : nil
     }
-    return name
   }
 
   /// A number of steps, at least one.

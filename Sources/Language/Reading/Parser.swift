@@ -79,6 +79,24 @@ struct Parser {
     return next
   }
 
+  /// Reads a word and converts it, or throws the error "`word` is not `noun`".
+  mutating func word<Value>(
+    as noun: String, _ expected: String, among words: [String] = [], convert: (String) -> Value?
+  ) throws(LanguageError) -> Value {
+    let token: Token = try word(expected, among: words)
+    guard let value = convert(token.text) else {
+      throw mistake("\(token.shown) is not \(noun)", at: token, expected, among: words)
+    }
+    return value
+  }
+
+  /// Reads a natural number within a range, or throws the error "`word` is not `noun`".
+  mutating func number(
+    as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...greatestNumber
+  ) throws(LanguageError) -> Int {
+    try word(as: noun, expected) { naturalNumber($0).flatMap { range.contains($0) ? $0 : nil } }
+  }
+
   /// Passes over this sign, which must come next.
   mutating func need(sign: String, _ expected: String) throws(LanguageError) {
     if !take(sign: sign) { throw unexpected(expected) }

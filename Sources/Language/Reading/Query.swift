@@ -45,13 +45,11 @@ extension Parser {
   }
 
   mutating func milestone() throws(LanguageError) -> Milestone {
-    let words = Milestone.all(in: vocabulary.protocol).map(\.word)
-    let expected = words.joined(separator: ", ")
-    let token = try word(expected, among: words)
-    guard let place = words.firstIndex(of: token.text.lowercased()) else {
-      throw mistake("\(token.shown) is not a phase", at: token, expected, among: words)
+    let milestones: [Milestone] = Milestone.all(in: vocabulary.protocol)
+    let words = milestones.map(\.word)
+    return try word(as: "a phase", words.joined(separator: ", "), among: words) { text in
+      milestones.first { $0.word == text.lowercased() }
     }
-    return Milestone.all(in: vocabulary.protocol)[place]
   }
 
   /// A sequence number that there can be.

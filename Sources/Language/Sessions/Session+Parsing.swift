@@ -105,12 +105,7 @@ extension Parser {
   }
 
   private mutating func stateHash() throws(LanguageError) -> StateHash {
-    let expected = "a hash: ~ and 16 hexadecimal digits (0-9, a-f)"
-    let token = try word(expected)
-    guard let hash = StateHash(token.text) else {
-      throw mistake("\(token.shown) is not a hash", at: token, expected)
-    }
-    return hash
+    try word(as: "a hash", "a hash: ~ and 16 hexadecimal digits (0-9, a-f)") { StateHash($0) }
   }
 
   /// A line of a page that may stand only in its session.

@@ -265,22 +265,15 @@ extension Parser {
   }
 
   private mutating func seed() throws(LanguageError) -> UInt64 {
-    let expected = "a number from 0 to \(UInt64.max)"
-    let token = try word(expected)
-    guard let seed = UInt64(token.text) else {
-      throw mistake("\(token.shown) is not a valid seed", at: token, expected)
-    }
-    return seed
+    try word(as: "a valid seed", "a number from 0 to \(UInt64.max)") { UInt64($0) }
   }
 
   private mutating func scheme() throws(LanguageError) -> Scheme {
     let names = Scheme.allCases.map(\.rawValue)
     let expected = names.joined(separator: " or ")
-    let token = try word(expected, among: names)
-    guard let scheme = Scheme(rawValue: token.text.lowercased()) else {
-      throw mistake("\(token.shown) is not a signature scheme", at: token, expected, among: names)
+    return try word(as: "a signature scheme", expected, among: names) {
+      Scheme(rawValue: $0.lowercased())
     }
-    return scheme
   }
 
   /// `50ms..100ms`, or `50ms` for both.
