@@ -1,4 +1,5 @@
 package import Cells
+internal import Language
 
 /// A picture of cells as an SVG document, for a handout, a README or a slide.
 ///
@@ -59,8 +60,5 @@ enum CellBox {
 
 extension RGB {
   /// `#1c1c1c`.
-  var hexadecimal: String {
-    let digits = String(packed, radix: 16)
-    return "#" + String(repeating: "0", count: 6 - digits.count) + digits
-  }
+  var hexadecimal: String { "#" + String(packed, radix: 16).leftPadded(6, with: "0") }
 }

@@ -1,3 +1,4 @@
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -249,8 +250,7 @@ extension Finding {
 
   /// The first eight bytes of a digest.
   private static func hexadecimal(_ number: Int) -> String {
-    let digits = String(UInt64(bitPattern: Int64(number)), radix: 16)
-    return String(repeating: "0", count: 16 - digits.count) + digits
+    String(UInt64(bitPattern: Int64(number)), radix: 16).leftPadded(16, with: "0")
   }
 }
 

@@ -177,3 +177,11 @@ import Testing
     #expect(attempt.points == 0 && !attempt.isSolved)
   }
 }
+
+extension Attempt {
+  fileprivate var points: Int {
+    assignment.goals.indices.reduce(0) {
+      $0 + (isReached($1) ? assignment.goals[$1].points : 0)
+    }
+  }
+}

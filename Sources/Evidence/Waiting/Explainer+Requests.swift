@@ -209,12 +209,7 @@ extension Explainer {
       guard let first = backups.first else { return [] }
       return [suspicion(of: first.id)]
     }
-    var causes: [Reason] = []
-    for own in without {
-      for reason in arrival(of: request, at: own.id) where !causes.contains(reason) {
-        causes.append(reason)
-      }
-    }
+    var causes: [Reason] = without.flatMap { arrival(of: request, at: $0.id) }.uniqued()
     if causes.isEmpty {
       causes = [Reason(.noTimer(client, .retry, .unaware), remedy: .fire(client, .retry))]
     }

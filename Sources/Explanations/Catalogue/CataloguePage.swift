@@ -6,10 +6,7 @@ package enum RulesPage {
   /// One line for each rule, for a terminal.
   package static var overview: [String] {
     let width = Rule.allCases.map(\.name.count).max() ?? 0
-    return Rule.allCases.map { rule in
-      let space = String(repeating: " ", count: width - rule.name.count)
-      return "\(rule.name)\(space)  \(section(rule.section)): \(rule.sentence)"
-    }
+    return Rule.allCases.map { "\($0.name.padded(width))  \(section($0.section)): \($0.sentence)" }
   }
 
   /// The whole entry of a rule, for a terminal, as it stands in worlds of a protocol; without one, in the first that has it.

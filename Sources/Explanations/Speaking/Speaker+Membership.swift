@@ -34,7 +34,7 @@ extension Speaker {
       return Forms(
         accepted: count == 0
           ? "there are no votes above \(facts.n) to discard"
-          : "the replica discards the votes for \(count) sequence number\(count == 1 ? "" : "s") "
+          : "the replica discards the votes for \(pluralised(count, "sequence number")) "
             + "above \(facts.n)",
         refused:
           "\(facts.n) is past the end of the current "

@@ -165,7 +165,7 @@ extension Speaker {
       let resends: String = "the receiver resends what \(facts.replica) is missing"
       guard let count = facts[.have] else { return Forms(accepted: resends, kept: kept) }
       if `protocol`.isBenign { return Forms(accepted: count == 0 ? nothing : resends) }
-      let messages: String = "\(count) message\(count == 1 ? "" : "s")"
+      let messages: String = pluralised(count, "message")
       return Forms(
         accepted: count == 0
           ? nothing : "the receiver resends \(messages) that \(facts.replica) is missing",

@@ -10,20 +10,11 @@ extension Speaker {
     let time = Self.decimal(happening.time.microseconds, atLeast: 3)
     let decimals = time.split(separator: ".").last?.count ?? 3
     let line = [
-      Self.right("\(happening.step)", 5),
-      Self.right(time, decimals + 5) + String(repeating: " ", count: max(0, 6 - decimals)),
-      Self.left(kind, 9), Self.left(who, 11),
+      "\(happening.step)".leftPadded(5), time.leftPadded(decimals + 5) + "".padded(6 - decimals),
+      kind.padded(9), who.padded(11),
     ]
     let text = (line + rest).joined(separator: "  ")
     return String(text.reversed().drop { $0 == " " }.reversed())
-  }
-
-  static func left(_ text: String, _ width: Int) -> String {
-    text + String(repeating: " ", count: max(0, width - text.count))
-  }
-
-  static func right(_ text: String, _ width: Int) -> String {
-    String(repeating: " ", count: max(0, width - text.count)) + text
   }
 
   /// The word of the trace for this kind of happening.

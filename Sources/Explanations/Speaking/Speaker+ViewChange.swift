@@ -84,8 +84,8 @@ extension Speaker {
     _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
   ) -> String {
     let proposal: String = hasPrePrepare ? "" : "no PRE-PREPARE, "
-    let prepared: String = "\(prepares) PREPARE\(prepares == 1 ? "" : "s")"
-    let committed: String = "\(commits) COMMIT\(commits == 1 ? "" : "s")"
+    let prepared: String = pluralised(prepares, "PREPARE")
+    let committed: String = pluralised(commits, "COMMIT")
     return "\(n.label) (has \(proposal)\(prepared), \(committed))"
   }
 }

@@ -68,7 +68,7 @@ package struct Speaker: Hashable, Sendable {
     let rest: [String] = clauses.dropFirst().map { (clause: String) -> String in
       let word: String = String(clause.prefix { $0.isLetter || $0.isNumber })
       let isClient: Bool = (0...255).contains { (number: Int) in Facts.client(number) == word }
-      return isClient ? clause : clause.prefix(1).uppercased() + String(clause.dropFirst())
+      return isClient ? clause : clause.sentenceCased
     }
     return (Array(clauses.prefix(1)) + rest).joined(separator: ". ")
   }
@@ -78,8 +78,7 @@ package struct Speaker: Hashable, Sendable {
 
   /// The first four of the sixteen digits.
   private static func digits(of number: UInt64) -> String {
-    let digits = String(number >> 48, radix: 16)
-    return String(repeating: "0", count: 4 - digits.count) + digits
+    String(number >> 48, radix: 16).leftPadded(4, with: "0")
   }
 
   /// A moment in seconds, as exact as sentences need it: `3.42 s`.
@@ -100,10 +99,7 @@ package struct Speaker: Hashable, Sendable {
   }
 
   /// Names in a row: `R0, R1 and R2`.
-  static func list(_ names: [String]) -> String {
-    guard let last = names.last, names.count > 1 else { return names.joined() }
-    return names.dropLast().joined(separator: ", ") + " and " + last
-  }
+  static func list(_ names: [String]) -> String { names.listed() }
 
   static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
 }

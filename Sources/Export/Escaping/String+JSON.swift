@@ -14,8 +14,7 @@ extension String {
       case "\t": output += "\\t"
       case "\r": output += "\\r"
       case _ where scalar.disturbsLine:
-        let digits: String = String(scalar.value, radix: 16)
-        output += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
+        output += "\\u" + String(scalar.value, radix: 16).leftPadded(4, with: "0")
       default: output.unicodeScalars.append(scalar)
       }
     }

@@ -138,8 +138,8 @@ extension LessonLine {
       "until " + (text.map { quoted($0) + " " } ?? "") + condition.text
     case .goal(let goal): goal.line
     case .allow(let words): "allow \(words.joined(separator: " "))"
-    case .limit(.commands(let count)): "limit \(count) \(count == 1 ? "command" : "commands")"
-    case .limit(.faults(let count)): "limit \(count) \(count == 1 ? "fault" : "faults")"
+    case .limit(.commands(let count)): "limit \(pluralised(count, "command"))"
+    case .limit(.faults(let count)): "limit \(pluralised(count, "fault"))"
     case .limit(.time(let time)): "limit \(time.text)"
     case .hint(let text): "hint \(quoted(text))"
     case .solution(let command): "solution \(command.text)"

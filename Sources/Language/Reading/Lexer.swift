@@ -244,7 +244,6 @@ struct Lexer {
   }
 
   static func hexadecimal(_ scalar: Unicode.Scalar) -> String {
-    let digits = String(scalar.value, radix: 16, uppercase: true)
-    return String(repeating: "0", count: max(0, 4 - digits.count)) + digits
+    String(scalar.value, radix: 16, uppercase: true).leftPadded(4, with: "0")
   }
 }

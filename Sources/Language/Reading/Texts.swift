@@ -60,9 +60,7 @@ package enum Times {
 
   /// The digits behind the point, without zeros at the end beyond the least number of them.
   package static func fraction(_ number: Int, places: Int, atLeast least: Int) -> String {
-    var digits = String(number)
-    if number == 0 { digits = "" }
-    digits = String(repeating: "0", count: max(0, places - digits.count)) + digits
+    var digits = (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
     while digits.count > least, digits.hasSuffix("0") { digits.removeLast() }
     return digits
   }

@@ -70,7 +70,7 @@ package struct WishList: Sendable {
 
 extension Parser {
   fileprivate mutating func wish(among names: WishList.Names) throws(LanguageError) -> Wish {
-    let expected = Self.list(Wish.words)
+    let expected = Wish.words.listed(with: "or")
     let token = try word(expected, among: Wish.words)
     switch token.text.lowercased() {
     case "theme": return .theme(try name("theme", among: names.themes))
@@ -91,7 +91,7 @@ extension Parser {
   mutating func name(
     _ kind: String, among names: [String]
   ) throws(LanguageError) -> String {
-    let expected = Self.list(names)
+    let expected = names.listed(with: "or")
     let token = try word(expected, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {
@@ -122,12 +122,6 @@ extension Parser {
     let wrong = Token(kind: .word, text: name, column: token.column)
     throw mistake(
       "unknown key action \(wrong.shown)", at: wrong,
-      near.isEmpty ? examples : Self.list(Array(near.prefix(6))), among: names)
-  }
-
-  /// `theme, ascii or key`.
-  private static func list(_ words: [String]) -> String {
-    guard let last = words.last, words.count > 1 else { return words.joined() }
-    return words.dropLast().joined(separator: ", ") + " or " + last
+      near.isEmpty ? examples : Array(near.prefix(6)).listed(with: "or"), among: names)
   }
 }

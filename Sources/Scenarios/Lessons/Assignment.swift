@@ -26,9 +26,6 @@ package struct Assignment: Hashable, Sendable {
     package let text: String
   }
 
-  /// What all goals together are worth.
-  package var points: Int { goals.reduce(0) { $0 + $1.points } }
-
   /// Why a command may not be given; nil where it may.
   package func obstacle(to command: Command) -> String? {
     guard command.counts else { return nil }

@@ -140,12 +140,6 @@ extension Attempt {
       && (others.isEmpty || others.contains { decided[$0] != nil })
   }
 
-  package var points: Int {
-    assignment.goals.indices.reduce(0) {
-      $0 + (isReached($1) ? assignment.goals[$1].points : 0)
-    }
-  }
-
   /// Whether every goal is reached.
   package var isSolved: Bool {
     !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)

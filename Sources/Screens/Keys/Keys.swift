@@ -1,4 +1,5 @@
 package import Cells
+internal import Language
 
 /// One line of the key table: the footer, the help, the palette and the keyboard all come from it.
 package struct KeyEntry: Hashable, Sendable {
@@ -79,8 +80,7 @@ package struct KeyEntry: Hashable, Sendable {
 
   /// A sentence for the help.
   package var help: String {
-    let sentence: String = effect.prefix(1).uppercased() + String(effect.dropFirst())
-    return aside.map { "\(sentence) (\($0))" } ?? sentence
+    effect.sentenceCased + (aside.map { " (\($0))" } ?? "")
   }
 }
 

@@ -24,7 +24,7 @@ extension Model {
         troubles.append(
           (
             number ?? lesson.script.lines.last?.number ?? 1,
-            "the text of this stop is cut off at 80x24; it needs \(rows) more \(rows == 1 ? "row" : "rows")"
+            "the text of this stop is cut off at 80x24; it needs \(pluralised(rows, "more row"))"
           ))
       }
     }

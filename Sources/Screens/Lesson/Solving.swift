@@ -67,7 +67,7 @@ extension Model {
     guard attempt.assignment.isTask else { return }
     if let openExercise { opening.solved.note(openExercise.name, commands: attempt.commands.count) }
     notice = Notice(
-      "solved with \(Self.count(attempt.commands.count)) (\(shortest(attempt.assignment)))"
+      "solved with \(pluralised(attempt.commands.count, "command")) (\(shortest(attempt.assignment)))"
         + overallProgress)
   }
 
@@ -77,10 +77,6 @@ extension Model {
     if nextExercise == nil { return "; you have solved every exercise" }
     let count: Int = exercises.count { solved.fewest[$0.name] != nil }
     return "; \(count) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
-  }
-
-  private static func count(_ commands: Int) -> String {
-    commands == 1 ? "1 command" : "\(commands) commands"
   }
 
   private func shortest(_ assignment: Assignment) -> String {

@@ -87,7 +87,7 @@ extension Model {
     if let title = lesson?.script.title { tell(title.visible) }
     if let lesson {
       tell(
-        "this lesson has \(lesson.total) \(lesson.total == 1 ? "stop" : "stops"); press Enter for the next stop"
+        "this lesson has \(pluralised(lesson.total, "stop")); press Enter for the next stop"
       )
     } else {
       tell("press Enter to run the next event")

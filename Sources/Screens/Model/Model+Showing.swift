@@ -51,10 +51,8 @@ extension Model {
 
   /// What there is to see, in sentences.
   package var pictureDescription: String {
-    Scene(self).whereLines.map {
-      $0.prefix(1).uppercased() + $0.dropFirst() + ($0.hasSuffix(".") ? "" : ".")
-    }
-    .joined(separator: " ")
+    Scene(self).whereLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
+      separator: " ")
   }
 
   /// What the files of a picture are called, without their endings: `pbftscope-main-57-ladder`.

@@ -1,4 +1,5 @@
 internal import Evidence
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -7,7 +8,7 @@ extension Model {
   /// Housekeeping can go on for ever, so one step passes over no more than this.
   private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
-  var skippedText: String { "\(skipped) routine event\(skipped == 1 ? "" : "s") skipped" }
+  var skippedText: String { "\(pluralised(skipped, "routine event")) skipped" }
 
   mutating func forward() {
     isRunning = false

@@ -50,7 +50,7 @@ extension Model {
         let last = notice.map { " (last result: \($0.text))" } ?? ""
         if overlay == nil || overlay == .palette { overlay = nil }
         notice = Notice(
-          "ran \(lines.count) pasted \(lines.count == 1 ? "line" : "lines")\(last)")
+          "ran \(pluralised(lines.count, "pasted line"))\(last)")
         return .none
       }
       lines.done += 1

@@ -97,7 +97,7 @@ extension Scene {
   private func verdict(_ summary: BranchSummary) -> String {
     summary.violations == 0
       ? "safe \(text(glyphs.done))"
-      : "\(summary.violations) violation\(summary.violations == 1 ? "" : "s")"
+      : pluralised(summary.violations, "violation")
   }
 
   /// Replica by replica, then the clients.

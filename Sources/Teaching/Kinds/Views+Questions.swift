@@ -22,7 +22,7 @@ extension QuizMoment {
       subject: Subject(replica: own.id, sequence: checkpoint.sequence),
       given:
         "There are \(cluster.replicaCount) replicas. \(own.id) has executed up to \(own.lastExecuted.label) and has "
-        + "\(count(have, "matching CHECKPOINT")) for \(checkpoint.sequence.label), including its own.",
+        + "\(pluralised(have, "matching CHECKPOINT")) for \(checkpoint.sequence.label), including its own.",
       text: "How many more does \(own.id) need before it can discard its log up to that point?",
       right: "\(need - have)",
       reasons: [

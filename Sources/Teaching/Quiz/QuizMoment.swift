@@ -37,9 +37,7 @@ struct QuizMoment {
 
   /// `R1, R2 and R3`, or `no replica`.
   func list(_ replicas: [ReplicaID]) -> String {
-    let names = replicas.sorted().map(\.description)
-    guard let last = names.last else { return "no replica" }
-    return names.count == 1 ? last : names.dropLast().joined(separator: ", ") + " and " + last
+    replicas.isEmpty ? "no replica" : replicas.sorted().map(\.description).listed()
   }
 
   /// What a replica holds for a number, in a sentence.
@@ -70,6 +68,3 @@ struct QuizMoment {
     return nil
   }
 }
-
-/// `1 replica`, `2 replicas`.
-func count(_ number: Int, _ word: String) -> String { "\(number) \(word)\(number == 1 ? "" : "s")" }

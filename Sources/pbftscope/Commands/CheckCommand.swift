@@ -51,7 +51,7 @@ struct CheckCommand: ParsableCommand {
       if found.isEmpty {
         let verdict: String =
           warnings.isEmpty
-          ? "no problems" : warnings.count == 1 ? "1 warning" : "\(warnings.count) warnings"
+          ? "no problems" : pluralised(warnings.count, "warning")
         output.write(
           "\(file): \(script.stopCount) stops, \(script.questions.count) questions: \(verdict)")
       }

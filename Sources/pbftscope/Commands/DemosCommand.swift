@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Language
 internal import Platform
 internal import Screens
 

@@ -1,4 +1,5 @@
 internal import Export
+internal import Language
 
 /// What two runs have in common, and where they part, in words.
 struct DiffReport {
@@ -41,7 +42,7 @@ struct DiffReport {
   /// `143 steps`.
   var length: String {
     let steps = max(one.steps ?? 0, other.steps ?? 0, parting.lastStep)
-    return steps == 1 ? "1 step" : "\(steps) steps"
+    return pluralised(steps, "step")
   }
 
   /// Where they part, and what was before; nil where they do not.

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Cells
+internal import Language
 internal import Platform
 internal import Screens
 internal import Terminal

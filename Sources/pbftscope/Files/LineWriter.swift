@@ -70,13 +70,6 @@ struct PieceWriter {
   }
 }
 
-extension String {
-  /// Filled with blanks up to a width: a column of several lines.
-  func padded(_ width: Int) -> String {
-    self + String(repeating: " ", count: max(width - count, 0))
-  }
-}
-
 /// A text whose lines cannot steer a terminal.
 func visibleLines(_ text: String) -> String {
   text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0).visible }

@@ -204,7 +204,7 @@ struct Sitting {
       ownFiles.note(place)
       let steps = model.history.stepCount
       model.tell(
-        "saved: \(path), \(steps == 1 ? "1 step" : "\(steps) steps"); pbftscope \(shellWord(path)) opens it"
+        "saved: \(path), \(pluralised(steps, "step")); pbftscope \(shellWord(path)) opens it"
       )
     } catch {
       model.refuse(error.line)

@@ -26,7 +26,7 @@ extension Speaker {
       rows: rows,
       remarks: [
         "One timeout starts a view change. A replica sends its log to the new primary once it has heard from "
-          + "\(cluster.prepares) other replica\(cluster.prepares == 1 ? "" : "s") in the new view (VR Revisited, section 4.2)."
+          + "\(pluralised(cluster.prepares, "other replica")) in the new view (VR Revisited, section 4.2)."
       ])
     return [standing] + replicas.filter { !$0.offers.isEmpty }.map(offers)
   }

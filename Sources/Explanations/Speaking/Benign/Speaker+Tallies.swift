@@ -25,7 +25,7 @@ extension Speaker {
       isPaxos
       ? "A value is chosen when \(cluster.quorum) replicas have accepted it in the same ballot "
         + "(Paxos Made Simple, section 2.2)."
-      : "A request is committed when the primary has \(need.paper) PREPARE-OK\(need.paper == 1 ? "" : "s") from the backups "
+      : "A request is committed when the primary has \(pluralised(need.paper, "PREPARE-OK")) from the backups "
         + "(VR Revisited, section 4.1)."
     return [
       Tabulation(

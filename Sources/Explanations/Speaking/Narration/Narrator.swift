@@ -22,7 +22,7 @@ package struct Narrator {
     clauses(event).map { clause in
       // The names of clients stay in lower case.
       let isName: Bool = world.clients.contains { clause.hasPrefix($0.id.description) }
-      return (isName ? clause : clause.prefix(1).uppercased() + clause.dropFirst()) + "."
+      return (isName ? clause : clause.sentenceCased) + "."
     }
   }
 

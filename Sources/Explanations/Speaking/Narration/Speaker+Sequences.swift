@@ -20,7 +20,7 @@ extension Speaker {
 
   package func remark(_ progress: SequenceProgress) -> String? {
     switch progress.remark {
-    case .earlyVotes(let count): "\(count) early vote\(count == 1 ? "" : "s")"
+    case .earlyVotes(let count): pluralised(count, "early vote")
     case .preparedIn(let view): "in view \(view.name)"
     case .fetching: "fetching"
     case .discarded: "checkpointed"

@@ -11,7 +11,7 @@ extension Net {
     guard !faults.isEmpty else { return [] }
     let links = Set(faults.map { [$0.from, $0.to] }).count
     let counts = [
-      "\(links) faulty link\(links == 1 ? "" : "s")", "\(links) link\(links == 1 ? "" : "s")",
+      pluralised(links, "faulty link"), pluralised(links, "link"),
       "links",
     ]
     guard !groups.isEmpty else {
@@ -63,7 +63,7 @@ extension Net {
     let replicas = ends.filter(\.isReplica)
     let links = [
       phrases(of: own, ends, Self.all), phrases(of: own, replicas, Self.all),
-      phrases(of: own, replicas, Self.short), "\(count) link\(count == 1 ? "" : "s")", "links",
+      phrases(of: own, replicas, Self.short), pluralised(count, "link"), "links",
     ].filter { !$0.isEmpty }
     return Self.together([links, timeout], ", ")
   }
@@ -83,9 +83,7 @@ extension Net {
     of own: NetEnd, _ others: [NetEnd], _ names: ([NetEnd]) -> String
   ) -> String {
     let mine = faults.filter { $0.from == own || $0.to == own }
-    var effects: [String] = []
-    for fault in mine where !effects.contains(fault.effect) { effects.append(fault.effect) }
-    return effects.flatMap { effect -> [String] in
+    return mine.map(\.effect).uniqued().flatMap { effect -> [String] in
       let sent = others.filter { mine.contains(NetFault(from: own, to: $0, effect: effect)) }
       let received = others.filter { mine.contains(NetFault(from: $0, to: own, effect: effect)) }
       let both = sent.filter(received.contains)

@@ -59,7 +59,7 @@ extension Scene {
     _ buffer: inout CellBuffer, _ region: Region, _ column: Tabulation, _ conflict: SequenceNumber?,
     isChosen: Bool
   ) {
-    let messages: String = world.copiesSent == 1 ? "1 message" : "\(world.copiesSent) messages"
+    let messages: String = pluralised(world.copiesSent, "message")
     let title: String = fitting(
       region.columns - 6,
       [

@@ -1,3 +1,4 @@
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -56,7 +57,7 @@ struct StatusFold: Hashable, Sendable {
   var texts: [String] {
     let names = (statuses + answers == 0 ? owners : senders)
       .map(\.description).joined(separator: " ")
-    let told = answers == 1 ? "1 response" : "\(answers) responses"
+    let told = pluralised(answers, "response")
     switch (statuses, answers) {
     case (0, 0): return ["\(count) resend timers at \(names)", "\(count) resend timers", "timers"]
     case (_, 0): return ["\(statuses) STATUS from \(names)", "\(statuses) STATUS", "\(statuses) S"]

@@ -82,7 +82,7 @@ extension Scene {
   /// `14 rows`, or how many have been found so far.
   var ladderCount: String? {
     model.ladder.count.map { count in
-      (count == 1 ? "1 row" : "\(count) rows") + (model.ladder.isLookingUp ? " so far" : "")
+      pluralised(count, "row") + (model.ladder.isLookingUp ? " so far" : "")
     }
   }
 }

@@ -38,7 +38,7 @@ extension Scene {
       ? [solved(demo)]
       : isOpen
         ? [openNow]
-        : demo.stops.map { [Span($0 == 1 ? "1 stop" : "\($0) stops", .quiet)] }
+        : demo.stops.map { [Span(pluralised($0, "stop"), .quiet)] }
           ?? [Span("session", .quiet)]
     let room = max(width - name.columns - end.columns - 2, 0)
     let title = demo.title.cut(columns: room, ellipsis: text(glyphs.ellipsis))
@@ -48,7 +48,7 @@ extension Scene {
   /// Whether an exercise is solved, and with how many commands at best.
   private func solved(_ demo: DemoFile) -> Span {
     guard let count = model.solved.fewest[demo.name] else { return Span("to do", .quiet) }
-    return Span("\(text(glyphs.done)) \(count == 1 ? "1 command" : "\(count) commands")", .done)
+    return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)
   }
 
   /// The kind and number of a demo, such as `Lesson 4`; the name of a file that has no number.

@@ -1,0 +1,27 @@
+/// A number with a noun that takes -s in the plural: `1 step`, `2 steps`.
+package func pluralised(_ count: Int, _ noun: String) -> String {
+  "\(count) \(noun)\(count == 1 ? "" : "s")"
+}
+
+extension [String] {
+  /// The items as a list in a sentence: `R0, R1 and R2`.
+  package func listed(with conjunction: String = "and") -> String {
+    guard let last, count > 1 else { return joined() }
+    return dropLast().joined(separator: ", ") + " \(conjunction) " + last
+  }
+}
+
+extension String {
+  /// The text with its first character in upper case.
+  package var sentenceCased: String { prefix(1).uppercased() + String(dropFirst()) }
+
+  /// The text followed by spaces, up to `length` characters.
+  package func padded(_ length: Int) -> String {
+    self + String(repeating: " ", count: max(length - count, 0))
+  }
+
+  /// The text preceded by a filler, up to `length` characters.
+  package func leftPadded(_ length: Int, with filler: Character = " ") -> String {
+    String(repeating: filler, count: max(length - count, 0)) + self
+  }
+}
