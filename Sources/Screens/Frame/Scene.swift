@@ -112,6 +112,11 @@ struct Scene {
   }
 
   func style(_ message: Message) -> Style { Style(Role(message.kind)) }
+
+  /// A replica's view-change timer, if it is running.
+  func viewChangeTimer(of id: ReplicaID) -> Alarm? {
+    alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }
+  }
 }
 
 extension String {

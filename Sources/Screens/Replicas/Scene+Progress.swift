@@ -127,11 +127,7 @@ extension Scene {
 
   /// The view-change timer as a bar that drains (§4.4); empty if it is not set.
   func timerBar(_ id: ReplicaID, width: Int) -> Span {
-    guard
-      let alarm = alarms.first(where: {
-        $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin
-      })
-    else { return Span("") }
+    guard let alarm = viewChangeTimer(of: id) else { return Span("") }
     let left: Int = max(alarm.due.microseconds - max(now, world.now).microseconds, 0)
     let seconds: String = countdown(to: alarm.due)
     let cells: Int = min(max(width - seconds.columns - 1, 0), 16)

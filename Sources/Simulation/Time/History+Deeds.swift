@@ -18,17 +18,10 @@ extension History {
     let branch = branches[branch]
     var deeds: [Deed] = []
     for action in branch.actions[(first - branch.fork)..<(last - branch.fork)] {
-      switch action {
-      case .step:
-        if case .steps(let count)? = deeds.last {
-          deeds[deeds.count - 1] = .steps(count + 1)
-        } else {
-          deeds.append(.steps(1))
-        }
-      case .wait(let from, let to):
-        deeds.append(.wait(Duration(microseconds: to.microseconds - from.microseconds)))
-      case .command(let command): deeds.append(.command(command))
-      case .skipped(let command): deeds.append(.skipped(command))
+      if action == .step, case .steps(let count)? = deeds.last {
+        deeds[deeds.count - 1] = .steps(count + 1)
+      } else {
+        deeds.append(Deed(action))
       }
     }
     return deeds
@@ -47,13 +40,19 @@ extension History {
 
   /// What was done after a step of this line; nil at its end.
   public func deed(after step: Int) -> Deed? {
-    guard (0..<end).contains(step) else { return nil }
-    switch action(after: step) {
-    case .step: return .steps(1)
-    case .wait(let from, let to):
-      return .wait(Duration(microseconds: to.microseconds - from.microseconds))
-    case .command(let command): return .command(command)
-    case .skipped(let command): return .skipped(command)
-    }
+    (0..<end).contains(step) ? Deed(action(after: step)) : nil
+  }
+}
+
+extension Deed {
+  fileprivate init(_ action: History.Action) {
+    self =
+      switch action {
+      case .step: .steps(1)
+      case .wait(let from, let to):
+        .wait(Duration(microseconds: to.microseconds - from.microseconds))
+      case .command(let command): .command(command)
+      case .skipped(let command): .skipped(command)
+      }
   }
 }

@@ -6,6 +6,12 @@ public struct Stretch: Hashable, Sendable {
   /// The first and the last step; the last is less than the first where there is none.
   public let first: Int
   public let last: Int
+
+  /// Those of `steps` that lie in this stretch, if any.
+  fileprivate func overlap(with steps: ClosedRange<Int>) -> ClosedRange<Int>? {
+    let (lower, upper): (Int, Int) = (max(steps.lowerBound, first), min(steps.upperBound, last))
+    return lower <= upper ? lower...upper : nil
+  }
 }
 
 /// What lies along a line of events.
@@ -28,9 +34,8 @@ extension History {
   /// All that happened at some of the steps of a line.
   public func marks(in steps: ClosedRange<Int>, along line: [Stretch]) -> StepMarks {
     line.reduce(into: []) { marks, stretch in
-      let first = max(steps.lowerBound, stretch.first)
-      let last = min(steps.upperBound, stretch.last)
-      if first <= last { marks.formUnion(branches[stretch.branch].marks(in: first...last)) }
+      guard let steps = stretch.overlap(with: steps) else { return }
+      marks.formUnion(branches[stretch.branch].marks(in: steps))
     }
   }
 
@@ -39,11 +44,9 @@ extension History {
     in steps: ClosedRange<Int>, along line: [Stretch], where fits: (Command) -> Bool
   ) -> Bool {
     line.contains { stretch in
-      let first = max(steps.lowerBound, stretch.first)
-      let last = min(steps.upperBound, stretch.last)
-      guard first <= last else { return false }
+      guard let steps = stretch.overlap(with: steps) else { return false }
       let actions = branches[stretch.branch].actions
-      return (first...last).contains {
+      return steps.contains {
         if case .command(let command) = actions[$0 - stretch.first] { fits(command) } else { false }
       }
     }
@@ -52,10 +55,8 @@ extension History {
   /// The last view that was entered at some of the steps of a line.
   public func viewEntered(in steps: ClosedRange<Int>, along line: [Stretch]) -> View? {
     for stretch in line.reversed() {
-      let first = max(steps.lowerBound, stretch.first)
-      let last = min(steps.upperBound, stretch.last)
-      guard first <= last else { continue }
-      if let view = branches[stretch.branch].viewEntered(in: first...last) { return view }
+      guard let steps = stretch.overlap(with: steps) else { continue }
+      if let view = branches[stretch.branch].viewEntered(in: steps) { return view }
     }
     return nil
   }

@@ -16,10 +16,7 @@ extension Bench {
         times.append(Self.seconds(since: terminal.start) * 1_000)
         terminal.end()
       }
-      times.sort()
-      Self.print(
-        name, times[times.count / 2], "ms",
-        more: "\"worst\":\(Self.rounded(times[times.count - 1])),\"starts\":\(times.count)")
+      Self.print(name, medianOf: times, "ms", more: "\"starts\":\(times.count)")
     #else
       notMeasured(name, "only on Linux")
     #endif

@@ -7,7 +7,7 @@ extension Bench {
   /// Milliseconds for the reasons of every request that waits and of every empty cell of the grid, a step
   /// after the other of a busy world with a crashed primary and links that lose a third.
   func measureProgress(_ name: String) throws {
-    guard only.isEmpty || name.contains(only) else { return }
+    guard isWanted(name) else { return }
     var world = World(Configuration(clientCount: 5))
     func perform(_ command: Command) throws { _ = try world.perform(command) }
     try perform(.load(every: .milliseconds(200)))
@@ -28,9 +28,6 @@ extension Bench {
       }
       times.append(Self.seconds(since: start) * 1_000)
     }
-    times.sort()
-    Self.print(
-      name, times[times.count / 2], "ms",
-      more: "\"worst\":\(Self.rounded(times[times.count - 1])),\"reasons\":\(reasons)")
+    Self.print(name, medianOf: times, "ms", more: "\"reasons\":\(reasons)")
   }
 }

@@ -34,12 +34,9 @@ extension Bench {
       drawing.append(Self.seconds(since: start) * 1_000)
       updating.append((Self.seconds(since: before) - Self.seconds(since: start)) * 1_000)
     }
-    drawing.sort()
-    updating.sort()
     Self.print(
-      name, drawing[drawing.count / 2], "ms",
-      more: "\"worst\":\(Self.rounded(drawing[drawing.count - 1])),"
-        + "\"update\":\(Self.rounded(updating[updating.count / 2])),"
+      name, medianOf: drawing, "ms",
+      more: "\"update\":\(Self.rounded(Self.median(updating))),"
         + "\"frames\":\(drawing.count),\"cells\":\(cells)")
   }
 }

@@ -33,11 +33,8 @@ extension Bench {
       if case .stopped(let problem) = journal.record(model) { throw fail(problem) }
       times.append(Self.seconds(since: start) * 1_000_000)
     }
-    times.sort()
     let length = folder.entries.first.flatMap { try? readText($0.path).utf8.count } ?? 0
-    Self.print(
-      name, times[times.count / 2], "us/command",
-      more: "\"worst\":\(Self.rounded(times[times.count - 1])),\"bytes\":\(length)")
+    Self.print(name, medianOf: times, "us/command", more: "\"bytes\":\(length)")
   }
 
   /// Milliseconds to save a session and to load it.

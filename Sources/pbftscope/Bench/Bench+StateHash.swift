@@ -6,7 +6,7 @@ extension Bench {
   /// Microseconds for the hash of a state, and of comparing it with one reached by another way, a step after
   /// the other of a busy world: clients that ask all the time, a primary that has crashed, links that lose.
   func measureStateHash(_ name: String, replicas: Int) throws {
-    guard only.isEmpty || name.contains(only), let cluster = Cluster(replicaCount: replicas)
+    guard isWanted(name), let cluster = Cluster(replicaCount: replicas)
     else { return }
     let configuration = Configuration(settings: Settings(cluster: cluster), scheme: .ideal)
     var worlds = [World(configuration), World(configuration)]
@@ -29,12 +29,8 @@ extension Bench {
       precondition(worlds[0] == worlds[1], "the same commands lead to two worlds")
       comparisons.append(Self.seconds(since: middle) * 1e6)
     }
-    times.sort()
-    comparisons.sort()
     Self.print(
-      name, times[times.count / 2], "us",
-      more: "\"worst\":\(Self.rounded(times[times.count - 1])),"
-        + "\"equal\":\(Self.rounded(comparisons[comparisons.count / 2])),\"hashes\":\(hashes.count)"
-    )
+      name, medianOf: times, "us",
+      more: "\"equal\":\(Self.rounded(Self.median(comparisons))),\"hashes\":\(hashes.count)")
   }
 }

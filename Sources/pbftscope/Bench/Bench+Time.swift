@@ -7,7 +7,7 @@ extension Bench {
   /// Milliseconds for `back until` over the whole history, when nothing is found, and when it was a thousand
   /// steps ago; for going from landmark to landmark; for following one message; and for painting every step once.
   func measureLookingBack(_ name: String) throws {
-    guard only.isEmpty || name.contains(only) else { return }
+    guard isWanted(name) else { return }
     var history = try Self.history(.ideal, steps).history
     func measure(_ what: String, _ work: () -> Void) {
       let start = ContinuousClock.now

@@ -142,10 +142,7 @@ struct Bench: ParsableCommand {
       times.append(Self.seconds(since: start) * 1_000)
       precondition(history.step == target, "seek leads elsewhere")
     }
-    times.sort()
-    Self.print(
-      "history-seek", times[times.count / 2], "ms",
-      more: "\"worst\":\(Self.rounded(times[times.count - 1])),\"seeks\":\(times.count)")
+    Self.print("history-seek", medianOf: times, "ms", more: "\"seeks\":\(times.count)")
   }
 
   /// A history of `steps` steps with the default settings, under a steady load.
@@ -175,4 +172,11 @@ struct Bench: ParsableCommand {
     let rest = more.isEmpty ? "" : ",\(more)"
     Swift.print("{\"figure\":\"\(name)\",\"value\":\(rounded(figure)),\"unit\":\"\(unit)\"\(rest)}")
   }
+
+  /// Prints the median of some measurements as the figure, followed by the worst of them.
+  static func print(_ name: String, medianOf times: [Double], _ unit: String, more: String) {
+    print(name, median(times), unit, more: "\"worst\":\(rounded(times.max() ?? 0)),\(more)")
+  }
+
+  static func median(_ values: [Double]) -> Double { values.sorted()[values.count / 2] }
 }

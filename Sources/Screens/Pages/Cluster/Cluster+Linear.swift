@@ -89,7 +89,7 @@ extension Scene {
         "stable checkpoint \(replica.stable.sequence.number)",
         "last executed \(replica.lastExecuted.label)",
       ]
-      if let timer = timer(of: id) {
+      if !world.isCrashed(id), let timer = viewChangeTimer(of: id) {
         words.append("view-change timer expires at \(time(timer.due)) s")
       }
       return "\(id): \(words.joined(separator: ", "))"
@@ -107,11 +107,6 @@ extension Scene {
           ? speaker.sentence(world.progress(of: n, at: id))
           : "seq \(n.number) sent as " + sent.joined(separator: " and "))
     }
-  }
-
-  private func timer(of id: ReplicaID) -> Alarm? {
-    guard !world.isCrashed(id) else { return nil }
-    return alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }
   }
 }
 
