@@ -11,21 +11,27 @@ extension QuorumsEntry {
   static let words: [PageWord] = [
     PageWord(
       "quorums", as: "quorums 2", ofPBFT: true, "show each replica's votes for one sequence number"
-    ) { model, words in
-      guard let n = words.firstNumber, (1...PageWord.most).contains(n) else { return nil }
-      if !model.world.supports(.certificates) {
-        var model = model
-        model.quorums.sequence = SequenceNumber(n)
-        return model.tallies.flatMap(\.spoken)
-      }
-      return model.quorumLines(SequenceNumber(n))
-    }
+    ) { model, words in content(for: model.world).lines(model, words) }
   ]
 }
 
+extension [String] {
+  /// The first word as a sequence number.
+  var firstSequence: SequenceNumber? {
+    firstNumber.flatMap { (1...PageWord.most).contains($0) ? SequenceNumber($0) : nil }
+  }
+}
+
 extension Model {
+  /// The leader's count of the votes for a sequence number.
+  func tallyLines(_ n: SequenceNumber) -> [String] {
+    var model: Model = self
+    model.quorums.sequence = n
+    return model.tallies.flatMap(\.spoken)
+  }
+
   /// How things stand with one sequence number: what the page Quorums shows of it.
-  fileprivate func quorumLines(_ n: SequenceNumber) -> [String] {
+  func quorumLines(_ n: SequenceNumber) -> [String] {
     let known = QuorumTable.numbers(in: world)
     guard known[0] <= n, n <= known[known.count - 1] else {
       return [

@@ -14,17 +14,18 @@ extension Scene {
     let title = titleLines(content, width: .max, atMost: 1).flatMap { $0 }
       .map(\.text).joined().split(separator: "   ")
     return title.map { $0.split(separator: " ").joined(separator: " ") }
-      + world.pbftReplicas.flatMap { spoken($0.id, content) }
+      + world.pbftReplicas.flatMap { spoken($0, content) }
       + ["message cost: \(spent(content)[0])"]
   }
 
-  private func spoken(_ id: ReplicaID, _ content: QuorumsContent) -> [String] {
+  private func spoken(_ replica: Replica, _ content: QuorumsContent) -> [String] {
+    let id: ReplicaID = replica.id
     let table = content.table
     let speaker = quorumSpeaker(content)
     let lacks: String = speaker.lacks(id, of: model.shownNumber)
     guard !table.isDiscarded, table.sequence == model.shownNumber else { return [lacks] }
     let column = table.columns[id.index]
-    let phase = world.pbft(id)?.phase(of: table.sequence) ?? .empty
+    let phase = replica.phase(of: table.sequence)
     let accepted = column.accepted.map { ", accepted \(letter($0))" } ?? ""
     let lamps = [table.proposals, table.prepares, table.commits].flatMap { block in
       block.rows.map { $0.lamps[id.index] }

@@ -1,4 +1,6 @@
 internal import Cells
+internal import Explanations
+internal import PBFT
 internal import Simulation
 
 extension Page {
@@ -30,17 +32,30 @@ enum QuorumsEntry: PageEntry {
   ]
 
   static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    if !scene.world.supports(.certificates) {
-      return [
-        PicturePart("page", strip.above) {
-          scene.drawTabulations(&$0, strip.above, scene.model.tallies)
-        }
-      ]
-    }
-    return [.page(scene, strip.above, draw: Scene.drawQuorumsPage, click: Scene.quorumsTarget)]
+    [content(for: scene.world).part(scene, strip.above)]
   }
 
-  static func settle(_ model: inout Model) {
-    if model.world.supports(.certificates) { model.settleQuorums() }
+  static func settle(_ model: inout Model) { content(for: model.world).settle(&model) }
+
+  /// The implementation for the protocol of a simulation.
+  static func content(for world: World) -> TabContent<QuorumsAction> {
+    world.supports(.certificates) ? certificates : tallies
   }
+
+  /// In PBFT, every replica collects votes.
+  private static let certificates: TabContent<QuorumsAction> = TabContent(
+    part: { .page($0, $1, draw: Scene.drawQuorumsPage, click: Scene.quorumsTarget) },
+    settle: { $0.settleQuorums() }, perform: { $0.performOnQuorums($1) },
+    lines: { model, words in words.firstSequence.map(model.quorumLines) })
+
+  /// In VR and Multi-Paxos, only the leader counts them.
+  private static let tallies: TabContent<QuorumsAction> = TabContent(
+    part: { scene, region in
+      PicturePart("page", region) { scene.drawTabulations(&$0, region, scene.model.tallies) }
+    },
+    perform: { model, action in
+      guard case .move(let distance) = action else { return model.refuseRowDetails() }
+      model.moveTallies(by: distance)
+    },
+    lines: { model, words in words.firstSequence.map(model.tallyLines) })
 }

@@ -35,7 +35,7 @@ enum QuorumsAction: PageAction {
   case why
 
   func perform(on model: inout Model) -> Response {
-    model.performOnQuorums(self)
+    QuorumsEntry.content(for: model.world).perform(&model, self)
     return .none
   }
 }
@@ -47,21 +47,17 @@ extension Model {
   }
 
   mutating func performOnQuorums(_ action: QuorumsAction) {
-    if !world.supports(.certificates) {
-      if case .move(let distance) = action { moveTallies(by: distance) } else { refuseRowDetails() }
-      return
-    }
     switch action {
     case .move(let distance): moveNumber(by: distance)
     case .nextLamp: moveLamp()
     case .lamp(let row, let id): chooseLamp(row, at: id)
     case .why:
-      guard let own = world.pbft(replica) else { return }
-      guard world.askedNumbers(at: own.id).contains(shownNumber.number) else {
+      guard world.askedNumbers(at: replica).contains(shownNumber.number) else {
+        let low: SequenceNumber = world.summary(of: replica).watermarks?.lowerBound ?? .zero
         let why =
-          shownNumber <= own.low
+          shownNumber <= low
           ? "\(replica) has executed \(shownNumber.label) and discarded its messages, because its low "
-            + "watermark is \(own.low.number) (section 4.3)"
+            + "watermark is \(low.number) (section 4.3)"
           : "\(replica) has no messages for \(shownNumber.label) yet"
         notice = Notice(refusal: why)
         return

@@ -12,20 +12,18 @@ extension ViewChangeEntry {
     PageWord(
       "view-change", as: "view-change [1]", ofPBFT: true,
       "show the VIEW-CHANGEs for a view, what each replica waits for, and the NEW-VIEW"
-    ) { model, words in
-      if !model.world.supports(.certificates) { return model.succession.flatMap(\.spoken) }
-      let number = words.firstNumber
-      guard words.isEmpty || number.map({ (0...PageWord.most).contains($0) }) == true else {
-        return nil
-      }
-      return model.viewChangeLines(number.map { View($0) })
-    }
+    ) { model, words in content(for: model.world).lines(model, words) }
   ]
 }
 
 extension Model {
   /// How things stand with a view: what the page View change shows of it.
-  fileprivate func viewChangeLines(_ view: View?) -> [String] {
+  func viewChangeLines(for words: [String]) -> [String]? {
+    let number: Int? = words.firstNumber
+    guard words.isEmpty || number.map({ (0...PageWord.most).contains($0) }) == true else {
+      return nil
+    }
+    let view: View? = number.map { View($0) }
     var model = plain
     model.viewChange = ViewChangeView()
     model.viewChange.memory.follow(history)

@@ -1,4 +1,5 @@
 internal import Cells
+internal import Explanations
 internal import Simulation
 
 extension Page {
@@ -28,19 +29,30 @@ enum ViewChangeEntry: PageEntry {
   ]
 
   static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    if !scene.world.supports(.certificates) {
-      return [
-        PicturePart("page", strip.above) {
-          scene.drawTabulations(&$0, strip.above, scene.model.succession)
-        }
-      ]
-    }
-    return [
-      .page(scene, strip.above, draw: Scene.drawViewChangePage, click: Scene.viewChangeTarget)
-    ]
+    [content(for: scene.world).part(scene, strip.above)]
   }
 
-  static func settle(_ model: inout Model) {
-    if model.world.supports(.certificates) { model.settleViewChange() }
+  static func settle(_ model: inout Model) { content(for: model.world).settle(&model) }
+
+  /// The implementation for the protocol of a simulation.
+  static func content(for world: World) -> TabContent<ViewChangeAction> {
+    world.supports(.certificates) ? certificates : tables
   }
+
+  /// In PBFT, the rows of one view change open to show their certificates.
+  private static let certificates: TabContent<ViewChangeAction> = TabContent(
+    part: { .page($0, $1, draw: Scene.drawViewChangePage, click: Scene.viewChangeTarget) },
+    settle: { $0.settleViewChange() }, perform: { $0.performOnViewChange($1) },
+    lines: { $0.viewChangeLines(for: $1) })
+
+  /// In VR and Multi-Paxos, tables show the present state and can only be scrolled.
+  private static let tables: TabContent<ViewChangeAction> = TabContent(
+    part: { scene, region in
+      PicturePart("page", region) { scene.drawTabulations(&$0, region, scene.model.succession) }
+    },
+    perform: { model, action in
+      guard case .move(let distance) = action else { return model.refuseRowDetails() }
+      model.scrollSuccession(by: distance)
+    },
+    lines: { model, _ in model.succession.flatMap(\.spoken) })
 }

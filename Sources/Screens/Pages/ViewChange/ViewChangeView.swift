@@ -43,21 +43,13 @@ enum ViewChangeAction: PageAction {
   case choose(ViewChangeItem)
 
   func perform(on model: inout Model) -> Response {
-    model.performOnViewChange(self)
+    ViewChangeEntry.content(for: model.world).perform(&model, self)
     return .none
   }
 }
 
 extension Model {
   mutating func performOnViewChange(_ action: ViewChangeAction) {
-    if !world.supports(.certificates) {
-      if case .move(let distance) = action {
-        scrollSuccession(by: distance)
-      } else {
-        refuseRowDetails()
-      }
-      return
-    }
     switch action {
     case .move(let distance): moveOnViewChange(by: distance)
     case .open:
