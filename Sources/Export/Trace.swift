@@ -12,13 +12,12 @@ package enum Trace {
   /// The first line.
   package static func header(_ configuration: Configuration, program: String) -> String {
     let settings = configuration.settings
-    let isBenign = settings.protocol.isBenign
     var fields: [(String, JSON)] = [
       ("format", .string("pbftscope-trace")),
       ("version", .number(version)),
       ("program", .string(program)),
     ]
-    if isBenign { fields.append(("protocol", .string(settings.protocol.rawValue))) }
+    if let tag = settings.protocol.formatTag { fields.append(("protocol", .string(tag))) }
     fields += [
       ("seed", .string(String(configuration.seed))),
       ("n", .number(settings.cluster.replicaCount)),
@@ -26,12 +25,11 @@ package enum Trace {
       ("quorum", .number(settings.cluster.quorum)),
     ]
     fields +=
-      isBenign
-      ? [("q", .number(settings.cluster.quorum))]
-      : [
+      settings.protocol.hasCheckpoints
+      ? [
         ("K", .number(settings.checkpointInterval)), ("L", .number(settings.logSize)),
         ("W", .number(settings.assignAhead)), ("batch", .number(settings.batchSize)),
-      ]
+      ] : [("q", .number(settings.cluster.quorum))]
     fields += [
       ("clients", .number(configuration.clientCount)),
       ("viewChangeTimeout", .number(settings.viewChangeTimeout.microseconds)),
@@ -68,7 +66,7 @@ package enum Trace {
     if let release = settings.compatibility { fields.append(("compat", .string(release.rawValue))) }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
     if let idle = settings.idleInterval {
-      fields.append((isBenign ? "heartbeat" : "idle", .number(idle.microseconds)))
+      fields.append((settings.heartbeat == nil ? "idle" : "heartbeat", .number(idle.microseconds)))
     }
     return JSON.object(fields).text
   }

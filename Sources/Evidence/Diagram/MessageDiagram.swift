@@ -90,14 +90,10 @@ extension MessageDiagram.Subject {
 
   /// The columns that are there before any message is.
   func columns(in known: ReplicationProtocol) -> [Message.Kind] {
-    switch (self, known) {
-    case (.checkpoint, _): [.checkpoint]
-    case (.viewChange, .pbft): [.viewChange, .newView]
-    case (.viewChange, .vr): [.startViewChange, .doViewChange, .startView]
-    case (.viewChange, .paxos): [.prepare, .promise]
-    case (_, .pbft): [.request, .prePrepare, .prepare, .commit, .reply]
-    case (_, .vr): [.request, .prepare, .prepareOk, .reply]
-    case (_, .paxos): [.request, .accept, .accepted, .reply]
+    switch self {
+    case .checkpoint: [.checkpoint]
+    case .viewChange: known.viewChangeKinds
+    case .request, .sequence: known.normalCaseKinds
     }
   }
 }

@@ -79,8 +79,7 @@ extension World {
       let phases: [Milestone] = `protocol`.map(Milestone.all) ?? [.logged]
       progress.phase = zip(phases, row.cells).filter { $0.1 == .reached }.last?.0
       for case .tally(let have, let need) in row.cells {
-        progress.votes = VoteCount(
-          `protocol` == .vr ? .prepareOk : .accepted, have: have, need: need)
+        progress.votes = VoteCount(`protocol`?.voteKind ?? .accepted, have: have, need: need)
       }
     }
     return progress

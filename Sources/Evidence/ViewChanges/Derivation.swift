@@ -101,7 +101,7 @@ extension ViewStory {
 
   /// Whether the new primary has never seen the requests of a digest: a PRE-PREPARE in O carries only that.
   package func needsRequests(of digest: Digest, at n: SequenceNumber, in world: World) -> Bool {
-    guard let own = world.pbft(world.settings(of: view).primary(of: view)) else { return false }
+    guard let own = newPrimary(in: world) else { return false }
     guard digest != Batch.null.digest, own.view == view || !own.isActive, own.view <= view,
       n > own.lastExecuted
     else { return false }

@@ -64,11 +64,16 @@ extension ViewStory {
     }
   }
 
+  /// The primary of this view.
+  func newPrimary(in world: World) -> Replica? {
+    world.pbft(world.settings(of: view).primary(of: view))
+  }
+
   /// What the new primary would compute O from at this moment: what it holds; where it has gone on, what it
   /// had been sent.
   package func gathered(in world: World) -> [ViewChange] {
-    let primary = world.settings(of: view).primary(of: view)
-    guard let own = world.pbft(primary) else { return [] }
+    guard let own = newPrimary(in: world) else { return [] }
+    let primary: ReplicaID = own.id
     var members: [ViewChange]
     if own.view <= view, !world.isCrashed(primary) {
       members = own.viewChanges.filter { $0.view == view }

@@ -70,7 +70,7 @@ extension Explainer {
   }
 
   /// The message that supports a new leader.
-  private var support: Message.Kind { world.protocol == .vr ? .doViewChange : .promise }
+  private var support: Message.Kind { world.protocol?.viewChangeVoteKind ?? .promise }
 
   private func tally(of owner: ReplicaSummary) -> Reason.Fact {
     let have: Int =

@@ -47,7 +47,7 @@ extension Explainer {
   {
     let (from, to): (Principal, Principal) = (.replica(leader), .replica(id))
     let (question, answer): (Message.Kind, Message.Kind) =
-      world.protocol == .vr ? (.getState, .newState) : (.catchUp, .learn)
+      world.protocol?.stateTransferKinds ?? (.catchUp, .learn)
     let coming: Envelope? = inFlight.first {
       ($0.to == to
         && ($0.message.kind == answer || ($0.from == from && $0.message.sequence ?? .zero >= n)))

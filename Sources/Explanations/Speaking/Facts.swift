@@ -13,8 +13,8 @@ struct Facts {
   var low: String { "the low watermark" + (values[.low].map { " (h = \($0))" } ?? "") }
   var high: String { "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "") }
   /// The view of the message: `view 1`, or `that view`.
-  var view: String { viewLabel(.view) ?? "that \(speaker.viewWord)" }
-  var ownView: String { viewLabel(.ownView) ?? "the current \(speaker.viewWord)" }
+  var view: String { viewLabel(.view) ?? "that \(speaker.terms.view)" }
+  var ownView: String { viewLabel(.ownView) ?? "the current \(speaker.terms.view)" }
   var replica: String { Self.replica(values[.replica]) ?? "the sender" }
   var timestamp: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
 

@@ -22,7 +22,7 @@ extension Speaker {
     case .view(let view, let scope), .changing(let view, let scope):
       guard let replica = failing(condition, scope, in: world), let own = world.stand(of: replica)
       else { return [] }
-      let state = "\(own.isActive ? "is in" : "is changing to") \(viewWord) \(own.view.name)"
+      let state = "\(own.isActive ? "is in" : "is changing to") \(terms.view) \(own.view.name)"
       let reason = own.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
       let colon: String = reason.isEmpty ? "" : ":"
       return ["\(replica) \(state)\(colon)"] + reason.map { "  " + $0 }

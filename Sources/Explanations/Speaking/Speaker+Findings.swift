@@ -122,12 +122,12 @@ extension Speaker {
         refused: "the client already has \(held) waiting, and \(t) is not newer")
     case .requestAtPrimary:
       return Forms(
-        accepted: "the \(primaryWord) proposes the request as \(facts.n)",
-        kept: "the \(primaryWord) cannot propose the request now, so the request waits",
+        accepted: "the \(terms.primary) proposes the request as \(facts.n)",
+        kept: "the \(terms.primary) cannot propose the request now, so the request waits",
         refused: Facts.replica(facts[.replica]).map {
-          "only the \(primaryWord) \($0) assigns sequence numbers"
+          "only the \(terms.primary) \($0) assigns sequence numbers"
         }
-          ?? "only the \(primaryWord) assigns sequence numbers")
+          ?? "only the \(terms.primary) assigns sequence numbers")
     case .logSlack:
       return Forms(
         accepted:

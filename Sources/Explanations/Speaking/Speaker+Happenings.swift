@@ -49,7 +49,7 @@ extension Speaker {
     case .fault(.forge(let forgery)):
       let name = forgery.claim.map { " in the name of \($0)" } ?? ""
       return "\(forgery.from) forges \(label(forgery.content)) for \(forgery.to)\(name)"
-    case .fault(.restartEmpty(let replica)) where `protocol` == .vr:
+    case .fault(.restartEmpty(let replica)) where `protocol`.hasRecovery:
       return "\(replica) restarts with an empty disk and must recover from the other replicas"
     case .fault(.restartEmpty(let replica)):
       return

@@ -133,7 +133,7 @@ extension Speaker {
     case .restartConsistent: "a restarted replica contradicted its earlier messages"
     case .heldOnce: "correct replicas have different requests at the same position"
     case .decidedMeansHeld: "a request was decided before a majority of correct replicas had it"
-    case .decidedSurvives: "a later \(viewWord) lost a decided request"
+    case .decidedSurvives: "a later \(terms.view) lost a decided request"
     }
   }
 }

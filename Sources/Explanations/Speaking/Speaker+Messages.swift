@@ -62,7 +62,7 @@ extension Speaker {
     let honest = message.isOfAuthor ? "" : ", but the message names \(message.author) as its sender"
     // Replicas that trust one another believe the name.
     let signature =
-      `protocol`.isBenign && message.isOfAuthor ? [] : [Field("signed by", signer + honest)]
+      !`protocol`.signsMessages && message.isOfAuthor ? [] : [Field("signed by", signer + honest)]
     return [Field("type", message.kind.rawValue)] + content(message)
       + [Field("sender", message.author.description)] + signature
   }

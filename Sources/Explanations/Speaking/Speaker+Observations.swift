@@ -89,12 +89,10 @@ extension Speaker {
         + "\(low.number) and H = \(high.number)"
     case .transferred(let n, _):
       return "\(owner) installs the state of the checkpoint at \(n.label)"
-    case .view(let ballot, let active, _) where `protocol` == .paxos:
-      return "\(owner) \(active ? "adopts" : "starts") ballot \(ballot.name)"
     case .view(let view, let active, let entrance):
       return active
-        ? "\(owner) enters \(label(view))\(taken(entrance?.selection))"
-        : "\(owner) starts a view change to \(label(view))"
+        ? "\(owner) \(terms.enters) \(label(view))\(taken(entrance?.selection))"
+        : "\(owner) \(terms.startsViewChange) \(label(view))"
     case .accepted(let timestamp, let result, let replicas):
       return
         "\(owner) accepts the result \(quoted(result)) for \(owner)/\(timestamp.number) from "

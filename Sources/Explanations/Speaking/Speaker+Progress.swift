@@ -26,10 +26,11 @@ extension Speaker {
   package func brief(_ fact: Reason.Fact) -> String {
     switch fact {
     case .requestMissing(let request, let primary, _):
-      "\(primaryWord) \(primary) has not received \(request)"
-    case .primary(let primary, _, let trouble): "\(primaryWord) \(primary) \(self.trouble(trouble))"
+      "\(terms.primary) \(primary) has not received \(request)"
+    case .primary(let primary, _, let trouble):
+      "\(terms.primary) \(primary) \(self.trouble(trouble))"
     case .notProposed(let primary, _, let n):
-      "\(primaryWord) \(primary) has not proposed \(n.label)"
+      "\(terms.primary) \(primary) has not proposed \(n.label)"
     case .viewChanges(let replica, _, isPrimary: true, let have, let need):
       "\(replica) has \(Self.share(have, of: need, .viewChange))"
     case .election(let kind, _, let replica, let have, let need):
@@ -211,23 +212,18 @@ extension Speaker {
     case .awaitsNewView(let replica, let view, let primary):
       "\(replica) is waiting for \(primary)'s NEW-VIEW for view \(view.name)"
     case .fewActive(let view, let have, let need):
-      "\(have) of \(need) required replicas \(have == 1 ? "is" : "are") active in \(viewWord) "
+      "\(have) of \(need) required replicas \(have == 1 ? "is" : "are") active in \(terms.view) "
         + "\(view.name)"
     default: ""
     }
   }
 
-  /// What a view is called: each proposer of Multi-Paxos has ballots of its own.
-  package var viewWord: String { `protocol` == .paxos ? "ballot" : "view" }
-
   private func leads(_ primary: ReplicaID, _ view: View) -> String {
-    `protocol` == .paxos
-      ? "\(primary), the owner of ballot \(view.name),"
-      : "\(primary), the primary of view \(view.name),"
+    "\(primary), the \(terms.viewOwner) of \(label(view)),"
   }
 
   private func whereabouts(_ replica: ReplicaID, _ view: View, _ isActive: Bool) -> String {
-    "\(replica) is \(isActive ? "in" : "changing to") \(viewWord) \(view.name)"
+    "\(replica) is \(isActive ? "in" : "changing to") \(terms.view) \(view.name)"
   }
 
   private func trouble(_ trouble: Reason.Trouble) -> String {
@@ -237,7 +233,7 @@ extension Speaker {
     case .steppedDown: "has stepped down"
     case .misbehaves(let misbehaviour): verb(misbehaviour)
     case .elsewhere(let view, let isActive):
-      "is \(isActive ? "in" : "changing to") \(viewWord) \(view.name)"
+      "is \(isActive ? "in" : "changing to") \(terms.view) \(view.name)"
     }
   }
 

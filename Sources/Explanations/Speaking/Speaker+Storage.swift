@@ -30,7 +30,7 @@ extension Speaker {
         + (entry.isChosen ? " (chosen)" : "")
     case .end(let n): "the end of its log (\(n.label))"
     case .view(let view, let isNormal, _):
-      `protocol` == .paxos
+      `protocol`.hasBallots
         ? "its promise for ballot \(view.name)"
         : "its \(isNormal ? "entry into" : "change to") \(label(view))"
     case .executed(let n): "its execution of \(n.label)"
@@ -64,7 +64,7 @@ extension Speaker {
         + (entry.isChosen ? ", chosen" : "")
     case .end(let n): "that its log ends at \(n)"
     case .view(let view, let isNormal, _):
-      `protocol` == .paxos
+      `protocol`.hasBallots
         ? "its promise of ballot \(view.name)" : "\(isNormal ? "" : "its change to ")\(view)"
     case .executed(let n): "its execution of \(n)"
     case .recovery(let nonce): "its recovery \(nonce)"

@@ -20,10 +20,10 @@ extension Speaker {
     case .timerCurrent:
       return Forms(accepted: "the expired timer is the one that was set most recently")
     case .timeout:
-      let next = facts.viewLabel(.view) ?? "the next \(viewWord)"
-      let action: String = `protocol` == .paxos ? "starts" : "starts a view change to"
+      let next = facts.viewLabel(.view) ?? "the next \(terms.view)"
       return Forms(
-        accepted: "the timer expired in \(facts.ownView), so the replica \(action) \(next)",
+        accepted:
+          "the timer expired in \(facts.ownView), so the replica \(terms.startsViewChange) \(next)",
         refused: "\(request) was executed in time, so no view change is needed")
     case .backOff:
       return Forms(
@@ -32,10 +32,8 @@ extension Speaker {
           + "\(facts.view)",
         refused: "the first view change uses the normal timeout of \(facts.duration)")
     default:
-      let news =
-        `protocol` == .pbft ? "its STATUS and its unanswered messages" : "its unanswered messages"
       return Forms(
-        accepted: "the replica is still waiting, so it resends \(news)",
+        accepted: "the replica is still waiting, so it resends \(terms.resentMessages)",
         refused: "the replica is missing nothing, so it resends nothing")
     }
   }

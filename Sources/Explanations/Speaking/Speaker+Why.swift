@@ -57,7 +57,7 @@ extension Speaker {
     case .send(_, let message, _, _, _): sending(message.kind, among: step)
     case .observed(_, .executed(_, _, _, _, let skipped)): skipped ? .exactlyOnce : .executeInOrder
     case .observed(_, .executedBatch): .executeInOrder
-    case .observed(_, .accepted): `protocol`.isBenign ? .firstReply : .replyQuorum
+    case .observed(_, .accepted): Rule.firstReply.isOf(`protocol`) ? .firstReply : .replyQuorum
     case .observed(_, .stable): .stableCheckpoint
     case .observed(_, .transferred): .dataDigest
     case .observed(_, .epoch): held([.stableHandOver, .epochProof], among: step) ?? .epochProof
@@ -84,18 +84,13 @@ extension Speaker {
   }
 
   private func sending(_ kind: Message.Kind, among step: [Happening]) -> Rule? {
-    if `protocol`.isBenign {
-      switch kind {
-      case .prepare: return `protocol` == .vr ? .requestAtPrimary : .ballotOwner
-      case .commit: return .commitTold
-      default: break
-      }
-    }
-    return switch kind {
+    switch kind {
     case .request: held([.rebroadcast, .relayRequest], among: step)
     case .prePrepare: .assignNumber
+    case .prepare where kind.role(in: `protocol`) == .propose: .requestAtPrimary
+    case .prepare where kind.role(in: `protocol`) == .elect: .ballotOwner
     case .prepare: .onePrePrepare
-    case .commit: .prepared
+    case .commit: kind.role(in: `protocol`) == .vote ? .prepared : .commitTold
     case .reply: held([.requestFresh], among: step) ?? .executeInOrder
     case .checkpoint: .checkpointInterval
     case .viewChange: held([.join, .resend, .timeout], among: step) ?? .timeout
@@ -104,12 +99,6 @@ extension Speaker {
     case .fetch: .stateTransfer
     case .data: .dataHeld
     case .epoch: held([.stableHandOver], among: step) ?? .statusHelps
-    default: sendingAmongCousins(kind)
-    }
-  }
-
-  private func sendingAmongCousins(_ kind: Message.Kind) -> Rule? {
-    switch kind {
     case .prepareOk: .logInOrder
     case .startViewChange: .oneVoiceCalls
     case .doViewChange: .twoExchanges
@@ -121,7 +110,6 @@ extension Speaker {
     case .accepted: .promiseKept
     case .nack: .nackTells
     case .catchUp, .learn: .commitOwnBallot
-    default: nil
     }
   }
 

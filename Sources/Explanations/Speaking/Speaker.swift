@@ -1,4 +1,4 @@
-internal import Language
+package import Language
 package import PBFT
 package import Simulation
 
@@ -53,8 +53,11 @@ package struct Speaker: Hashable, Sendable {
     return Self.digits(of: first)
   }
 
+  /// The terms of the protocol.
+  package var terms: Terminology { `protocol`.terms }
+
   /// A view in a sentence: `view 1`, or in Multi-Paxos `ballot 1.1`.
-  func label(_ view: View) -> String { "\(viewWord) \(view.name)" }
+  func label(_ view: View) -> String { "\(terms.view) \(view.name)" }
 
   /// A reference such as `section 4.2`; sources other than the PBFT paper keep their own name.
   static func citation(_ section: String) -> String {

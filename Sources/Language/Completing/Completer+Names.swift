@@ -54,20 +54,18 @@ extension Completer {
 
   var kinds: [Completion] {
     let known = context.vocabulary.protocol
-    return Message.Kind.all(in: known).map { kind in
-      Completion(
-        kind.rawValue,
-        known.isBenign ? Self.explanation(of: kind, in: known) : Self.explanation(of: kind))
+    return Message.Kind.all(in: known).map {
+      Completion($0.rawValue, Self.explanation(of: $0, in: known.terms))
     }
   }
 
-  private static func explanation(of kind: Message.Kind) -> String {
+  private static func explanation(of kind: Message.Kind, in terms: Terminology) -> String {
     switch kind {
     case .request: "a client's operation"
     case .prePrepare: "the primary assigns a sequence number"
-    case .prepare: "a backup has accepted the PRE-PREPARE"
-    case .commit: "the sender has prepared the request"
-    case .reply: "a result for a client"
+    case .prepare: terms.prepareSummary
+    case .commit: terms.commitSummary
+    case .reply: terms.replySummary
     case .checkpoint: "the digest of the sender's state"
     case .viewChange: "the sender requests a new view"
     case .newView: "the new primary starts its view"
@@ -75,20 +73,6 @@ extension Completer {
     case .fetch: "asks for a batch or a state by its digest"
     case .data: "the answer to a FETCH"
     case .epoch: "the sender's epoch (membership period), with proofs"
-    default: kind.role(in: .vr).rawValue
-    }
-  }
-
-  /// The same where replicas trust one another.
-  private static func explanation(
-    of kind: Message.Kind, in protocol: ReplicationProtocol
-  ) -> String {
-    switch kind {
-    case .prepare:
-      `protocol` == .vr
-        ? "the primary proposes a request for a sequence number" : "a candidate asks for promises"
-    case .commit: "the leader announces which requests are committed"
-    case .reply: "the result for a client"
     case .prepareOk: "a backup has all entries up to a sequence number"
     case .startViewChange: "the sender has started a view change"
     case .doViewChange: "the sender's log, for the new primary"
@@ -101,7 +85,6 @@ extension Completer {
     case .accept: "the leader proposes a request for a sequence number"
     case .accepted: "the sender has accepted the proposal"
     case .nack: "the sender has promised a higher ballot"
-    default: explanation(of: kind)
     }
   }
 
@@ -158,7 +141,7 @@ extension Completer {
     let view = [Completion("v0", "a view"), Completion("v1", "a view")]
     let number = [Completion("n1", "a sequence number")]
     let requests = context.requests.map { Completion("\($0)", "a request") }
-    if context.vocabulary.protocol.isBenign, kind != .request, kind != .reply {
+    if context.vocabulary.protocol.usesGenericForgery(for: kind) {
       return place == 0
         ? view
         : digests

@@ -46,9 +46,9 @@ extension LanguageError {
     if word == "admin" || terms.contains(where: { $0.text == "members" }),
       !vocabulary.hasAdministrator
     {
-      let isPBFT: Bool = vocabulary.protocol == .pbft
-      error.problem = "reconfiguration needs \(isPBFT ? "" : "PBFT and ")the setting spare="
-      error.suggestions = [isPBFT ? context.worldLine(changing: "spare=2") : "world spare=2"]
+      let isOffered: Bool = vocabulary.protocol.hasReconfiguration
+      error.problem = "reconfiguration needs \(isOffered ? "" : "PBFT and ")the setting spare="
+      error.suggestions = [isOffered ? context.worldLine(changing: "spare=2") : "world spare=2"]
     } else if let client = ClientID.names.firstIndex(of: String(word.prefix { $0 != "/" })) {
       error.problem += " (the setting clients=\(client + 1) adds it)"
     } else if let replica = vocabulary.stranger(named: word), replica.index < 16,

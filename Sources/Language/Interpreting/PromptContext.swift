@@ -96,7 +96,7 @@ package struct PromptContext: Sendable {
   /// The fewest correct backups whose timeouts make the others change view too.
   private var suspecting: [ReplicaID] {
     guard let world else { return [] }
-    let count: Int = vocabulary.protocol.isBenign ? 1 : world.cluster.faultsTolerated + 1
+    let count: Int = Rule.join.isOf(vocabulary.protocol) ? world.cluster.faultsTolerated + 1 : 1
     return Array(backups.filter(world.correct.contains).prefix(count))
   }
 

@@ -1,5 +1,12 @@
-internal import PBFT
+package import PBFT
 internal import Simulation
+
+extension ReplicationProtocol {
+  /// Whether a forged message takes the one form that VR and Multi-Paxos have for all messages between replicas.
+  package func usesGenericForgery(for kind: Message.Kind) -> Bool {
+    isBenign && kind != .request && kind != .reply
+  }
+}
 
 extension Parser {
   /// `R0>R1 as R2 COMMIT v0 n1 A`.
@@ -25,7 +32,7 @@ extension Parser {
   }
 
   private mutating func content(of kind: Message.Kind) throws(LanguageError) -> Forgery.Content {
-    if vocabulary.protocol.isBenign, kind != .request, kind != .reply { return try told(kind) }
+    if vocabulary.protocol.usesGenericForgery(for: kind) { return try told(kind) }
     return switch kind {
     case .request: .request(try requestName())
     case .prePrepare: .prePrepare(try view(), try sequence(), try digestName())

@@ -57,8 +57,8 @@ extension Parser {
     var views: ClosedRange<View>?
     var numbers: ClosedRange<SequenceNumber>?
     while let token = next, token.kind == .word, let first = token.text.lowercased().first {
-      let isBallot = first == "b" && vocabulary.protocol == .paxos && token.text.count > 1
-      let letter = isBallot ? "v" : first
+      let isView: Bool = first == vocabulary.protocol.terms.viewLetter && token.text.count > 1
+      let letter = isView ? "v" : first
       guard letter == "v" || letter == "n" else { break }
       let digits = token.text.dropFirst()
       guard digits.isEmpty ? !isTight : digits.first?.isNumber == true else { break }

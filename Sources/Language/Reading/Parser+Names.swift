@@ -117,8 +117,9 @@ extension Parser {
       skip()
       return view
     }
-    let isBallot = vocabulary.protocol == .paxos && next?.text.lowercased().first == "b"
-    return View(try number(isBallot ? "b" : "v", "a view such as v1"))
+    let letter: Character = vocabulary.protocol.terms.viewLetter
+    return View(
+      try number(next?.text.lowercased().first == letter ? letter : "v", "a view such as v1"))
   }
 
   static func viewOfEpoch(_ text: String) -> View? {

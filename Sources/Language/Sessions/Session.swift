@@ -28,7 +28,7 @@ package struct Session: Hashable, Sendable {
 
     package var text: String {
       "session \(version) \(quoted(program))" + (engine.map { " engine \($0)" } ?? "")
-        + (`protocol` == .pbft ? "" : " \(`protocol`.rawValue)")
+        + (`protocol`.formatTag.map { " \($0)" } ?? "")
     }
   }
 

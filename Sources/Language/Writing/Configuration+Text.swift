@@ -15,55 +15,12 @@ extension Configuration {
 
   /// All settings as the language writes them behind `world`.
   package var text: String {
-    guard !settings.protocol.isBenign else { return benignText }
-    var words = [
-      "n=\(settings.cluster.replicaCount)", "K=\(settings.checkpointInterval)",
-      "L=\(settings.logSize)", "W=\(settings.assignAhead)", "batch=\(settings.batchSize)",
-      "T=\(settings.viewChangeTimeout.text)", "client-timeout=\(settings.clientTimeout.text)",
-      "seed=\(seed)", "clients=\(clientCount)",
-      "latency=\(leastLatency.text)..\(mostLatency.text)", "scheme=\(scheme.rawValue)",
-    ]
-    // What is as in the paper is not written.
-    if settings.primaries != .inTurn { words.append("primaries=random") }
-    if let idle = settings.idleInterval { words.append("idle=\(idle.text)") }
-    if settings.spare > 0 { words.append("spare=\(settings.spare)") }
-    words += additions
-    if let release = settings.compatibility { words.append("compat=\(release.rawValue)") }
-    if !settings.rulesOff.isEmpty {
-      words.append("without=" + settings.rulesOff.rules.map(\.name).joined(separator: ","))
+    func word(_ setting: Setting) -> String? {
+      setting.writtenValue(in: self).map { "\(setting.word)=\($0)" }
     }
-    return words.joined(separator: " ")
-  }
-}
-
-extension Configuration {
-  /// The same where replicas trust one another: they need less.
-  private var benignText: String {
-    var words = [
-      "protocol=\(settings.protocol.rawValue)", "n=\(settings.cluster.replicaCount)",
-      "T=\(settings.viewChangeTimeout.text)", "client-timeout=\(settings.clientTimeout.text)",
-      "seed=\(seed)", "clients=\(clientCount)",
-      "latency=\(leastLatency.text)..\(mostLatency.text)", "scheme=\(scheme.rawValue)",
-    ]
-    if let heartbeat = settings.heartbeat { words.append("heartbeat=\(heartbeat.text)") }
-    if timerSpread != 5 { words.append("timer-spread=\(timerSpread)%") }
-    if let release = settings.compatibility { words.append("compat=\(release.rawValue)") }
-    // Nothing is signed there, unless a rule says so.
-    let off = settings.rulesOff.rules.filter { $0 != .authentic }
-    if !off.isEmpty { words.append("without=" + off.map(\.name).joined(separator: ",")) }
-    return words.joined(separator: " ")
-  }
-
-  /// What is added to the paper, as far as it is chosen.
-  private var additions: [String] {
-    var words: [String] = []
-    if settings.outstanding > 1 { words.append("outstanding=\(settings.outstanding)") }
-    if !settings.keepsOrder { words.append("order=any") }
-    if voteWait > .seconds(0) { words.append("vote-wait=\(voteWait.text)") }
-    if let bound = settings.clockBound { words.append("clock=\(bound.text)") }
-    if skew > .seconds(0) { words.append("skew=\(skew.text)") }
-    if timerSpread != 5 { words.append("timer-spread=\(timerSpread)%") }
-    return words
+    let values: [String?] = Setting.allCases.filter { $0 != .without }.map(word)
+    let release: String? = settings.compatibility.map { "compat=\($0.rawValue)" }
+    return (values + [release, word(.without)]).compactMap { $0 }.joined(separator: " ")
   }
 }
 
@@ -227,11 +184,11 @@ extension Parser {
     let expected = "\(`protocol`.sizes.lowerBound) to \(`protocol`.sizes.upperBound)"
     let token = try word("\(expected) replicas")
     // One replica too few is for a world without the rule that forbids it; that may stand behind it.
-    if naturalNumber(token.text) == 3, `protocol` == .pbft { return .three }
+    if naturalNumber(token.text) == 3, Rule.clusterSize.isOf(`protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
     else {
-      let whose = `protocol` == .pbft ? "cluster size" : "cluster size for \(`protocol`.name)"
+      let whose = `protocol`.terms.qualifier.map { "cluster size for \($0)" } ?? "cluster size"
       throw mistake("n = \(token.excerpt) is not a valid \(whose)", at: token, expected)
     }
     return cluster

@@ -186,12 +186,41 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     return "f = \(cluster.faultsTolerated), a quorum is \(cluster.quorum)"
   }
 
-  /// Its value in a world, as it is written.
+  /// Its value on a `world` line; nil if the line omits it, because it has its default or does not apply.
+  func writtenValue(in configuration: Configuration) -> String? {
+    let settings: Settings = configuration.settings
+    guard needless(in: settings.protocol) == nil else { return nil }
+    return switch self {
+    case .protocol: settings.protocol.formatTag
+    case .faults: nil
+    case .replicas: "\(settings.cluster.replicaCount)"
+    case .checkpoints: "\(settings.checkpointInterval)"
+    case .log: "\(settings.logSize)"
+    case .assignAhead: "\(settings.assignAhead)"
+    case .batch: "\(settings.batchSize)"
+    case .timeout: settings.viewChangeTimeout.text
+    case .clientTimeout: settings.clientTimeout.text
+    case .seed: "\(configuration.seed)"
+    case .clients: "\(configuration.clientCount)"
+    case .latency: "\(configuration.leastLatency.text)..\(configuration.mostLatency.text)"
+    case .scheme: configuration.scheme.rawValue
+    case .primaries: settings.primaries == .inTurn ? nil : "random"
+    case .idle, .heartbeat: settings.idleInterval?.text
+    case .spare: settings.spare > 0 ? "\(settings.spare)" : nil
+    case .outstanding: settings.outstanding > 1 ? "\(settings.outstanding)" : nil
+    case .order: settings.keepsOrder ? nil : "any"
+    case .voteWait: configuration.voteWait > .seconds(0) ? configuration.voteWait.text : nil
+    case .clock: settings.clockBound?.text
+    case .skew: configuration.skew > .seconds(0) ? configuration.skew.text : nil
+    case .timerSpread: configuration.timerSpread == 5 ? nil : "\(configuration.timerSpread)%"
+    case .without:
+      settings.takenAway.isEmpty ? nil : settings.takenAway.map(\.name).joined(separator: ",")
+    }
+  }
+
+  /// Its value in a configuration, also where a `world` line omits it.
   package func text(in configuration: Configuration) -> String {
-    let start = word + "="
-    let written = configuration.text.split(separator: " ").first { $0.hasPrefix(start) }
-    if let written { return String(written.dropFirst(start.count)) }
-    // What is as in the paper is not written.
+    if let written = writtenValue(in: configuration) { return written }
     return switch self {
     case .protocol: configuration.settings.protocol.rawValue
     case .faults: "\(configuration.settings.cluster.faultsTolerated)"

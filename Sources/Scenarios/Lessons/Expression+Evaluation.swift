@@ -76,7 +76,7 @@ extension World {
     throws(Refusal) -> (have: Int, need: Int)
   {
     try require(.inspection)
-    let vote: Message.Kind = `protocol` == .vr ? .prepareOk : .accepted
+    let vote: Message.Kind = settings.protocol.voteKind
     guard kind == vote, summary(of: replica).leads else {
       throw Refusal(
         "in \(protocolName) only the leader counts votes, and the votes are \(vote.rawValue) messages",

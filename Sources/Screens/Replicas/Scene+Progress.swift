@@ -98,11 +98,10 @@ extension Scene {
 
   /// The votes for its next checkpoint (§4.3).
   func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
-    guard let next = world.pbft(id).flatMap(world.nextCheckpoint) else {
+    guard let own = world.pbft(id) else { return nil }
+    guard let next = world.nextCheckpoint(at: own) else {
       // A stable one stays until the replica has executed more.
-      guard let own = world.pbft(id), own.low > .zero, own.low == own.lastExecuted else {
-        return nil
-      }
+      guard own.low > .zero, own.low == own.lastExecuted else { return nil }
       let names: [String] = [
         "checkpoint \(own.low.number) stable", "checkpoint \(own.low.number)", "checkpoint",
       ]

@@ -63,7 +63,7 @@ extension Scene {
     if world.isFaulty(id) { return ["counts as faulty", "faulty"] }
     let role: String = world.summary(of: id).role
     guard let replica = world.pbft(id) else { return [role] }
-    if let words = outsideWords(id) { return words }
+    if let words = outsideWords(replica) { return words }
     if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
     if replica.transfer != nil { return ["catching up", "behind"] }
     guard let next = replica.pendingMembers else { return [role] }
@@ -71,9 +71,9 @@ extension Scene {
   }
 
   /// What is to be said of a machine that is no member, or not yet; nil of one that takes part.
-  private func outsideWords(_ id: ReplicaID) -> [String]? {
+  private func outsideWords(_ replica: Replica) -> [String]? {
     guard world.settings.isReconfigurable else { return nil }
-    guard let replica = world.pbft(id) else { return nil }
+    let id: ReplicaID = replica.id
     if world.members.contains(id) {
       guard replica.view.epoch < world.members.epoch else { return nil }
       // Who was a member before knows less than the others; who was none is still on its way.
@@ -88,10 +88,10 @@ extension Scene {
   /// `view 0`, `changing to view 1`.
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
     guard let stand = world.stand(of: id) else { return Span("") }
-    let view: String = "\(speaker.viewWord) \(stand.view.name)"
+    let view: String = "\(speaker.terms.view) \(stand.view.name)"
     // The title of a faulty primary names the fault instead of the role.
     let roles: [String] =
-      world.isFaulty(id) && world.leads(id) ? ["\(view), \(speaker.primaryWord)"] : []
+      world.isFaulty(id) && world.leads(id) ? ["\(view), \(speaker.terms.primary)"] : []
     if stand.isActive || world.summary(of: id).role == "recovering" {
       return Span(fitting(width, roles + [view]))
     }

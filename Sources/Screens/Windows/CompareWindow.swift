@@ -91,7 +91,7 @@ extension Scene {
   }
 
   private func highestView(_ summary: BranchSummary) -> String {
-    summary.view.map { "\(speaker.viewWord) \($0.name)" } ?? "no views"
+    summary.view.map { "\(speaker.terms.view) \($0.name)" } ?? "no views"
   }
 
   private func verdict(_ summary: BranchSummary) -> String {
@@ -128,9 +128,9 @@ extension Scene {
       if facts.isCrashed { return Span("\(text(glyphs.crashed)) crashed", .fault) }
       if facts.isFaulty { return Span("\(text(glyphs.faulty)) faulty", .fault) }
       if facts.leads {
-        return Span("\(text(glyphs.primary)) \(speaker.primaryWord)", Style(.leader))
+        return Span("\(text(glyphs.primary)) \(speaker.terms.primary)", Style(.leader))
       }
-      return Span(world.protocol == .paxos ? "follower" : "backup")
+      return Span(speaker.terms.backup)
     }
     func view(_ facts: ReplicaFacts) -> String {
       (facts.isActive ? "" : "to ") + "v\(facts.view.name)"

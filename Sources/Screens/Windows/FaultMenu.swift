@@ -72,17 +72,17 @@ enum FaultMenu {
       group: "Crashes and local faults", word: "amnesia", title: "restarts with an empty disk",
       sentence:
         "The replica forgets its earlier votes and may contradict them, so it counts as faulty from now on.",
-      command: { replica, _ in .restartEmpty(replica) }, isOf: { $0 != .vr }),
+      command: { replica, _ in .restartEmpty(replica) }, isOf: { !$0.hasRecovery }),
     FaultKind(
       group: "Crashes and local faults", word: "amnesia", title: "restarts with an empty disk",
       sentence:
         "The replica loses its state and does not vote until it has recovered the state from the other replicas.",
-      command: { replica, _ in .restartEmpty(replica) }, isOf: { $0 == .vr }),
+      command: { replica, _ in .restartEmpty(replica) }, isOf: { $0.hasRecovery }),
     FaultKind(
       group: "Crashes and local faults", word: "corrupt", title: "has a stored value corrupted",
       sentence:
         "The replica's state is wrong until a checkpoint reveals the difference. It counts as faulty from now on.",
-      command: { replica, _ in .corruptState(replica) }, isOf: { $0 == .pbft }),
+      command: { replica, _ in .corruptState(replica) }, isOf: { $0.hasCheckpoints }),
     FaultKind(
       group: "Crashes and local faults", word: "fire", title: "times out now",
       sentence:
@@ -113,17 +113,12 @@ enum FaultMenu {
           "The replica invents a message for one recipient and signs it with its own key. Press Tab to edit the message.",
         command: { replica, world in
           let other = world.machines.first { $0 != replica } ?? replica
-          guard let own = world.pbft(replica) else {
-            let (view, n) = (world.stand(of: replica)?.view, world.lastExecuted(of: replica).next)
-            return .forge(
-              Forgery(
-                from: replica, to: .replica(other),
-                content: .told(.commit, Forgery.Told(view ?? View(0), n))))
-          }
-          return .forge(
-            Forgery(
-              from: replica, to: .replica(other),
-              content: .commit(own.view, own.lastExecuted.next, .bogus)))
+          let view: View = world.stand(of: replica)?.view ?? View(0)
+          let n: SequenceNumber = world.lastExecuted(of: replica).next
+          let content: Forgery.Content =
+            world.settings.protocol.usesGenericForgery(for: .commit)
+            ? .told(.commit, Forgery.Told(view, n)) : .commit(view, n, .bogus)
+          return .forge(Forgery(from: replica, to: .replica(other), content: content))
         }),
       FaultKind(
         group: "Outgoing messages", word: "honest", title: "stops misbehaving",

@@ -43,21 +43,32 @@ extension Scene {
   /// Of a replica of another protocol: what it has executed, and what is on its disk.
   private func guestSections(_ world: World) -> [StateSection] {
     let id = model.replica
-    let state = world.state(of: id)
     let stand =
       world.stand(of: id).map {
-        "\($0.isActive ? "now in " : "changing to ")\(speaker.viewWord) \($0.view.name)"
+        "\($0.isActive ? "now in " : "changing to ")\(speaker.terms.view) \($0.view.name)"
       }
       ?? ""
     let disk = world.disk(of: id).benign
-    return [
-      StateSection(
-        nil,
-        [
-          line(
-            "last executed", world.lastExecuted(of: id).label + (stand.isEmpty ? "" : "; \(stand)")),
-          line("guarantee", speaker.sentence(world.guarantee)),
-        ]),
+    let summary: [[Span]] = [
+      line("last executed", world.lastExecuted(of: id).label + (stand.isEmpty ? "" : "; \(stand)")),
+      line("guarantee", speaker.sentence(world.guarantee)),
+    ]
+    let saved: [[Span]] =
+      disk.map {
+        let lastNormal: String =
+          world.settings.protocol.hasBallots ? "" : ", last normal view \($0.lastNormal.name)"
+        return [
+          line(speaker.terms.view, $0.view.name + lastNormal),
+          line("entries", "\($0.log.count)"), line("executed", "\($0.executed.number)"),
+        ]
+      } ?? []
+    return [StateSection(nil, summary)] + serviceSections(world.state(of: id))
+      + [StateSection("Disk", saved, none: "nothing yet")]
+  }
+
+  /// The key-value store and the last reply to each client.
+  private func serviceSections(_ state: Snapshot) -> [StateSection] {
+    [
       StateSection(
         "Keys and values", state.store.entries.map { line($0.key, $0.value) }, none: "none yet"),
       StateSection(
@@ -65,17 +76,6 @@ extension Scene {
         state.replies.all.map { client, entry in
           line("\(client)/\(entry.timestamp.number)", entry.result)
         }, none: "none yet"),
-      StateSection(
-        "Disk",
-        disk.map {
-          [
-            line(
-              speaker.viewWord,
-              $0.view.name
-                + (world.protocol == .paxos ? "" : ", last normal view \($0.lastNormal.name)")),
-            line("entries", "\($0.log.count)"), line("executed", "\($0.executed.number)"),
-          ]
-        } ?? [], none: "nothing yet"),
     ]
   }
 
@@ -92,16 +92,7 @@ extension Scene {
       line("guarantee", speaker.sentence(world.guarantee)),
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
-    return [
-      StateSection(nil, numbers + twinLines(world)),
-      StateSection(
-        "Keys and values", replica.state.store.entries.map { line($0.key, $0.value) },
-        none: "none yet"),
-      StateSection(
-        "Last replies",
-        replica.state.replies.all.map { client, entry in
-          line("\(client)/\(entry.timestamp.number)", entry.result)
-        }, none: "none yet"),
+    return [StateSection(nil, numbers + twinLines(world))] + serviceSections(replica.state) + [
       StateSection(
         "Pending requests",
         replica.waiting.map { line("\($0.request)", $0.request.operation.text) }, none: "none"),

@@ -68,7 +68,7 @@ struct SubmissionRun {
     guard let claimed = command.claimedSequence else { return nil }
     let world: World = history.world
     let hasWatermarks: Bool =
-      world.settings.protocol == .pbft && !attempt.assignment.allowed.contains("rule")
+      world.settings.protocol.hasCheckpoints && !attempt.assignment.allowed.contains("rule")
       && !world.rulesOff.contains(.withinWatermarks) && !world.rulesOff.contains(.garbageCollection)
     let executed: Int = world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
     let highest: Int = executed + Self.widestGap

@@ -20,7 +20,7 @@ extension QuizMoment {
       subject: Subject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
       text: "Which phase has \(facts.sequence.label) reached at \(own.id)?", right: right.word,
       reasons: speaker.reasons(.cell(own.id, right, facts.sequence), in: world))
-    if let other = other(than: own.id, milestone) {
+    if let other = other(than: own, milestone) {
       draft.add(other.value.word, "that is the answer for \(other.id), not for \(own.id)")
     }
     switch right {
@@ -146,7 +146,7 @@ extension QuizMoment {
         "the sequence number must be above the low watermark (h = \(own.low.number)) and at most "
           + "the high watermark (H = \(own.high.number)); see sections 4.2 and 4.3"
       ])
-    if let other = other(than: own.id, window) {
+    if let other = other(than: own, window) {
       draft.add(other.value, "that is the answer for \(other.id), not for \(own.id)")
     }
     draft.add(

@@ -59,10 +59,10 @@ struct QuizMoment {
 
   /// Another correct replica of which something else is true, for a wrong answer.
   func other<Value: Equatable>(
-    than own: ReplicaID, _ value: (Replica) -> Value?
+    than own: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {
-    let here = world.pbft(own).flatMap(value)
-    for replica in correct where replica.id != own {
+    let here = value(own)
+    for replica in correct where replica.id != own.id {
       if let there = value(replica), there != here { return (replica.id, there) }
     }
     return nil

@@ -1,5 +1,6 @@
 internal import Explanations
 internal import Language
+internal import Language
 internal import PBFT
 internal import Platform
 internal import Scenarios
@@ -17,7 +18,7 @@ extension Bench {
   func measureLengths(_ name: String) throws {
     for (length, steps) in Self.lengths {
       for (known, keepsPast) in Self.variants {
-        let prefix: String = known == .pbft ? name : "\(name)-\(known.rawValue)"
+        let prefix: String = known.formatTag.map { "\(name)-\($0)" } ?? name
         let name = "\(prefix)-\(length)-\(keepsPast ? "kept" : "straight")"
         if name == only {
           try measureLength(name, steps, of: known, keepingPast: keepsPast)

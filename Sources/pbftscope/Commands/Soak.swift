@@ -73,7 +73,7 @@ struct Soak: ParsableCommand {
     guard let known = ReplicationProtocol(rawValue: protocolName.lowercased()) else {
       throw fail("--protocol \(protocolName): expected pbft, vr or paxos")
     }
-    if members, known.isBenign {
+    if members, !known.hasReconfiguration {
       throw fail("--members: \(known.name) has no reconfiguration here; leave this flag out")
     }
     if mixed, known.isBenign || members {

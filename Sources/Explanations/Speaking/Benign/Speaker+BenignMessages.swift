@@ -24,9 +24,7 @@ extension Speaker {
   }
 
   /// `v1`, or where it is a ballot `b1.1`.
-  package func short(_ view: View) -> String {
-    `protocol` == .paxos ? "b\(view.name)" : "\(view)"
-  }
+  package func short(_ view: View) -> String { "\(terms.viewLetter)\(view.name)" }
 
   /// A log in a message, such as `{seq 1 A, seq 2 B}`.
   func short(_ log: ViewLog) -> String {
@@ -42,8 +40,7 @@ extension Speaker {
 
   /// Its fields by the names of its paper.
   func fields(_ message: BenignMessage) -> [Field] {
-    let isBallot = `protocol` == .paxos
-    return [Field(isBallot ? "b ballot" : "v view", message.view.name)] + fields(message.content)
+    [Field("\(terms.viewLetter) \(terms.view)", message.view.name)] + fields(message.content)
   }
 
   private func fields(_ content: BenignMessage.Content) -> [Field] {

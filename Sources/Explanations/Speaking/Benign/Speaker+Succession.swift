@@ -6,13 +6,14 @@ package import Simulation
 /// How another replica comes to lead where replicas trust one another, and what it takes over.
 extension Speaker {
   package func succession(in world: World) -> [Tabulation] {
-    `protocol` == .paxos ? elections(in: world) : viewChanges(in: world)
+    let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxos)
+    guard acceptors.isEmpty else { return elections(among: acceptors, in: world) }
+    return viewChanges(among: world.machines.compactMap(world.viewstamped), in: world)
   }
 
   // MARK: Viewstamped Replication
 
-  private func viewChanges(in world: World) -> [Tabulation] {
-    let replicas = world.machines.compactMap(world.viewstamped)
+  private func viewChanges(among replicas: [ViewstampedReplica], in world: World) -> [Tabulation] {
     let rows = replicas.map { own in
       [
         "\(own.id)", own.view.name, world.isCrashed(own.id) ? "crashed" : own.status.word,
@@ -59,8 +60,7 @@ extension Speaker {
 
   // MARK: Multi-Paxos
 
-  private func elections(in world: World) -> [Tabulation] {
-    let replicas = world.machines.compactMap(world.paxos)
+  private func elections(among replicas: [PaxosReplica], in world: World) -> [Tabulation] {
     let rows = replicas.map { own in
       [
         "\(own.id)", world.isCrashed(own.id) ? "crashed" : own.role.word, own.promised.name,

@@ -7,22 +7,20 @@ package import Simulation
 /// How far a number has come where replicas trust one another: who leads counts, and the others are told.
 extension Speaker {
   package func tallies(of n: SequenceNumber, in world: World) -> [Tabulation] {
-    let isPaxos = `protocol` == .paxos
-    let rows = world.machines.map { replica in
-      [
+    let rows: [[String]] = world.machines.map { replica in
+      let entry: LogEntry = entry(at: n, of: replica, in: world)
+      return [
         "\(replica)", world.isCrashed(replica) ? "crashed" : world.summary(of: replica).role,
-        held(at: n, by: replica, in: world), tally(of: n, at: replica, in: world),
-        isDecided(n, at: replica, in: world) ? "yes" : "",
+        entry.value, world.leads(replica) ? entry.votes : "", entry.isDecided ? "yes" : "",
         n <= world.lastExecuted(of: replica) ? "yes" : "",
       ]
     }
-    let headings = [
-      "replica", "role", isPaxos ? "accepted" : "logged",
-      isPaxos ? "ACCEPTED" : "PREPARE-OK", isPaxos ? "chosen" : "committed", "executed",
-    ]
-    let need = Need(isPaxos ? .quorum : .prepares, in: cluster, now: nil)
+    let phases: [String] = Milestone.all(in: `protocol`).map(\.word)
+    let headings: [String] =
+      ["replica", "role", phases[0], `protocol`.voteKind.rawValue] + phases.dropFirst()
+    let need = Need(.prepares, in: cluster, now: nil)
     let rule =
-      isPaxos
+      `protocol` == .paxos
       ? "A value is chosen when \(cluster.quorum) replicas have accepted it in the same ballot "
         + "(Paxos Made Simple, section 2.2)."
       : "A request is committed when the primary has \(pluralised(need.paper, "PREPARE-OK")) from the backups "
@@ -32,35 +30,35 @@ extension Speaker {
         "Votes for \(n.label)", headings, rows: rows,
         remarks: [
           rule,
-          "Only the \(isPaxos ? "leader" : "primary") counts votes. The other replicas trust its result.",
+          "Only the \(terms.primary) counts votes. The other replicas trust its result.",
         ]),
       spending(in: world),
     ]
   }
 
-  /// `A`, and in Multi-Paxos the ballot: `A in 1.1`.
-  private func held(at n: SequenceNumber, by replica: ReplicaID, in world: World) -> String {
-    if let log = world.viewstamped(replica)?.entries {
-      return log.indices.contains(n.number - 1) ? name(of: log[n.number - 1].digest) : ""
-    }
-    return world.paxos(replica)?[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" }
-      ?? ""
+  /// What a replica holds at one sequence number.
+  private struct LogEntry {
+    /// `A`, and in Multi-Paxos the ballot: `A in 1.1`.
+    var value: String = ""
+    /// `1 of 1`; empty if it counts none.
+    var votes: String = ""
+    var isDecided: Bool
   }
 
-  /// `1 of 1`; empty where nobody counts.
-  private func tally(of n: SequenceNumber, at replica: ReplicaID, in world: World) -> String {
-    guard world.leads(replica) else { return "" }
+  private func entry(at n: SequenceNumber, of replica: ReplicaID, in world: World) -> LogEntry {
+    func tally(_ have: Int, of need: Int) -> String { "\(min(have, need)) of \(need)" }
+    if let own = world.paxos(replica) {
+      return LogEntry(
+        value: own[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" } ?? "",
+        votes: own.votes(for: n).map { tally($0.count, of: world.settings.needs.quorum) } ?? "",
+        isDecided: own[n]?.isChosen ?? false)
+    }
+    var entry: LogEntry = LogEntry(isDecided: n <= world.lastExecuted(of: replica))
     if let own = world.viewstamped(replica), n <= own.end {
-      return
-        "\(min(own.holders(of: n), world.settings.needs.prepares)) of \(world.settings.needs.prepares)"
+      if n > .zero { entry.value = name(of: own.entries[n.number - 1].digest) }
+      entry.votes = tally(own.holders(of: n), of: world.settings.needs.prepares)
     }
-    return world.paxos(replica)?.votes(for: n).map {
-      "\(min($0.count, world.settings.needs.quorum)) of \(world.settings.needs.quorum)"
-    } ?? ""
-  }
-
-  private func isDecided(_ n: SequenceNumber, at replica: ReplicaID, in world: World) -> Bool {
-    world.paxos(replica).map { $0[n]?.isChosen ?? false } ?? (n <= world.lastExecuted(of: replica))
+    return entry
   }
 
   /// How many messages there have been, kind by kind.

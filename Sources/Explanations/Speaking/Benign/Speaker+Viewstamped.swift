@@ -29,7 +29,7 @@ extension Speaker {
         refused: "\(tally), so the request is not committed yet")
     case .commitTold:
       return Forms(
-        accepted: "the \(primaryWord) reports that everything up to \(facts.n) is decided")
+        accepted: "the \(terms.primary) reports that everything up to \(facts.n) is decided")
     default: return viewstampedViewChange(rule, facts)
     }
   }

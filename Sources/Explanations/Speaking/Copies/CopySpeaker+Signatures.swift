@@ -46,7 +46,7 @@ extension CopySpeaker {
 
   /// Replicas that trust one another sign nothing, unless a rule says so.
   private var isUnsigned: Bool {
-    world.settings.protocol.isBenign && world.rulesOff.contains(.authentic)
+    !world.settings.protocol.signsMessages && world.rulesOff.contains(.authentic)
   }
 
   /// Somebody passes on what another has signed; nil where nobody does.

@@ -84,7 +84,7 @@ extension Narrator {
       pairs.isEmpty
         ? "nothing" : Speaker.list(pairs.map { "\(speaker.name(of: $1)) as seq \($0.number)" })
     }
-    var fields: [String] = message.view.map { ["\(speaker.viewWord) \($0.name)"] } ?? []
+    var fields: [String] = message.view.map { ["\(speaker.terms.view) \($0.name)"] } ?? []
     switch message {
     case .reply(let reply): return "REPLY \(quoted(reply.result))"
     case .viewChange(let change):

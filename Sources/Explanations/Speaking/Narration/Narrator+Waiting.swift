@@ -53,7 +53,7 @@ extension Narrator {
     let replicas: [ReplicaID] = world.correct
     for id in replicas {
       guard let stand = world.stand(of: id), !stand.isActive else { continue }
-      return ["\(id) to enter \(speaker.viewWord) \(stand.view.name)"]
+      return ["\(id) to enter \(speaker.terms.view) \(stand.view.name)"]
     }
     let executed: SequenceNumber = replicas.map(world.lastExecuted).max() ?? .zero
     if let id = replicas.first(where: { world.lastExecuted(of: $0) < executed }) {
@@ -81,7 +81,7 @@ extension Narrator {
 
   /// What is missing, where the first reason names it.
   private func missing(_ reason: Reason) -> [String]? {
-    let primary: String = speaker.primaryWord
+    let primary: String = speaker.terms.primary
     switch reason.fact {
     case .votes(let kind, let n, let id, let have, let need):
       return [
@@ -103,7 +103,7 @@ extension Narrator {
     case .primary(let id, _, .misbehaves):
       return ["the faulty \(primary) \(id), or a timeout", "\(id) or a timeout"]
     case .fewActive(let view, _, _):
-      return ["more replicas to enter \(speaker.viewWord) \(view.name)"]
+      return ["more replicas to enter \(speaker.terms.view) \(view.name)"]
     case .awaitsNewView(let id, _, let sender): return ["\(sender)'s NEW-VIEW at \(id)"]
     case .notProposed(let id, _, let n): return ["\(id) to propose seq \(n.number)"]
     case .notYet(let id, let phase, let n):

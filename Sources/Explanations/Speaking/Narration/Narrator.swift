@@ -75,7 +75,7 @@ package struct Narrator {
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
     if let digest = message.requestDigest { return "\(kind) for \(speaker.name(of: digest))" }
     if message.kind.role(in: speaker.protocol) == .elect, let view = message.view {
-      return "\(kind) for \(speaker.viewWord) \(view.name)"
+      return "\(kind) for \(speaker.terms.view) \(view.name)"
     }
     return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
   }
@@ -120,8 +120,8 @@ package struct Narrator {
     case .view(let view, let isActive, _):
       (
         6,
-        "\(isActive ? "enters" : speaker.protocol == .paxos ? "starts" : "requests") "
-          + "\(speaker.viewWord) \(view.name)"
+        "\(isActive ? "enters" : speaker.terms.requests) "
+          + "\(speaker.terms.view) \(view.name)"
       )
     case .epoch(let members): (7, "enters epoch \(members.epoch)")
     case .accepted(_, let result, _): (8, "accepts the result \(quoted(result))")

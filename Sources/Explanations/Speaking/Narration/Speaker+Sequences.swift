@@ -5,9 +5,6 @@ internal import Simulation
 
 /// The progress of a sequence number in words.
 extension Speaker {
-  /// What the protocol calls the replica that proposes.
-  package var primaryWord: String { `protocol` == .paxos ? "leader" : "primary" }
-
   /// At most twelve characters.
   package func phaseWord(_ progress: SequenceProgress) -> String {
     switch progress.remark {

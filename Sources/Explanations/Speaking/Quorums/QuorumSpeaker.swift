@@ -54,7 +54,7 @@ package struct QuorumSpeaker: Sendable {
       return "\(id) has no \(lamp.kind.rawValue) for \(n.label) from \(lamp.sender) (\(why))"
     case .discarded:
       return
-        "\(id) has discarded its messages for \(n.label), because its low watermark is \(world.pbft(id)?.low.number ?? 0) (section 4.3)"
+        "\(id) has discarded its messages for \(n.label), because its low watermark is \(world.summary(of: id).watermarks?.lowerBound.number ?? 0) (section 4.3)"
     case .unexpected:
       let members = world.settings(at: n).members
       guard members.contains(lamp.sender) else {

@@ -8,10 +8,12 @@ extension ViewChangeSpeaker {
     alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }?.due
   }
 
+  /// A replica that has not crashed.
+  private func running(_ id: ReplicaID) -> Replica? { world.isCrashed(id) ? nil : world.pbft(id) }
+
   /// When its timer runs out, how long it was set for, and what comes then.
   package func timer(_ id: ReplicaID) -> String {
-    guard !world.isCrashed(id) else { return "" }
-    guard let own = world.pbft(id) else { return "" }
+    guard let own = running(id) else { return "" }
     guard let due = alarm(id) else {
       return whyNoTimer(own) + (hasOwnTimeout(own) ? ", \(patience(own))" : "")
     }
@@ -59,8 +61,7 @@ extension ViewChangeSpeaker {
   }
 
   func shortTimer(_ id: ReplicaID) -> String {
-    guard !world.isCrashed(id) else { return "" }
-    guard let own = world.pbft(id) else { return "" }
+    guard let own = running(id) else { return "" }
     guard let due = alarm(id) else {
       return "timer off" + (hasOwnTimeout(own) ? ", \(patience(own))" : "")
     }

@@ -24,8 +24,8 @@ extension World {
     let (asked, entered) = highestViews
     let primary = settings.primary(of: asked)
     // In Multi-Paxos there is no view that all pass through, only the highest ballot that anybody has promised.
-    let view = known == .paxos ? "ballot" : "view"
-    let whose = known.isBenign ? "\(known.name) " : ""
+    let view = known.terms.view
+    let whose = known.terms.qualifier.map { "\($0) " } ?? ""
     if entered == asked {
       let leader = leader(primary, of: asked)
       return ViewWords(
@@ -58,7 +58,7 @@ extension World {
       change: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
   }
 
-  private func title(_ primary: ReplicaID) -> String { "\(speaker.primaryWord) \(primary)" }
+  private func title(_ primary: ReplicaID) -> String { "\(speaker.terms.primary) \(primary)" }
 
   private func leader(_ primary: ReplicaID, of view: View) -> String {
     if isCrashed(primary) { return "\(title(primary)) crashed" }

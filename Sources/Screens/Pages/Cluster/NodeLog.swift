@@ -113,7 +113,7 @@ extension Scene {
     let request: String = message.requestDigest.map { " " + letter($0) } ?? ""
     var subjects: [String] = [request]
     if message.kind.role(in: settings.protocol) == .elect, let view = message.view {
-      subjects = [" \(speaker.viewWord) \(view.name)", " " + speaker.short(view)]
+      subjects = [" \(speaker.terms.view) \(view.name)", " " + speaker.short(view)]
     } else if let n = message.sequence {
       subjects =
         (isWide ? ["\(request) seq \(n.number)"] : []) + [
@@ -206,7 +206,7 @@ extension Scene {
       return word("fetched state \(n.number)", Style(.upkeep))
     case .observed(node, .view(let view, let active, _)):
       return word(
-        "\(active ? "enters" : "requests") \(speaker.viewWord) \(view.name)",
+        "\(active ? "enters" : "requests") \(speaker.terms.view) \(view.name)",
         Style(.viewChange, .bold))
     case .timerFired(node, .viewChange): return word("timeout", .fault)
     case .timerFired(node, let name): return word("\(name.word) timer", .quiet)

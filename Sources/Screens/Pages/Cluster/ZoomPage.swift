@@ -91,7 +91,8 @@ extension Scene {
     let running = timers(alarms).map { "\($0.name.word) in \(remaining(until: $0.due)) s" }
     let isSet = timers(alarms).map(\.due) != timers(alarmsBefore).map(\.due)
     let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
-    let waiting = world.pbft(id)?.waiting.map { "\($0.request) \($0.request.operation.text)" }
+    func pending(in world: World) -> [Request]? { world.pbft(id)?.waiting.map(\.request) }
+    let waiting: [String]? = pending(in: world)?.map { "\($0) \($0.operation.text)" }
     func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
       let told = values.isEmpty ? "none" : values.joined(separator: ", ")
       let style: Style = values.isEmpty ? .quiet : .plain
@@ -101,9 +102,7 @@ extension Scene {
       line("timers", running, isNew: isSet),
       line("state", entries, isNew: hasChanged { $0.state(of: id).store }),
     ]
-      + (waiting.map {
-        [line("waiting", $0, isNew: hasChanged { $0.pbft(id)?.waiting.map(\.request) })]
-      } ?? [])
+      + (waiting.map { [line("waiting", $0, isNew: hasChanged(pending))] } ?? [])
   }
 
   /// Every sequence number with its request, its phase and its tallies.

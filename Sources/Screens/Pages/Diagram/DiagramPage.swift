@@ -193,8 +193,8 @@ extension Scene {
   func title(_ subject: MessageDiagram.Subject) -> String {
     switch subject {
     case .request(let client, let timestamp): "Request \(timestamp.number) of \(client)"
-    case .sequence(let n, let view): "Seq \(n.number) in \(speaker.viewWord) \(view.name)"
-    case .viewChange(let view): "Change to \(speaker.viewWord) \(view.name)"
+    case .sequence(let n, let view): "Seq \(n.number) in \(speaker.terms.view) \(view.name)"
+    case .viewChange(let view): "Change to \(speaker.terms.view) \(view.name)"
     case .checkpoint(let n): "Checkpoint \(n.number)"
     }
   }

@@ -68,7 +68,7 @@ extension Scene {
       ]
     case .observed(_, .view(let view, let active, _)):
       return [
-        "\(name) \(active ? "enters" : "requests") \(speaker.viewWord) \(view.name)",
+        "\(name) \(active ? "enters" : "requests") \(speaker.terms.view) \(view.name)",
         "\(active ? "enters" : "requests") \(speaker.short(view))",
       ]
     case .observed(.client(let client), .accepted(let timestamp, let result, _)):

@@ -127,7 +127,8 @@ extension Model {
       if let number { ladder.filter.sequence = number.value.map { SequenceNumber($0) } }
     case .view:
       // The ballots of Multi-Paxos are counted round by round.
-      let perRound: Int = world.protocol == .paxos ? world.machines.count : View(0, in: 1).number
+      let perRound: Int =
+        world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
       func index(_ view: View) -> Int { view.epoch * perRound + view.place }
       let highest = world.summaries.map { index($0.view) }.max() ?? 0
       let number = chosen(
