@@ -1,16 +1,19 @@
-# The commands of the README and the manual, and `clean`.
+# Commands to build, test and install PBFTScope. The README and the manual describe them.
 
 .PHONY: run test dist install uninstall bench pictures format lint clean
 
-# Tests that watch a real terminal run by themselves: they wait for what is to be seen.
-REAL = ^(ProgramTests|TerminalTests|HouseTests)
-# In a folder of its own, so that `swift build` and `swift test` keep theirs; see Package.swift.
-TEST_BUILD = --scratch-path .build-test
-TEST = PBFTSCOPE_BUILD=test SWIFT_BACKTRACE=interactive=no \
-  swift test $(TEST_BUILD) --skip-build --disable-xctest
+# `make run` is tuned for a short first build; Package.swift says which modules it optimises.
+# With the integrated driver, a module starts to compile as soon as the interfaces of its
+# dependencies exist, without waiting for their machine code.
+QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope \
+  --use-integrated-swift-driver -debug-info-format none
 
-# For whoever wants to see the screen soon; see Package.swift.
-QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope
+# Tests build in their own folder, because their flags differ from those of `swift build`.
+TEST_OPTIONS = --scratch-path .build-test -debug-info-format none --disable-index-store
+TEST = PBFTSCOPE_BUILD=test SWIFT_BACKTRACE=interactive=no \
+  swift test $(TEST_OPTIONS) --skip-build --disable-xctest
+# These tests wait for a real terminal, so they run apart from the tests that keep the CPU busy.
+TERMINAL_TESTS = ^(ProgramTests|TerminalTests|HouseTests)
 
 PREFIX = /usr/local
 
@@ -19,20 +22,20 @@ SCRIPTS = $(shell grep -rlE '^.!/bin/sh' .ci Tests) .ci/common.sh
 
 run:
 	@.ci/set-up swift ncurses sodium
-	@[ -x .build/release/pbftscope ] || echo "pbftscope: building; the first time this takes a few minutes …"
+	@[ -x .build/release/pbftscope ] || echo "pbftscope: building; the first time this takes about two minutes …"
 	@$(QUICK_BUILD)
 	@exec .build/release/pbftscope
 
 test:
 	@.ci/set-up swift ncurses sodium tmux
 	@echo "pbftscope: building all tests; the first time this takes a few minutes …"
-	@PBFTSCOPE_BUILD=test swift build $(TEST_BUILD) --build-tests
+	@PBFTSCOPE_BUILD=test swift build $(TEST_OPTIONS) --build-tests
 	@echo "pbftscope: running the module tests …"
-	@$(TEST) --skip '$(REAL)'
+	@$(TEST) --skip '$(TERMINAL_TESTS)'
 	@echo "pbftscope: running the tests in a real terminal …"
-	@$(TEST) --filter '$(REAL)'
+	@$(TEST) --filter '$(TERMINAL_TESTS)'
 
-# A program that needs neither a toolchain nor this folder, in .build/package.
+# Builds a standalone program and packs it in .build/package.
 dist:
 	@.ci/set-up swift ncurses sodium binutils
 	@.ci/package dist
@@ -44,12 +47,13 @@ install:
 uninstall:
 	@.ci/package uninstall "$(PREFIX)"
 
-# Measures what is installed.
+# Benchmarks the standalone program, which is fully optimised.
 bench:
 	@.ci/set-up swift ncurses sodium
 	@.ci/package build
 	@.build/package/build/release/pbftscope bench
 
+# Redraws the screenshots in demos/pictures.
 pictures:
 	@.ci/set-up swift ncurses sodium
 	@$(QUICK_BUILD)

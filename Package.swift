@@ -2,50 +2,51 @@
 
 import PackageDescription
 
-/// What the build is for, where the Makefile says so: `run`, to see the screen soon, or `test`.
+/// The kind of build that the Makefile asks for: `run` or `test`.
 ///
-/// What is installed and measured is optimised throughout.
-let purpose = Context.environment["PBFTSCOPE_BUILD"]
+/// It is nil in every other build, so installed programs and dependent packages get SwiftPM's
+/// normal optimisation and no unsafe flags.
+let buildKind: String? = Context.environment["PBFTSCOPE_BUILD"]
 
 /// Set by `.ci/run` only, so that a new compiler's warnings break no user's or dependent's build.
 let warningsAreErrors: Bool = Context.environment["PBFTSCOPE_WARNINGS"] == "error"
 
 /// Compiler settings for every Swift target.
-let strict: [SwiftSetting] =
+let common: [SwiftSetting] =
   (warningsAreErrors ? [.treatAllWarnings(as: .error)] : []) + [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("InternalImportsByDefault"),
     .enableUpcomingFeature("MemberImportVisibility"),
   ]
 
-/// What the rooms are held to.
-///
-/// The tests go through thousands of worlds: for them the rooms are optimised, with every assertion, and the tests
-/// themselves are left as they are written. SwiftPM expects an object for each file, which `-num-threads` gives it.
-let room =
-  purpose == "test"
-  ? strict + [
-    .unsafeFlags(
-      ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"],
-      .when(configuration: .debug))
-  ]
-  : strict
+/// Compiler flags that apply to only one kind of build.
+func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
+  buildKind == kind ? [.unsafeFlags(flags)] : []
+}
 
-/// What the rooms are held to that only make pictures and words.
+/// Compiler settings for the library modules.
 ///
-/// `make run` leaves them as they are written: the first build takes much less time, and a picture some milliseconds
-/// more.
-let shown =
-  purpose == "run"
-  ? room + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
-  : room
+/// The tests run thousands of simulations, so `make test` optimises the libraries but keeps their
+/// assertions. SwiftPM expects one object file per source file, which `-num-threads` provides.
+let library: [SwiftSetting] =
+  common
+  + flags(
+    ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"], in: "test"
+  )
 
-/// What the program itself is held to.
+/// Settings for a library that `make run` optimises, but whose code need not be inlined elsewhere.
 ///
-/// Its work is done in the rooms: the tests leave it as it is written, which is built in a quarter of the time.
-let program = purpose == "test" ? strict : shown
+/// Without cross-module optimisation, the module's interface is ready within seconds, and the
+/// modules that import it compile while it is being optimised.
+let hotLibrary: [SwiftSetting] = library + flags(["-disable-cmo"], in: "run")
 
-let arguments = Target.Dependency.product(
+/// Settings for a library that `make run` leaves unoptimised, because it does little work per event.
+let coldLibrary: [SwiftSetting] = library + flags(["-Onone"], in: "run")
+
+/// Settings for the executable, which neither `make run` nor `make test` optimises.
+let executable: [SwiftSetting] = common + flags(["-Onone"], in: "run")
+
+let argumentParser: Target.Dependency = .product(
   name: "ArgumentParser", package: "swift-argument-parser")
 
 let package = Package(
@@ -64,41 +65,43 @@ let package = Package(
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
       providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
-    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: room),
-    .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: room),
-    .target(name: "Benign", dependencies: ["PBFT"], swiftSettings: room),
-    .target(name: "Simulation", dependencies: ["PBFT", "Benign"], swiftSettings: room),
-    .target(name: "Evidence", dependencies: ["PBFT", "Benign", "Simulation"], swiftSettings: room),
-    .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: shown),
+    // Replication and PBFT keep cross-module optimisation: the simulator inlines their code.
+    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: library),
+    .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: library),
+    .target(name: "Benign", dependencies: ["PBFT"], swiftSettings: hotLibrary),
+    .target(name: "Simulation", dependencies: ["PBFT", "Benign"], swiftSettings: hotLibrary),
+    .target(
+      name: "Evidence", dependencies: ["PBFT", "Benign", "Simulation"], swiftSettings: hotLibrary),
+    .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: coldLibrary),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "Benign", "Simulation", "Evidence", "Language"],
-      swiftSettings: shown),
+      swiftSettings: coldLibrary),
     .target(
       name: "Scenarios",
       dependencies: ["PBFT", "Benign", "Simulation", "Evidence", "Language", "Explanations"],
-      swiftSettings: shown),
+      swiftSettings: coldLibrary),
     .target(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
-      swiftSettings: room),
+      swiftSettings: coldLibrary),
     .target(
       name: "Search", dependencies: ["PBFT", "Simulation"],
-      swiftSettings: room),
+      swiftSettings: coldLibrary),
     .target(
       name: "Teaching",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
         "Export",
       ],
-      swiftSettings: room),
-    .target(name: "Cells", swiftSettings: room),
+      swiftSettings: coldLibrary),
+    .target(name: "Cells", swiftSettings: hotLibrary),
     .target(
       name: "Screens",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Teaching",
         "Cells",
       ],
-      swiftSettings: shown),
+      swiftSettings: coldLibrary),
     // Homebrew keeps its ncurses off the default search path; pkg-config locates it.
     .systemLibrary(name: "CNcurses", pkgConfig: "ncursesw", providers: [.brew(["ncurses"])]),
     .target(
@@ -108,43 +111,43 @@ let package = Package(
         .linkedLibrary("ncursesw"),
         .linkedLibrary("tinfo", .when(platforms: [.linux])),
       ]),
-    .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: shown),
-    .target(name: "Platform", swiftSettings: room),
+    .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: coldLibrary),
+    .target(name: "Platform", swiftSettings: coldLibrary),
     .executableTarget(
       name: "pbftscope",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
-        "Teaching", "Export", "Cells", "Screens", "Terminal", "Platform", arguments,
+        "Teaching", "Export", "Cells", "Screens", "Terminal", "Platform", argumentParser,
       ],
-      swiftSettings: program, plugins: ["Embedding"]),
-    // The pages under demos are part of the program.
+      swiftSettings: executable, plugins: ["Embedding"]),
+    // Embeds the scenarios in `demos` in the executable.
     .plugin(name: "Embedding", capability: .buildTool(), path: "Sources/Embedding"),
     .testTarget(
-      name: "ReplicationTests", dependencies: ["Replication"], swiftSettings: strict),
-    .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: strict),
+      name: "ReplicationTests", dependencies: ["Replication"], swiftSettings: common),
+    .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: common),
     .testTarget(
       name: "SimulationTests",
       dependencies: [
         "PBFT", "Benign", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
         "Search", "Export", "SeedSupport",
       ],
-      swiftSettings: strict),
+      swiftSettings: common),
     .testTarget(
       name: "SearchTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SeedSupport",
         "pbftscope",
       ],
-      swiftSettings: strict),
+      swiftSettings: common),
     .testTarget(
       name: "TeachingTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "Teaching",
         "Export", "SeedSupport",
       ],
-      swiftSettings: strict),
+      swiftSettings: common),
     .testTarget(
-      name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: strict),
+      name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: common),
     .testTarget(
       name: "HouseTests",
       dependencies: [
@@ -153,41 +156,41 @@ let package = Package(
         "pbftscope",
       ],
       exclude: ["Stories", "SecondProtocol/Golden", "Compatibility/engine-revision.txt"],
-      swiftSettings: strict),
+      swiftSettings: common),
     .testTarget(
       name: "LanguageTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Cells",
         "Screens", "SeedSupport",
       ],
-      swiftSettings: strict),
-    // Draws, echoes and crashes on demand; the tests of Terminal run it in a real terminal.
+      swiftSettings: common),
+    // A program that draws, echoes keys and crashes on demand, for TerminalTests to run.
     .executableTarget(
       name: "TerminalProbe", dependencies: ["Cells", "Terminal"], path: "Tests/TerminalProbe",
-      swiftSettings: strict),
+      swiftSettings: common),
     .testTarget(
       name: "TerminalTests",
       dependencies: ["Cells", "Terminal", "TerminalProbe", "TmuxSupport", "pbftscope"],
-      swiftSettings: strict),
-    // The seeds of random runs, and how a failing one is told.
-    .target(name: "SeedSupport", path: "Tests/SeedSupport", swiftSettings: strict),
-    // Texts that are compared with files, and where these are.
-    .target(name: "GoldenSupport", path: "Tests/GoldenSupport", swiftSettings: strict),
-    // Drives a real terminal.
-    .target(name: "TmuxSupport", path: "Tests/TmuxSupport", swiftSettings: strict),
+      swiftSettings: common),
+    // Chooses the seeds of random tests and reports a failing seed.
+    .target(name: "SeedSupport", path: "Tests/SeedSupport", swiftSettings: common),
+    // Compares output with golden files.
+    .target(name: "GoldenSupport", path: "Tests/GoldenSupport", swiftSettings: common),
+    // Runs the program in tmux.
+    .target(name: "TmuxSupport", path: "Tests/TmuxSupport", swiftSettings: common),
     .testTarget(
       name: "ProgramTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Cells", "Screens",
         "Terminal", "TmuxSupport", "pbftscope",
       ],
-      swiftSettings: strict),
+      swiftSettings: common),
     .testTarget(
       name: "ScreensTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Cells",
         "Screens", "SeedSupport", "GoldenSupport",
       ],
-      exclude: ["Golden"], swiftSettings: strict),
+      exclude: ["Golden"], swiftSettings: common),
   ]
 )

@@ -29,7 +29,7 @@ enum House {
 
   /// What each target of Package.swift declares, by target.
   static func declaredDependencies() throws -> [String: Set<String>] {
-    let names = ["arguments": "ArgumentParser"]
+    let names = ["argumentParser": "ArgumentParser"]
     var declared: [String: Set<String>] = [:]
     let text = try text(of: "Package.swift")
     let pattern =
