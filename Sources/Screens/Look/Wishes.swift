@@ -20,9 +20,6 @@ package struct Wishes: Sendable {
   /// What is wrong in the settings file, in the order of its lines.
   package private(set) var mistakes: [LanguageError] = []
 
-  /// Nothing is wished for.
-  package init() {}
-
   /// Reads a settings file; a line with a mistake takes nothing from the others.
   package init(parsing text: String) {
     let names = WishList.Names(

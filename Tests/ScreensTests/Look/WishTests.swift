@@ -193,7 +193,7 @@ import Testing
 @Suite struct `The background of the terminal` {
   @Test func `chooses the theme until somebody does`() throws {
     var stage = try Stage()
-    stage.model.follow(Wishes())
+    stage.model.follow(Wishes(parsing: ""))
     _ = stage.model.update(.background(isLight: true))
     #expect(stage.model.theme == Themes.light)
     stage.press(.character("t"))
