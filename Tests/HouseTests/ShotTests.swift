@@ -87,7 +87,7 @@ import Testing
 
 /// What an SVG document is made of.
 @Suite struct `An SVG document` {
-  private func svg(_ buffer: CellBuffer, theme: Theme = .none) -> String {
+  private func svg(_ buffer: CellBuffer, theme: Theme = Theme(name: "none")) -> String {
     SVG.picture(buffer, theme: theme, title: "A <title>", description: "\"One\" & only")
   }
 

@@ -68,7 +68,8 @@ import Testing
             LegendTests.isMark($0) && !known.contains($0)
           }
           #expect(unknown.isEmpty, "\(name): not in the legend")
-          for row in picture.agreed.text.split(separator: "\n") where row.columns > size.columns {
+          for row in picture.agreed.text.split(separator: "\n")
+          where String(row).columns > size.columns {
             Issue.record("\(name): a row is too wide: \(row)")
           }
           // On the page Start two columns share the rows, and 160 columns are not enough for both.

@@ -31,7 +31,7 @@ import Testing
     stage.press(.character("i"))
     for columns in [60, 61, 83, 110] {
       for row in stage.picture(columns, 30).agreed.text.split(separator: "\n") {
-        #expect(row.columns <= columns, "\(columns): \(row)")
+        #expect(String(row).columns <= columns, "\(columns): \(row)")
       }
     }
   }

@@ -127,7 +127,7 @@ import Testing
     stage.wheel(.wheelUp, places.told[0].origin)
     stage.wheel(.wheelUp, places.told[0].origin)
     #expect(stage.model.inspected.scroll == 0 && stage.model.notice?.isRefusal == true)
-    stage.wheel(.wheelUp, places.list.origin)
+    stage.wheel(.wheelUp, places.list.region.origin)
     #expect(stage.model.inspected.id != id)
   }
 
