@@ -135,8 +135,7 @@ let package = Package(
     .testTarget(
       name: "SearchTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SeedSupport",
-        "pbftscope",
+        "PBFT", "Simulation", "Language", "Scenarios", "Search", "SeedSupport", "pbftscope",
       ],
       swiftSettings: common),
     .testTarget(

@@ -1,4 +1,3 @@
-internal import Explanations
 internal import Export
 package import Language
 package import Scenarios

@@ -1,4 +1,3 @@
-import Explanations
 import PBFT
 import SeedSupport
 import Simulation

@@ -1,7 +1,4 @@
-import Explanations
-import Language
 import PBFT
-import Scenarios
 import Simulation
 
 /// Makes commands and conditions of every form.

@@ -1,8 +1,6 @@
 import Evidence
 import Explanations
-import Language
 import PBFT
-import Scenarios
 import Simulation
 import Testing
 

@@ -1,5 +1,3 @@
-import Explanations
-import Language
 import PBFT
 import Scenarios
 import SeedSupport

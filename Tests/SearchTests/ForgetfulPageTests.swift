@@ -1,4 +1,3 @@
-import Explanations
 import PBFT
 import Search
 import SeedSupport

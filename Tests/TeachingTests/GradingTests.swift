@@ -1,6 +1,4 @@
-import Explanations
 import Language
-import Scenarios
 import Simulation
 import Teaching
 import Testing

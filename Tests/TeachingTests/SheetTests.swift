@@ -1,6 +1,4 @@
 import Foundation
-import Explanations
-import Language
 import Scenarios
 import Search
 import Simulation

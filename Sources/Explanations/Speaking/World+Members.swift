@@ -1,4 +1,3 @@
-internal import Language
 package import PBFT
 package import Simulation
 

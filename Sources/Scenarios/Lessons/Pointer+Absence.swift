@@ -1,5 +1,4 @@
 internal import Evidence
-internal import Explanations
 package import Language
 internal import PBFT
 package import Simulation

@@ -1,4 +1,3 @@
-internal import Explanations
 package import Language
 
 /// What is asked, without what is right.

@@ -1,4 +1,3 @@
-internal import Explanations
 package import Language
 
 /// What is wrong with a lesson that can be seen without playing it.

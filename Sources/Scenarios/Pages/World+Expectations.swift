@@ -1,5 +1,4 @@
 internal import Explanations
-internal import Language
 internal import PBFT
 package import Simulation
 

@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Language
-internal import Scenarios
 
 /// `help COMMAND`, for commands, their aliases and the actions of keys.
 extension Model {

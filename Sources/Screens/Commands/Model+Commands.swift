@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Carries out the line that is entered at the prompt.

@@ -1,6 +1,4 @@
 internal import Cells
-internal import Explanations
-internal import Language
 internal import Scenarios
 internal import Simulation
 

@@ -1,7 +1,6 @@
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The sentences about the last event, the next event and what is awaited; each list has its longest first.

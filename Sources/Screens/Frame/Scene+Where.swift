@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Where one is, and how things are, in sentences of one fact each.

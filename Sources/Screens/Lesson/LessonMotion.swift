@@ -1,5 +1,3 @@
-internal import Explanations
-internal import Language
 internal import Scenarios
 internal import Simulation
 

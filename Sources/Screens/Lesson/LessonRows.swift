@@ -1,5 +1,4 @@
 internal import Cells
-internal import Explanations
 internal import Language
 internal import Scenarios
 

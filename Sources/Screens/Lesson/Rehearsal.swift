@@ -1,7 +1,5 @@
 internal import Cells
-internal import Explanations
 internal import Language
-internal import Scenarios
 internal import Simulation
 
 /// A lesson that is led through before anybody sees it.

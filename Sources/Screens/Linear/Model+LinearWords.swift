@@ -1,6 +1,5 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios

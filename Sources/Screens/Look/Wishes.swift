@@ -1,7 +1,5 @@
 package import Cells
-internal import Explanations
 package import Language
-internal import Scenarios
 
 /// The user's settings for the screen; nil leaves the choice to the program.
 package struct Wishes: Sendable {

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// A run by itself, in either direction.

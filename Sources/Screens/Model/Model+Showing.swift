@@ -1,8 +1,6 @@
 package import Cells
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// What is looked at where nobody presses keys: for pictures that are made without a screen.

@@ -1,7 +1,5 @@
 internal import Cells
-internal import Explanations
 internal import Language
-internal import Scenarios
 
 /// Lines pasted after `:`; each is done as if it had been typed.
 struct PastedLines: Hashable, Sendable {

@@ -1,8 +1,6 @@
 internal import Cells
-internal import Explanations
 internal import Language
 package import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Something that may take long, and what it was asked for by.

@@ -3,7 +3,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Phases, votes, timers and watermarks, as every tab shows them.

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// One thing that can be made of a message on its way.

@@ -1,7 +1,5 @@
 internal import Cells
-internal import Explanations
 internal import Language
-internal import Scenarios
 
 /// The line where commands are typed; above it what keys do, and beside that the words that could follow.
 extension Scene {

@@ -2,7 +2,6 @@ internal import Cells
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// One thing that is compared, as it is on both sides.

@@ -1,7 +1,5 @@
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Other members, where machines stand by: no fault, but what somebody does about one.

@@ -1,7 +1,5 @@
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The lines about the whole network: in two, and whole again.

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// One line of the fault menu: something bad that can be done to a replica, or its end.

@@ -1,6 +1,4 @@
-internal import Explanations
 package import Language
-internal import Scenarios
 
 /// What lies over the page.
 package enum Overlay: Hashable, Sendable {

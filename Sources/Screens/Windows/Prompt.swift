@@ -2,7 +2,6 @@ internal import Cells
 internal import Explanations
 package import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The line where commands are typed, and what could follow.

@@ -3,7 +3,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// What one replica holds: its numbers, its key-value state, its disk, and its second copy if it has one.

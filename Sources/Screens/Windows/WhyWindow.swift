@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The window of reasons: the last event's rules, the phases of one replica, and the cell that is asked about.

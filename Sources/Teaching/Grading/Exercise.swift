@@ -1,4 +1,3 @@
-internal import Explanations
 package import Language
 internal import PBFT
 package import Scenarios

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Export
 internal import Language
-internal import Scenarios
 
 /// Reports in JSON: our own, and those of platforms.
 extension GradeReport {

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Export
 internal import Language
-internal import Scenarios
 
 /// Grades in the formats that people and courses read.
 package struct GradeReport: Sendable {

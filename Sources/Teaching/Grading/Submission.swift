@@ -1,4 +1,3 @@
-internal import Explanations
 internal import Language
 internal import Scenarios
 package import Simulation

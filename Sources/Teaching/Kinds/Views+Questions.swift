@@ -2,7 +2,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Search
 internal import Simulation
 

@@ -1,5 +1,3 @@
-internal import Explanations
-internal import Language
 internal import PBFT
 internal import Scenarios
 internal import Search

@@ -1,5 +1,3 @@
-internal import Explanations
-internal import Language
 package import PBFT
 package import Scenarios
 internal import Search

@@ -1,7 +1,5 @@
 internal import Evidence
-internal import Explanations
 package import Language
-internal import Scenarios
 internal import Search
 internal import Simulation
 

@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Export
-internal import Language
 internal import Scenarios
 
 /// Sheets for people: Markdown, and one HTML file that is printed as it is.

@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Export
-internal import Language
 internal import Scenarios
 
 /// IMS QTI 2.1: an item for each question, a test that lists them, and the manifest of the package.

@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Export
-internal import Language
 internal import Scenarios
 
 /// Questions with their key, for paper and for the question banks of learning platforms.

@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Cells
-internal import Explanations
 internal import Language
 internal import Platform
 internal import Scenarios

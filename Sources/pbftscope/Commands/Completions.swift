@@ -1,10 +1,8 @@
 internal import ArgumentParser
 internal import Cells
-internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
-internal import Scenarios
 internal import Screens
 
 /// What a shell offers in the place of an argument.

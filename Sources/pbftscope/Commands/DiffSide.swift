@@ -1,8 +1,6 @@
-internal import Explanations
 internal import Export
 internal import Language
 internal import Platform
-internal import Scenarios
 internal import Simulation
 
 /// One of the two that are compared: a trace that is read line by line, or a page that was played.

@@ -1,8 +1,6 @@
 internal import ArgumentParser
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 internal import Teaching
 
 /// `pbftscope grade EXERCISE SUBMISSION…`: grades what students have handed in.

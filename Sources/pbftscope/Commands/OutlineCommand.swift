@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Explanations
 internal import Language
 internal import Platform
 internal import Scenarios

@@ -1,9 +1,7 @@
 internal import ArgumentParser
-internal import Explanations
 internal import Export
 internal import Language
 internal import Platform
-internal import Scenarios
 
 @main
 struct PBFTScope: ParsableCommand {

@@ -1,8 +1,6 @@
 internal import Cells
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 internal import Screens
 
 /// The linear mode: `pbftscope --plain`.

@@ -3,7 +3,6 @@ internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
-internal import Scenarios
 
 /// `pbftscope rules [NAME]`: the catalogue of rules.
 struct RulesCommand: ParsableCommand {

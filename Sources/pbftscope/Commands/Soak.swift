@@ -1,9 +1,7 @@
 internal import ArgumentParser
-internal import Explanations
 internal import Language
 internal import PBFT
 internal import Platform
-internal import Scenarios
 internal import Search
 internal import Simulation
 

@@ -1,8 +1,6 @@
 internal import Explanations
 internal import Export
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The fields of one line of a trace, in their order.

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// What a file is that this program wrote and that is no page, told by how it begins.
 enum FileKind {

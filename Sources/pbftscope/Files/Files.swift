@@ -1,8 +1,6 @@
-internal import Explanations
 internal import Export
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// What is wrong with a file, in one line.
 struct Mistake: Error {

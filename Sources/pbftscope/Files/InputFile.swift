@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// A file or pipe that is read once, from its beginning to its end.
 final class InputFile {

@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Language
-internal import Scenarios
 
 /// Reads a file or pipe of any length line by line, in any encoding that `TextReader` knows.
 final class LineReader {

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// What a command answers, line by line on stdout; no line can steer a terminal or be taken for two.
 struct LineWriter {

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 internal import Screens
 
 /// Files that are written whole or not at all.

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 internal import Screens
 
 /// The file with the user's settings for the screen.

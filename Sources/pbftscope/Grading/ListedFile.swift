@@ -1,8 +1,6 @@
 internal import Cells
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// A file or folder among the submissions, whose path is kept as bytes because it may not be UTF-8.
 struct ListedFile: Sendable {

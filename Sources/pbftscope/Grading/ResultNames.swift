@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Language
-internal import Scenarios
 
 /// Gives each student's result a file of its own in one folder.
 struct ResultNames {

@@ -1,7 +1,3 @@
-internal import Explanations
-internal import Language
-internal import Scenarios
-
 /// The students whose work is in the files and folders that `grade` was given.
 struct Roster {
   private(set) var students: [Student] = []

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// A file that is only ever appended to, and that no other running program takes meanwhile.
 ///

@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 internal import Screens
 
 /// Which exercises have been solved, in a file beside the journals: `solved`, a line for each.

@@ -1,6 +1,4 @@
-internal import Explanations
 internal import Language
-internal import Scenarios
 
 /// What `resume --list` says.
 extension StateFolder {

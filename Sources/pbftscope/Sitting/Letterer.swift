@@ -1,7 +1,5 @@
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Gives digests their letters while a run is printed line by line, as the world itself does.

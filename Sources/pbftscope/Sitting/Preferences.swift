@@ -1,8 +1,5 @@
 internal import Cells
-internal import Explanations
-internal import Language
 internal import Platform
-internal import Scenarios
 internal import Screens
 internal import Terminal
 

@@ -1,8 +1,6 @@
 internal import ArgumentParser
-internal import Explanations
 internal import Language
 internal import Platform
-internal import Scenarios
 
 /// The streams that a program is started with, for whatever is said to people.
 enum Standard {

@@ -1,6 +1,4 @@
-import Explanations
 import PBFT
-import Scenarios
 import Simulation
 import Testing
 

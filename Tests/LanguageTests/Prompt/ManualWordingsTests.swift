@@ -1,7 +1,4 @@
-import Explanations
 import Foundation
-import Language
-import Scenarios
 import Simulation
 import Testing
 

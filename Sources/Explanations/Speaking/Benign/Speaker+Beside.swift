@@ -1,4 +1,3 @@
-internal import Benign
 internal import Evidence
 internal import Language
 internal import PBFT

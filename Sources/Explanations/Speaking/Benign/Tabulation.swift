@@ -1,5 +1,3 @@
-internal import Language
-
 /// A table with what is to be said of it: the pages draw it, and read aloud it says the same.
 package struct Tabulation: Hashable, Sendable {
   package let title: String

@@ -1,5 +1,4 @@
 package import Evidence
-internal import Language
 internal import PBFT
 package import Simulation
 

@@ -1,5 +1,4 @@
 package import Evidence
-internal import Language
 package import PBFT
 
 /// Why a number is carried into a new view (§4.4).

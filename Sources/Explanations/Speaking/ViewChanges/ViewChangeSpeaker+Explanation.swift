@@ -1,4 +1,3 @@
-internal import Language
 internal import PBFT
 
 /// An explanation of view changes, for a page without any.

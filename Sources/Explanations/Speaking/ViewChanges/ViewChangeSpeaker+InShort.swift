@@ -1,5 +1,4 @@
 internal import Evidence
-internal import Language
 package import PBFT
 internal import Simulation
 

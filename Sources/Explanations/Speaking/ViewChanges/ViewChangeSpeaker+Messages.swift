@@ -1,5 +1,4 @@
 package import Evidence
-internal import Language
 package import PBFT
 internal import Simulation
 

@@ -1,7 +1,5 @@
 internal import Cells
 internal import Explanations
-internal import Language
-internal import Scenarios
 internal import Simulation
 
 extension Page {

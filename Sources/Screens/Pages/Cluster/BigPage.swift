@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The Cluster tab for the back row: one sequence number, and each replica's own request and phase.

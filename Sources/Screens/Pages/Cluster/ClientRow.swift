@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The row below the cards: what each client waits for or has got, and what is in flight.

@@ -1,9 +1,6 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// A row for each replica, where cards do not fit; in several blocks side by side if rows are few.

@@ -3,7 +3,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The pane with the focus alone: a replica with all that it holds, or the messages on their way.

@@ -1,9 +1,6 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Some rungs to be drawn, and what is known of their copies.

@@ -1,7 +1,4 @@
-internal import Explanations
-internal import Language
 package import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Which rungs the page Ladder shows.

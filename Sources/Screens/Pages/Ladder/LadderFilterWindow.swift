@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// A line of the list of what the page Ladder shows.

@@ -1,8 +1,5 @@
 internal import Evidence
-internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// One row of a ladder: a message to all its recipients, or something that happened at one place.

@@ -3,7 +3,6 @@ internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// A line of the details of a copy.

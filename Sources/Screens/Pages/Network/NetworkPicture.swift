@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The network at one instant, with a place for every label; no label covers another, or a node.

@@ -1,8 +1,6 @@
 internal import Cells
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The catalogue: every rule with what it protects, what it has done in this run, and whether it is on.

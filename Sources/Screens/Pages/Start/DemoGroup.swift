@@ -1,7 +1,5 @@
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 
 /// A heading under which the Start tab and `pbftscope demos` list scenarios, in the order shown.
 package enum DemoGroup: Hashable, Sendable, CaseIterable {

@@ -1,8 +1,6 @@
 internal import Cells
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The window in which a setting gets another value: one of a few, or what is typed.

@@ -1,8 +1,6 @@
 internal import Cells
-internal import Explanations
 internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// What the rows of the page Start say, and what is said below about the chosen one.

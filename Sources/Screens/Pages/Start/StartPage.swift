@@ -1,8 +1,5 @@
 internal import Cells
-internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// The demos, and a new world of your own.

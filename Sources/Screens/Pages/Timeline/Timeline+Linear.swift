@@ -1,8 +1,6 @@
 internal import Cells
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// What the linear mode tells of branches.

@@ -1,8 +1,6 @@
 internal import Cells
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// An explanation of view changes, for a page without any.

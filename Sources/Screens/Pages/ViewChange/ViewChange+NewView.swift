@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// V, min-s and max-s; where the NEW-VIEW has arrived, and who has refused it.

@@ -1,9 +1,7 @@
 internal import Cells
 internal import Evidence
 internal import Explanations
-internal import Language
 internal import PBFT
-internal import Scenarios
 internal import Simulation
 
 /// Each replica's part in the change, the replicas that it waits for, and its timer.
