@@ -180,8 +180,8 @@ let package = Package(
     .testTarget(
       name: "ProgramTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Cells", "Screens",
-        "Terminal", "TmuxSupport", "pbftscope",
+        "PBFT", "Simulation", "Language", "Scenarios", "Cells", "Screens", "Terminal",
+        "TmuxSupport", "pbftscope",
       ],
       swiftSettings: common),
     .testTarget(

@@ -1,5 +1,4 @@
 import Evidence
-import Explanations
 import Language
 import PBFT
 import Scenarios

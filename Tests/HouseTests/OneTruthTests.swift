@@ -1,7 +1,6 @@
 import Explanations
 import Language
 import PBFT
-import Scenarios
 import Screens
 import SeedSupport
 import Simulation

@@ -2,9 +2,7 @@ import Evidence
 import Explanations
 import Foundation
 import GoldenSupport
-import Language
 import PBFT
-import Scenarios
 import Search
 import Simulation
 import Testing

@@ -1,4 +1,3 @@
-import Explanations
 import Foundation
 import Language
 import PBFT

@@ -1,4 +1,3 @@
-import Explanations
 import Foundation
 import GoldenSupport
 import Language

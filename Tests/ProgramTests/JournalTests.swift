@@ -1,7 +1,5 @@
 import Cells
-import Explanations
 import Foundation
-import Language
 import PBFT
 import Scenarios
 import Screens

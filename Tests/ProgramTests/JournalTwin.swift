@@ -1,9 +1,7 @@
 import Cells
-import Explanations
 import Foundation
 import Language
 import PBFT
-import Scenarios
 import Screens
 import Simulation
 import TmuxSupport

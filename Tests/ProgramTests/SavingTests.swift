@@ -1,7 +1,5 @@
 import Cells
-import Explanations
 import Foundation
-import Language
 import Scenarios
 import Screens
 import Simulation

@@ -1,5 +1,4 @@
 import Cells
-import Explanations
 import Foundation
 import Language
 import Scenarios

@@ -1,7 +1,5 @@
-import Explanations
 import Foundation
 import Language
-import Scenarios
 import Screens
 import Testing
 

@@ -1,4 +1,3 @@
-import Explanations
 import GoldenSupport
 import Language
 import Scenarios

@@ -1,4 +1,3 @@
-import Explanations
 import Language
 import PBFT
 import Scenarios

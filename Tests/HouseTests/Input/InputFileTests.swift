@@ -1,8 +1,6 @@
 import Cells
-import Explanations
 import Foundation
 import Language
-import Scenarios
 import Screens
 import Testing
 

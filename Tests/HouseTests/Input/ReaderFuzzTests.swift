@@ -1,4 +1,3 @@
-import Explanations
 import Export
 import Foundation
 import Language

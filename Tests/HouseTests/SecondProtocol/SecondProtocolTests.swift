@@ -1,5 +1,4 @@
 import Cells
-import Explanations
 import Export
 import GoldenSupport
 import Language

@@ -1,9 +1,6 @@
 import Cells
 import Evidence
-import Explanations
-import Language
 import PBFT
-import Scenarios
 import Simulation
 import Testing
 

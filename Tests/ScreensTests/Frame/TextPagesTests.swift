@@ -1,10 +1,8 @@
 import Cells
-import Explanations
 import Foundation
 import GoldenSupport
 import Language
 import PBFT
-import Scenarios
 import Screens
 import Simulation
 import Testing

@@ -1,8 +1,5 @@
 import Cells
-import Explanations
-import Language
 import PBFT
-import Scenarios
 import Screens
 import Simulation
 import Testing

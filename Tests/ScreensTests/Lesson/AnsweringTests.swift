@@ -1,5 +1,4 @@
 import Cells
-import Explanations
 import Language
 import PBFT
 import Scenarios

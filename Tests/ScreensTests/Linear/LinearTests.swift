@@ -4,7 +4,6 @@ import Foundation
 import GoldenSupport
 import Language
 import PBFT
-import Scenarios
 import Screens
 import Simulation
 import Testing

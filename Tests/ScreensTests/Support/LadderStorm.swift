@@ -1,8 +1,5 @@
 import Evidence
-import Explanations
-import Language
 import PBFT
-import Scenarios
 import Simulation
 
 @testable import Screens

@@ -1,9 +1,7 @@
 import Cells
-import Explanations
 import Foundation
 import GoldenSupport
 import Language
-import Scenarios
 import Screens
 
 /// Some cells side by side that are marked as changed.

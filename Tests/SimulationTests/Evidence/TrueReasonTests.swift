@@ -1,9 +1,7 @@
 import Benign
 import Evidence
 import Explanations
-import Language
 import PBFT
-import Scenarios
 import SeedSupport
 import Simulation
 import Testing

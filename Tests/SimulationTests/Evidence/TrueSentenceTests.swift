@@ -2,7 +2,6 @@ import Evidence
 import Explanations
 import Language
 import PBFT
-import Scenarios
 import Search
 import SeedSupport
 import Simulation

@@ -1,8 +1,6 @@
 import Explanations
 import Export
-import Language
 import PBFT
-import Scenarios
 import Search
 import SeedSupport
 import Testing

@@ -1,7 +1,5 @@
-import Explanations
 import Language
 import PBFT
-import Scenarios
 import Simulation
 import Testing
 

@@ -1,7 +1,4 @@
-import Explanations
-import Language
 import PBFT
-import Scenarios
 import Simulation
 import Testing
 

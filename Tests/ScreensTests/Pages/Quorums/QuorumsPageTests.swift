@@ -1,9 +1,7 @@
 import Cells
 import Evidence
 import Explanations
-import Language
 import PBFT
-import Scenarios
 import Screens
 import Simulation
 import Testing

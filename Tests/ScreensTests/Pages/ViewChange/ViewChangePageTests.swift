@@ -1,10 +1,7 @@
 import Cells
 import Evidence
-import Explanations
 import Foundation
-import Language
 import PBFT
-import Scenarios
 import Simulation
 import Testing
 
