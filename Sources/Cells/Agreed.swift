@@ -3,7 +3,7 @@ extension CellBuffer {
   ///
   /// Terminals give different widths to flags, keycaps, emoji of several parts and syllables in pieces. In their
   /// place stands what all agree on: two letters, the digit, the first emoji, question marks.
-  package var agreed: CellBuffer {
+  package var portable: CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].isDisputed {
       switch cells[index].part {

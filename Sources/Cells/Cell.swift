@@ -71,7 +71,7 @@ package struct Cell: Hashable, Sendable {
   /// Whether it belongs to the character that begins in the cell before it.
   package var isRightHalf: Bool { high >> 42 & 3 == Part.right.rawValue }
 
-  /// Whether terminals show the character in different widths; ``CellBuffer/agreed`` has what they agree on.
+  /// Whether terminals show the character in different widths; ``CellBuffer/portable`` has what they agree on.
   package var isDisputed: Bool { high >> 44 & 1 == 1 }
 
   /// Whether there is nothing but the background.

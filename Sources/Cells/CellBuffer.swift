@@ -1,6 +1,7 @@
-/// A picture made of cells: what every page draws into, and what is shown, printed, compared and exported.
+/// A grid of character cells: every tab draws into one, and it is what is displayed, printed,
+/// compared and exported.
 ///
-/// Everything clips and nothing traps, at any size, 0x0 included.
+/// All drawing is clipped and nothing traps, at any size, 0x0 included.
 package struct CellBuffer: Hashable, Sendable {
   package let size: Size
 

@@ -1,4 +1,4 @@
-/// What may come to a screen from outside: its whole alphabet.
+/// An input event for the screen; there is no other kind of input.
 package enum Input: Hashable, Sendable {
   case key(Key)
   case mouse(Mouse)

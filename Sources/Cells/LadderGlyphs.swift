@@ -1,7 +1,8 @@
-/// What became of a message: the same mark on every page, and on the ladder at the end of its path.
+/// The marks for what happened to a message: the same on every tab, and at the end of its arrow in
+/// the sequence diagram.
 ///
-/// Each has a shape of its own, so that nothing depends on colour.
-package struct LadderGlyphs: Hashable, Sendable {
+/// Each has its own shape, so that nothing depends on colour.
+package struct DeliveryGlyphs: Hashable, Sendable {
   /// Arrived, and it counts.
   package var counts: Unicode.Scalar
   /// Arrived, and kept for later or for something else.
@@ -31,18 +32,18 @@ package struct LadderGlyphs: Hashable, Sendable {
   package var overtakenRight: Unicode.Scalar
   package var overtakenLeft: Unicode.Scalar
 
-  static let unicode = LadderGlyphs(
+  static let unicode = DeliveryGlyphs(
     counts: "✓", kept: "○", late: "≡", refused: "✗", lost: "⊘", withheld: "◇", held: "■",
     comingRight: "►", comingLeft: "◄", travelling: "•", unknown: "?", copied: "◎", copiedPath: "═",
     overtakenRight: "»", overtakenLeft: "«")
 
-  static let ascii = LadderGlyphs(
+  static let ascii = DeliveryGlyphs(
     counts: "+", kept: "o", late: "\"", refused: "x", lost: "/", withheld: "_", held: "%",
     comingRight: ">", comingLeft: "<", travelling: ":", unknown: "?", copied: "&", copiedPath: "=",
     overtakenRight: "^", overtakenLeft: "^")
 }
 
 extension Glyphs {
-  /// What became of messages, on every page.
-  package var ladder: LadderGlyphs { isASCII ? .ascii : .unicode }
+  /// The marks for what happened to a message, on every tab.
+  package var delivery: DeliveryGlyphs { isASCII ? .ascii : .unicode }
 }

@@ -1,5 +1,6 @@
-/// Finds places for one-row labels in a region, so that they cover neither obstacles nor each other.
-package struct Occupancy: Sendable {
+/// Finds positions for one-row labels in a region, so that they cover neither obstacles nor each
+/// other.
+package struct LabelPlacer: Sendable {
   private let region: Region
   private var taken: [Region]
 

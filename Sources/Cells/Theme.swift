@@ -16,8 +16,8 @@ package enum Colour: Hashable, Sendable {
   case index(UInt8)
 }
 
-/// What the terminal is told about a cell: two colours, and what to do besides.
-package struct Ink: Hashable, Sendable {
+/// The attributes that the terminal is given for a cell: two colours and the emphasis.
+package struct TextAttributes: Hashable, Sendable {
   package var foreground: Colour
   package var background: Colour
   package var emphasis: Emphasis
@@ -31,7 +31,7 @@ package struct Ink: Hashable, Sendable {
   }
 
   /// The terminal's own colours.
-  package static let standard = Ink()
+  package static let standard = TextAttributes()
 }
 
 /// What each role looks like, at each depth of colour.
@@ -41,9 +41,9 @@ package struct Ink: Hashable, Sendable {
 package struct Theme: Hashable, Sendable {
   package let name: String
 
-  private let indexed256: [Ink]
-  private let sixteen: [Ink]
-  private let monochrome: [Ink]
+  private let indexed256: [TextAttributes]
+  private let sixteen: [TextAttributes]
+  private let monochrome: [TextAttributes]
 
   /// A theme; each table is indexed by ``Role/rawValue``.
   ///
@@ -53,19 +53,20 @@ package struct Theme: Hashable, Sendable {
   ///   - sixteen: For eight or sixteen; should leave the background to the user.
   ///   - monochrome: For none.
   package init(
-    name: String, indexed256: [Ink] = [], sixteen: [Ink] = [], monochrome: [Emphasis] = []
+    name: String, indexed256: [TextAttributes] = [], sixteen: [TextAttributes] = [],
+    monochrome: [Emphasis] = []
   ) {
     self.name = name
     self.indexed256 = indexed256
     self.sixteen = sixteen
-    self.monochrome = monochrome.map { Ink(emphasis: $0) }
+    self.monochrome = monochrome.map { TextAttributes(emphasis: $0) }
   }
 
   /// What a style looks like.
   ///
   /// Emphasis adds to the role's own, but reversing what is reversed already sets it upright: what is
   /// selected stands out from its surroundings either way.
-  package func ink(for style: Style, depth: ColourDepth) -> Ink {
+  package func attributes(for style: Style, depth: ColourDepth) -> TextAttributes {
     let table =
       switch depth {
       case .none: monochrome

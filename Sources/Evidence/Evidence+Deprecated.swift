@@ -22,12 +22,12 @@ extension QuorumTable {
 }
 
 extension SentCopy {
-  @available(*, deprecated, message: "use CopyFate")
+  @available(*, deprecated, message: "use DeliveryStatus")
   public enum Fate: Hashable, Sendable {
     case onItsWay(arrives: Instant)
     case held
-    case lost(Happening.Loss, at: Instant)
-    case arrived(Finding, at: Instant)
+    case lost(TraceEvent.Loss, at: Instant)
+    case arrived(RuleResult, at: Instant)
   }
 
   @available(*, deprecated, message: "use status and decided")
@@ -45,8 +45,8 @@ extension SentCopy {
 }
 
 extension Reason {
-  @available(*, deprecated, renamed: "Reason.Trace")
-  public typealias Fate = Trace
+  @available(*, deprecated, renamed: "Reason.DeliveryProblem")
+  public typealias Fate = DeliveryProblem
 }
 
 extension Reason.Fact {
@@ -63,7 +63,7 @@ extension Reason.Topic {
   public static var isNext: Self { .waitsForLower }
 }
 
-extension Reason.Trace {
+extension Reason.DeliveryProblem {
   @available(*, deprecated, message: "use .cut(ofSome:)")
   public static var cut: Self { .cut(ofSome: false) }
 
@@ -82,10 +82,10 @@ extension Reason.Trace {
   public static var lost: Self { .copy(.gone, id: nil) }
 
   @available(*, deprecated, message: "use .copy(.judged, id:)")
-  public static func refused(_ finding: Finding) -> Self { .copy(.judged(finding), id: nil) }
+  public static func refused(_ finding: RuleResult) -> Self { .copy(.judged(finding), id: nil) }
 }
 
-extension Reason.Idleness {
+extension Reason.TimerIdleReason {
   @available(*, deprecated, message: "use .rests(.leads)")
   public static var isPrimary: Self { .rests(.leads) }
 

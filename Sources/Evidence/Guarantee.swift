@@ -1,7 +1,8 @@
 public import PBFT
 public import Simulation
 
-/// How many faults there are, and whether what PBFT promises still holds: it does up to f of them (§3).
+/// The current faults, and whether PBFT's guarantees still hold, as they do with up to f faults
+/// (§3).
 public struct Guarantee: Hashable, Sendable {
   /// How many it bears: *f*, or more where n > 3f + 1 and no more than f of them lie; nil in a protocol
   /// that the house does not know.
@@ -17,7 +18,7 @@ public struct Guarantee: Hashable, Sendable {
     public let replica: ReplicaID
     public let isCrashed: Bool
     /// How it misbehaves now, in the order in which it was ordered.
-    public let misbehaviours: [Misbehaviour.Order]
+    public let misbehaviours: [ActiveFault.Behaviour]
     /// It has lost its memory, and learns from the others what it had said (VRR 4.3).
     package let isRecovering: Bool
     /// It runs as two copies.
@@ -56,7 +57,7 @@ extension World {
       faults: members.replicas.filter { isCrashed($0) || isFaulty($0) || !correct.contains($0) }.map
       {
         Guarantee.Fault(
-          replica: $0, isCrashed: isCrashed($0), misbehaviours: misbehaviours(of: $0).map(\.order),
+          replica: $0, isCrashed: isCrashed($0), misbehaviours: activeFaults(of: $0).map(\.order),
           isRecovering: !isCrashed($0) && !isFaulty($0), hasTwin: hasTwin($0),
           hasForgotten: hasForgotten($0),
           isForGood: isFaulty($0))

@@ -11,7 +11,7 @@ extension History {
 
   /// The last step in a range that was not housekeeping, or at which `isStop` holds; else the first of the range.
   package func lastSignificantStep(in steps: ClosedRange<Int>, isStop: (Int) -> Bool) -> Int {
-    var events: ArraySlice<[Happening]> = happenings(
+    var events: ArraySlice<[TraceEvent]> = traceEvents(
       in: (steps.lowerBound - Self.repeatWindow)...steps.upperBound)[...]
     var step: Int = steps.upperBound
     while step > steps.lowerBound, !isStop(step), isHousekeeping(step, events) {
@@ -22,7 +22,7 @@ extension History {
   }
 
   /// Classifies the last of `events`, which happened at `step`.
-  private func isHousekeeping(_ step: Int, _ events: ArraySlice<[Happening]>) -> Bool {
+  private func isHousekeeping(_ step: Int, _ events: ArraySlice<[TraceEvent]>) -> Bool {
     guard let event = events.last else { return false }
     guard let cause = event.first else { return skippedCommand(at: step) == nil }
     if event.contains(where: \.kind.changesState) { return false }
@@ -39,7 +39,7 @@ extension History {
   }
 
   private static func hasReceived(
-    _ message: Message, _ node: Principal, in events: ArraySlice<[Happening]>
+    _ message: Message, _ node: Principal, in events: ArraySlice<[TraceEvent]>
   ) -> Bool {
     for event in events.reversed() {
       switch event.first?.kind {
@@ -53,7 +53,7 @@ extension History {
   }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   fileprivate var changesState: Bool {
     switch ofEither {
     // A Paxos leader that steps down writes nothing and enters no ballot.

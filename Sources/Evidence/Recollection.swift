@@ -1,13 +1,12 @@
 internal import PBFT
 public import Simulation
 
-/// Some of all that has happened on the line that led to the present moment: what is rare and must be known long
-/// afterwards.
+/// The trace events of one rare kind, kept for the whole branch that led to the present step.
 ///
-/// The last happenings are in ``History/recent``. Who refused a vote a thousand steps ago, or who asked for a view
-/// then, stays in a value of this type. Callers bring it up to date before they ask it; it visits only the steps that
-/// are new to it.
-public struct Recollection: Sendable {
+/// ``History/recent`` holds only the latest events. An archive still knows who rejected a vote, or
+/// asked for a view, a thousand steps ago. Callers bring it up to date before they query it; it
+/// visits only the steps that are new to it.
+public struct EventArchive: Sendable {
   /// What is kept.
   public enum Subject: Hashable, Sendable {
     /// VIEW-CHANGE and NEW-VIEW messages on all their ways, views begun and entered, timers that ran out, crashes
@@ -20,11 +19,11 @@ public struct Recollection: Sendable {
   }
 
   public let subject: Subject
-  /// In the order in which they happened; of the whole line as far as it has been visited, also after the present
-  /// moment.
-  public private(set) var happenings: [Happening] = []
+  /// The archived events in order, as far as the branch has been visited, including those after the
+  /// present step.
+  public private(set) var traceEvents: [TraceEvent] = []
 
-  private var trail = Trail()
+  private var trail = HistoryCursor()
   /// Of stray votes: where those about one thing are in ``happenings``, so that a long run is not searched.
   private var positions: [Topic: [Int]] = [:]
 
@@ -36,8 +35,8 @@ public struct Recollection: Sendable {
   public init(of subject: Subject) { self.subject = subject }
 
   /// Those up to the present moment of a history that has been followed.
-  public func past(of history: History) -> ArraySlice<Happening> {
-    happenings[..<happenings.partitionPoint { $0.step > history.step }]
+  public func past(of history: History) -> ArraySlice<TraceEvent> {
+    traceEvents[..<traceEvents.partitionPoint { $0.step > history.step }]
   }
 
   /// Catches up with the history, by at most `parts` strides if that is given.
@@ -45,17 +44,17 @@ public struct Recollection: Sendable {
   /// A stride takes as long as a jump to one moment, so a screen can catch up on a long line between its frames.
   public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     let common = trail.common(with: history)
-    while let last = happenings.last, last.step > common {
-      happenings.removeLast()
+    while let last = traceEvents.last, last.step > common {
+      traceEvents.removeLast()
       if let topic = topic(of: last) { positions[topic]?.removeLast() }
     }
     var trail = trail
     trail.follow(history, atMost: parts) { those in
-      for happening in those where isWanted(happening.kind.ofEither) {
-        if let topic = topic(of: happening) {
-          positions[topic, default: []].append(happenings.count)
+      for traceEvent in those where isWanted(traceEvent.kind.ofEither) {
+        if let topic = topic(of: traceEvent) {
+          positions[topic, default: []].append(traceEvents.count)
         }
-        happenings.append(happening)
+        traceEvents.append(traceEvent)
       }
     }
     self.trail = trail
@@ -65,17 +64,17 @@ public struct Recollection: Sendable {
   public func known(of history: History) -> Int { trail.common(with: history) }
 
   /// The stray votes about some topics up to a step, in order.
-  func strays(about topics: [Topic], upTo step: Int) -> [Happening] {
-    Set(topics).flatMap { positions[$0] ?? [] }.sorted().map { happenings[$0] }.filter {
+  func strays(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
+    Set(topics).flatMap { positions[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step
     }
   }
 
-  private func topic(of happening: Happening) -> Topic? {
+  private func topic(of traceEvent: TraceEvent) -> Topic? {
     guard subject == .strayVotes else { return nil }
     let message: Message? =
-      if case .observed(_, .judgedLater(let kept, _)) = happening.kind.ofEither { kept } else {
-        happening.kind.copy?.message
+      if case .observed(_, .judgedLater(let kept, _)) = traceEvent.kind.ofEither { kept } else {
+        traceEvent.kind.copy?.message
       }
     if case .reply(let reply) = message {
       return .replies(RequestName(reply.client, reply.timestamp))
@@ -83,7 +82,7 @@ public struct Recollection: Sendable {
     return message?.sequence.map(Topic.sequence)
   }
 
-  private func isWanted(_ kind: Happening.Kind) -> Bool {
+  private func isWanted(_ kind: TraceEvent.Kind) -> Bool {
     switch subject {
     case .viewChanges:
       switch kind {

@@ -1,13 +1,14 @@
 public import PBFT
 public import Simulation
 
-/// How many messages each request has cost: every copy that was sent for it, by kind, up to any moment.
+/// Counts the message copies sent for each request, by kind, up to any step.
 ///
-/// A copy is one message to one recipient. Counted are the copies of the REQUEST itself, relayed ones among them; the
-/// PRE-PREPAREs, PREPAREs and COMMITs for the digest of a batch that it is in, in whatever view and for whatever number;
-/// and the REPLYs to it. CHECKPOINTs, view changes and what helps others to catch up belong to no one request, and
-/// copies that the network makes were not sent.
-public struct Spending: Sendable {
+/// A copy is one message to one recipient. The count covers the copies of the REQUEST itself,
+/// including relayed ones; the PRE-PREPAREs, PREPAREs and COMMITs for the digest of a batch that
+/// contains it, in any view and at any sequence number; and the REPLYs to it. CHECKPOINTs, view
+/// changes and catch-up messages belong to no single request, and duplicates made by the network do
+/// not count as sent.
+public struct MessageCostTracker: Sendable {
   private struct Sent: Sendable {
     let step: Int32
     let kind: Message.Kind
@@ -18,7 +19,7 @@ public struct Spending: Sendable {
   private var ofRequests: [RequestName: [Sent]] = [:]
   /// The batches that a request was seen in.
   private var batches: [RequestName: [Batch]] = [:]
-  private var trail = Trail()
+  private var trail = HistoryCursor()
 
   public init() {}
 
@@ -30,7 +31,7 @@ public struct Spending: Sendable {
     if latest > common { forget(after: common) }
     var trail = trail
     trail.follow(history, atMost: parts) { those in
-      for happening in those { count(happening) }
+      for traceEvent in those { count(traceEvent) }
     }
     self.trail = trail
   }
@@ -41,9 +42,9 @@ public struct Spending: Sendable {
   /// The last step at which something was counted.
   private var latest = 0
 
-  private mutating func count(_ happening: Happening) {
-    guard case .send(_, let message, _, _, _) = happening.kind else { return }
-    let sent = Sent(step: Int32(clamping: happening.step), kind: message.kind)
+  private mutating func count(_ traceEvent: TraceEvent) {
+    guard case .send(_, let message, _, _, _) = traceEvent.kind else { return }
+    let sent = Sent(step: Int32(clamping: traceEvent.step), kind: message.kind)
     switch message {
     case .request(let request): ofRequests[RequestName(request), default: []].append(sent)
     case .reply(let reply):
@@ -55,7 +56,7 @@ public struct Spending: Sendable {
     case .commit(let commit): ofDigests[commit.digest, default: []].append(sent)
     default: return
     }
-    latest = happening.step
+    latest = traceEvent.step
   }
 
   private mutating func note(_ batch: Batch) {
@@ -86,7 +87,7 @@ public struct Spending: Sendable {
   }
 }
 
-/// So many messages, by kind.
+/// The number of messages sent for a request, by kind.
 public struct Cost: Hashable, Sendable {
   public private(set) var requests = 0
   public private(set) var prePrepares = 0

@@ -17,7 +17,8 @@ extension World {
 
   /// What a replica holds at a number, whatever protocol it follows.
   package func digest(at n: SequenceNumber, of replica: ReplicaID) -> Digest? {
-    pbft(replica).flatMap { facts(of: n, at: $0).digest } ?? logRow(at: n, of: replica)?.digest
+    pbft(replica).flatMap { slotSummary(of: n, at: $0).digest }
+      ?? logRow(at: n, of: replica)?.digest
   }
 
   /// The numbers that one can ask a replica about: above its h, what is in use anywhere, and the next one of

@@ -1,26 +1,26 @@
 internal import Cells
 
-/// Sorts the cells of a picture into what is drawn with the same ink.
-struct Canvas {
+/// Groups the cells of a picture into background rectangles and layers of one style each.
+struct SVGCanvas {
   private let buffer: CellBuffer
   private let theme: Theme
-  /// The colour of most of the picture.
-  let paper: String
+  /// The background colour of most of the picture.
+  let pageColour: String
   /// Rectangles of other colours.
   private(set) var backgrounds: [String] = []
-  /// What is drawn with each ink, in the order in which the inks first appear.
-  private(set) var inks: [InkLayer] = []
+  /// The layers, in the order in which their styles first appear.
+  private(set) var layers: [SVGLayer] = []
 
   init(_ buffer: CellBuffer, _ theme: Theme) {
     self.buffer = buffer
     self.theme = theme
-    paper = Self.colours(theme.ink(for: .plain, depth: .indexed256)).background
+    pageColour = Self.colours(theme.attributes(for: .plain, depth: .indexed256)).background
   }
 
   /// The two colours of an ink, the reversed ones if it is reversed.
   ///
   /// Where a theme leaves a colour to the terminal, a picture on paper is black on white.
-  private static func colours(_ ink: Ink) -> (foreground: String, background: String) {
+  private static func colours(_ ink: TextAttributes) -> (foreground: String, background: String) {
     func hexadecimal(_ colour: Colour, _ standard: RGB) -> String {
       switch colour {
       case .standard: standard.hexadecimal
@@ -33,13 +33,13 @@ struct Canvas {
   }
 
   mutating func paint() {
-    var looks: [Style: (ink: Ink, foreground: String, background: String)] = [:]
+    var looks: [Style: (ink: TextAttributes, foreground: String, background: String)] = [:]
     for cell in buffer.cells where looks[cell.style] == nil {
-      let ink = theme.ink(for: cell.style, depth: .indexed256)
+      let ink = theme.attributes(for: cell.style, depth: .indexed256)
       let colours = Self.colours(ink)
       looks[cell.style] = (ink, colours.foreground, colours.background)
     }
-    let paper = paper
+    let paper = pageColour
     paintBackgrounds { looks[$0]?.background ?? paper }
     for y in 0..<buffer.size.rows {
       for x in 0..<buffer.size.columns {
@@ -48,18 +48,18 @@ struct Canvas {
         let isUnderlined = look.ink.emphasis.contains(.underline)
         guard !(cell.isBlank || cell.isRightHalf) || isUnderlined else { continue }
         let layer = layer(look.foreground, isBold: look.ink.emphasis.contains(.bold))
-        if isUnderlined { inks[layer].underline(x, y) }
-        inks[layer].draw(cell, cell.isLeftHalf ? buffer[x + 1, y] : nil, x, y)
+        if isUnderlined { layers[layer].underline(x, y) }
+        layers[layer].draw(cell, cell.isLeftHalf ? buffer[x + 1, y] : nil, x, y)
       }
     }
   }
 
   private mutating func layer(_ colour: String, isBold: Bool) -> Int {
-    if let known = inks.firstIndex(where: { $0.colour == colour && $0.isBold == isBold }) {
+    if let known = layers.firstIndex(where: { $0.colour == colour && $0.isBold == isBold }) {
       return known
     }
-    inks.append(InkLayer(colour: colour, isBold: isBold))
-    return inks.count - 1
+    layers.append(SVGLayer(colour: colour, isBold: isBold))
+    return layers.count - 1
   }
 
   /// Runs of one colour; equal runs below each other are one rectangle, so that no seam shows between them.
@@ -70,7 +70,7 @@ struct Canvas {
       var runs: [Run] = []
       for (x, cell) in buffer.row(y).enumerated() {
         let colour = colour(cell.style)
-        guard colour != paper else { continue }
+        guard colour != pageColour else { continue }
         if let last = runs.last, last.colour == colour, last.end == x {
           runs[runs.count - 1].end += 1
         } else {
@@ -104,9 +104,9 @@ struct Canvas {
     }
 
     var rectangle: String {
-      "<rect x=\"\(first * CellBox.width)\" y=\"\(top * CellBox.height)\" "
-        + "width=\"\((end - first) * CellBox.width)\" "
-        + "height=\"\((bottom - top) * CellBox.height)\" fill=\"\(colour)\"/>"
+      "<rect x=\"\(first * CellMetrics.width)\" y=\"\(top * CellMetrics.height)\" "
+        + "width=\"\((end - first) * CellMetrics.width)\" "
+        + "height=\"\((bottom - top) * CellMetrics.height)\" fill=\"\(colour)\"/>"
     }
   }
 }

@@ -1,7 +1,7 @@
 internal import Cells
 
-/// All that is drawn with one colour, bold or not.
-struct InkLayer {
+/// Everything that is drawn in one colour and one weight.
+struct SVGLayer {
   let colour: String
   let isBold: Bool
   private var words: [Word] = []
@@ -50,11 +50,11 @@ struct InkLayer {
 
   /// Draws a cell; the right half of a wide character goes with its left one.
   mutating func draw(_ cell: Cell, _ right: Cell?, _ x: Int, _ y: Int) {
-    let (left, top) = (x * CellBox.width, y * CellBox.height)
+    let (left, top) = (x * CellMetrics.width, y * CellMetrics.height)
     if cell.isBlank || cell.isRightHalf { return }
-    if !cell.hasMarks, let piece = LinePiece(cell.glyph) {
+    if !cell.hasMarks, let piece = BoxDrawingGlyph(cell.glyph) {
       draw(piece, left, top)
-    } else if !cell.hasMarks, let shape = Shapes.path(of: cell.glyph, left, top) {
+    } else if !cell.hasMarks, let shape = GlyphShapes.path(of: cell.glyph, left, top) {
       shapes += shape
     } else {
       write(cell, right, x, y)
@@ -73,8 +73,8 @@ struct InkLayer {
     words[words.count - 1].columns += right == nil ? 1 : 2
   }
 
-  private mutating func draw(_ piece: LinePiece, _ left: Int, _ top: Int) {
-    let (middle, centre) = (left + CellBox.width / 2, top + CellBox.height / 2)
+  private mutating func draw(_ piece: BoxDrawingGlyph, _ left: Int, _ top: Int) {
+    let (middle, centre) = (left + CellMetrics.width / 2, top + CellMetrics.height / 2)
     func add(_ isHorizontal: Bool, _ line: Int, _ start: Int, _ end: Int) {
       strokes.append(
         Stroke(
@@ -84,7 +84,7 @@ struct InkLayer {
     if piece.isDashed {
       let isHorizontal = arms.contains(.left)
       let (line, start) = isHorizontal ? (centre, left) : (middle, top)
-      let length = isHorizontal ? CellBox.width : CellBox.height
+      let length = isHorizontal ? CellMetrics.width : CellMetrics.height
       for dash in stride(from: start, to: start + length, by: 9) {
         add(isHorizontal, line, dash + 2, dash + 7)
       }
@@ -93,21 +93,21 @@ struct InkLayer {
     if !arms.isDisjoint(with: [.left, .right]) {
       add(
         true, centre, arms.contains(.left) ? left : middle,
-        arms.contains(.right) ? left + CellBox.width : middle)
+        arms.contains(.right) ? left + CellMetrics.width : middle)
     }
     if !arms.isDisjoint(with: [.up, .down]) {
       add(
         false, middle, arms.contains(.up) ? top : centre,
-        arms.contains(.down) ? top + CellBox.height : centre)
+        arms.contains(.down) ? top + CellMetrics.height : centre)
     }
   }
 
   mutating func underline(_ x: Int, _ y: Int) {
-    let left = x * CellBox.width
+    let left = x * CellMetrics.width
     strokes.append(
       Stroke(
-        isHorizontal: true, weight: 2, line: y * CellBox.height + CellBox.baseline + 4,
-        start: left, end: left + CellBox.width))
+        isHorizontal: true, weight: 2, line: y * CellMetrics.height + CellMetrics.baseline + 4,
+        start: left, end: left + CellMetrics.width))
   }
 
   /// The elements of the document.
@@ -125,13 +125,13 @@ struct InkLayer {
     if !shapes.isEmpty { lines.append("<path d=\"\(shapes)\"/>") }
     lines += words.map { word in
       let width =
-        word.columns > 1 ? " textLength=\"\(word.columns * CellBox.width)\"" : ""
+        word.columns > 1 ? " textLength=\"\(word.columns * CellMetrics.width)\"" : ""
       // A wide letter is as wide as it is high, which is less than two columns; not everybody knows textLength.
       let spacing =
         word.kind == .wide
-        ? " letter-spacing=\"\(2 * CellBox.width - CellBox.fontSize)\"" : ""
-      return "<text x=\"\(word.x * CellBox.width)\" "
-        + "y=\"\(word.y * CellBox.height + CellBox.baseline)\"\(width)\(spacing)>"
+        ? " letter-spacing=\"\(2 * CellMetrics.width - CellMetrics.fontSize)\"" : ""
+      return "<text x=\"\(word.x * CellMetrics.width)\" "
+        + "y=\"\(word.y * CellMetrics.height + CellMetrics.baseline)\"\(width)\(spacing)>"
         + word.text.escapedForXML + "</text>"
     }
     lines.append("</g>")

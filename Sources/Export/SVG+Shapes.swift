@@ -1,7 +1,7 @@
 internal import Cells
 
-/// A piece of a frame, a rule or a tree.
-struct LinePiece {
+/// A box-drawing character: a piece of a frame, a rule or a tree.
+struct BoxDrawingGlyph {
   struct Arms: OptionSet {
     let rawValue: Int
     static let up = Arms(rawValue: 1)
@@ -40,11 +40,12 @@ struct LinePiece {
   }
 }
 
-/// The glyphs that are drawn rather than written: some fonts lack them, and others have them in another width.
-enum Shapes {
+/// The glyphs that are drawn as paths rather than text, because some fonts lack them and others
+/// give them another width.
+enum GlyphShapes {
   /// The outline of a glyph in the cell whose corner this is; nil for what is written as text.
   static func path(of glyph: Unicode.Scalar, _ left: Int, _ top: Int) -> String? {
-    let (width, height) = (CellBox.width, CellBox.height)
+    let (width, height) = (CellMetrics.width, CellMetrics.height)
     let (x, y) = (left + width / 2, top + height / 2)
     return switch glyph {
     case "●": disc(x, y, 7)
@@ -83,7 +84,8 @@ enum Shapes {
     for row in 0..<4 {
       for column in 0..<2 where dots & Braille.bit(column: column, row: row) != 0 {
         path += disc(
-          left + (2 * column + 1) * CellBox.width / 4, top + (2 * row + 1) * CellBox.height / 8, 3)
+          left + (2 * column + 1) * CellMetrics.width / 4,
+          top + (2 * row + 1) * CellMetrics.height / 8, 3)
       }
     }
     return path
@@ -111,9 +113,9 @@ enum Shapes {
 
   private static func dots(_ left: Int, _ top: Int, every distance: Int) -> String {
     var path = ""
-    for y in stride(from: 0, to: CellBox.height, by: distance) {
+    for y in stride(from: 0, to: CellMetrics.height, by: distance) {
       let shift = y / distance % 2 * distance / 2
-      for x in stride(from: shift, to: CellBox.width, by: distance) {
+      for x in stride(from: shift, to: CellMetrics.width, by: distance) {
         path += rectangle(left + x, top + y, 2, 2)
       }
     }

@@ -18,24 +18,24 @@ package enum SVG {
   package static func picture(
     _ buffer: CellBuffer, theme: Theme, title: String, description: String
   ) -> String {
-    var canvas = Canvas(buffer, theme)
+    var canvas = SVGCanvas(buffer, theme)
     canvas.paint()
     let (columns, rows) = (buffer.size.columns, buffer.size.rows)
-    let margin = CellBox.margin
-    let width = columns * CellBox.width + 2 * margin
-    let height = rows * CellBox.height + 2 * margin
+    let margin = CellMetrics.margin
+    let width = columns * CellMetrics.width + 2 * margin
+    let height = rows * CellMetrics.height + 2 * margin
     let origin = "-\(margin) -\(margin)"
     var lines = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width / 2)\" height=\"\(height / 2)\" "
         + "viewBox=\"\(origin) \(width) \(height)\" role=\"img\" aria-labelledby=\"title desc\">",
       "<title id=\"title\">\(title.escapedForXML)</title>",
       "<desc id=\"desc\">\(description.escapedForXML)</desc>",
-      "<rect x=\"-\(margin)\" y=\"-\(margin)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(canvas.paper)\"/>",
+      "<rect x=\"-\(margin)\" y=\"-\(margin)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(canvas.pageColour)\"/>",
     ]
     lines += canvas.backgrounds
     lines.append(
-      "<g font-family=\"\(fonts)\" font-size=\"\(CellBox.fontSize)\">")
-    lines += canvas.inks.flatMap(\.lines)
+      "<g font-family=\"\(fonts)\" font-size=\"\(CellMetrics.fontSize)\">")
+    lines += canvas.layers.flatMap(\.lines)
     lines += ["</g>", "</svg>"]
     return lines.joined(separator: "\n") + "\n"
   }
@@ -45,10 +45,10 @@ package enum SVG {
     "'DejaVu Sans Mono',Menlo,'SF Mono','Cascadia Mono',Consolas,'Liberation Mono',monospace"
 }
 
-/// The sides of a cell in the units of the drawing, two of which are a pixel.
+/// The dimensions of a cell in drawing units, two of which make a pixel.
 ///
-/// All are whole numbers, the middle too, so that nothing is ever rounded.
-enum CellBox {
+/// All are integers, as is the centre of a cell, so nothing is ever rounded.
+enum CellMetrics {
   static let width = 18
   static let height = 36
   static let fontSize = 30

@@ -1,12 +1,12 @@
 internal import PBFT
 
-extension BenignMessage {
+extension CrashTolerantMessage {
   /// The view or ballot, and what else the message says: whole logs, so that whoever has nothing but the trace can see
   /// which of them was taken, and why.
   var fields: [(String, JSON)] { [("view", .view(view))] + content.fields }
 }
 
-extension BenignMessage.Content {
+extension CrashTolerantMessage.Content {
   fileprivate var fields: [(String, JSON)] {
     switch self {
     case .prepare(let batch, let n, let committed), .accept(let batch, let n, let committed):
@@ -41,7 +41,7 @@ extension ViewLog {
   }
 }
 
-extension Accepted {
+extension AcceptedEntry {
   fileprivate var fields: [(String, JSON)] {
     [
       ("sequence", .number(sequence.number)), ("ballot", .view(ballot)),

@@ -230,7 +230,7 @@ extension DataMessage.Content {
   }
 }
 
-extension Finding {
+extension RuleResult {
   var fields: [(String, JSON)] {
     let numbers = values.all.map { name, number -> (String, JSON) in
       switch name {

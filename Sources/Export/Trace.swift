@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// The trace: what happened, as JSON Lines that somebody who has nothing else can check every claim against.
+/// Writes trace events as JSON Lines, with enough detail to check every claim from the trace alone.
 ///
 /// The format is described in the article *The trace*.
 package enum Trace {
@@ -72,17 +72,17 @@ package enum Trace {
   }
 
   /// The line for one happening.
-  package static func line(_ happening: Happening) -> String {
-    let (kind, fields) = content(of: happening.kind)
+  package static func line(_ traceEvent: TraceEvent) -> String {
+    let (kind, fields) = content(of: traceEvent.kind)
     let first: [(String, JSON)] = [
-      ("step", .number(happening.step)),
-      ("t", .number(happening.time.microseconds)),
+      ("step", .number(traceEvent.step)),
+      ("t", .number(traceEvent.time.microseconds)),
       ("kind", .string(kind)),
     ]
     return JSON.object(first + fields).text
   }
 
-  private static func content(of kind: Happening.Kind) -> (String, [(String, JSON)]) {
+  private static func content(of kind: TraceEvent.Kind) -> (String, [(String, JSON)]) {
     switch kind {
     case .command(let command): return ("command", [("line", .string(command.text))])
     case .send(let id, let message, let from, let to, let arrives):

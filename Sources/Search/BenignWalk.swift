@@ -1,39 +1,39 @@
 package import PBFT
 package import Simulation
 
-/// A random walk among replicas that trust one another: nobody lies, and all else goes wrong.
+/// A randomised run of VR or Multi-Paxos with every fault except Byzantine ones.
 ///
-/// Messages arrive in any order, twice or not at all, timers run out at any moment, and up to f replicas at once crash,
-/// start again or recover what they have lost.
-package struct BenignWalk: Sendable {
+/// Messages are reordered, duplicated and lost, timers fire at any moment, and up to f replicas at
+/// once crash, restart or recover lost state.
+package struct CrashTolerantWalk: Sendable {
   private var trial: Trial
-  private var dice: Dice
+  private var randomSource: RandomSource
 
   package init(
     seed: UInt64, of protocol: ReplicationProtocol, rulesOff: RuleSet = []
   ) {
-    var dice = Dice(seed)
-    let size = dice.one(of: [3, 3, 3, 4, 5, 5])
+    var randomSource = RandomSource(seed)
+    let size = randomSource.one(of: [3, 3, 3, 4, 5, 5])
     var settings = Settings(
       of: `protocol`, cluster: Cluster(replicaCount: size, of: `protocol`))
     settings.rulesOff.formUnion(rulesOff)
     let configuration = Configuration(
-      settings: settings, seed: seed, clientCount: dice.number(2...8),
-      leastLatency: .milliseconds(dice.one(of: [1, 20, 50])),
-      mostLatency: .milliseconds(dice.one(of: [60, 100, 250])), scheme: .ideal)
+      settings: settings, seed: seed, clientCount: randomSource.number(2...8),
+      leastLatency: .milliseconds(randomSource.one(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.one(of: [60, 100, 250])), scheme: .ideal)
     trial = Trial(configuration)
-    self.dice = dice
+    self.randomSource = randomSource
   }
 
   /// Walks to the end, or until the caller stops it, and says how it went.
   package static func outcome(
     of seed: UInt64, in protocol: ReplicationProtocol, rulesOff: RuleSet = [],
     until isOver: () -> Bool = { false }
-  ) -> Outcome {
-    var walk = BenignWalk(seed: seed, of: `protocol`, rulesOff: rulesOff)
-    walk.rage()
+  ) -> WalkOutcome {
+    var walk = CrashTolerantWalk(seed: seed, of: `protocol`, rulesOff: rulesOff)
+    walk.injectFaults()
     if walk.world.violations.isEmpty { walk.trial.recover(until: isOver) }
-    return Outcome(walk.trial, seed: seed)
+    return WalkOutcome(walk.trial, seed: seed)
   }
 
   package var world: World { trial.world }
@@ -46,7 +46,9 @@ package struct BenignWalk: Sendable {
   private var desertion: Command {
     mutating get {
       let leader = world.machines.last { world.summary(of: $0).leads } ?? ReplicaID(0)
-      let clients = world.clients.map { Principal.client($0.id) }.filter { _ in dice.chance(50) }
+      let clients = world.clients.map { Principal.client($0.id) }.filter { _ in
+        randomSource.chance(50)
+      }
       let others = everybody.filter { $0 != .replica(leader) && !clients.contains($0) }
       return .partition([[.replica(leader)] + clients, others])
     }
@@ -56,34 +58,35 @@ package struct BenignWalk: Sendable {
     case ask, deliver, pass, drop, duplicate, fire, part, join, stop, start
   }
 
-  private static let acts: [Dice.Choice<Act>] = [
+  private static let acts: [RandomSource.WeightedChoice<Act>] = [
     .init(14, .ask), .init(60, .deliver), .init(3, .pass), .init(10, .drop), .init(4, .duplicate),
     .init(9, .fire), .init(3, .part), .init(2, .join), .init(3, .stop), .init(5, .start),
   ]
 
   private static var roundCount: Int { 160 }
 
-  package mutating func rage() {
+  package mutating func injectFaults() {
     for _ in 0..<Self.roundCount where world.violations.isEmpty { act() }
   }
 
   private mutating func act() {
     let messages = world.inFlight
-    let message = messages.isEmpty ? nil : dice.one(of: messages)
+    let message = messages.isEmpty ? nil : randomSource.one(of: messages)
     let reference = message.map { MessageReference.number($0.id) }
-    let replica = dice.one(of: world.machines)
-    switch dice.draw(from: Self.acts) {
+    let replica = randomSource.one(of: world.machines)
+    switch randomSource.draw(from: Self.acts) {
     case .ask:
-      let client = ClientID(dice.below(world.configuration.clientCount))
+      let client = ClientID(randomSource.below(world.configuration.clientCount))
       trial.attempt(.request(client, .append(key: "x", value: "\(client.index)")))
     case .deliver: if let reference { trial.attempt(.deliver(reference)) }
-    case .pass: trial.attempt(.run(.milliseconds(dice.number(1...200))))
+    case .pass: trial.attempt(.run(.milliseconds(randomSource.number(1...200))))
     case .drop: if let reference { trial.attempt(.drop(reference)) }
     case .duplicate: if let reference { trial.attempt(.duplicate(reference)) }
     case .fire:
       let names: [TimerName] = [.viewChange, .viewChange, .resend, .idle]
-      trial.attempt(.fire(.replica(replica), dice.one(of: names)))
-    case .part: trial.attempt(dice.chance(60) ? desertion : dice.partition(of: everybody))
+      trial.attempt(.fire(.replica(replica), randomSource.one(of: names)))
+    case .part:
+      trial.attempt(randomSource.chance(60) ? desertion : randomSource.partition(of: everybody))
     case .join: trial.attempt(.heal(nil))
     case .stop:
       // Who recovers is as good as crashed: no more than f at once.
@@ -91,7 +94,7 @@ package struct BenignWalk: Sendable {
       if down < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
     case .start:
       guard let crashed = world.machines.first(where: world.isCrashed) else { return }
-      let forgets = world.settings.protocol.hasRecovery && dice.chance(50)
+      let forgets = world.settings.protocol.hasRecovery && randomSource.chance(50)
       trial.attempt(forgets ? .restartEmpty(crashed) : .restart(crashed))
     }
   }
@@ -99,8 +102,9 @@ package struct BenignWalk: Sendable {
 
 /// The calm after such a storm.
 extension Trial {
-  /// Requests go on coming until all that waited is done everywhere, and then the rest is answered.
-  mutating func settleTogether(until isOver: () -> Bool) {
+  /// Keeps submitting requests until all that were pending are executed everywhere, then waits for
+  /// the rest to be answered.
+  mutating func checkCrashTolerantLiveness(until isOver: () -> Bool) {
     // Replicas that recover cannot lead: as many views in a row come to nothing, and each is waited for twice as long.
     let longest = world.machines.map { world.wait(of: $0).microseconds }.max() ?? 0
     let bound = Duration.seconds(400).microseconds + longest << 4
@@ -123,15 +127,15 @@ extension Trial {
   }
 
   /// A request that is not answered, or a correct replica that has executed less than another.
-  private var apart: Unsettled? {
+  private var apart: LivenessFailure? {
     if let request = world.clients.compactMap(\.outstanding).first {
-      return Unsettled(
+      return LivenessFailure(
         condition: .accepted(RequestName(request), result: nil),
         sentence: "\(request) is still unanswered long after the faults stopped (\(world))")
     }
     let last = world.correct.map(world.lastExecuted).max() ?? .zero
     guard world.correct.contains(where: { world.lastExecuted(of: $0) < last }) else { return nil }
-    return Unsettled(
+    return LivenessFailure(
       condition: .executed(last, nil, .allCorrect),
       sentence: "a replica has still not executed \(last.label) long after the faults stopped "
         + "(\(world))")

@@ -34,7 +34,7 @@ private final class SeedOrder: @unchecked Sendable {
   /// The seed of the walk that is taken in next.
   private var due: UInt64
   /// The walks that have ended before one with a lower seed.
-  private var early: [UInt64: Outcome] = [:]
+  private var early: [UInt64: WalkOutcome] = [:]
   /// The lowest seed so far of a walk in which something went wrong.
   private var lowestFailure: UInt64?
 
@@ -62,7 +62,7 @@ private final class SeedOrder: @unchecked Sendable {
 
   private func isAfterFailure(_ seed: UInt64) -> Bool { lowestFailure.map { $0 < seed } ?? false }
 
-  func end(_ outcome: Outcome) {
+  func end(_ outcome: WalkOutcome) {
     door.sync {
       if !outcome.isFine { lowestFailure = min(outcome.seed, lowestFailure ?? .max) }
       early[outcome.seed] = outcome

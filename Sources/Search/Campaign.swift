@@ -9,9 +9,9 @@ package struct Campaign: Sendable {
   package let isMixed: Bool
   /// What the replicas go by.
   package let `protocol`: ReplicationProtocol
-  package private(set) var tally = Tally()
+  package private(set) var tally = WalkStatistics()
   /// The walk with the lowest seed among those in which something went wrong.
-  package private(set) var failure: Outcome?
+  package private(set) var failure: WalkOutcome?
 
   /// A campaign that has not begun, in clusters that do without some rules.
   package init(
@@ -27,16 +27,16 @@ package struct Campaign: Sendable {
   /// One walk, as such a campaign makes them.
   static func outcome(
     of seed: UInt64, like campaign: Campaign, until isOver: () -> Bool
-  ) -> Outcome {
+  ) -> WalkOutcome {
     let (off, known) = (campaign.rulesOff, campaign.protocol)
-    return known.isBenign
-      ? BenignWalk.outcome(of: seed, in: known, rulesOff: off, until: isOver)
-      : Walk.outcome(
+    return known.toleratesOnlyCrashes
+      ? CrashTolerantWalk.outcome(of: seed, in: known, rulesOff: off, until: isOver)
+      : RandomWalk.outcome(
         of: seed, rulesOff: off, changingMembers: campaign.changesMembers, mixed: campaign.isMixed,
         until: isOver)
   }
 
-  mutating func take(_ outcome: Outcome) {
+  mutating func take(_ outcome: WalkOutcome) {
     tally.add(outcome.tally)
     if !outcome.isFine, outcome.seed <= failure?.seed ?? .max { failure = outcome }
   }

@@ -1,16 +1,16 @@
 internal import PBFT
 package import Simulation
 
-extension Dice {
+extension RandomSource {
   /// The kinds of message that may be kept back or lost: EPOCH is left out, so that seeds keep the stories that they had
   /// before the members could change.
   static let kinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
   /// Any misbehaviour of the catalogue, with whatever it needs to know, directed at whomever.
-  package mutating func misconduct(in world: World) -> Misconduct {
+  package mutating func misconduct(in world: World) -> FaultSpecification {
     let replicas = world.machines
-    let kind = one(of: MisconductKind.all(in: world.settings.protocol))
-    let parameter: Misconduct.Parameter? =
+    let kind = one(of: FaultKind.all(in: world.settings.protocol))
+    let parameter: FaultSpecification.Parameter? =
       switch kind.form {
       case .none: nil
       case .message: .message(one(of: Self.kinds))
@@ -24,9 +24,9 @@ extension Dice {
     let recipients = replicas.filter { _ in chance(50) }.map { Principal.replica($0) }
     let n = number(1...12)
     let v = number(0...5)
-    return Misconduct(
+    return FaultSpecification(
       kind, parameter,
-      target: Target(
+      target: FaultTarget(
         to: chance(40) && !recipients.isEmpty ? recipients : nil,
         numbers: chance(15) ? SequenceNumber(n)...SequenceNumber(n + 4) : nil,
         views: chance(15) ? View(v)...View(v + 3) : nil))

@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-extension Dice {
+extension RandomSource {
   /// A change that grows, shrinks or replaces the cluster; nil if it would leave more than f Byzantine members.
-  mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembersChange? {
+  mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
     let members: [ReplicaID] = world.members.leaders
     let leaving: [ReplicaID] =
       switch below(10) {
@@ -22,6 +22,6 @@ extension Dice {
     guard next != members, let cluster = Cluster(replicaCount: next.count),
       next.count(where: { world.isFaulty($0) }) <= cluster.faultsTolerated
     else { return nil }
-    return MembersChange(for: world.members.epoch, joining: joining, leaving: leaving)
+    return MembershipChange(for: world.members.epoch, joining: joining, leaving: leaving)
   }
 }

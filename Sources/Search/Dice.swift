@@ -1,10 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// The choices of one random run.
-///
-/// They come from its seed alone.
-package struct Dice: Hashable, Sendable {
+/// The random number generator of one randomised run; its choices depend only on the seed.
+package struct RandomSource: Hashable, Sendable {
   private var source: SplitMix64
 
   package init(_ seed: UInt64) { source = SplitMix64(seed &* 0x2545_F491_4F6C_DD1D) }
@@ -29,8 +27,8 @@ package struct Dice: Hashable, Sendable {
     return .partition(sides)
   }
 
-  /// Something that may be done, and how often it is drawn next to the others.
-  struct Choice<Act: Sendable>: Sendable {
+  /// An action, and its weight relative to the others in a table.
+  struct WeightedChoice<Act: Sendable>: Sendable {
     let weight: Int
     let act: Act
 
@@ -41,7 +39,7 @@ package struct Dice: Hashable, Sendable {
   }
 
   /// Draws from a table, each line as often as its weight says.
-  mutating func draw<Act>(from table: [Choice<Act>]) -> Act {
+  mutating func draw<Act>(from table: [WeightedChoice<Act>]) -> Act {
     var left = below(table.reduce(0) { $0 + $1.weight })
     for choice in table.dropLast() {
       if left < choice.weight { return choice.act }

@@ -5,12 +5,12 @@ internal import Simulation
 ///
 /// Zeller and Hildebrandt's delta debugging: first halves are left out, then quarters, at last single commands.
 package struct Minimiser: Sendable {
-  private let outcome: Outcome
+  private let outcome: WalkOutcome
   private let limit: Int
   /// How many times a world was played so far.
   package private(set) var plays = 0
 
-  private init(_ outcome: Outcome, limit: Int) {
+  private init(_ outcome: WalkOutcome, limit: Int) {
     self.outcome = outcome
     self.limit = limit
   }
@@ -19,14 +19,14 @@ package struct Minimiser: Sendable {
   ///
   /// Ends after at most `plays` plays, or when the caller stops it, with the shortest page found by then.
   package static func minimised(
-    _ outcome: Outcome, plays limit: Int = 2_000, until isOver: () -> Bool = { false }
-  ) -> Outcome {
+    _ outcome: WalkOutcome, plays limit: Int = 2_000, until isOver: () -> Bool = { false }
+  ) -> WalkOutcome {
     guard !outcome.isFine else { return outcome }
     var minimiser = Minimiser(outcome, limit: limit)
     return minimiser.search(until: isOver)
   }
 
-  private mutating func search(until isOver: () -> Bool) -> Outcome {
+  private mutating func search(until isOver: () -> Bool) -> WalkOutcome {
     let faults = Array(outcome.commands.prefix(outcome.faultCommands))
     // Numbers of messages change with what is left out; what a message says does not.
     let described = Self.described(faults, in: outcome.configuration)
@@ -50,7 +50,7 @@ package struct Minimiser: Sendable {
       if size == 1, !isShorter { break }
       size = max(1, size / 2)
     }
-    return Outcome(best, seed: outcome.seed)
+    return WalkOutcome(best, seed: outcome.seed)
   }
 
   /// What of a trial can be left out: all that came before the faults stopped.

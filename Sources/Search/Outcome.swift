@@ -1,8 +1,8 @@
 internal import PBFT
 package import Simulation
 
-/// How a walk went.
-package struct Outcome: Sendable {
+/// The result of one random walk: its commands, its statistics, and any safety or liveness failure.
+package struct WalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
   /// Whether the demands of `soak --mixed` applied.
@@ -11,7 +11,7 @@ package struct Outcome: Sendable {
   package let commands: [Command]
   /// How many of the commands came before the faults stopped.
   package let faultCommands: Int
-  package let tally: Tally
+  package let tally: WalkStatistics
   /// The invariants that did not hold.
   package let violations: [Violation]
   /// What was not done in time after the faults had stopped, as a sentence; nil when everything was.

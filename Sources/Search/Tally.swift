@@ -1,8 +1,8 @@
 package import PBFT
 internal import Simulation
 
-/// What happened in one world or in many, as numbers.
-package struct Tally: Hashable, Sendable {
+/// Counts of what happened in one or more random walks.
+package struct WalkStatistics: Hashable, Sendable {
   package internal(set) var worlds = 0
   package internal(set) var steps = 0
   /// Messages that reached a replica or client and were judged by it.
@@ -33,8 +33,8 @@ package struct Tally: Hashable, Sendable {
     zip(Rule.allCases, refusedBy).compactMap { $1 > 0 ? ($0, $1) : nil }
   }
 
-  mutating func count(_ happening: Happening) {
-    switch happening.kind {
+  mutating func count(_ traceEvent: TraceEvent) {
+    switch traceEvent.kind {
     case .receive(_, _, _, _, let finding):
       deliveries += 1
       if finding.verdict == .refused { refusedBy[Int(finding.rule.rawValue)] += 1 }
@@ -49,7 +49,7 @@ package struct Tally: Hashable, Sendable {
   }
 
   /// Adds what happened in other worlds.
-  package mutating func add(_ other: Tally) {
+  package mutating func add(_ other: WalkStatistics) {
     worlds += other.worlds
     steps += other.steps
     deliveries += other.deliveries

@@ -3,8 +3,8 @@ internal import Simulation
 
 /// Whether the correct replicas meet again after a storm, though nobody asks for anything.
 extension Trial {
-  /// How two correct replicas can end apart.
-  enum Parting: Hashable, Sendable {
+  /// A legitimate reason why two correct replicas can end in different states.
+  enum DivergenceCause: Hashable, Sendable {
     /// One lacks what a lossy link, or a command, took from it while nobody waited: it cannot know.
     case byLoss
     /// One asks alone for a view that nobody else has a reason to ask for: views never go back (§4.4).
@@ -27,27 +27,30 @@ extension Trial {
     }
   }
 
-  /// One replica is cut off while the others go on, and its links come back when nobody waits for anything.
-  mutating func part() {
-    var dice = Dice(world.configuration.seed)
+  /// Cuts one replica off while the others continue, and heals its links once no request is
+  /// pending.
+  mutating func isolateOneReplica() {
+    var randomSource = RandomSource(world.configuration.seed)
     let honest = world.correct
     let client = world.clients.first { !world.isFaulty($0.id) }?.id
     guard unsettled == nil, !isGivenUp, world.violations.isEmpty, !honest.isEmpty, let client else {
       return
     }
-    attempt(.cut(LinkPattern(from: .replica(dice.one(of: honest)), to: nil, bothWays: true)))
-    for _ in 0..<dice.number(1...4) {
+    attempt(
+      .cut(LinkPattern(from: .replica(randomSource.one(of: honest)), to: nil, bothWays: true)))
+    for _ in 0..<randomSource.number(1...4) {
       attempt(.request(client, .append(key: "x", value: "1")))
-      attempt(.run(.seconds(dice.number(1...6))))
+      attempt(.run(.seconds(randomSource.number(1...6))))
     }
-    robbed = 0
+    messageLossMask = 0
     attempt(.heal(nil))
   }
 
-  /// All links have come back, and both ends of each say so: a minute later all are where the others are.
+  /// Checks that the correct replicas converge within a minute after all links are healed and both
+  /// ends of each have announced it.
   ///
-  /// What is still under way by then is left to the calm that follows.
-  mutating func meet(until isOver: () -> Bool = { false }) {
+  /// Whatever is still in progress by then is left to the liveness check that follows.
+  mutating func checkConvergence(until isOver: () -> Bool = { false }) {
     // Who lacks something asks for it when the resend timer fires: without that rule nobody promises anything.
     guard unsettled == nil, !isGivenUp, !world.rulesOff.contains(.resend) else { return }
     let end = world.now + .seconds(60)
@@ -65,11 +68,11 @@ extension Trial {
     for replica in correct
     where replica.lastExecuted < executed || replica.view < view || !replica.isActive {
       if !replica.isActive, replica.view > view {
-        partings.insert(.alone)
+        divergences.insert(.alone)
       } else if hasLost(replica.id) {
-        partings.insert(.byLoss)
+        divergences.insert(.byLoss)
       } else if !isMixed || !wasMisled(replica) {
-        unsettled = Unsettled(
+        unsettled = LivenessFailure(
           condition: .and(.executed(executed, nil, .allCorrect), .view(view, .allCorrect)),
           sentence: "\(replica.id) is still behind although every link has recovered (\(world))")
         return

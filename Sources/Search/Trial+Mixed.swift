@@ -5,12 +5,12 @@ internal import Simulation
 extension Trial {
   /// Requests complete, replicas catch up, a replica can miss a reconfiguration, and erased keys are useless.
   mutating func recoverFromMixedFaults(until isOver: () -> Bool) {
-    meet(until: isOver)
+    checkConvergence(until: isOver)
     // A client learns the epoch from its first reply, so this is checked before the load starts.
     var probe: Trial = self
     probe.replyWithErasedKeys()
     guard probe.world.violations.isEmpty else { return self = probe }
-    settle(until: isOver)
+    checkLiveness(until: isOver)
     if unsettled == nil, !isGivenUp, world.violations.isEmpty { missReconfiguration(until: isOver) }
   }
 
@@ -33,26 +33,26 @@ extension Trial {
 
   /// One machine is down during a reconfiguration and a request, and must catch up after its restart.
   private mutating func missReconfiguration(until isOver: () -> Bool) {
-    var dice: Dice = Dice(world.configuration.seed)
-    let absent: ReplicaID = dice.one(of: world.machines.filter { !world.isFaulty($0) })
+    var randomSource: RandomSource = RandomSource(world.configuration.seed)
+    let absent: ReplicaID = randomSource.one(of: world.machines.filter { !world.isFaulty($0) })
     guard let administrator = world.administrator else { return }
     attempt(.crash(absent))
-    let change: MembersChange? = dice.reconfiguration(of: world, around: absent)
+    let change: MembershipChange? = randomSource.reconfiguration(of: world, around: absent)
     if let change { attempt(.request(administrator, .members(change))) }
     attempt(.request(administrator, .append(key: "x", value: "1")))
     attempt(.run(.seconds(6)))
-    robbed = 0
+    messageLossMask = 0
     let retired: [ReplicaID] = (change?.leaving ?? []).filter {
       !world.takesPart($0) && world.summary(of: $0).view.epoch == world.members.epoch
     }
-    if retired.isEmpty || dice.chance(50) {
+    if retired.isEmpty || randomSource.chance(50) {
       attempt(.restart(absent))
-      meet(until: isOver)
+      checkConvergence(until: isOver)
     } else {
       // The members that it knows may all be gone. Only new traffic can tell it of the epoch then.
       for machine in retired { attempt(.crash(machine)) }
       attempt(.restart(absent))
     }
-    settle(until: isOver)
+    checkLiveness(until: isOver)
   }
 }

@@ -3,8 +3,8 @@ internal import Simulation
 
 /// The calm after the storm.
 extension Trial {
-  /// What was not done in time, as what a person can ask for and as a sentence.
-  struct Unsettled: Hashable, Sendable {
+  /// Progress that was not made in time, as a condition and as a sentence.
+  struct LivenessFailure: Hashable, Sendable {
     let condition: Condition
     let sentence: String
   }
@@ -12,17 +12,17 @@ extension Trial {
   /// The faults stop, and all must be well: who was left behind finds its way back, what waits is done, and once more one
   /// replica is cut off for a while.
   mutating func recover(until isOver: () -> Bool = { false }) {
-    calm()
-    if !world.supports(.certificates) { return settleTogether(until: isOver) }
+    stopFaults()
+    if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
     if isMixed { return recoverFromMixedFaults(until: isOver) }
-    meet(until: isOver)
-    settle(until: isOver)
-    part()
-    meet(until: isOver)
+    checkConvergence(until: isOver)
+    checkLiveness(until: isOver)
+    isolateOneReplica()
+    checkConvergence(until: isOver)
   }
 
-  /// All links are whole again, all replicas run, and the faulty ones are silent.
-  package mutating func calm() {
+  /// Heals all links, restarts all crashed replicas and silences the faulty ones.
+  package mutating func stopFaults() {
     faultCommands = commands.count
     for replica in world.machines where world.isCrashed(replica) {
       attempt(.restart(replica))
@@ -45,12 +45,14 @@ extension Trial {
 
   var stepLimit: Int { isMixed ? Self.mostMixedSteps : Self.mostSteps }
 
-  /// Requests go on coming, until all that waited at the start is done everywhere and the rest is answered.
+  /// Keeps submitting requests until all that were pending at the start are executed everywhere and
+  /// the rest are answered.
   ///
-  /// It is given up after ``mostSteps``, or when it is told to end; that is asked every half second of its time.
-  package mutating func settle(until isOver: () -> Bool = { false }) {
+  /// It gives up after ``mostSteps``, or when the caller asks it to stop, which it checks every
+  /// half second of virtual time.
+  package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard unsettled == nil, world.violations.isEmpty else { return }
-    if !world.supports(.certificates) { return settleTogether(until: isOver) }
+    if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
     let wanted = clients.map { RequestName($0.id, $0.lastTimestamp) }.filter {
       $0.timestamp.number > 0
     }
@@ -87,7 +89,7 @@ extension Trial {
   private var bound: Duration {
     let cluster = world.cluster
     var longest = correct.map(\.timeout.microseconds).max() ?? 0
-    for alarm in world.alarms where alarm.name != .idle {
+    for alarm in world.pendingTimers where alarm.name != .idle {
       longest = max(longest, alarm.due.microseconds - world.now.microseconds)
     }
     return Duration(
@@ -109,14 +111,14 @@ extension Trial {
   }
 
   /// The first of these requests that is not answered, or that a correct replica has not executed.
-  private func missing(_ wanted: [RequestName], since begin: Instant = .start) -> Unsettled? {
+  private func missing(_ wanted: [RequestName], since begin: Instant = .start) -> LivenessFailure? {
     for name in wanted {
       guard world.holds(.accepted(name, result: nil)) else { return late(name, since: begin) }
       for replica in correct {
         let reply = replica.state.replies[name.client]
         guard let reply, reply.hasExecuted(name.timestamp) else {
           let last = correct.map(\.lastExecuted).max() ?? .zero
-          return Unsettled(
+          return LivenessFailure(
             condition: .executed(last, nil, .allCorrect),
             sentence: "\(replica.id) has still not executed \(name) \(elapsed(since: begin))")
         }
@@ -126,16 +128,16 @@ extension Trial {
   }
 
   /// The first correct member that has not executed this sequence number.
-  private func lagging(behind n: SequenceNumber, since begin: Instant) -> Unsettled? {
+  private func lagging(behind n: SequenceNumber, since begin: Instant) -> LivenessFailure? {
     correct.first { $0.lastExecuted < n }.map {
-      Unsettled(
+      LivenessFailure(
         condition: .executed(n, nil, .allCorrect),
         sentence: "\($0.id) has still not executed \(n.label) \(elapsed(since: begin))")
     }
   }
 
-  private func late(_ name: RequestName, since begin: Instant) -> Unsettled {
-    Unsettled(
+  private func late(_ name: RequestName, since begin: Instant) -> LivenessFailure {
+    LivenessFailure(
       condition: .accepted(name, result: nil),
       sentence: "\(name) is still unanswered \(elapsed(since: begin))")
   }

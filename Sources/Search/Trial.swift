@@ -1,7 +1,8 @@
 internal import PBFT
 package import Simulation
 
-/// A world that commands are tried on: what makes sense is done and noted, what does not is left out.
+/// A simulation on which commands are attempted: valid ones are performed and recorded, and invalid
+/// ones are skipped.
 package struct Trial: Sendable {
   package private(set) var world: World
   /// What was done.
@@ -10,59 +11,61 @@ package struct Trial: Sendable {
   package private(set) var commands: [Command] = []
   /// How many of the commands came before the faults stopped; nil until they do.
   var faultCommands: Int?
-  private var counted = Tally()
+  private var counted = WalkStatistics()
   /// What happened, where it is kept.
-  package private(set) var happenings: [Happening] = []
-  private let keepsHappenings: Bool
+  package private(set) var traceEvents: [TraceEvent] = []
+  private let keepsTraceEvents: Bool
   /// What has not been done long after the faults stopped.
-  var unsettled: Unsettled?
-  /// How correct replicas were apart when all links had come back and nobody waited for anything.
-  var partings: Set<Parting> = []
-  /// Bit i: replica i has sent or should have got what a lossy link or a command took away.
-  var robbed: UInt16 = 0
+  var unsettled: LivenessFailure?
+  /// The ways in which correct replicas still differed when all links were healed and no request
+  /// was pending.
+  var divergences: Set<DivergenceCause> = []
+  /// Bit i is set if a lossy link or a command dropped a message from or to replica i.
+  var messageLossMask: UInt16 = 0
   /// Whether it was ended before it was known if everything is done.
   var isGivenUp = false
   /// Whether the demands of `soak --mixed` apply.
   let isMixed: Bool
 
-  package init(_ configuration: Configuration, mixed: Bool = false, keepingHappenings: Bool = false)
-  {
+  package init(
+    _ configuration: Configuration, mixed: Bool = false, keepingTraceEvents: Bool = false
+  ) {
     isMixed = mixed
     world = World(configuration)
-    keepsHappenings = keepingHappenings
+    keepsTraceEvents = keepingTraceEvents
   }
 
   /// What happened so far, as numbers.
-  package var tally: Tally {
+  package var tally: WalkStatistics {
     var tally = counted
     tally.worlds = 1
     tally.steps = world.step
     tally.violations = world.violations.count
     tally.unsettled = unsettled == nil ? 0 : 1
     tally.givenUp = isGivenUp ? 1 : 0
-    tally.apartByLoss = partings.contains(.byLoss) ? 1 : 0
-    tally.apartAlone = partings.contains(.alone) ? 1 : 0
+    tally.apartByLoss = divergences.contains(.byLoss) ? 1 : 0
+    tally.apartAlone = divergences.contains(.alone) ? 1 : 0
     return tally
   }
 
   /// Carries out a command if it makes sense now.
   package mutating func attempt(_ command: Command) {
-    guard let happenings = try? world.perform(command) else { return }
+    guard let traceEvents = try? world.perform(command) else { return }
     note(command)
-    for happening in happenings {
-      counted.count(happening)
-      if case .drop(_, _, let from, let to, .lossy) = happening.kind { rob(from, to) }
-      if case .drop(_, _, let from, let to, .dropped) = happening.kind { rob(from, to) }
+    for traceEvent in traceEvents {
+      counted.count(traceEvent)
+      if case .drop(_, _, let from, let to, .lossy) = traceEvent.kind { recordLoss(from, to) }
+      if case .drop(_, _, let from, let to, .dropped) = traceEvent.kind { recordLoss(from, to) }
     }
-    if keepsHappenings { self.happenings += happenings }
+    if keepsTraceEvents { self.traceEvents += traceEvents }
   }
 
-  private mutating func rob(_ ends: Principal...) {
-    for case .replica(let replica) in ends { robbed |= 1 << UInt16(replica.index) }
+  private mutating func recordLoss(_ ends: Principal...) {
+    for case .replica(let replica) in ends { messageLossMask |= 1 << UInt16(replica.index) }
   }
 
   /// Whether something from it or to it was lost on a link that never came back, since it was never down.
-  func hasLost(_ replica: ReplicaID) -> Bool { robbed & (1 << UInt16(replica.index)) != 0 }
+  func hasLost(_ replica: ReplicaID) -> Bool { messageLossMask & (1 << UInt16(replica.index)) != 0 }
 
   /// Time that passes in several pieces passes as one.
   private mutating func note(_ command: Command) {

@@ -2,22 +2,23 @@ internal import PBFT
 internal import Simulation
 
 /// Single messages made up by an adversary.
-extension Walk {
+extension RandomWalk {
   mutating func forge(_ replica: ReplicaID) {
-    if dice.chance(4) { return forgeReply(replica) }
-    if let fetching = fetching(from: replica), dice.chance(40) {
+    if randomSource.chance(4) { return forgeReply(replica) }
+    if let fetching = fetching(from: replica), randomSource.chance(40) {
       let sequence = fetching.wanted.sequence
       return attempt(
         .forge(
           Forgery(from: replica, to: .replica(fetching.id), content: .dataState(sequence))))
     }
     let forgery = Forgery(
-      from: replica, to: .replica(dice.one(of: replicas)),
-      claim: dice.chance(5) ? dice.one(of: replicas) : nil, content: content(of: replica))
+      from: replica, to: .replica(randomSource.one(of: replicas)),
+      claim: randomSource.chance(5) ? randomSource.one(of: replicas) : nil,
+      content: content(of: replica))
     guard forgery.to != .replica(replica) else { return }
     attempt(.forge(forgery))
     // Often everybody is told the same.
-    guard dice.chance(40) else { return }
+    guard randomSource.chance(40) else { return }
     for other in replicas where other != replica {
       attempt(
         .forge(
@@ -38,7 +39,7 @@ extension Walk {
 
   /// A wrong answer for a client that waits.
   private mutating func forgeReply(_ replica: ReplicaID) {
-    guard let request = world.clients[dice.below(clients.count)].outstanding else { return }
+    guard let request = world.clients[randomSource.below(clients.count)].outstanding else { return }
     let name = RequestName(request)
     attempt(
       .forge(
@@ -50,46 +51,51 @@ extension Walk {
   private mutating func content(of replica: ReplicaID) -> Forgery.Content {
     let known = world.summary(of: replica)
     let high: Int = known.watermarks?.upperBound.number ?? 0
-    let view = View(dice.chance(80) ? known.view.number : dice.number(0...known.view.number + 3))
+    let view = View(
+      randomSource.chance(80) ? known.view.number : randomSource.number(0...known.view.number + 3))
     let n = SequenceNumber(
-      dice.chance(85)
-        ? known.lastExecuted.number + dice.number(0...2) : dice.number(-1...high + 9))
-    switch dice.below(16) {
+      randomSource.chance(85)
+        ? known.lastExecuted.number + randomSource.number(0...2)
+        : randomSource.number(-1...high + 9))
+    switch randomSource.below(16) {
     case 0..<4: return .prePrepare(view, n, digest())
     case 4..<7: return .prepare(view, n, digest())
     case 7..<10: return .commit(view, n, digest())
     case 10:
       return .checkpoint(
-        SequenceNumber(dice.number(0...8) * world.settings.checkpointInterval), digest())
+        SequenceNumber(randomSource.number(0...8) * world.settings.checkpointInterval), digest())
     case 11:
-      let client = dice.one(of: clients)
-      return .request(RequestName(client, Timestamp(dice.number(1...4))))
+      let client = randomSource.one(of: clients)
+      return .request(RequestName(client, Timestamp(randomSource.number(1...4))))
     case 12: return .status(view)
     case 13:
       let claims =
-        dice.chance(50) ? [] : [Forgery.ClaimedProof(n, View(dice.number(0...2)), digest())]
+        randomSource.chance(50)
+        ? [] : [Forgery.ClaimedProof(n, View(randomSource.number(0...2)), digest())]
       let interval = world.settings.checkpointInterval
       let stable =
-        dice.chance(75)
-        ? nil : Forgery.ClaimedCheckpoint(SequenceNumber(dice.number(0...8) * interval), .bogus)
+        randomSource.chance(75)
+        ? nil
+        : Forgery.ClaimedCheckpoint(SequenceNumber(randomSource.number(0...8) * interval), .bogus)
       return .viewChange(
-        View(dice.number(0...known.view.number + 4)), stable: stable, prepared: claims)
+        View(randomSource.number(0...known.view.number + 4)), stable: stable, prepared: claims)
     case 14:
-      let members = replicas.filter { _ in dice.chance(70) }
-      return .newView(view, from: members, emptyO: dice.chance(50))
-    default: return dice.chance(50) ? .fetch(n, digest()) : .data(n, digest())
+      let members = replicas.filter { _ in randomSource.chance(70) }
+      return .newView(view, from: members, emptyO: randomSource.chance(50))
+    default: return randomSource.chance(50) ? .fetch(n, digest()) : .data(n, digest())
     }
   }
 
   mutating func digest() -> DigestName {
-    switch dice.below(10) {
+    switch randomSource.below(10) {
     case 0: return .null
     case 1: return .bogus
-    case 2..<5: return .letter(dice.below(6))
+    case 2..<5: return .letter(randomSource.below(6))
     default:
-      let client = world.clients[dice.below(clients.count)]
+      let client = world.clients[randomSource.below(clients.count)]
       return .requests([
-        RequestName(client.id, Timestamp(max(1, client.lastTimestamp.number - dice.below(2))))
+        RequestName(
+          client.id, Timestamp(max(1, client.lastTimestamp.number - randomSource.below(2))))
       ])
     }
   }

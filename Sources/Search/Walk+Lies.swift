@@ -4,16 +4,17 @@ internal import Simulation
 /// What the adversaries do.
 ///
 /// **Here further misbehaviours are drawn**: a line of a table each, with its weight.
-extension Walk {
-  typealias Lie = @Sendable (_ walk: inout Walk, _ replica: ReplicaID) -> Void
+extension RandomWalk {
+  /// One randomly chosen action of a Byzantine replica.
+  typealias ByzantineAction = @Sendable (_ walk: inout RandomWalk, _ replica: ReplicaID) -> Void
 
   /// What an adversary does at one moment.
-  private static let deeds: [Dice.Choice<Lie>] = [
+  private static let deeds: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(5) { $0.behave($1) },
-    .init(16) { $0.attempt(.misbehave($1, $0.dice.misconduct(in: $0.world))) },
+    .init(16) { $0.attempt(.misbehave($1, $0.randomSource.misconduct(in: $0.world))) },
     .init(6) {
-      let kinds: [MisconductKind] = MisconductKind.all(in: $0.world.settings.protocol)
-      $0.attempt($0.dice.one(of: kinds).suggestion(for: $1, in: $0.world))
+      let kinds: [FaultKind] = FaultKind.all(in: $0.world.settings.protocol)
+      $0.attempt($0.randomSource.one(of: kinds).suggestion(for: $1, in: $0.world))
     },
     .init(5) { $0.attempt(.honest($1)) },
     .init(16) { $0.alter(messagesOf: .replica($1)) },
@@ -27,7 +28,7 @@ extension Walk {
   ]
 
   /// How an adversary behaves from now on.
-  private static let manners: [Dice.Choice<Lie>] = [
+  private static let manners: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(1) { $0.attempt(.silence($1)) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation())) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation(votes: true))) },
@@ -37,21 +38,23 @@ extension Walk {
       $0.attempt(.honest($1))
     },
     .init(3) { $0.attempt(.twin($1, $0.twoGroups(without: .replica($1)))) },
-    .init(5) { $0.attempt(.misbehave($1, $0.dice.misconduct(in: $0.world))) },
+    .init(5) { $0.attempt(.misbehave($1, $0.randomSource.misconduct(in: $0.world))) },
   ]
 
-  mutating func behave(_ replica: ReplicaID) { dice.draw(from: Self.manners)(&self, replica) }
+  mutating func behave(_ replica: ReplicaID) {
+    randomSource.draw(from: Self.manners)(&self, replica)
+  }
 
   mutating func lie(_ replica: ReplicaID) {
     // A REPLY is seldom on its way: it is lied about while there is one.
-    if isSubtle, dice.chance(40),
+    if isSubtle, randomSource.chance(40),
       let reply = world.inFlight.first(where: {
         $0.from == .replica(replica) && $0.message.kind == .reply
       })
     {
       return attempt(.alter(.number(reply.id), .result("LIE")))
     }
-    dice.draw(from: Self.deeds)(&self, replica)
+    randomSource.draw(from: Self.deeds)(&self, replica)
   }
 
   /// Changes by hand what is on its way out of somebody faulty.
@@ -59,7 +62,7 @@ extension Walk {
     let messages = world.inFlight.filter { $0.from == sender }
     guard !messages.isEmpty else { return }
     if isSubtle, alterPart(ofOne: messages) { return }
-    attempt(.alter(.number(dice.one(of: messages).id), alteration()))
+    attempt(.alter(.number(randomSource.one(of: messages).id), alteration()))
   }
 
   /// Changes one element of a VIEW-CHANGE or NEW-VIEW, if there is one among these.
@@ -68,39 +71,39 @@ extension Walk {
       ViewChangeSet.allCases.map { (one.id, $0, one.message.entries(of: $0)) }
     }.filter { !$0.2.isEmpty }
     guard !choices.isEmpty else { return false }
-    let (id, set, entries) = dice.one(of: choices)
-    attempt(.alter(.number(id), .entry(set, dice.one(of: entries), changeOfPart())))
+    let (id, set, entries) = randomSource.one(of: choices)
+    attempt(.alter(.number(id), .entry(set, randomSource.one(of: entries), changeOfPart())))
     return true
   }
 
   private mutating func changeOfPart() -> Alteration {
-    switch dice.below(4) {
-    case 0: .view(View(dice.below(5)))
-    case 1: .sequence(SequenceNumber(dice.below(12)))
+    switch randomSource.below(4) {
+    case 0: .view(View(randomSource.below(5)))
+    case 1: .sequence(SequenceNumber(randomSource.below(12)))
     case 2: .digest(digest())
     default: .withheld
     }
   }
 
   private mutating func alteration() -> Alteration {
-    switch dice.below(12) {
-    case 0..<2: .view(View(dice.below(5)))
-    case 2..<4: .sequence(SequenceNumber(dice.below(12)))
+    switch randomSource.below(12) {
+    case 0..<2: .view(View(randomSource.below(5)))
+    case 2..<4: .sequence(SequenceNumber(randomSource.below(12)))
     case 4..<7: .digest(digest())
-    case 7: .sender(dice.one(of: replicas))
+    case 7: .sender(randomSource.one(of: replicas))
     case 8: .result("LIE")
     case 9: .withheld
-    case 10: .repeated(after: .milliseconds(dice.below(2_000)))
-    default: dice.chance(70) ? .stale : .corrupt
+    case 10: .repeated(after: .milliseconds(randomSource.below(2_000)))
+    default: randomSource.chance(70) ? .stale : .corrupt
     }
   }
 
   /// Who talks to which of two copies; some to both.
   private mutating func twoGroups(without replica: Principal) -> [[Principal]] {
-    guard dice.chance(85) else { return [] }
+    guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]
     for other in everybody where other != replica {
-      let place = dice.below(5)
+      let place = randomSource.below(5)
       if place < 4 { groups[place / 2].append(other) }
     }
     return groups.contains([]) ? [] : groups

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Other members: never so few that more than f of them would be faulty.
-extension Walk {
+extension RandomWalk {
   mutating func changeMembers() {
     guard let administrator = world.clients.last, administrator.id.isAdministrator,
       administrator.queue.isEmpty
@@ -15,17 +15,18 @@ extension Walk {
       next.count(where: faulty.contains) <= cluster.faultsTolerated
     else { return }
     // Now and then it comes too late, or too early.
-    let epoch = dice.chance(90) ? members.epoch : members.epoch + 1
+    let epoch = randomSource.chance(90) ? members.epoch : members.epoch + 1
     attempt(
       .request(
-        administrator.id, .members(MembersChange(for: epoch, joining: joining, leaving: leaving))))
+        administrator.id, .members(MembershipChange(for: epoch, joining: joining, leaving: leaving))
+      ))
   }
 
   /// None, one or two of them.
   private mutating func some(of machines: [ReplicaID]) -> [ReplicaID] {
     var (left, chosen) = (machines, [ReplicaID]())
-    for _ in 0..<dice.below(3) where !left.isEmpty {
-      chosen.append(left.remove(at: dice.below(left.count)))
+    for _ in 0..<randomSource.below(3) where !left.isEmpty {
+      chosen.append(left.remove(at: randomSource.below(left.count)))
     }
     return chosen
   }

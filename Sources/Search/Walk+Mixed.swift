@@ -4,64 +4,69 @@ internal import Simulation
 /// `soak --mixed`: optional features together, with faults aimed at one replica.
 ///
 /// Faults that are spread evenly rarely leave one replica behind at the moment when its role changes.
-extension Walk {
-  private typealias AimedAction = @Sendable (_ walk: inout Walk, _ target: ReplicaID) -> Void
+extension RandomWalk {
+  private typealias AimedAction = @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
 
-  private static let aimedActions: [Dice.Choice<AimedAction>] = [
+  private static let aimedActions: [RandomSource.WeightedChoice<AimedAction>] = [
     .init(24) { walk, _ in walk.requestFromAll() },
     .init(14) { $0.loseOneKind(at: $1) },
-    .init(4) { walk, _ in walk.loseOneKind(at: walk.dice.one(of: walk.replicas)) },
+    .init(4) { walk, _ in walk.loseOneKind(at: walk.randomSource.one(of: walk.replicas)) },
     .init(12) { $0.reconfigure(around: $1) },
     .init(4) { $0.abandonProposal(seenBy: $1) },
     .init(3) { walk, _ in walk.voteForFarCheckpoint() },
     .init(4) { $0.attempt($0.world.isCrashed($1) ? .restart($1) : .crash($1)) },
     .init(3) { walk, _ in walk.attempt(.heal(nil)) },
-    .init(10) { walk, _ in walk.attempt(.run(.milliseconds(walk.dice.number(500...2_500)))) },
-    .init(22) { walk, _ in walk.dice.draw(from: Walk.rounds)(&walk) },
+    .init(10) { walk, _ in walk.attempt(.run(.milliseconds(walk.randomSource.number(500...2_500))))
+    },
+    .init(22) { walk, _ in walk.randomSource.draw(from: RandomWalk.rounds)(&walk) },
   ]
 
   /// Adds a cluster size, spare machines, several outstanding requests and clocks to a configuration.
-  static func mixFeatures(into configuration: inout Configuration, _ dice: inout Dice) {
+  static func mixFeatures(
+    into configuration: inout Configuration, _ randomSource: inout RandomSource
+  ) {
     let size: Int =
-      dice.chance(1) ? dice.one(of: [10, 16]) : dice.one(of: [4, 4, 4, 5, 6, 7, 7, 7])
+      randomSource.chance(1)
+      ? randomSource.one(of: [10, 16]) : randomSource.one(of: [4, 4, 4, 5, 6, 7, 7, 7])
     configuration.settings.cluster = Cluster(replicaCount: size) ?? .four
-    configuration.settings.spare = min(16 - size, dice.one(of: [1, 1, 2, 4]))
-    configuration.settings.outstanding = dice.one(of: [1, 1, 2, 3])
-    configuration.settings.keepsOrder = configuration.settings.outstanding == 1 || dice.chance(70)
+    configuration.settings.spare = min(16 - size, randomSource.one(of: [1, 1, 2, 4]))
+    configuration.settings.outstanding = randomSource.one(of: [1, 1, 2, 3])
+    configuration.settings.keepsOrder =
+      configuration.settings.outstanding == 1 || randomSource.chance(70)
     // The additional client is mostly idle, so that it stays in epoch 0.
     configuration.clientCount += 1
-    guard dice.chance(30) else { return }
-    configuration.skew = .milliseconds(dice.below(50))
+    guard randomSource.chance(30) else { return }
+    configuration.skew = .milliseconds(randomSource.below(50))
     // A shorter bound than latency and skew together would reject correct proposals.
     configuration.settings.clockBound = .milliseconds(
-      configuration.mostLatency.microseconds / 1_000 + dice.number(60...400))
+      configuration.mostLatency.microseconds / 1_000 + randomSource.number(60...400))
   }
 
   /// Injects faults until the rounds are used up or an invariant is violated.
   package mutating func injectAimedFaults() {
-    let target: ReplicaID = dice.one(of: replicas)
-    for _ in 0..<dice.number(10...50) where world.violations.isEmpty {
-      dice.draw(from: Self.aimedActions)(&self, target)
-      attempt(.run(.milliseconds(dice.number(0...200))))
+    let target: ReplicaID = randomSource.one(of: replicas)
+    for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {
+      randomSource.draw(from: Self.aimedActions)(&self, target)
+      attempt(.run(.milliseconds(randomSource.number(0...200))))
     }
   }
 
   /// A request, which often reaches the backups at once as well.
   private mutating func requestFromAll() {
-    let client: ClientID = ClientID(dice.below(world.configuration.clientCount - 1))
+    let client: ClientID = ClientID(randomSource.below(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
     attempt(.request(client, .append(key: "x", value: "\(client.index)")))
-    if dice.chance(50), world.clients[client.index].retries == 0 {
+    if randomSource.chance(50), world.clients[client.index].retries == 0 {
       attempt(.fire(.client(client), .retry))
     }
   }
 
   private mutating func loseOneKind(at replica: ReplicaID) {
-    let kind: Message.Kind = dice.one(
-      of: dice.chance(60)
+    let kind: Message.Kind = randomSource.one(
+      of: randomSource.chance(60)
         ? [.prePrepare, .checkpoint, .newView, .epoch]
         : Message.Kind.all(in: world.settings.protocol))
-    let isIncoming: Bool = dice.chance(80)
+    let isIncoming: Bool = randomSource.chance(80)
     let link: LinkPattern = LinkPattern(
       from: isIncoming ? nil : .replica(replica), to: isIncoming ? .replica(replica) : nil,
       only: MessageFilter(kind))
@@ -71,10 +76,10 @@ extension Walk {
   /// Asks for other members, often so that the target leads the new epoch.
   private mutating func reconfigure(around target: ReplicaID) {
     guard let administrator = world.administrator, world.clients[administrator.index].queue.isEmpty,
-      let change = dice.reconfiguration(of: world, around: target)
+      let change = randomSource.reconfiguration(of: world, around: target)
     else { return }
     attempt(.request(administrator, .members(change)))
-    if dice.chance(50) { attempt(.fire(.client(administrator), .retry)) }
+    if randomSource.chance(50) { attempt(.fire(.client(administrator), .retry)) }
   }
 
   /// A view change interrupts a request, so that the target holds votes that decide nothing.
@@ -83,8 +88,9 @@ extension Walk {
     attempt(
       .run(
         Duration(
-          microseconds: world.configuration.mostLatency.microseconds * dice.number(15...30) / 10)))
-    for replica in world.members.replicas where replica != target && dice.chance(80) {
+          microseconds: world.configuration.mostLatency.microseconds * randomSource.number(15...30)
+            / 10)))
+    for replica in world.members.replicas where replica != target && randomSource.chance(80) {
       attempt(.fire(.replica(replica), .viewChange))
     }
   }

@@ -1,15 +1,16 @@
 package import PBFT
 package import Simulation
 
-/// A random walk: everything that may go wrong does, then nothing any more.
+/// A randomised PBFT run: a phase in which every kind of fault is injected, then a phase without
+/// faults.
 ///
-/// The seed draws the world, at most f adversaries, and all that happens; the same seed walks the same way in
-/// every process.
-package struct Walk: Sendable {
+/// The seed determines the configuration, at most f Byzantine replicas and every action, so the
+/// same seed gives the same run in every process.
+package struct RandomWalk: Sendable {
   package let seed: UInt64
   package private(set) var trial: Trial
   /// Its choices.
-  package var dice: Dice
+  package var randomSource: RandomSource
   /// The adversaries, faulty from the start.
   package let faulty: [ReplicaID]
 
@@ -22,54 +23,56 @@ package struct Walk: Sendable {
   /// A walk that has not begun, in a cluster that does without some rules.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
-    mixed isMixed: Bool = false, keepingHappenings keepsHappenings: Bool = false
+    mixed isMixed: Bool = false, keepingTraceEvents keepsTraceEvents: Bool = false
   ) {
     self.seed = seed
     self.changesMembers = changesMembers
-    var dice = Dice(seed)
-    var configuration = Self.configuration(seed, rulesOff, &dice)
-    if changesMembers { configuration.settings.spare = dice.number(1...4) }
-    if isMixed { Self.mixFeatures(into: &configuration, &dice) }
-    trial = Trial(configuration, mixed: isMixed, keepingHappenings: keepsHappenings)
+    var randomSource = RandomSource(seed)
+    var configuration = Self.configuration(seed, rulesOff, &randomSource)
+    if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
+    if isMixed { Self.mixFeatures(into: &configuration, &randomSource) }
+    trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
-    let faultCount = dice.one(of: [0, 1, 1, 1]) * dice.number(1...cluster.faultsTolerated)
+    let faultCount =
+      randomSource.one(of: [0, 1, 1, 1]) * randomSource.number(1...cluster.faultsTolerated)
     var others = cluster.replicas
     var faulty: [ReplicaID] = []
     for _ in 0..<faultCount {
       // The first primary is the most interesting one.
       let first = configuration.settings.primary(of: View(0))
-      let place = others.firstIndex(of: first).flatMap { dice.chance(40) ? $0 : nil }
-      faulty.append(others.remove(at: place ?? dice.below(others.count)))
+      let place = others.firstIndex(of: first).flatMap { randomSource.chance(40) ? $0 : nil }
+      faulty.append(others.remove(at: place ?? randomSource.below(others.count)))
     }
     self.faulty = faulty
     let count = configuration.clientCount
-    faultyClient = count > 1 && dice.chance(30) ? ClientID(dice.below(count)) : nil
-    self.dice = dice
+    faultyClient = count > 1 && randomSource.chance(30) ? ClientID(randomSource.below(count)) : nil
+    self.randomSource = randomSource
     for replica in faulty {
       // Guilty from the start: what it says before it first lies is no fact about correct replicas.
-      attempt(.misbehave(replica, Misconduct(.byHand)))
+      attempt(.misbehave(replica, FaultSpecification(.byHand)))
       behave(replica)
     }
     if let faultyClient { attempt(.misbehaveClient(faultyClient, clientMisconduct())) }
   }
 
   private static func configuration(
-    _ seed: UInt64, _ rulesOff: RuleSet, _ dice: inout Dice
+    _ seed: UInt64, _ rulesOff: RuleSet, _ randomSource: inout RandomSource
   ) -> Configuration {
-    let cluster = dice.chance(12) ? Cluster(replicaCount: 7) ?? .four : .four
-    let interval = dice.one(of: [2, 2, 3, 5])
-    let logSize = interval * dice.one(of: [1, 2, 2, 2, 3])
+    let cluster = randomSource.chance(12) ? Cluster(replicaCount: 7) ?? .four : .four
+    let interval = randomSource.one(of: [2, 2, 3, 5])
+    let logSize = interval * randomSource.one(of: [1, 2, 2, 2, 3])
     let settings = Settings(
       cluster: cluster, checkpointInterval: interval, logSize: logSize,
-      assignAhead: min(logSize, dice.number(1...5)), batchSize: dice.one(of: [1, 1, 3]),
-      viewChangeTimeout: .milliseconds(dice.one(of: [500, 2_000, 2_000, 5_000])),
-      clientTimeout: .milliseconds(dice.one(of: [300, 1_000, 1_000, 3_000])),
-      rulesOff: rulesOff, primaries: dice.chance(20) ? .permuted(seed: seed) : .inTurn,
-      idleInterval: dice.chance(12) ? .milliseconds(dice.number(300...3_000)) : nil)
+      assignAhead: min(logSize, randomSource.number(1...5)),
+      batchSize: randomSource.one(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.one(of: [500, 2_000, 2_000, 5_000])),
+      clientTimeout: .milliseconds(randomSource.one(of: [300, 1_000, 1_000, 3_000])),
+      rulesOff: rulesOff, primaries: randomSource.chance(20) ? .permuted(seed: seed) : .inTurn,
+      idleInterval: randomSource.chance(12) ? .milliseconds(randomSource.number(300...3_000)) : nil)
     return Configuration(
-      settings: settings, seed: seed, clientCount: dice.number(1...3),
-      leastLatency: .milliseconds(dice.one(of: [1, 20, 50])),
-      mostLatency: .milliseconds(dice.one(of: [60, 100, 100, 250])), scheme: .ideal)
+      settings: settings, seed: seed, clientCount: randomSource.number(1...3),
+      leastLatency: .milliseconds(randomSource.one(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.one(of: [60, 100, 100, 250])), scheme: .ideal)
   }
 
   /// How many rounds a storm has by default.
@@ -79,8 +82,9 @@ package struct Walk: Sendable {
   package static func outcome(
     of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
     until isOver: () -> Bool = { false }
-  ) -> Outcome {
-    var walk = Walk(seed: seed, rulesOff: rulesOff, changingMembers: changingMembers, mixed: mixed)
+  ) -> WalkOutcome {
+    var walk = RandomWalk(
+      seed: seed, rulesOff: rulesOff, changingMembers: changingMembers, mixed: mixed)
     walk.finish(until: isOver)
     return walk.outcome
   }
@@ -89,7 +93,7 @@ package struct Walk: Sendable {
   ///
   /// A walk that violates an invariant ends there.
   package mutating func finish(until isOver: () -> Bool = { false }) {
-    if trial.isMixed { injectAimedFaults() } else { rage() }
+    if trial.isMixed { injectAimedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
     trial.recover(until: isOver)
   }
@@ -99,7 +103,7 @@ package struct Walk: Sendable {
   /// The others keep the stories that they had before there were such faults.
   var isSubtle: Bool { seed % 5 == 4 }
 
-  package var outcome: Outcome { Outcome(trial, seed: seed) }
+  package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
 
   package var world: World { trial.world }
   var replicas: [ReplicaID] { world.machines }

@@ -3,10 +3,10 @@ package import Language
 package import Scenarios
 
 /// The teacher's page of a lesson, as Markdown and as one HTML file.
-extension Outline {
+extension LessonOutline {
   /// What it is, for whom, how long, and what it shows: one line each.
   private var facts: [(name: String, text: String)] {
-    let about = script.about
+    let about = scenario.about
     return [
       ("Audience", about.audience ?? ""),
       ("Time", about.minutes.map { "\($0) minutes" } ?? ""),
@@ -17,7 +17,7 @@ extension Outline {
   }
 
   package var markdown: String {
-    var lines = ["# \((script.title ?? "A lesson").escapedForMarkdown)", ""]
+    var lines = ["# \((scenario.title ?? "A lesson").escapedForMarkdown)", ""]
     lines += facts.map { "- \($0.name): \($0.text.escapedForMarkdown)" }
     for (number, stop) in stops.enumerated() {
       lines += ["", "## Stop \(number + 1)", ""]
@@ -31,10 +31,10 @@ extension Outline {
   package var html: String {
     var lines = [
       "<!DOCTYPE html>", "<html lang=\"en\"><head><meta charset=\"utf-8\">",
-      "<title>\((script.title ?? "A lesson").escapedForXML)</title>",
+      "<title>\((scenario.title ?? "A lesson").escapedForXML)</title>",
       "<style>body{font:11pt/1.45 Georgia,serif;max-width:44em;margin:2em auto;padding:0 1em}"
         + "h1{font-size:15pt}h2{font-size:11pt;margin-bottom:0}blockquote{color:#555}</style></head><body>",
-      "<h1>\((script.title ?? "A lesson").escapedForXML)</h1>", "<ul>",
+      "<h1>\((scenario.title ?? "A lesson").escapedForXML)</h1>", "<ul>",
     ]
     lines += facts.map { "<li>\($0.name): \($0.text.escapedForXML)</li>" } + ["</ul>"]
     for (number, stop) in stops.enumerated() {
@@ -67,13 +67,13 @@ extension Outline {
   }
 }
 
-/// The course: its lessons in order, and which of them answers what is asked.
-package struct Course: Sendable {
+/// The index of the course: its lessons in order, and which of them cover each topic.
+package struct CourseIndex: Sendable {
   /// The name of each lesson with what it says of itself.
-  private let lessons: [(name: String, script: Script)]
-  private let exercises: [(name: String, script: Script)]
+  private let lessons: [(name: String, scenario: Scenario)]
+  private let exercises: [(name: String, scenario: Scenario)]
 
-  package init(lessons: [(String, Script)], exercises: [(String, Script)]) {
+  package init(lessons: [(String, Scenario)], exercises: [(String, Scenario)]) {
     self.lessons = lessons.map { ($0.0, $0.1) }
     self.exercises = exercises.map { ($0.0, $0.1) }
   }
@@ -83,10 +83,10 @@ package struct Course: Sendable {
       "## Lessons", "", "| Lesson | Subject | Minutes | Sections of the paper |",
       "|---|---|---|---|",
     ]
-    for (name, script) in lessons {
-      let about = script.about
+    for (name, scenario) in lessons {
+      let about = scenario.about
       lines.append(
-        "| `\(name)` | \((script.title ?? "").escapedForMarkdown) | \(about.minutes.map(String.init) ?? "") | "
+        "| `\(name)` | \((scenario.title ?? "").escapedForMarkdown) | \(about.minutes.map(String.init) ?? "") | "
           + "\(about.sections.joined(separator: ", ").escapedForMarkdown) |")
     }
     lines += [
@@ -94,9 +94,9 @@ package struct Course: Sendable {
       "| `topic` | Question | Section of the paper | Lessons | Quiz questions and exercises |",
       "|---|---|---|---|---|",
     ]
-    for topic in Topic.allCases {
-      func names(_ pages: [(name: String, script: Script)]) -> [String] {
-        pages.filter { $0.script.about.topics.contains(topic) }.map { "`\($0.name)`" }
+    for topic in CourseTopic.allCases {
+      func names(_ pages: [(name: String, scenario: Scenario)]) -> [String] {
+        pages.filter { $0.scenario.about.topics.contains(topic) }.map { "`\($0.name)`" }
       }
       let kinds = QuizKind.allCases.filter { $0.topic == topic }.map { "`--kind \($0.word)`" }
       let answers = names(lessons).joined(separator: ", ")

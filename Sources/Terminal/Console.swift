@@ -21,10 +21,10 @@ package struct Console: ~Copyable {
   /// The set the terminal can show: ASCII outside UTF-8, and on Linux's own console, whose font is small.
   package let glyphs: Glyphs
 
-  private let inks: InkTable
+  private let inks: AttributeTable
   private var shown: Frame?
   private var row: [CTCell] = []
-  private var decoder: Decoder
+  private var decoder: InputDecoder
   /// When what has begun to come is taken for whole.
   private var patience: ContinuousClock.Instant?
 
@@ -40,9 +40,9 @@ package struct Console: ~Copyable {
   package init(mouse: Bool = true, colour: Bool = true) throws(ConsoleError) {
     if let error = ConsoleError(ct_start(mouse, colour)) { throw error }
     let info = ct_info()
-    inks = InkTable(colours: Int(info.colours))
+    inks = AttributeTable(colours: Int(info.colours))
     depth = inks.depth
-    decoder = Decoder(isLatin1: info.latin1)
+    decoder = InputDecoder(isLatin1: info.latin1)
     glyphs = info.utf8 && String(cString: ct_term()) != "linux" ? .unicode : .ascii
   }
 
@@ -65,7 +65,7 @@ package struct Console: ~Copyable {
 
   /// The answer to that, if it has come by now; other inputs stay where they are.
   package mutating func takeBackground() -> Input? {
-    if read() { patience = decoder.patience.map { ContinuousClock.now + $0 } }
+    if read() { patience = decoder.sequenceTimeout.map { ContinuousClock.now + $0 } }
     return decoder.takeBackground()
   }
 
@@ -98,7 +98,7 @@ extension Console {
   /// nothing gets none; ``Input/resize(_:)`` tells when it takes pictures again.
   package mutating func present(_ picture: borrowing CellBuffer, theme: Theme) {
     guard ct_accepts_output() else { return }
-    let buffer = picture.agreed
+    let buffer = picture.portable
     // The terminal may have had another size in between, and have thrown away what did not fit.
     if shown?.buffer.size != buffer.size { ct_clear() }
     let before = shown?.theme == theme && shown?.buffer.size == buffer.size ? shown : nil
@@ -114,11 +114,11 @@ extension Console {
     row.removeAll(keepingCapacity: true)
     // Neighbours mostly look the same, so the ink is looked up once for a run.
     var style = Style.plain
-    var cell = inks.cell(theme.ink(for: style, depth: depth))
+    var cell = inks.cell(theme.attributes(for: style, depth: depth))
     for next in cells {
       if next.style != style {
         style = next.style
-        cell = inks.cell(theme.ink(for: style, depth: depth))
+        cell = inks.cell(theme.attributes(for: style, depth: depth))
       }
       cell.glyph = next.isRightHalf ? 0 : next.glyph.value
       cell.isWide = next.isLeftHalf
@@ -168,7 +168,7 @@ extension Console {
     if decoder.hasInputs {
       // First those that have come already.
     } else if read() {
-      patience = decoder.patience.map { ContinuousClock.now + $0 }
+      patience = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
     } else if let patience, ContinuousClock.now >= patience {
       decoder.pause()
       self.patience = nil

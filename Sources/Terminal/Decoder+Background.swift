@@ -1,5 +1,5 @@
 /// The answer of a terminal about its background colour.
-extension Decoder {
+extension InputDecoder {
   /// Whether the colour is a light one; nil for what is no such answer, or not a whole one.
   ///
   /// `]11;rgb:ffff/ffff/ffff`: red, green and blue in one to four digits each. Some put `rgba` before it, and how

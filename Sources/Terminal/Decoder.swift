@@ -1,16 +1,16 @@
 internal import Cells
 
-/// Turns the bytes that a terminal sends into inputs.
+/// Decodes the bytes that a terminal sends into input events.
 ///
-/// It is a value that knows no clock: the same bytes and pauses give the same inputs, however the bytes were cut into
-/// pieces on their way. What it does not understand is passed over as a whole, and an Escape always begins something
-/// new, so that nothing that was sent before can take a key from what follows. The grammar is that of ECMA-48, with
-/// xterm's reports and marks.
-struct Decoder {
+/// It is a value without a clock: the same bytes and pauses give the same inputs, however the bytes
+/// were split on their way. A sequence that it does not understand is skipped whole, and Escape
+/// always starts a new sequence, so that earlier bytes cannot swallow a later key. The grammar is
+/// that of ECMA-48, with xterm's reports and markers.
+struct InputDecoder {
   /// The inputs that nobody has taken yet.
   private var inputs: [Input] = []
   private var state = State.text
-  private var letters: LetterDecoder
+  private var letters: CharacterDecoder
   /// The next letter belongs to an Alt key; such keys mean nothing here.
   private var isAlternate = false
   /// What has come of a paste that has not ended.
@@ -42,7 +42,7 @@ struct Decoder {
   /// No answer that is understood is as long.
   private static let longestAnswer = 64
 
-  init(isLatin1: Bool = false) { letters = LetterDecoder(isLatin1: isLatin1) }
+  init(isLatin1: Bool = false) { letters = CharacterDecoder(isLatin1: isLatin1) }
 
   /// The inputs that nobody has taken yet, in order, up to a limit.
   mutating func take(most: Int = .max) -> [Input] {
@@ -59,8 +59,9 @@ struct Decoder {
   /// Whether there are inputs that nobody has taken yet.
   var hasInputs: Bool { !inputs.isEmpty }
 
-  /// How long to wait for the next byte until what has begun is taken for whole; nil where nothing has.
-  var patience: Duration? {
+  /// How long to wait for the next byte before an unfinished sequence counts as complete; nil if
+  /// none is unfinished.
+  var sequenceTimeout: Duration? {
     // What comes after a pause may still belong to it, and must not be taken for keys.
     if pasted != nil { return .seconds(10) }
     // An Escape typed by hand comes alone; what belongs to a sequence comes at once, or after a hiccup of the line.

@@ -1,8 +1,8 @@
 internal import CTerminal
 internal import Cells
 
-/// The numbers of inks on a terminal with a limited number of colours.
-struct InkTable {
+/// Maps `TextAttributes` to the colour numbers of a terminal with a limited number of colours.
+struct AttributeTable {
   /// How many the terminal has; 0 for none.
   let colours: Int
 
@@ -16,7 +16,7 @@ struct InkTable {
   }
 
   /// A cell with this ink and no glyph yet.
-  func cell(_ ink: Ink) -> CTCell {
+  func cell(_ ink: TextAttributes) -> CTCell {
     var emphasis = ink.emphasis
     // Eight colours are made sixteen by bold.
     if case .index(8..<16) = ink.foreground, (8..<16).contains(colours) { emphasis.insert(.bold) }

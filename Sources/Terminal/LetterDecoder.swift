@@ -1,10 +1,10 @@
 internal import Cells
 
-/// Puts the bytes of letters together, as they come.
+/// Assembles characters from their bytes as these arrive.
 ///
-/// What is no letter is passed over: a terminal may send another encoding than it should, and a key of Alt with the
-/// highest bit set.
-struct LetterDecoder {
+/// Bytes that form no character are skipped: a terminal may use the wrong encoding, or send an Alt
+/// key as a byte with the highest bit set.
+struct CharacterDecoder {
   /// Every byte is a letter, as its own number; otherwise the encoding is UTF-8, which terminals send in most other
   /// locales, too.
   let isLatin1: Bool

@@ -1,10 +1,10 @@
 internal import CTerminal
 package import Cells
 
-/// What the terminal seems to be, found out without drawing on it.
-package struct Survey: Sendable {
-  /// How characters are written.
-  package enum Letters: String, Sendable {
+/// The terminal's apparent capabilities, detected without drawing on it.
+package struct TerminalInfo: Sendable {
+  /// The character encoding in which the terminal is written to.
+  package enum Encoding: String, Sendable {
     case utf8 = "UTF-8", latin1 = "Latin-1", ascii = "ASCII"
   }
 
@@ -21,7 +21,7 @@ package struct Survey: Sendable {
   /// How many colours its description has.
   package let colours: Int
   /// How it is written to, as the locale says.
-  package let letters: Letters
+  package let letters: Encoding
   /// Whether it is asked to report the mouse.
   package let hasMouse: Bool
 

@@ -2,8 +2,9 @@ import Cells
 import SeedSupport
 import Testing
 
-/// A kind of character: how many columns it takes, and what terminals agree to show in its place.
-struct Kind: CustomTestStringConvertible {
+/// A sample character, with its width in columns and the replacement that all terminals display
+/// alike.
+struct GraphemeSample: CustomTestStringConvertible {
   let name: String
   let text: String
   let columns: Int
@@ -21,34 +22,47 @@ struct Kind: CustomTestStringConvertible {
   var testDescription: String { name }
 
   static let all = [
-    Kind("a letter", "a", 1), Kind("a blank", " ", 1), Kind("a composed letter", "é", 1),
-    Kind("a letter and its accent", "q\u{301}", 1), Kind("Greek", "λ", 1), Kind("Cyrillic", "Ж", 1),
-    Kind(
+    GraphemeSample("a letter", "a", 1), GraphemeSample("a blank", " ", 1),
+    GraphemeSample("a composed letter", "é", 1),
+    GraphemeSample("a letter and its accent", "q\u{301}", 1), GraphemeSample("Greek", "λ", 1),
+    GraphemeSample("Cyrillic", "Ж", 1),
+    GraphemeSample(
       "a thousand accents", "q" + String(repeating: "\u{301}", count: 1_000), 1,
       drawn: "q" + String(repeating: "\u{301}", count: 4)),
-    Kind("Chinese", "主", 2), Kind("Chinese outside the first plane", "𠀋", 2),
-    Kind("Japanese", "の", 2),
-    Kind("a Japanese letter and its mark", "ラ\u{309A}", 2), Kind("Korean", "한", 2),
-    Kind("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, agreed: "??"),
-    Kind("a full-width letter", "Ａ", 2), Kind("a half-width one", "ｱ", 1),
-    Kind("a Chinese variant", "葛\u{E0100}", 2, agreed: "葛"), Kind("punctuation", "。", 2),
-    Kind("an emoji", "😀", 2), Kind("an emoji of the first plane", "⚡", 2),
-    Kind("an emoji of two", "👩‍💻", 2, agreed: "👩"), Kind("an emoji of four", "👨‍👩‍👧‍👦", 2, agreed: "👨"),
-    Kind("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, agreed: "👩"), Kind("a colour of skin", "👍🏽", 2, agreed: "👍"),
-    Kind("a flag", "🇩🇪", 2, agreed: "DE"), Kind("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, agreed: "🏴"),
-    Kind("half a flag", "🇩", 2, agreed: "D "), Kind("a text made an emoji", "❤️", 2, agreed: "❤ "),
-    Kind("the same as text", "❤", 1), Kind("a keycap", "1️⃣", 2, agreed: "1 "),
-    Kind("Hebrew", "ש", 1), Kind("Hebrew with points", "ש\u{5B8}\u{5C1}", 1),
-    Kind("Arabic", "م", 1),
-    Kind("Thai", "กิ", 1), Kind("a vowel beside its letter", "कि", 2, agreed: "क?"),
-    Kind("a letter that does not join", "ی\u{200C}", 1, agreed: "ی"),
-    Kind("a dot", "●", 1), Kind("a mark without a letter", "\n\u{301}", 2, drawn: "??"),
-    Kind("an escape", "\u{1B}", 1, drawn: "?"), Kind("a line break", "\n", 1, drawn: "?"),
-    Kind("two of them", "\r\n", 2, drawn: "??"), Kind("a tab", "\t", 1, drawn: "?"),
-    Kind("a soft hyphen", "\u{AD}", 1, drawn: "?"), Kind("no width", "\u{200B}", 1, drawn: "?"),
-    Kind("an order to run to the left", "\u{202E}", 1, drawn: "?"),
-    Kind("a private character", "\u{E000}", 1, drawn: "?"),
-    Kind("none yet", "\u{378}", 1, drawn: "?"),
+    GraphemeSample("Chinese", "主", 2), GraphemeSample("Chinese outside the first plane", "𠀋", 2),
+    GraphemeSample("Japanese", "の", 2),
+    GraphemeSample("a Japanese letter and its mark", "ラ\u{309A}", 2),
+    GraphemeSample("Korean", "한", 2),
+    GraphemeSample("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, agreed: "??"),
+    GraphemeSample("a full-width letter", "Ａ", 2), GraphemeSample("a half-width one", "ｱ", 1),
+    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, agreed: "葛"),
+    GraphemeSample("punctuation", "。", 2),
+    GraphemeSample("an emoji", "😀", 2), GraphemeSample("an emoji of the first plane", "⚡", 2),
+    GraphemeSample("an emoji of two", "👩‍💻", 2, agreed: "👩"),
+    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, agreed: "👨"),
+    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, agreed: "👩"),
+    GraphemeSample("a colour of skin", "👍🏽", 2, agreed: "👍"),
+    GraphemeSample("a flag", "🇩🇪", 2, agreed: "DE"),
+    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, agreed: "🏴"),
+    GraphemeSample("half a flag", "🇩", 2, agreed: "D "),
+    GraphemeSample("a text made an emoji", "❤️", 2, agreed: "❤ "),
+    GraphemeSample("the same as text", "❤", 1), GraphemeSample("a keycap", "1️⃣", 2, agreed: "1 "),
+    GraphemeSample("Hebrew", "ש", 1), GraphemeSample("Hebrew with points", "ש\u{5B8}\u{5C1}", 1),
+    GraphemeSample("Arabic", "م", 1),
+    GraphemeSample("Thai", "กิ", 1),
+    GraphemeSample("a vowel beside its letter", "कि", 2, agreed: "क?"),
+    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, agreed: "ی"),
+    GraphemeSample("a dot", "●", 1),
+    GraphemeSample("a mark without a letter", "\n\u{301}", 2, drawn: "??"),
+    GraphemeSample("an escape", "\u{1B}", 1, drawn: "?"),
+    GraphemeSample("a line break", "\n", 1, drawn: "?"),
+    GraphemeSample("two of them", "\r\n", 2, drawn: "??"),
+    GraphemeSample("a tab", "\t", 1, drawn: "?"),
+    GraphemeSample("a soft hyphen", "\u{AD}", 1, drawn: "?"),
+    GraphemeSample("no width", "\u{200B}", 1, drawn: "?"),
+    GraphemeSample("an order to run to the left", "\u{202E}", 1, drawn: "?"),
+    GraphemeSample("a private character", "\u{E000}", 1, drawn: "?"),
+    GraphemeSample("none yet", "\u{378}", 1, drawn: "?"),
   ]
 }
 
@@ -65,7 +79,7 @@ extension CellBuffer {
       if row.first?.isRightHalf == true { return "half a character at 0,\(y)" }
       // Whoever counts the columns of the row as a text comes to the same number.
       var text = String.UnicodeScalarView()
-      for cell in agreed.row(y) { cell.write(to: &text) }
+      for cell in portable.row(y) { cell.write(to: &text) }
       if String(text).columns != size.columns {
         return "\(String(text).columns) columns in row \(y)"
       }
@@ -75,8 +89,8 @@ extension CellBuffer {
 }
 
 @Suite struct `Characters of every kind` {
-  @Test(arguments: Kind.all)
-  func `take their columns, alone and among others`(kind: Kind) {
+  @Test(arguments: GraphemeSample.all)
+  func `take their columns, alone and among others`(kind: GraphemeSample) {
     #expect(kind.text.columns == kind.columns)
     for (before, after) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {
       var buffer = CellBuffer(size: Size(columns: 10, rows: 1))
@@ -85,13 +99,15 @@ extension CellBuffer {
 
       #expect(used == before.columns + kind.columns + after.columns + 1)
       #expect(buffer.text == before + kind.drawn + after + "|")
-      #expect(buffer.agreed.text == before + kind.agreed + after + "|")
+      #expect(buffer.portable.text == before + kind.agreed + after + "|")
       #expect(buffer.fault == nil)
     }
   }
 
-  @Test(arguments: Kind.all)
-  func `are whole or not there at every edge, and under whatever is drawn over them`(kind: Kind) {
+  @Test(arguments: GraphemeSample.all)
+  func `are whole or not there at every edge, and under whatever is drawn over them`(
+    kind: GraphemeSample
+  ) {
     let text = "x" + kind.text + "主" + kind.text + "y"
     let width = text.columns
     var whole = CellBuffer(size: Size(columns: width, rows: 1))
@@ -120,8 +136,8 @@ extension CellBuffer {
     }
   }
 
-  @Test(arguments: Kind.all)
-  func `are cut and wrapped as a whole`(kind: Kind) {
+  @Test(arguments: GraphemeSample.all)
+  func `are cut and wrapped as a whole`(kind: GraphemeSample) {
     let text = String(repeating: kind.text, count: 5)
     for width in 0...12 {
       #expect(text.prefix(columns: width).columns <= width)
@@ -147,13 +163,15 @@ extension CellBuffer {
 
   @Test func `are never cut, whatever is drawn in whatever order`() {
     for seed in Seeds.part(0, of: 1, outOf: 200) {
-      var chance = Chance(seed)
+      var chance = SeededRandom(seed)
       var buffer = CellBuffer(
         size: Size(columns: chance.below(14) + 1, rows: chance.below(3) + 1))
       var deeds: [String] = []
       for _ in 0..<60 {
-        let text = (0..<chance.below(6)).map { _ in Kind.all[chance.below(Kind.all.count)].text }
-          .joined()
+        let text = (0..<chance.below(6)).map { _ in
+          GraphemeSample.all[chance.below(GraphemeSample.all.count)].text
+        }
+        .joined()
         let place = Position(x: chance.below(20) - 4, y: chance.below(4) - 1)
         let region = Region(
           x: place.x, y: place.y, columns: chance.below(8), rows: chance.below(3))
@@ -177,8 +195,8 @@ extension CellBuffer {
   }
 }
 
-/// Numbers by chance, the same for the same seed.
-private struct Chance {
+/// A random number generator that gives the same numbers for the same seed.
+private struct SeededRandom {
   private var state: UInt64
 
   init(_ seed: UInt64) { state = seed &* 0x9E37_79B9_7F4A_7C15 }

@@ -4,28 +4,32 @@ import Testing
 @Suite struct `Themes and glyphs` {
   let theme = Theme(
     name: "dark",
-    indexed256: [Ink(.index(255), on: .index(234)), Ink(.index(75), on: .index(234))],
-    sixteen: [.standard, Ink(.index(4))], monochrome: [[], .reverse])
+    indexed256: [
+      TextAttributes(.index(255), on: .index(234)), TextAttributes(.index(75), on: .index(234)),
+    ],
+    sixteen: [.standard, TextAttributes(.index(4))], monochrome: [[], .reverse])
 
   @Test func `a role looks as its entry says, at each depth`() {
     let proposal = Style(Role(1))
 
-    #expect(theme.ink(for: proposal, depth: .indexed256) == Ink(.index(75), on: .index(234)))
-    #expect(theme.ink(for: proposal, depth: .sixteen) == Ink(.index(4)))
-    #expect(theme.ink(for: proposal, depth: .none) == Ink(emphasis: .reverse))
+    #expect(
+      theme.attributes(for: proposal, depth: .indexed256)
+        == TextAttributes(.index(75), on: .index(234)))
+    #expect(theme.attributes(for: proposal, depth: .sixteen) == TextAttributes(.index(4)))
+    #expect(theme.attributes(for: proposal, depth: .none) == TextAttributes(emphasis: .reverse))
   }
 
   @Test func `a role without an entry looks plain`() {
-    #expect(theme.ink(for: Style(Role(200)), depth: .indexed256).foreground == .index(255))
-    #expect(Theme(name: "none").ink(for: Style(Role(200)), depth: .sixteen) == .standard)
+    #expect(theme.attributes(for: Style(Role(200)), depth: .indexed256).foreground == .index(255))
+    #expect(Theme(name: "none").attributes(for: Style(Role(200)), depth: .sixteen) == .standard)
   }
 
   @Test func `what is selected stands out even from what is reversed`() {
     let alarm = Style(Role(1))
 
-    #expect(theme.ink(for: alarm.reverse, depth: .none).emphasis == [])
-    #expect(theme.ink(for: Style.plain.reverse, depth: .none).emphasis == .reverse)
-    #expect(theme.ink(for: alarm.bold, depth: .none).emphasis == [.bold, .reverse])
+    #expect(theme.attributes(for: alarm.reverse, depth: .none).emphasis == [])
+    #expect(theme.attributes(for: Style.plain.reverse, depth: .none).emphasis == .reverse)
+    #expect(theme.attributes(for: alarm.bold, depth: .none).emphasis == [.bold, .reverse])
   }
 
   @Test func `a cell takes sixteen bytes, and nothing in it is counted`() {
@@ -56,7 +60,7 @@ import Testing
     #expect(Set(votes).count == votes.count)
     let replicas = [glyphs.primary, glyphs.crashed, glyphs.faulty]
     #expect(Set(replicas).count == replicas.count)
-    let envelopes = [glyphs.ladder.kept, glyphs.held, glyphs.ladder.lost, glyphs.arrowRight]
+    let envelopes = [glyphs.delivery.kept, glyphs.held, glyphs.delivery.lost, glyphs.arrowRight]
     #expect(Set(envelopes).count == envelopes.count)
     #expect(glyphs.running != glyphs.paused && glyphs.here != glyphs.mark)
   }

@@ -11,8 +11,8 @@ import Testing
   /// It takes no rule away, but one honest replica more than f.
   static let moreThanF = "demos/rules/more-than-f.pbft"
 
-  static func script(_ page: String) throws -> Script {
-    try Script(parsing: House.text(of: page))
+  static func scenario(_ page: String) throws -> Scenario {
+    try Scenario(parsing: RepositoryFiles.text(of: page))
   }
 
   /// The rule that a page is named after.
@@ -22,7 +22,7 @@ import Testing
 
   @Test func `are a page for each rule that can go, but for those that are belt and braces`() throws
   {
-    let shown = try House.ablations().compactMap(Self.rule)
+    let shown = try RepositoryFiles.ablations().compactMap(Self.rule)
     for rule in Rule.allCases {
       let breaksSomething = rule.cannotBeOff == nil && rule.protects != .nothing
       #expect(shown.contains(rule) == breaksSomething, "\(rule.name)")
@@ -30,20 +30,20 @@ import Testing
     }
   }
 
-  @Test(arguments: try House.ablations())
+  @Test(arguments: try RepositoryFiles.ablations())
   func `are named after a rule that they take away`(page: String) throws {
     guard page != Self.moreThanF else { return }
-    let script = try Self.script(page)
+    let scenario = try Self.scenario(page)
     let rule = try #require(Self.rule(of: page))
-    #expect(script.configuration.settings.rulesOff.contains(rule))
-    #expect(script.title?.hasPrefix("Without \(rule.name): ") == true)
+    #expect(scenario.configuration.settings.rulesOff.contains(rule))
+    #expect(scenario.title?.hasPrefix("Without \(rule.name): ") == true)
   }
 
   /// A number outside the window is a matter of memory, whatever else comes of it.
-  @Test(arguments: try House.ablations())
+  @Test(arguments: try RepositoryFiles.ablations())
   func `violate an invariant where the rule protects safety, and only there`(page: String) throws {
     guard let rule = Self.rule(of: page) else { return }
-    var player = Player(try Self.script(page))
+    var player = ScenarioPlayer(try Self.scenario(page))
     try player.play()
     let violated = player.history.world.violations.filter { $0.invariant != .withinWindow }
     #expect(violated.isEmpty == (rule.protects != .safety), "\(violated)")
@@ -53,43 +53,43 @@ import Testing
       "more than f replicas are faulty")
   }
 
-  @Test(arguments: try House.ablations())
+  @Test(arguments: try RepositoryFiles.ablations())
   func `expect something that is not so with the rule`(page: String) throws {
     guard page != Self.moreThanF else { return }
-    let script = try Self.script(page)
-    let statements = script.statements.compactMap { statement -> Script.Statement? in
+    let scenario = try Self.scenario(page)
+    let statements = scenario.statements.compactMap { statement -> Scenario.Statement? in
       switch statement {
       case .expect(let condition): .control(condition)
       case .control: nil
       default: statement
       }
     }
-    var player = Player(
-      Script(title: nil, configuration: script.configuration, statements: statements),
+    var player = ScenarioPlayer(
+      Scenario(title: nil, configuration: scenario.configuration, statements: statements),
       withRules: true)
     try player.play()
-    #expect(player.outcomes.contains { !$0.held })
+    #expect(player.outcomes.contains { !$0.passed })
   }
 
-  @Test(arguments: try House.ablations())
+  @Test(arguments: try RepositoryFiles.ablations())
   func `do harm without the rule`(page: String) throws {
-    let script = try Self.script(page)
-    var player = Player(script)
+    let scenario = try Self.scenario(page)
+    var player = ScenarioPlayer(scenario)
     try player.play()
-    for outcome in player.outcomes where !outcome.held {
+    for outcome in player.outcomes where !outcome.passed {
       Issue.record("\(page): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
-    let expected = script.statements.count { if case .expect = $0 { true } else { false } }
+    let expected = scenario.statements.count { if case .expect = $0 { true } else { false } }
     #expect(expected >= 1)
     #expect(player.outcomes.count >= expected)
   }
 
-  @Test(arguments: try House.ablations())
+  @Test(arguments: try RepositoryFiles.ablations())
   func `do none with it`(page: String) throws {
-    let script = try Self.script(page)
-    var player = Player(script, withRules: true)
+    let scenario = try Self.scenario(page)
+    var player = ScenarioPlayer(scenario, withRules: true)
     try player.play()
-    for outcome in player.outcomes where !outcome.held {
+    for outcome in player.outcomes where !outcome.passed {
       Issue.record(
         "\(page), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
@@ -98,22 +98,22 @@ import Testing
     if page != Self.moreThanF { #expect(player.history.world.violations.isEmpty) }
   }
 
-  @Test(arguments: try House.ablations())
+  @Test(arguments: try RepositoryFiles.ablations())
   func `have a title, a narration and stops, and are printed as they are read`(
     page: String
   ) throws {
-    let script = try Self.script(page)
+    let scenario = try Self.scenario(page)
     var said = 0
     var stops = 0
-    for statement in script.statements {
+    for statement in scenario.statements {
       if case .say = statement { said += 1 }
       if case .stop = statement { stops += 1 }
     }
     #expect(said >= 2)
     #expect(stops >= 2)
-    let again = try Script(parsing: script.text)
-    #expect(again.title == script.title)
-    #expect(again.statements == script.statements)
-    #expect(again.configuration == script.configuration)
+    let again = try Scenario(parsing: scenario.text)
+    #expect(again.title == scenario.title)
+    #expect(again.statements == scenario.statements)
+    #expect(again.configuration == scenario.configuration)
   }
 }

@@ -5,18 +5,20 @@ import Testing
 @Suite struct `The program carries its demos` {
   /// Runs it in a folder where there is nothing.
   private func away(_ arguments: String) throws -> (status: Int32, output: String) {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     return try Program.shell("cd '\(scratch.path)' && '\(Program.path)' \(arguments)")
   }
 
   @Test func `each of them, byte for byte, and no other`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let copied = try Program.run("demos --copy '\(scratch.path)/new/folder'")
     #expect(copied.status == 0, "\(copied.output)")
-    let pages = try House.demos() + House.exercises() + House.ablations()
+    let pages =
+      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ablations()
     for page in pages {
       let name = page.dropFirst("demos/".count)
-      #expect(try scratch.text(of: "new/folder/\(name)") == House.text(of: page), "\(page)")
+      #expect(
+        try scratch.text(of: "new/folder/\(name)") == RepositoryFiles.text(of: page), "\(page)")
     }
     let files = try FileManager.default.subpathsOfDirectory(atPath: "\(scratch.path)/new/folder")
     #expect(files.filter { $0.hasSuffix(".pbft") }.count == pages.count)
@@ -30,7 +32,7 @@ import Testing
       #expect(try result.status == 0 && result.output == away("outline \(name)").output)
     }
     #expect(try away("outline 99").output.contains("there is no such file or demo"))
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     _ = try scratch.file("title \"Mine\"\nstep\n", "6")
     let own = try Program.shell(
       "cd '\(scratch.path)' && '\(Program.path)' 6 --plain --no-journal </dev/null")
@@ -38,7 +40,7 @@ import Testing
   }
 
   @Test func `and copies them over nothing that is there`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     _ = try scratch.file("mine", "2-primary-crash.pbft")
     let result = try Program.run("demos --copy '\(scratch.path)'")
     #expect(result.status == 0)
@@ -64,7 +66,7 @@ import Testing
   }
 
   @Test func `but a file of that name comes first`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let text = "title \"My own\"\nworld n=4\nexpect view 0\n"
     try FileManager.default.createDirectory(
       atPath: "\(scratch.path)/demos", withIntermediateDirectories: true)
@@ -110,7 +112,7 @@ import Testing
 
 @Suite struct `Several pages are played one after the other` {
   @Test func `and the worst of them is the exit code`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let wrong = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
     let broken = try scratch.file("nonsense\n", "broken.pbft")
     let both = try Program.run("run 1-normal-case 3-delayed-link")
@@ -139,7 +141,7 @@ import Testing
   }
 
   @Test func `and what it sees, also where there is nothing to see`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "HOME='\(scratch.path)' XDG_STATE_HOME= setsid '\(Program.path)' doctor < /dev/null")
     #expect(result.status == 1)

@@ -1,19 +1,19 @@
 import PBFT
 import Simulation
 
-/// The quantities that findings have really carried, by rule.
-struct CarriedQuantities: Sendable {
+/// The quantities that rule results have actually carried, by rule.
+struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
   /// Rules that have carried what they do not declare, or in another order, each with an example.
   private(set) var misfits: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }
 
-  mutating func note(_ happening: Happening) {
-    if let finding = happening.kind.decision?.finding { note(finding) }
+  mutating func note(_ traceEvent: TraceEvent) {
+    if let finding = traceEvent.kind.decision?.finding { note(finding) }
   }
 
-  mutating func note(_ finding: Finding) {
+  mutating func note(_ finding: RuleResult) {
     let names = finding.values.all.map(\.name)
     quantities[finding.rule, default: []].formUnion(names)
     if finding.rule.quantities.filter(names.contains) != names {

@@ -26,7 +26,7 @@ import TmuxSupport
   }
 
   @Test func `exits 1 when an expectation does not come true, and says which`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let file = try scratch.file("world seed=1\nrequest alice get x\nexpect executed 1\n")
     let result = try Program.run("run \(file)")
     #expect(result.status == 1)
@@ -44,7 +44,7 @@ import TmuxSupport
   func `exits 2 for a mistake in the file, in one line that says where`(
     text: String, part: String
   ) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let result = try Program.run("run \(try scratch.file(text))")
     #expect(result.status == 2, "\(text): \(result.output)")
     #expect(result.output.contains(part), "\(text): \(result.output)")
@@ -81,9 +81,9 @@ import TmuxSupport
     #expect(result.output.contains("pbftscope run demos/1-normal-case.pbft --plain"))
   }
 
-  @Test(arguments: try House.demos())
+  @Test(arguments: try RepositoryFiles.demos())
   func `two processes write the same trace, byte for byte`(demo: String) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let (one, other) = (try scratch.file("", "one.jsonl"), try scratch.file("", "other.jsonl"))
     #expect(try Program.run("run \(demo) --trace \(one)").status == 0)
     #expect(try Program.run("run \(demo) --trace \(other)").status == 0)
@@ -108,7 +108,7 @@ enum Program {
   ///
   /// Whoever runs the tests has sessions and settings: they are neither added to nor read.
   static func shell(_ line: String) throws -> (status: Int32, output: String) {
-    let own = try Scratch()
+    let own = try ScratchDirectory()
     return try withExtendedLifetime(own) {
       try runShell(
         "export XDG_STATE_HOME='\(own.path)' XDG_CONFIG_HOME='\(own.path)'; cd '\(Checkout.root)' && \(line)"
@@ -117,8 +117,8 @@ enum Program {
   }
 }
 
-/// A folder for the files of a test, gone with it.
-final class Scratch {
+/// A temporary directory for the files of a test, deleted with this object.
+final class ScratchDirectory {
   let path: String
 
   init() throws {

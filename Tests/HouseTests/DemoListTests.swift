@@ -11,7 +11,8 @@ import Testing
       names.prefix(5) == [
         "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
       ])
-    let files = try House.demos() + House.exercises() + House.ablations()
+    let files =
+      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ablations()
     #expect(names.map { "demos/\($0).pbft" }.sorted() == files.sorted())
     #expect(!topics.contains("Scenarios without a topic"))
     // Each topic is one unbroken run of lines.

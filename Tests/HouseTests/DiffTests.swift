@@ -3,9 +3,9 @@ import Testing
 
 /// `pbftscope diff`: where two runs part.
 @Suite struct `The comparison of two runs` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private let page = """
     world seed=1 K=2 L=8

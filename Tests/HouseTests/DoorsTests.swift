@@ -46,8 +46,8 @@ import Testing
   @Test(arguments: allowedImports.keys.sorted())
   func `a module imports only what it is allowed to`(module: String) throws {
     let allowed = Self.allowedImports[module] ?? []
-    for file in try House.swiftFiles(in: "Sources/\(module)") {
-      for imported in try House.imports(of: file) where !allowed.contains(imported) {
+    for file in try RepositoryFiles.swiftFiles(in: "Sources/\(module)") {
+      for imported in try RepositoryFiles.imports(of: file) where !allowed.contains(imported) {
         Issue.record(
           "\(file) imports \(imported); \(module) may import \(allowed.sorted().joined(separator: ", "))"
         )
@@ -56,14 +56,14 @@ import Testing
   }
 
   @Test func `every Swift module has a list of allowed imports`() throws {
-    let modules = try House.folders(in: "Sources").filter {
+    let modules = try RepositoryFiles.folders(in: "Sources").filter {
       !["CNcurses", "CSodium", "CTerminal"].contains($0)
     }
     #expect(modules == Self.allowedImports.keys.sorted())
   }
 
   @Test func `a target declares every module that it imports, and no other`() throws {
-    let declared = try House.declaredDependencies()
+    let declared = try RepositoryFiles.declaredDependencies()
     #expect(
       declared.count >= 18, "Package.swift was parsed wrongly: found \(declared.keys.sorted())")
     for (target, modules) in declared.sorted(by: { $0.key < $1.key }) {
@@ -71,8 +71,8 @@ import Testing
       let folder = isForTests ? "Tests" : "Sources"
       if target == "CTerminal" { continue }
       var imported: Set<String> = []
-      for file in try House.swiftFiles(in: "\(folder)/\(target)") {
-        imported.formUnion(try House.imports(of: file))
+      for file in try RepositoryFiles.swiftFiles(in: "\(folder)/\(target)") {
+        imported.formUnion(try RepositoryFiles.imports(of: file))
       }
       imported.subtract(Self.toolchain)
       let undeclared = imported.subtracting(modules).sorted()
@@ -93,9 +93,9 @@ import Testing
   {
     for module in Self.allowedImports.keys.sorted()
     where module != "pbftscope" && module != "Terminal" {
-      for file in try House.swiftFiles(in: "Sources/\(module)") {
+      for file in try RepositoryFiles.swiftFiles(in: "Sources/\(module)") {
         // `Fingerprint(` contains `print(`.
-        let text = try House.text(of: file).replacing("Fingerprint(", with: "")
+        let text = try RepositoryFiles.text(of: file).replacing("Fingerprint(", with: "")
         for word in [
           "print(", "readLine(", "Date()", "ContinuousClock", "SystemRandomNumberGenerator",
           ".random(in",
@@ -108,7 +108,9 @@ import Testing
 
   @Test func `file names are unique`() throws {
     var places: [Substring: String] = [:]
-    for file in try House.swiftFiles(in: "Sources") + House.swiftFiles(in: "Tests") {
+    for file in try RepositoryFiles.swiftFiles(in: "Sources")
+      + RepositoryFiles.swiftFiles(in: "Tests")
+    {
       let end = try #require(file.lastIndex(of: "/"))
       if let other = places.updateValue(file, forKey: file[end...]) {
         Issue.record("\(file) has the same name as \(other)")
@@ -118,18 +120,20 @@ import Testing
   }
 
   @Test func `the Screens module gets protocol facts from Evidence`() throws {
-    let files = try House.swiftFiles(in: "Sources/Screens")
+    let files = try RepositoryFiles.swiftFiles(in: "Sources/Screens")
     #expect(files.count > 100)
     // Only Evidence reads thresholds, a replica's log and its VIEW-CHANGE messages.
     let reading =
       #/\.needs\b|\benteredView\b|\.log(?:\[|\.slots)|(?:own|replica|twin|\$0)\.viewChanges\b/#
     for file in files {
-      for match in try House.text(of: file).matches(of: reading) {
+      for match in try RepositoryFiles.text(of: file).matches(of: reading) {
         Issue.record("\(file) reads \(match.output): derive this in Evidence")
       }
     }
     // The pattern must still match the code that it is meant to find.
-    let facts = try House.swiftFiles(in: "Sources/Evidence").map { try House.text(of: $0) }
+    let facts = try RepositoryFiles.swiftFiles(in: "Sources/Evidence").map {
+      try RepositoryFiles.text(of: $0)
+    }
     #expect(facts.joined().matches(of: reading).count > 20)
   }
 
@@ -139,9 +143,9 @@ import Testing
   ])
   func `modules above Simulation read replicas through the checked accessors`(module: String) throws
   {
-    for file in try House.swiftFiles(in: "Sources/\(module)") {
-      let text = try House.text(of: file)
-      for unchecked in ["replicas[", "world.replicas", ".guests", "hasGuests"] {
+    for file in try RepositoryFiles.swiftFiles(in: "Sources/\(module)") {
+      let text = try RepositoryFiles.text(of: file)
+      for unchecked in ["replicas[", "world.replicas", "world.nodes", "usesOtherProtocol"] {
         #expect(!text.contains(unchecked), "\(file): use summary(of:), pbft(_:) or supports(_:)")
       }
     }

@@ -14,7 +14,7 @@ import Testing
   }
 
   @Test func `are told and traced as they are`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let told = try Program.run("run \(Self.page) --plain --trace \(scratch.path)/x.jsonl")
     let trace = try scratch.text(of: "x.jsonl")
 
@@ -25,23 +25,23 @@ import Testing
   }
 
   @Test func `come back from a session unchanged`() throws {
-    let script = try Script(parsing: House.text(of: Self.page))
-    var player = Player(script)
+    let scenario = try Scenario(parsing: RepositoryFiles.text(of: Self.page))
+    var player = ScenarioPlayer(scenario)
     try player.play()
-    let session = SessionWriter.file(script, player.history, reached: [], program: "0.1")
+    let session = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
 
     let loaded = try SessionReader.read(session)
 
     #expect(isComposed(session))
     #expect(loaded.history.world == player.history.world)
     #expect(loaded.history.branches.map(\.name) == ["主崩溃"])
-    let again = SessionWriter.file(loaded.script, loaded.history, reached: [], program: "0.1")
+    let again = SessionWriter.file(loaded.scenario, loaded.history, reached: [], program: "0.1")
     #expect(again.utf8.elementsEqual(session.utf8))
   }
 
   @Test(arguments: ["cluster", "ladder", "message", "timeline", "start"])
   func `stand in their columns in a picture`(page: String) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let shot = "shot \(Self.page) --stop 1 --size 100x28 --page \(page)"
     let rows = try Program.run(shot).output.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(try Program.run("\(shot) -o \(scratch.path)/x.svg").status == 0)

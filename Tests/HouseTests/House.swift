@@ -1,8 +1,8 @@
 import Foundation
 import GoldenSupport
 
-/// What the checkout holds, by kind.
-enum House {
+/// Lists and reads the files of the checkout, by kind.
+enum RepositoryFiles {
   static func path(_ name: String) -> String { Checkout.path(name) }
 
   static func text(of name: String) throws -> String { try Checkout.text(of: name) }

@@ -4,7 +4,7 @@ import Testing
 /// The linear mode in a process of its own, through pipes.
 @Suite struct `The linear mode of the program` {
   private func talk(
-    _ lines: [String], _ arguments: String = "", in scratch: Scratch
+    _ lines: [String], _ arguments: String = "", in scratch: ScratchDirectory
   ) throws -> (status: Int32, output: String) {
     let input = try scratch.file(lines.map { $0 + "\n" }.joined(), "input")
     return try Program.shell(
@@ -13,7 +13,7 @@ import Testing
   }
 
   @Test func `answers lines from a pipe, without a prompt and without escape codes`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let result = try talk(
       ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
     )
@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test func `goes through a demo, and journals what is done`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let session = "\(scratch.path)/saved.pbft"
     let result = try talk(
       ["", "", "crash R3", "save \"\(session)\"", "quit", "crash R2"],
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test func `a session is saved over itself, unless that would lose somebody's comments`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let path = "\(scratch.path)/lecture.pbft"
     #expect(try talk(["step 3", "save \"\(path)\""], in: scratch).output.contains("saved: "))
     let again = ["step", "save \"\(path)\""]
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test func `a pipe that is called like a page holds nobody up`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let page = try scratch.file("request alice append x a\n")
     try #require(mkfifo("\(scratch.path)/pipe.pbft", 0o600) == 0)
     let result = try Program.shell("( echo quit | timeout 30 '\(Program.path)' --plain '\(page)' )")
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test func `a session that ended goes on in lines`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     _ = try talk(["step 4", "crash R3"], in: scratch)
     let input = try scratch.file("where\nback 1\n", "more")
     let result = try Program.shell(
@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test func `saves pictures beside each other and never over another`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     _ = try scratch.file("of somebody else", "pbftscope-main-1-cluster.txt")
     let line =
       "( cd '\(scratch.path)' && printf 'picture\\npicture\\n' | "
@@ -96,7 +96,7 @@ import Testing
   }
 
   @Test func `where no picture can be written it says why`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( cd /proc && printf 'picture\\n' | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain )"
     )
@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test func `every answer comes at once, before the next line is read`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( ( printf 'R0 crashed\\n'; sleep 8 ) | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain"
         + " | timeout 7 grep -m1 'no: R0 crashed' )")
@@ -116,7 +116,7 @@ import Testing
 
   @Test func `what has been answered is kept, even if the program is killed at once`() throws {
     for steps in 1...8 {
-      let scratch = try Scratch()
+      let scratch = try ScratchDirectory()
       let program = Process()
       let (input, output) = (Pipe(), Pipe())
       program.executableURL = URL(fileURLWithPath: Program.path)

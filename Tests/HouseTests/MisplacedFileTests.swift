@@ -3,9 +3,9 @@ import Testing
 
 /// Files of this program that are opened by a command that does not read them.
 @Suite struct `A file in the wrong place` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private let page = "demos/1-normal-case.pbft"
 

@@ -20,18 +20,18 @@ import Testing
   func `whatever is told on any page, with any rule off, is so`(part: Int) throws {
     var (formulas, timers) = (0, 0)
     var wrong: [String] = []
-    for (index, page) in (try House.demos() + House.ablations()).enumerated()
+    for (index, page) in (try RepositoryFiles.demos() + RepositoryFiles.ablations()).enumerated()
     where index % Self.parts == part {
-      let script = try Script(parsing: House.text(of: page))
+      let scenario = try Scenario(parsing: RepositoryFiles.text(of: page))
       for rule in Rule.allCases
       where (Int(rule.rawValue) + index + Self.first) % Self.stride == 0
         && rule.cannotBeOff == nil
       {
-        var configuration = script.configuration
+        var configuration = scenario.configuration
         configuration.scheme = .ideal
         configuration.settings.rulesOff.insert(rule)
-        var teller = Teller(History(configuration))
-        let commands = script.commands
+        var teller = RenderedOutput(History(configuration))
+        let commands = scenario.commands
         // Two moments of each, others with the next rule.
         let stops = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
@@ -42,7 +42,7 @@ import Testing
           let told = teller.lines
           formulas += told.count { $0.contains("f + 1 = ") }
           timers += told.count { $0.contains("timer off") }
-          let facts = TruthCheck(teller.history.world)
+          let facts = ConsistencyCheck(teller.history.world)
           for line in told {
             for complaint in facts.complaints(about: line) {
               wrong.append(
@@ -57,8 +57,8 @@ import Testing
   }
 }
 
-/// Everything that the screen and the linear mode tell of one moment.
-private struct Teller {
+/// All the text that the screen and plain mode show for one moment.
+private struct RenderedOutput {
   var history: History
 
   init(_ history: History) { self.history = history }
@@ -67,20 +67,21 @@ private struct Teller {
     var model = Model(history: history)
     var lines: [String] = []
     for word in ["view-change", "replicas", "where", "why", "page view-change 160x45"] {
-      _ = model.hear(word) { lines.append($0) }
+      _ = model.handleLine(word) { lines.append($0) }
     }
     let n = history.world.replicas.map(\.lastExecuted.number).max() ?? 0
-    _ = model.hear("quorums \(n + 1)") { lines.append($0) }
-    for happening in history.recent.last ?? [] {
+    _ = model.handleLine("quorums \(n + 1)") { lines.append($0) }
+    for traceEvent in history.recent.last ?? [] {
       lines.append(
-        Speaker(digests: history.world.letters, cluster: history.world.cluster).sentence(happening))
+        EventFormatter(digests: history.world.letters, cluster: history.world.cluster).sentence(
+          traceEvent))
     }
     return lines
   }
 }
 
-/// What is told, held against the plain facts of a world.
-private struct TruthCheck {
+/// Checks rendered text against the state of the cluster.
+private struct ConsistencyCheck {
   let world: World
   private let f: Int
 
@@ -119,7 +120,7 @@ private struct TruthCheck {
     else { return [] }
     var wrong: [String] = []
     if !world.isCrashed(own.id),
-      world.alarms.contains(where: {
+      world.pendingTimers.contains(where: {
         $0.owner == .replica(own.id) && $0.name == .viewChange && !$0.isTwin
       })
     {

@@ -3,9 +3,9 @@ import Testing
 
 /// `pbftscope resume`: which journal goes on, and which cannot.
 @Suite struct `What can be resumed` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private let page = "world seed=1\nrequest alice append x a\nrun 10ms\n"
   private let heading = "session 1 \"0.1\"\n"

@@ -9,7 +9,7 @@ import Testing
 
 @Suite struct `The rules` {
   @Test func `have each accepted something and held something back`() {
-    let coverage = Stories.all.coverage
+    let coverage = ScenarioCorpus.all.coverage
     for rule in Rule.allCases {
       let (accepted, heldBack) = coverage[rule]
       if accepted == 0 { Issue.record("\(rule.name) has accepted nothing") }
@@ -18,11 +18,11 @@ import Testing
   }
 
   @Test func `rest on the quantities that the catalogue declares for each, and on no others`() {
-    var carried = Stories.all.carried
+    var carried = ScenarioCorpus.all.carried
     for seed in UInt64(1)...60 {
-      var walk = Walk(seed: seed, keepingHappenings: true)
+      var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
       walk.finish()
-      for happening in walk.trial.happenings { carried.note(happening) }
+      for traceEvent in walk.trial.traceEvents { carried.note(traceEvent) }
     }
     for (rule, values) in carried.misfits {
       Issue.record("\(rule.name) declares \(rule.quantities), and carries \(values)")
@@ -34,11 +34,11 @@ import Testing
   }
 
   @Test func `tell what they do, in every story as it expects`() {
-    #expect(Stories.all.failures == [])
+    #expect(ScenarioCorpus.all.failures == [])
   }
 
   @Test func `say what they refuse in sentences of their own`() {
-    let examples = Stories.all.examples
+    let examples = ScenarioCorpus.all.examples
     for rule in Rule.allCases {
       let held = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap { examples[rule, $0] }
       if held.isEmpty { Issue.record("\(rule.name) has never told that it holds something back") }
@@ -51,13 +51,14 @@ import Testing
   }
 
   @Test func `are on the page of the documentation as they speak now`() throws {
-    let page = try RulesPage.markdown(Stories.all.examples, scripts: House.ablations())
+    let page = try RuleCatalogue.markdown(
+      ScenarioCorpus.all.examples, scenarios: RepositoryFiles.ablations())
     let name = "Sources/pbftscope/Manual.docc/Rules.md"
     try expectGolden(page, at: name)
   }
 
   @Test func `and the reasons for waiting have all been given`() {
-    for topic in Reason.Topic.allCases where Stories.all.examples[topic] == nil {
+    for topic in Reason.Topic.allCases where ScenarioCorpus.all.examples[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }
   }

@@ -7,9 +7,9 @@ import Testing
 
 /// Sessions in files, as the program takes them.
 @Suite struct `Sessions that cannot be loaded` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   /// A request, a crash, and the request without the crash: two branches.
   private static func session() throws -> [String] {
@@ -21,7 +21,7 @@ import Testing
     try history.perform(TimeCommand.goTo(step: 9, branch: nil))
     try history.perform(.crash(ReplicaID(1)))
     try history.perform(TimeCommand.forward(5))
-    let page = Script(title: "A session", lines: [])
+    let page = Scenario(title: "A session", lines: [])
     return SessionWriter.file(page, history, program: "0.1").split(separator: "\n").map(String.init)
   }
 

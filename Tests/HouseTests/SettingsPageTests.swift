@@ -8,14 +8,14 @@ import Testing
   private static let heading = "## Actions\n"
 
   @Test func `has an example without a mistake`() throws {
-    let parts = try House.text(of: Self.name).components(separatedBy: "```")
-    let wishes = Wishes(parsing: try #require(parts.dropFirst().first))
+    let parts = try RepositoryFiles.text(of: Self.name).components(separatedBy: "```")
+    let wishes = DisplayPreferences(parsing: try #require(parts.dropFirst().first))
     #expect(wishes.mistakes == [])
     #expect(wishes.theme == Themes.light && wishes.pace == .slow)
   }
 
   @Test func `names everything that a key can do, as the key table has it`() throws {
-    let written = try House.text(of: Self.name)
+    let written = try RepositoryFiles.text(of: Self.name)
     let start = try #require(written.range(of: Self.heading))
     let page = String(written[..<start.upperBound]) + Self.deeds
     try expectGolden(page, at: Self.name)
@@ -23,8 +23,8 @@ import Testing
 
   /// Each name with the keys that it has, and what it does.
   private static var deeds: String {
-    KeyEntry.Group.allCases.compactMap { group in
-      let lines = Keys.table.filter { $0.group == group }.compactMap { entry in
+    KeyBinding.Group.allCases.compactMap { group in
+      let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in
         entry.name.map { "- `\($0)`, \(keys(entry)): \(entry.help).\n" }
       }
       return lines.isEmpty ? nil : "\n### \(group.title)\n\n" + lines.joined()
@@ -32,7 +32,7 @@ import Testing
     .joined()
   }
 
-  private static func keys(_ entry: KeyEntry) -> String {
+  private static func keys(_ entry: KeyBinding) -> String {
     entry.label.split(separator: " ").map { "`\($0)`" }.joined(separator: " ")
   }
 }

@@ -9,7 +9,7 @@ import Testing
 @Suite struct `Pictures` {
   /// What `make pictures` reads: a name, and the arguments of `pbftscope shot`.
   static func list() throws -> [(name: String, arguments: String)] {
-    try House.text(of: "demos/pictures/list").split(separator: "\n")
+    try RepositoryFiles.text(of: "demos/pictures/list").split(separator: "\n")
       .filter { !$0.hasPrefix("#") }
       .map { line in
         let words = line.split(separator: " ", maxSplits: 1)
@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test func `the pictures of the manual are what the demos show now`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let list = try Self.list()
     #expect(list.count >= 2)
     for (name, arguments) in list {
@@ -29,10 +29,10 @@ import Testing
   }
 
   @Test func `every picture is listed, and the README or the manual shows it`() throws {
-    let files = try House.folders(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
+    let files = try RepositoryFiles.folders(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
     let names = try Self.list().map { "\($0.name).svg" }
     #expect(files == names.sorted())
-    let texts = try House.manual().map { try House.text(of: $0) }.joined()
+    let texts = try RepositoryFiles.manual().map { try RepositoryFiles.text(of: $0) }.joined()
     for file in files { #expect(texts.contains("demos/pictures/\(file))"), "\(file)") }
   }
 
@@ -46,7 +46,7 @@ import Testing
     #expect(rows.count == 24)
     #expect(rows.allSatisfy { $0.unicodeScalars.count <= 80 })
     #expect(result.output.contains("R0 crashes"))
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     #expect(
       try Program.run(
         "shot \(demo) --size 80x24 --stop 4 --page ladder -o \(scratch.path)/x.txt"
@@ -152,7 +152,7 @@ import Testing
     let theme = try #require(Themes.named(name))
     let picture = buffer(["R1 ● 2/2", "░█▌", "►──◄"], Style(.prepare))
     #expect(svg(picture, theme: theme) == svg(picture, theme: theme))
-    let ink = theme.ink(for: Style(.prepare), depth: .indexed256)
+    let ink = theme.attributes(for: Style(.prepare), depth: .indexed256)
     guard case .index(let index) = ink.foreground else {
       #expect(name == "mono")
       return

@@ -12,16 +12,16 @@ import Testing
 
   /// The lines of the demo's trace.
   private func texts(of demo: String) throws -> [String] {
-    var player = Player(try Script(parsing: House.text(of: demo)))
+    var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
     try player.play()
     return Self.texts(of: player.history)
   }
 
   /// A page may go back in time; its trace is the line on which it ends.
   private static func texts(of history: History) -> [String] {
-    var retelling = Retelling(history)
+    var retelling = Replay(history)
     var texts = [Trace.header(history.world.configuration, program: "test")]
-    while let happening = retelling.next() { texts.append(Trace.line(happening)) }
+    while let traceEvent = retelling.next() { texts.append(Trace.line(traceEvent)) }
     return texts
   }
 
@@ -43,10 +43,10 @@ import Testing
 
   /// With a rule off a phase is reached with less; VR and Multi-Paxos have a test of their own.
   private static func demosOfPBFT() throws -> [String] {
-    try House.demos().filter { demo in
-      let text = try House.text(of: demo)
+    try RepositoryFiles.demos().filter { demo in
+      let text = try RepositoryFiles.text(of: demo)
       return try !text.contains(" without=")
-        && Script(parsing: text).configuration.settings.protocol == .pbft
+        && Scenario(parsing: text).configuration.settings.protocol == .pbft
     }
   }
 
@@ -95,7 +95,7 @@ import Testing
     "\(type) \(owner) \(line["view"] ?? "") \(line["sequence"] ?? "") \(line["digest"] ?? "")"
   }
 
-  @Test(arguments: try House.demos())
+  @Test(arguments: try RepositoryFiles.demos())
   func `tells of every copy where it ended, under one number`(demo: String) throws {
     let (header, lines) = try trace(of: demo)
     var underway: Set<Int> = []
@@ -128,9 +128,9 @@ import Testing
     #expect(header["seed"] as? String == "1")
   }
 
-  @Test(arguments: try House.demos())
+  @Test(arguments: try RepositoryFiles.demos())
   func `is what the program writes`(demo: String) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let file = try scratch.file("", "trace.jsonl")
     #expect(try Program.run("run \(demo) --trace \(file)").status == 0)
     let written = try scratch.text(of: "trace.jsonl").split(separator: "\n").dropFirst()

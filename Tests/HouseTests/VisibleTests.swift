@@ -3,9 +3,9 @@ import Testing
 
 /// Nothing that a file, a name or an argument contains reaches a terminal as it is.
 @Suite struct `What is written to a terminal` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   /// All that a terminal would obey, or that would put a line in another order.
   private static let scalars: [Unicode.Scalar] =
@@ -128,7 +128,7 @@ import Testing
     ("--version", 0), ("resume --list", 0), ("soak --seconds 0", 2), ("--world n=17", 2),
   ])
   func `an error`(arguments: String, status: Int) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     for stream in ["2> /dev/full", "2>&-", "2>&- >&- <&-", "2> >(true)"] {
       let result = try Program.shell(
         "XDG_STATE_HOME='\(scratch.path)' bash -c \"'\(Program.path)' \(arguments) \(stream); exit \\$?\""

@@ -9,13 +9,15 @@ import TmuxSupport
 
 @Suite struct `The course` {
   private static func pages(in folder: String) throws -> [String] {
-    try House.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map { "\(folder)/\($0)" }
+    try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map {
+      "\(folder)/\($0)"
+    }
   }
 
   /// The pages that a number begins, in the order of these.
-  private static func lessons() throws -> [(name: String, script: Script)] {
+  private static func lessons() throws -> [(name: String, scenario: Scenario)] {
     try pages(in: "demos").map { path in
-      (String(path.dropFirst(6).dropLast(5)), try Script(parsing: House.text(of: path)))
+      (String(path.dropFirst(6).dropLast(5)), try Scenario(parsing: RepositoryFiles.text(of: path)))
     }.sorted { number($0.name) < number($1.name) }
   }
 
@@ -25,10 +27,10 @@ import TmuxSupport
   {
     let lessons = try Self.lessons()
     #expect(lessons.map { Self.number($0.name) } == Array(1...lessons.count) && lessons.count >= 21)
-    for (name, script) in lessons {
-      let about = script.about
+    for (name, scenario) in lessons {
+      let about = scenario.about
       #expect(about.audience != nil && about.minutes != nil && !about.sections.isEmpty, "\(name)")
-      #expect(!about.topics.isEmpty && script.questions.count >= 2, "\(name)")
+      #expect(!about.topics.isEmpty && scenario.questions.count >= 2, "\(name)")
       for before in about.needs {
         let place = lessons.firstIndex { $0.name == before }
         #expect(place.map { $0 < Self.number(name) - 1 } == true, "\(name) needs \(before)")
@@ -38,15 +40,15 @@ import TmuxSupport
 
   @Test func `answers what courses ask`() throws {
     let exercises = try Self.pages(in: "demos/exercises").map {
-      try Script(parsing: House.text(of: $0))
+      try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
-    let pages = try Self.lessons().map(\.script) + exercises
-    for topic in Topic.allCases where !topic.isLater {
+    let pages = try Self.lessons().map(\.scenario) + exercises
+    for topic in CourseTopic.allCases where !topic.isLater {
       #expect(
         pages.contains { $0.about.topics.contains(topic) }
           || QuizKind.allCases.contains { $0.topic == topic }, "\(topic)")
     }
-    #expect(Topic.allCases.count(where: \.isLater) == 2)
+    #expect(CourseTopic.allCases.count(where: \.isLater) == 2)
   }
 
   @Test func `has an index in the manual that follows from the lessons`() throws {
@@ -77,7 +79,7 @@ import TmuxSupport
     let pages = try Self.pages(in: "demos/exercises")
     #expect(pages.count >= 20)
     for page in pages {
-      let exercise = try Exercise(Script(parsing: House.text(of: page)))
+      let exercise = try Exercise(Scenario(parsing: RepositoryFiles.text(of: page)))
       func grade(_ text: String) -> Grade {
         exercise.grade(Submission(page, parsing: text, in: exercise.history.world))
       }
@@ -86,7 +88,7 @@ import TmuxSupport
         #expect(grade(waiting).points == 0, "\(page) gives points for `\(waiting)`")
       }
       let solution = grade(exercise.assignment.solution.map(\.text).joined(separator: "\n"))
-      #expect(solution.isWhole && solution.problem == nil, "\(page): \(solution)")
+      #expect(solution.hasFullMarks && solution.problem == nil, "\(page): \(solution)")
       #expect(!exercise.assignment.hints.isEmpty, "\(page)")
     }
   }
@@ -98,7 +100,8 @@ import TmuxSupport
   func `gives nothing for a useless command after the timers have solved an exercise`(
     name: String, command: String
   ) throws {
-    let exercise = try Exercise(Script(parsing: House.text(of: "demos/exercises/\(name).pbft")))
+    let exercise = try Exercise(
+      Scenario(parsing: RepositoryFiles.text(of: "demos/exercises/\(name).pbft")))
     let grade = exercise.grade(
       Submission(name, parsing: "run 700s\n\(command)", in: exercise.history.world))
     #expect(grade.commands == 1 && grade.points == 0)
@@ -130,7 +133,7 @@ import TmuxSupport
   }
 
   @Test func `a folder is graded whole: no file is lost, and none is somebody else's`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let folder = "'\(scratch.path)/all'"
     let made = try Program.shell(
       """
@@ -151,7 +154,7 @@ import TmuxSupport
   }
 
   @Test func `grades are read by those who read such reports`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     for (name, text) in [
       ("right", "heal\n"), ("wrong", "heal R0<>R1\n"), ("cheat", "rule quorum off\n"),
     ] {

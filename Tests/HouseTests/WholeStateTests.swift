@@ -10,22 +10,22 @@ import Testing
     // Worked out from the rest.
     "Settings": ["needs"], "Cluster": ["liarsTolerated"], "Slot": ["prepareTally", "commitTally"],
     // One vote after the other is combined, however they are kept.
-    "Ballots": ["content", "order", "senders"], "Log": ["ringSize"],
-    "Misbehaviour": ["reach"], "Links": ["states", "isSelective", "hasAdministrator"],
+    "VoteSet": ["content", "order", "senders"], "Log": ["ringSize"],
+    "ActiveFault": ["reach"], "Links": ["states", "isSelective", "hasAdministrator"],
     // A digest stands for them.
     "ViewChange": ["view", "evidence", "replica"],
     "Digest": ["second", "third", "fourth"], "Request": ["content"], "Batch": ["clock"],
     // Another property says the same.
     "ReplicaID": ["number"], "ClientID": ["number"], "Twin": ["groups"], "Signature": ["word"],
     // How the same things are kept.
-    "Agenda": ["heap", "lastTicket"],
+    "EventQueue": ["heap", "lastTicket"],
   ]
 
   /// What two equal worlds may differ in.
-  private let incomparable: Set<String> = ["answer", "voteDelay"]
+  private let incomparable: Set<String> = ["pendingEffects", "voteDelay"]
   /// What a world's hash leaves out.
   private let unhashed: Set<String> = [
-    "step", "answer", "sharedPast", "hasTwins", "actsAsTwin", "voteDelay",
+    "step", "pendingEffects", "sharedRunRecord", "hasTwins", "actsAsTwin", "voteDelay",
   ]
 
   /// What a situation leaves out, by type, and why.
@@ -49,22 +49,23 @@ import Testing
     ],
     "World": [
       "now": "a time", "skews": "what clocks show", "voteDelay": "a time, and 0 between steps",
-      "step": "the way", "settings": "every replica has them", "chance": "chance",
-      "lastMessageID": "a number of messages", "sharedPast": "what it comes to is its verdicts",
-      "actsAsTwin": "it is so only within a step", "answer": "it is empty between steps",
-      "arrived": "only a person can have these delivered again",
+      "step": "the way", "settings": "every replica has them", "randomStreams": "it is random",
+      "lastMessageID": "a number of messages",
+      "sharedRunRecord": "what it comes to is its verdicts",
+      "actsAsTwin": "it is so only within a step", "pendingEffects": "it is empty between steps",
+      "recentDeliveries": "only a person can have these delivered again",
       "records": "who watches changes nothing",
     ],
   ]
 
   @Test func `a fingerprint speaks of every stored property`() throws {
     let files = try ["Replication", "PBFT", "Simulation"].flatMap {
-      try House.swiftFiles(in: "Sources/\($0)")
+      try RepositoryFiles.swiftFiles(in: "Sources/\($0)")
     }
-    let declared = try files.map { Declarations(of: try House.text(of: $0)) }
+    let declared = try files.map { Declarations(of: try RepositoryFiles.text(of: $0)) }
     var seen = 0
     for file in files where file.contains("Fingerprint") || file.contains("Agenda.swift") {
-      for (type, body) in Self.fingerprints(in: try House.text(of: file)) {
+      for (type, body) in Self.fingerprints(in: try RepositoryFiles.text(of: file)) {
         let properties = declared.lazy.compactMap { $0.properties[type] }.first ?? []
         seen += properties.count
         for (property, _) in properties {
@@ -79,11 +80,12 @@ import Testing
   }
 
   @Test func `worlds are compared by every stored property`() throws {
-    let world = Declarations(of: try House.text(of: "Sources/Simulation/World/World.swift"))
+    let world = Declarations(
+      of: try RepositoryFiles.text(of: "Sources/Simulation/World/World.swift"))
     let properties = try #require(world.properties["World"]).map(\.name)
-    #expect(properties.count > 20 && properties.contains("agenda"))
-    let equality = try House.text(of: "Sources/Simulation/World/World+Equality.swift")
-    let text = try House.text(of: "Sources/Simulation/World/World+Fingerprint.swift")
+    #expect(properties.count > 20 && properties.contains("eventQueue"))
+    let equality = try RepositoryFiles.text(of: "Sources/Simulation/World/World+Equality.swift")
+    let text = try RepositoryFiles.text(of: "Sources/Simulation/World/World+Fingerprint.swift")
     let start = try #require(text.range(of: "func combine"))
     let fingerprint = String(text[start.upperBound...])
     for property in properties {
@@ -102,10 +104,11 @@ import Testing
     ]
     for file in files {
       let type = String(file.split(separator: "/")[2])
-      let properties = Declarations(of: try House.text(of: "Sources/\(file).swift")).properties[
-        type]
+      let properties = Declarations(of: try RepositoryFiles.text(of: "Sources/\(file).swift"))
+        .properties[
+          type]
       let home = file.hasPrefix("PBFT") ? "PBFT/Fingerprints/Replica+" : "Simulation/World/"
-      let text = try House.text(of: "Sources/\(home)Situation.swift")
+      let text = try RepositoryFiles.text(of: "Sources/\(home)Situation.swift")
       let start = try #require(text.range(of: "\nextension \(type) {"), "\(type)")
       let body = text[start.upperBound...].components(separatedBy: "\n}")[0]
         .replacing(#/ *\/\/.*/#, with: "")
@@ -122,11 +125,12 @@ import Testing
   @Test func `the state of an epoch is hashed, and the design note covers all other fields`() throws
   {
     func fields(_ type: String, in folder: String) throws -> [String] {
-      let text = try House.text(of: "Sources/PBFT/\(folder)/\(type).swift")
+      let text = try RepositoryFiles.text(of: "Sources/PBFT/\(folder)/\(type).swift")
       return try #require(Declarations(of: text).properties[type]).map(\.name)
     }
-    let hash = try House.text(of: "Sources/PBFT/Fingerprints/Replica+Fingerprint.swift")
-    let situation = try House.text(of: "Sources/PBFT/Fingerprints/Replica+Situation.swift")
+    let hash = try RepositoryFiles.text(of: "Sources/PBFT/Fingerprints/Replica+Fingerprint.swift")
+    let situation = try RepositoryFiles.text(
+      of: "Sources/PBFT/Fingerprints/Replica+Situation.swift")
     for field in try fields("EpochState", in: "Replica") {
       #expect(Self.mentions(hash, field), "\(field)")
       #expect(
@@ -145,8 +149,8 @@ import Testing
 
   @Test func `what an adversary remembers is in its fingerprint`() throws {
     var seen: [String] = []
-    for file in try House.swiftFiles(in: "Sources/Simulation/Faults/Misbehaviours") {
-      let text = try House.text(of: file)
+    for file in try RepositoryFiles.swiftFiles(in: "Sources/Simulation/Faults/Misbehaviours") {
+      let text = try RepositoryFiles.text(of: file)
       let body = text.range(of: "func combineMemory(into").map { text[$0.upperBound...] } ?? ""
       let declared = Declarations(of: text)
       for match in text.matches(of: #/struct (\w+): Adversary \{/#) {

@@ -3,11 +3,11 @@ import Testing
 
 /// Every option that writes a file, and whatever may be in its place.
 @Suite struct `Files that are written` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
   private let page: String
 
   init() throws {
-    scratch = try Scratch()
+    scratch = try ScratchDirectory()
     page = try scratch.file(Self.text)
   }
 

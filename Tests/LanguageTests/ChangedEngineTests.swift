@@ -9,14 +9,14 @@ import Testing
 /// A changed engine is simulated by saving a run under settings other than those it was made with.
 @Suite struct `A session replayed by a changed engine` {
   private func play(_ scenario: String) throws -> History {
-    var player = Player(try Script(parsing: scenario))
+    var player = ScenarioPlayer(try Scenario(parsing: scenario))
     try player.play()
     return player.history
   }
 
   /// An intact file of engine revision 0.
   private func file(_ history: History, settings: String) throws -> String {
-    let page = try Script(parsing: "world \(settings)\nstop\n")
+    let page = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
     return SessionWriter.file(page, history, program: "0.1")
       .replacing("engine \(engineRevision)", with: "engine 0").split(separator: "\n").map { line in
@@ -42,7 +42,7 @@ import Testing
       })
     #expect(loaded.history.note(at: history.step - 1) == "lost")
     #expect(
-      SessionWriter.file(loaded.script, loaded.history, program: "0.1").contains(
+      SessionWriter.file(loaded.scenario, loaded.history, program: "0.1").contains(
         "\nskipped drop STATUS R1>R2\n"))
   }
 
@@ -66,7 +66,7 @@ import Testing
   func `keeps every command, branch and note`(part: Int) throws {
     func commands(_ history: History) -> [[Command]] {
       history.branches.enumerated().map { index, branch in
-        history.deeds(of: index, after: branch.fork, upTo: branch.end).compactMap {
+        history.recordedActions(of: index, after: branch.fork, upTo: branch.end).compactMap {
           switch $0 {
           case .steps, .wait, .skipped(.step), .skipped(.run): nil
           case .command(let command), .skipped(let command): command
@@ -76,7 +76,7 @@ import Testing
     }
     var differing = 0
     for seed in Seeds.part(part, of: 4, outOf: 60) {
-      var sitting = try Sitting(seed: seed)
+      var sitting = try RandomUser(seed: seed)
       for _ in 0..<80 { sitting.act() }
       let saved = sitting.history
       let text = try file(saved, settings: "clients=12 scheme=ideal latency=1ms..90ms T=700ms")
@@ -89,14 +89,14 @@ import Testing
         "PBFT_SEED=\(seed)")
       #expect(commands(loaded.history) == commands(saved), "PBFT_SEED=\(seed)")
       let again = try SessionReader.read(
-        SessionWriter.file(loaded.script, loaded.history, program: "0.1"))
+        SessionWriter.file(loaded.scenario, loaded.history, program: "0.1"))
       #expect(
         again.report.lines == [] && again.history.world == loaded.history.world, "PBFT_SEED=\(seed)"
       )
-      var player = Player(try Script(parsing: text))
+      var player = ScenarioPlayer(try Scenario(parsing: text))
       try player.play()
       #expect(
-        player.report.lines == loaded.report.lines && player.held == loaded.report.matches,
+        player.report.lines == loaded.report.lines && player.passed == loaded.report.matches,
         "PBFT_SEED=\(seed)")
       if !loaded.report.matches { differing += 1 }
     }
@@ -105,7 +105,7 @@ import Testing
 
   @Test func `is told from an edited file`() throws {
     let history = try play("request alice get x\nstep 5\nnote \"calm\"\n")
-    let text = SessionWriter.file(Script(lines: []), history, program: "0.1")
+    let text = SessionWriter.file(Scenario(lines: []), history, program: "0.1")
     func report(_ text: String) throws -> [String] { try SessionReader.read(text).report.lines }
     #expect(try report("\u{FEFF}# mine\n\n" + text.replacing("\n", with: " \r\n")) == [])
     #expect(

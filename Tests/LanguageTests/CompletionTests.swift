@@ -99,7 +99,7 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
     for _ in 0..<2_000 {
       var line = ""
       for _ in 0..<8 {
-        if (try? Script.Statement(parsing: line, in: context.vocabulary)) != nil {
+        if (try? Scenario.Statement(parsing: line, in: context.vocabulary)) != nil {
           read += 1
           break
         }

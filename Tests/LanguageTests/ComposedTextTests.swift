@@ -13,8 +13,8 @@ private let pairs = [
 @Suite struct `Texts that look the same` {
   @Test(arguments: pairs)
   func `are the same, byte for byte`(composed: String, pieces: String) throws {
-    func page(_ letter: String) throws -> Script {
-      try Script(
+    func page(_ letter: String) throws -> Scenario {
+      try Scenario(
         parsing: """
           title "\(letter)"
           say "\(letter)x"
@@ -31,7 +31,7 @@ private let pairs = [
     let (one, other) = (try page(composed), try page(pieces))
 
     #expect(Array(one.text.utf8) == Array(other.text.utf8))
-    #expect(Array(try Script(parsing: one.text).text.utf8) == Array(one.text.utf8))
+    #expect(Array(try Scenario(parsing: one.text).text.utf8) == Array(one.text.utf8))
     var worlds = [World(Configuration()), World(Configuration())]
     _ = try worlds[0].perform(one.commands[0])
     _ = try worlds[1].perform(other.commands[0])
@@ -54,7 +54,7 @@ private let pairs = [
   @Test func `stay as they were done in a session`() throws {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .put(key: "x", value: "e\u{301}")))
-    let page = try Script(parsing: "step\n")
+    let page = try Scenario(parsing: "step\n")
 
     let loaded = try SessionReader.read(SessionWriter.file(page, history, program: "0.1"))
 
@@ -103,7 +103,7 @@ private let pairs = [
     for place in Self.places {
       let line = place.replacing("%", with: long, maxReplacements: 1)
       do throws(LanguageError) {
-        _ = try Script(parsing: line + "\n")
+        _ = try Scenario(parsing: line + "\n")
       } catch {
         #expect(error.description.utf8.count < 2_000, "\(place) with \(name)")
       }
@@ -115,8 +115,8 @@ private let pairs = [
     let world = try Configuration(parsing: "without=\(rules)", base: Configuration())
 
     #expect(world.settings.rulesOff.rules.count == 2)
-    let script = try Script(parsing: String(repeating: "say \"主\"\n", count: 20_000) + "step\n")
-    #expect(script.lines.count == 20_001)
+    let scenario = try Scenario(parsing: String(repeating: "say \"主\"\n", count: 20_000) + "step\n")
+    #expect(scenario.lines.count == 20_001)
   }
 
   @Test(arguments: ["(", "not ", "idle and ", "not (idle or "])

@@ -19,16 +19,16 @@ import Testing
     """
 
   @Test func `play the same page with and without the rule`() throws {
-    let script = try Script(parsing: page)
-    #expect(try Script(parsing: script.text).statements == script.statements)
-    #expect(script.configuration.settings.rulesOff == [.rebroadcast])
-    var player = Player(script)
+    let scenario = try Scenario(parsing: page)
+    #expect(try Scenario(parsing: scenario.text).statements == scenario.statements)
+    #expect(scenario.configuration.settings.rulesOff == [.rebroadcast])
+    var player = ScenarioPlayer(scenario)
     try player.play()
-    #expect(player.held && player.outcomes.count == 1)
+    #expect(player.passed && player.outcomes.count == 1)
     #expect(player.skipped.isEmpty)
-    var control = Player(script, withRules: true)
+    var control = ScenarioPlayer(scenario, withRules: true)
     try control.play()
-    #expect(control.held && control.outcomes.count == 1)
+    #expect(control.passed && control.outcomes.count == 1)
     #expect(control.history.world.rulesOff.isEmpty)
   }
 
@@ -36,9 +36,9 @@ import Testing
     for text in ["n=3 without=cluster-size,quorum", "without=quorum,cluster-size n=3"] {
       let configuration = try Configuration(parsing: text, base: Configuration())
       #expect(configuration.settings.cluster == .three)
-      let script = Script(configuration: configuration, statements: [.command(.step)])
-      #expect(try Script(parsing: script.text).configuration == configuration)
-      #expect(Player(script, withRules: true).history.world.cluster == .four)
+      let scenario = Scenario(configuration: configuration, statements: [.command(.step)])
+      #expect(try Scenario(parsing: scenario.text).configuration == configuration)
+      #expect(ScenarioPlayer(scenario, withRules: true).history.world.cluster == .four)
     }
     #expect(throws: LanguageError.self) {
       try Configuration(parsing: "n=3", base: Configuration())

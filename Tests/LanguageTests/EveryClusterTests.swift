@@ -25,12 +25,12 @@ import Testing
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
 
-  private func model(_ cluster: String) throws -> (Model, Generator) {
-    let script = try Script(parsing: opening(cluster))
-    var model = Model(history: History(script.configuration), lesson: Lesson(script))
-    _ = model.hear("next") { _ in }
+  private func model(_ cluster: String) throws -> (Model, SyntaxGenerator) {
+    let scenario = try Scenario(parsing: opening(cluster))
+    var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
+    _ = model.handleLine("next") { _ in }
     try #require(model.history.branches.count == 2)
-    var generator = Generator(seed: Seeds.chosen ?? 1)
+    var generator = SyntaxGenerator(seed: Seeds.chosen ?? 1)
     generator.machines = model.world.machines.count
     return (model, generator)
   }
@@ -44,11 +44,11 @@ import Testing
     var (start, generator) = try model(cluster)
     var lines =
       ["in vr,paxos crash R0", "why", "why bob"]
-      + PageWord.all.flatMap { $0.pattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
+      + TabQuery.all.flatMap { $0.pattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
     lines += Milestone.allCases.map { "why R1 \($0.word) 2" }
     for _ in 0..<4 {
-      lines += (0..<Generator.commandForms).map { generator.command(form: $0).text }
-      lines += (0..<Generator.timeForms).map { generator.timeCommand(form: $0).text }
+      lines += (0..<SyntaxGenerator.commandForms).map { generator.command(form: $0).text }
+      lines += (0..<SyntaxGenerator.timeForms).map { generator.timeCommand(form: $0).text }
     }
     #expect(
       Set(commandWords + timeWords).subtracting(lines.map { String($0.prefix { $0 != " " }) }) == []
@@ -56,11 +56,11 @@ import Testing
     _ = start.update(.resize(size))
     for line in lines {
       var (model, said) = (start, "")
-      _ = model.hear(line) { said += $0 + " " }
+      _ = model.handleLine(line) { said += $0 + " " }
       // Only a note, and a run in which nothing happens, succeed in silence.
       let maySucceedSilently = line.hasPrefix("note") || line.hasPrefix("run ")
       if !said.isEmpty || !maySucceedSilently { expectSentence(said, line) }
-      model.page = generator.pick(Page.allCases)
+      model.tab = generator.pick(Tab.allCases)
       _ = model.update(.key(.right))
       _ = draw(model, size)
     }
@@ -72,17 +72,17 @@ import Testing
     var (generator, done) = (first, 0)
     for _ in 0..<12 {
       var world = start.world
-      for form in (0..<Generator.commandForms).shuffled(using: &generator.random) {
+      for form in (0..<SyntaxGenerator.commandForms).shuffled(using: &generator.random) {
         let (command, condition) = (generator.command(form: form), generator.condition(depth: 1))
-        do throws(Refusal) {
+        do throws(CommandError) {
           _ = try world.perform(command)
           done += 1
         } catch { expectSentence(error.description, command.text) }
-        do throws(Refusal) {
+        do throws(CommandError) {
           try world.resolve(condition)
           #expect(world.holds(.not(condition)) != world.holds(condition))
-          _ = world.speaker.whyPassed(condition, in: world)
-          if form % 8 == 0 { _ = world.speaker.whyNot(condition, in: world) }
+          _ = world.formatter.whyPassed(condition, in: world)
+          if form % 8 == 0 { _ = world.formatter.whyNot(condition, in: world) }
         } catch { expectSentence(error.description, condition.text) }
       }
     }
@@ -94,20 +94,20 @@ import Testing
     var (generator, played) = (try model(cluster).1, Set<String>())
     // `show`, `point` and `answer` have many forms of their own.
     let forms = (0..<5).flatMap { _ in
-      Array(0..<Generator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
+      Array(0..<SyntaxGenerator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
     for (form, line) in forms.map({ ($0, generator.lessonLine(form: $0).text) }) + [
       (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
     ] {
       do throws(LanguageError) {
-        let script = try Script(parsing: opening(cluster) + inContext(line, form: form))
-        var model = Model(history: History(script.configuration), lesson: Lesson(script))
+        let scenario = try Scenario(parsing: opening(cluster) + inContext(line, form: form))
+        var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
         for _ in 0..<2 {
           _ = model.update(.key(.pageDown))
           while model.isWorking { _ = model.proceed(until: .milliseconds(1)) { .milliseconds(0) } }
           _ = draw(model, size)
         }
-        var player = Player(script)
+        var player = ScenarioPlayer(scenario)
         try player.play()
         for failure in player.outcomes.compactMap(\.failure) { expectSentence(failure, line) }
         played.insert(String(line.prefix { $0 != " " }))
@@ -136,11 +136,11 @@ import Testing
   @Test(arguments: clusters)
   func `keys on every tab`(cluster: String) throws {
     let start = try model(cluster).0
-    let keys = Set(Keys.table.flatMap(\.keys)).subtracting([.escape])
-    for page in Page.allCases {
+    let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
+    for page in Tab.allCases {
       var shown = start
-      if shown.page != page { _ = shown.update(.key(.character(page.letter))) }
-      #expect(shown.page == page || shown.notice?.isRefusal == true)
+      if shown.tab != page { _ = shown.update(.key(.character(page.letter))) }
+      #expect(shown.tab == page || shown.notice?.isRefusal == true)
       let before = draw(shown, size)
       for key in keys {
         var model = shown

@@ -3,17 +3,17 @@ import Language
 import PBFT
 import Simulation
 
-extension Generator {
+extension SyntaxGenerator {
   /// How many forms of lines that teach there are.
   static let lessonForms = 20
 
   mutating func lessonLine(form: Int) -> LessonLine {
     switch form {
-    case 0: .show(sight())
+    case 0: .show(tabSelection())
     case 1: .focus(replica())
     case 2: .big(coin())
     case 3: .point(maybe { $0.pointer() })
-    case 4: .speaker(text())
+    case 4: .presenterNote(text())
     case 5: .ask(text())
     case 6: .choice(choice())
     case 7: .answer(expression())
@@ -35,7 +35,7 @@ extension Generator {
     }
   }
 
-  private mutating func sight() -> Sight {
+  private mutating func tabSelection() -> TabSelection {
     pick([
       .cluster, .network, .diagram, .ladder, .timeline, .beside, .quorums(maybe { $0.sequence() }),
       .viewChange(maybe { $0.view() }), .message(maybe { $0.message() }),
@@ -43,7 +43,7 @@ extension Generator {
     ])
   }
 
-  private mutating func pointer() -> Pointer {
+  private mutating func pointer() -> HighlightTarget {
     pick([
       .replica(replica()),
       .cell(
@@ -59,17 +59,17 @@ extension Generator {
       text(), pick([nil, .right, .given(condition(depth: 2))]), because: maybe { $0.text() })
   }
 
-  private mutating func expression() -> Expression {
+  private mutating func expression() -> AnswerExpression {
     let n = SequenceNumber(1 + below(machines == nil ? 20 : 2))
     let votes = VoteKind.allCases.map(\.message) + [.prepareOk, .accepted]
     return pick([
       .whether(condition(depth: 2)),
       .who(.phase(.prepared, n, maybe { $0.digest() }, .replica(ReplicaID(0)))),
       .who(.crashed(ReplicaID(0))),
-      .gauge(gauge()),
+      .watchExpression(watchExpression()),
       .primary(view()), .copies(link(of: .prepare)), .votes(replica(), pick(votes), n),
       .lack(replica(), pick(votes), n), .digest(replica(), n), .proposals(replica()),
-      .size(pick(Expression.ClusterSize.allCases)),
+      .size(pick(AnswerExpression.ClusterSize.allCases)),
       .stated(
         pick([
           .truth(coin()), .number(below(99)), .replica(replica()), .rule(pick(Rule.allCases)),

@@ -1,7 +1,7 @@
 import PBFT
 import Simulation
 
-extension Generator {
+extension SyntaxGenerator {
   /// How many forms of commands there are.
   static let commandForms = 37
 
@@ -56,7 +56,7 @@ extension Generator {
     ])
   }
 
-  private mutating func clientMisconduct() -> ClientMisconduct {
+  private mutating func clientMisconduct() -> ClientFault {
     pick([
       .onlyTo(replica()), .mute, .slow(duration()), .oldTimestamps, .twoOperations, .hugeTimestamp,
       .impatient, .unsigned,
@@ -93,9 +93,9 @@ extension Generator {
     return Equivocation(shares: shares, votes: coin())
   }
 
-  private mutating func misconduct() -> Misconduct {
-    let kind = pick(MisconductKind.allCases)
-    let parameter: Misconduct.Parameter? =
+  private mutating func misconduct() -> FaultSpecification {
+    let kind = pick(FaultKind.allCases)
+    let parameter: FaultSpecification.Parameter? =
       switch kind.form {
       case .none: nil
       case .message: .message(pick(Message.Kind.allCases))
@@ -113,9 +113,9 @@ extension Generator {
       let second = generator.principal()
       return first == second ? [first] : [first, second]
     }
-    return Misconduct(
+    return FaultSpecification(
       kind, parameter,
-      target: Target(
+      target: FaultTarget(
         to: recipients,
         numbers: maybe { SequenceNumber(n)...SequenceNumber(n + $0.below(3)) },
         views: maybe { View(v)...View(v + $0.below(3)) }))
@@ -152,7 +152,7 @@ extension Generator {
     case let kind:
       .told(
         kind,
-        Forgery.Told(
+        Forgery.CrashTolerantFields(
           view(), maybe { $0.sequence() }, of: maybe { $0.view() }, some(3) { $0.digest() }))
     }
   }

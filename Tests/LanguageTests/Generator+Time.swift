@@ -1,7 +1,7 @@
 import PBFT
 import Simulation
 
-extension Generator {
+extension SyntaxGenerator {
   /// How many forms of what is done with a history there are.
   static let timeForms = 16
 
@@ -19,23 +19,23 @@ extension Generator {
     case 9: .breakAt(condition(depth: 3))
     case 10: .breakOff(maybe { $0.condition(depth: 2) })
     case 11: .goTo(step: 0, branch: nil)
-    case 12: .watch(gauge())
-    case 13: .watchOff(maybe { $0.gauge() })
+    case 12: .watch(watchExpression())
+    case 13: .watchOff(maybe { $0.watchExpression() })
     case 14: .goToTime(Instant(microseconds: duration().microseconds))
     default: .forget(branchName())
     }
   }
 
-  mutating func landmark() -> Landmark {
+  mutating func landmark() -> NavigationTarget {
     switch below(4) {
     case 0: .at(replica())
-    case 1: .change(gauge())
-    default: pick(Landmark.general)
+    case 1: .change(watchExpression())
+    default: pick(NavigationTarget.general)
     }
   }
 
-  mutating func gauge() -> Gauge {
-    Gauge(
+  mutating func watchExpression() -> WatchExpression {
+    WatchExpression(
       replica(),
       pick([
         .view, .low, .high, .executed, .status, .phase(SequenceNumber(1 + below(30))),

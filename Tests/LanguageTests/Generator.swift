@@ -1,8 +1,8 @@
 import PBFT
 import Simulation
 
-/// Makes commands and conditions of every form.
-struct Generator {
+/// Generates random commands and conditions of every form.
+struct SyntaxGenerator {
   var random: SplitMix64
   /// With a number of machines, values are small enough to mean something in a short run of that cluster.
   var machines: Int?
@@ -99,7 +99,7 @@ struct Generator {
     case 4: .delete(key: text())
     default:
       .members(
-        MembersChange(
+        MembershipChange(
           for: below(9), joining: [ReplicaID(below(2))], leaving: [ReplicaID(2 + below(2))]))
     }
   }

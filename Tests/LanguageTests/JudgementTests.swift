@@ -6,7 +6,7 @@ import Testing
 
 private let digestA = Digest(of: [1])
 private let digestB = Digest(of: [2])
-private let speaker = Speaker(digests: [digestA, digestB])
+private let formatter = EventFormatter(digests: [digestA, digestB])
 
 @Suite struct `Sentences about a judgement` {
   @Test func `show a violation with its witnesses`() {
@@ -14,7 +14,7 @@ private let speaker = Speaker(digests: [digestA, digestB])
       .agreement, SequenceNumber(1), View(0),
       [.init(ReplicaID(1), digestA), .init(ReplicaID(3), digestB)])
     #expect(
-      speaker.sentence(violation)
+      formatter.sentence(violation)
         == "agreement is violated at seq 1: correct replicas executed different requests (R1 has A, R3 has B)"
     )
   }
@@ -29,7 +29,7 @@ private let speaker = Speaker(digests: [digestA, digestB])
       _ invariant: Invariant, _ witnesses: [Violation.Witness], accepted: String? = nil,
       window: Violation.Window? = nil
     ) -> String {
-      speaker.sentence(
+      formatter.sentence(
         Violation(
           invariant, SequenceNumber(2), View(0), witnesses, request: request, accepted: accepted,
           window: window))
@@ -66,19 +66,19 @@ private let speaker = Speaker(digests: [digestA, digestB])
 
   @Test func `count the faults against f, and say whose they are`() throws {
     var world = World(Configuration(scheme: .ideal))
-    #expect(speaker.sentence(world.guarantee) == "0 faulty, 1 tolerated")
+    #expect(formatter.sentence(world.guarantee) == "0 faulty, 1 tolerated")
     _ = try world.perform(.crash(ReplicaID(3)))
     #expect(
-      speaker.sentence(world.guarantee)
+      formatter.sentence(world.guarantee)
         == "1 faulty, 1 tolerated: the guarantee holds (R3 has crashed)")
     _ = try world.perform(.equivocate(ReplicaID(0), Equivocation()))
     #expect(
-      speaker.sentence(world.guarantee)
+      formatter.sentence(world.guarantee)
         == "2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 has crashed)")
     _ = try world.perform(.honest(ReplicaID(0)))
     _ = try world.perform(.restart(ReplicaID(3)))
     #expect(
-      speaker.sentence(world.guarantee)
+      formatter.sentence(world.guarantee)
         == "1 faulty, 1 tolerated: the guarantee holds (R0 misbehaved earlier)")
     _ = try world.perform(.silence(ReplicaID(3)))
     #expect(world.guarantee.isVoid && world.guarantee.faults.allSatisfy(\.isForGood))

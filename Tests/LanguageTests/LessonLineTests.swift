@@ -7,12 +7,12 @@ import Testing
 @Suite struct `Lines that teach` {
   private static let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
-  @Test(arguments: 0..<Generator.lessonForms)
+  @Test(arguments: 0..<SyntaxGenerator.lessonForms)
   func `come back from their text`(form: Int) throws {
-    var generator = Generator(seed: UInt64(form) + 400)
+    var generator = SyntaxGenerator(seed: UInt64(form) + 400)
     for _ in 0..<200 {
-      let line = Script.Statement.lesson(generator.lessonLine(form: form))
-      #expect(try Script.Statement(parsing: line.text, in: Self.large) == line, "\(line.text)")
+      let line = Scenario.Statement.lesson(generator.lessonLine(form: form))
+      #expect(try Scenario.Statement(parsing: line.text, in: Self.large) == line, "\(line.text)")
     }
   }
 
@@ -25,9 +25,9 @@ import Testing
       topic tallies new-view
       minutes 12
       """
-    let script = try Script(parsing: head + "\nworld n=4\nstop\n")
-    #expect(script.text.hasPrefix(head))
-    #expect(try Script(parsing: script.text).about == script.about)
+    let scenario = try Scenario(parsing: head + "\nworld n=4\nstop\n")
+    #expect(scenario.text.hasPrefix(head))
+    #expect(try Scenario(parsing: scenario.text).about == scenario.about)
   }
 
   @Test(arguments: [
@@ -39,24 +39,26 @@ import Testing
     ("minutes 3\nminutes 4", "more than one `minutes` line"),
   ])
   func `with a mistake say what was expected`(text: String, part: String) {
-    #expect { try Script(parsing: text) } throws: { "\($0)".contains(part) }
+    #expect { try Scenario(parsing: text) } throws: { "\($0)".contains(part) }
   }
 
   @Test(arguments: [
-    (Fact.Kind.truth, "Yes", "yes"), (.number, "12", "12"), (.replica, "r2", "R2"),
+    (AnswerValue.Kind.truth, "Yes", "yes"), (.number, "12", "12"), (.replica, "r2", "R2"),
     (.replicas, "r3, R1 and R3", "R1 R3"), (.replicas, "none", "none"), (.digest, "b", "B"),
     (.digest, "NULL", "null"), (.proposals, "2:null, n1:a", "1:A 2:null"),
     (.proposals, "empty", "empty"),
     (.rule, "committed", "committed"), (.word, "view change", "view change"),
   ])
-  func `take an answer however it is written`(kind: Fact.Kind, typed: String, text: String) throws {
-    #expect(try Fact(parsing: typed, as: kind, in: Vocabulary()).text == text)
+  func `take an answer however it is written`(kind: AnswerValue.Kind, typed: String, text: String)
+    throws
+  {
+    #expect(try AnswerValue(parsing: typed, as: kind, in: Vocabulary()).text == text)
   }
 
-  @Test(arguments: Fact.Kind.allCases.filter { $0 != .word })
-  func `say what kind of answer was expected`(kind: Fact.Kind) {
+  @Test(arguments: AnswerValue.Kind.allCases.filter { $0 != .word })
+  func `say what kind of answer was expected`(kind: AnswerValue.Kind) {
     for typed in ["=", "perhaps", ""] {
-      #expect { try Fact(parsing: typed, as: kind, in: Vocabulary()) } throws: {
+      #expect { try AnswerValue(parsing: typed, as: kind, in: Vocabulary()) } throws: {
         "\($0)".contains(kind.expected) || kind == .rule
       }
     }
@@ -68,9 +70,9 @@ import Testing
     "world n=4 seed=1\nrequest alice \"append x a\"\nrun until R1 pre-prepared 1\n"
 
   private func failures(_ text: String) throws -> [String] {
-    var player = Player(try Script(parsing: Self.start + text))
+    var player = ScenarioPlayer(try Scenario(parsing: Self.start + text))
     try player.play()
-    return player.outcomes.filter { !$0.held }.map { "\($0.line): \($0.failure ?? "")" }
+    return player.outcomes.filter { !$0.passed }.map { "\($0.line): \($0.failure ?? "")" }
   }
 
   @Test(
@@ -108,7 +110,7 @@ import Testing
   }
 
   @Test func `a failed expectation says why`() throws {
-    var player = Player(try Script(parsing: Self.start + "expect R1 committed 1"))
+    var player = ScenarioPlayer(try Scenario(parsing: Self.start + "expect R1 committed 1"))
     try player.play()
     #expect(player.outcomes.last?.reasons.contains { $0.contains("R1 has not committed") } == true)
   }
@@ -123,16 +125,16 @@ import Testing
   func `what means nothing where it stands is found without playing it`(
     text: String, problem: String
   ) throws {
-    let found = try Script(parsing: text).oversights
+    let found = try Scenario(parsing: text).lessonErrors
     #expect(found.contains { $0.message.contains(problem) }, "\(text): \(found)")
   }
 }
 
 @Suite struct `An attempt` {
   private func begin(_ lines: String) throws -> (Attempt, History) {
-    let script = try Script(parsing: "world n=4 seed=1\ntask \"x\"\n" + lines)
-    let history = History(script.configuration)
-    return (Attempt(try #require(script.exercise).assignment, from: history), history)
+    let scenario = try Scenario(parsing: "world n=4 seed=1\ntask \"x\"\n" + lines)
+    let history = History(scenario.configuration)
+    return (Attempt(try #require(scenario.exercise).assignment, from: history), history)
   }
 
   @Test func `forgets what was done when one goes back, and knows it again`() throws {
@@ -154,12 +156,12 @@ import Testing
   }
 
   @Test func `counts nothing that was done before it began, however often one goes back`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing:
         "world n=4 seed=1\ncrash R3\ntask \"x\"\ngoal R1 crashed\nallow crash\nlimit 1 command")
-    var history = History(script.configuration)
+    var history = History(scenario.configuration)
     try history.perform(.crash(ReplicaID(3)))
-    var attempt = Attempt(try #require(script.exercise).assignment, from: history)
+    var attempt = Attempt(try #require(scenario.exercise).assignment, from: history)
     for _ in 0..<2 {
       try history.perform(.crash(ReplicaID(1)))
       attempt.follow(history)

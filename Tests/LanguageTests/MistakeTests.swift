@@ -157,7 +157,7 @@ import Testing
   @Test(arguments: ["world n=7", "title \"x\""])
   func `what stands only at the head of a file says so`(text: String) {
     let error = #expect(throws: LanguageError.self) {
-      try Script.Statement(parsing: text, in: Vocabulary())
+      try Scenario.Statement(parsing: text, in: Vocabulary())
     }
     let word = text.prefix(5)
     #expect(
@@ -203,8 +203,8 @@ import Testing
         #expect((try? Command(parsing: command.text, in: Vocabulary())) == command)
       }
       _ = try? Condition(parsing: text, in: Vocabulary())
-      _ = try? Script(parsing: text)
-      _ = try? Script(parsing: "session 1 \"0.1\"\n" + text)
+      _ = try? Scenario(parsing: text)
+      _ = try? Scenario(parsing: "session 1 \"0.1\"\n" + text)
       _ = try? SessionReader.read("session 1 \"0.1\"\n" + text + "\n", limit: 50)
       if let command = try? TimeCommand(parsing: text, in: Vocabulary()) {
         understood += 1

@@ -15,7 +15,7 @@ import Testing
       Command(parsing: "partition R2 R3 alice carol | R0 R1 bob", in: Vocabulary(clientCount: 3)))
     #expect(loaded.history.world.stateHash == world.stateHash)
     // Played without a screen it is the same.
-    var player = Player(try Script(parsing: old))
+    var player = ScenarioPlayer(try Scenario(parsing: old))
     try player.play()
     #expect(player.history.world.stateHash == world.stateHash)
   }
@@ -25,20 +25,20 @@ import Testing
     "partition alice | R0", "partition bob | alice | carol",
   ])
   func `what is done today comes back as it was, however often it is saved`(line: String) throws {
-    let script = try Script(parsing: page + line)
-    var history = History(script.configuration)
-    try history.perform(try #require(script.commands.first))
-    var file = SessionWriter.file(script, history, program: "0.1")
+    let scenario = try Scenario(parsing: page + line)
+    var history = History(scenario.configuration)
+    try history.perform(try #require(scenario.commands.first))
+    var file = SessionWriter.file(scenario, history, program: "0.1")
     for _ in 0..<2 {
       let loaded = try SessionReader.read(file)
       #expect(loaded.history.world == history.world)
-      #expect(loaded.script.session?.lines.count == 4)
+      #expect(loaded.scenario.session?.lines.count == 4)
       // Doing there again what was done opens no branch.
       var again = loaded.history
       again.seek(0)
-      try again.perform(try #require(script.commands.first))
+      try again.perform(try #require(scenario.commands.first))
       #expect(again.branches.count == 1)
-      file = loaded.script.text
+      file = loaded.scenario.text
     }
   }
 }

@@ -10,13 +10,13 @@ import Testing
   func `everything leads where it leads at once, and tells the same`(part: Int) throws {
     var pieces = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var (whole, sliced) = (try Sitting(seed: seed + 3_000), try Sitting(seed: seed + 3_000))
-      sliced.pieces = Pieces(seed: seed)
+      var (whole, sliced) = (try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000))
+      sliced.pieces = RandomSlicer(seed: seed)
       for _ in 0..<80 {
         whole.act()
         sliced.act()
-        if whole.told != sliced.told {
-          fail("told \(sliced.told.suffix(2)), not \(whole.told.suffix(2))", seed)
+        if whole.transcript != sliced.transcript {
+          fail("told \(sliced.transcript.suffix(2)), not \(whole.transcript.suffix(2))", seed)
           break
         }
       }
@@ -33,8 +33,8 @@ import Testing
   func `whoever stops anywhere has a history that can be written and read`(part: Int) throws {
     var stops = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try Sitting(seed: seed + 4_000)
-      sitting.pieces = Pieces(seed: seed, stopsOneIn: 3)
+      var sitting = try RandomUser(seed: seed + 4_000)
+      sitting.pieces = RandomSlicer(seed: seed, stopsOneIn: 3)
       for _ in 0..<80 { sitting.act() }
       let text = SessionWriter.file(
         sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
@@ -55,7 +55,7 @@ import Testing
     var stopped = History(Configuration(seed: 5, scheme: .ideal))
     try stopped.perform(.load(every: .milliseconds(80)))
     var shorter = stopped
-    var run = Undertaking(.run(.seconds(9_999)))
+    var run = ResumableOperation(.run(.seconds(9_999)))
     var steps = 700
     #expect(try run.proceed(in: &stopped, for: &steps) == false)
     #expect(steps == 0 && run.goal == .time(Instant(microseconds: 9_999_000_000)))
@@ -70,11 +70,11 @@ import Testing
     try history.perform(.forward(1_500))
     let end = history.world
     var steps = 600
-    var back = Undertaking(.backUntil(.violated(nil)))
+    var back = ResumableOperation(.backUntil(.violated(nil)))
     #expect(try back.proceed(in: &history, for: &steps) == false)
     #expect(back.goal == .past(1_024) && history.world == end)
     steps = 100
-    var next = Undertaking(.next(.violation))
+    var next = ResumableOperation(.next(.violation))
     #expect(try next.proceed(in: &history, for: &steps) == false)
     #expect(next.goal == .future(end.step + 100))
     #expect(history.world == end && history.end == end.step)
@@ -83,11 +83,11 @@ import Testing
   @Test(arguments: 0..<4)
   func `a session is read as at once, and so is what is wrong with it`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try Sitting(seed: seed + 5_000)
+      var sitting = try RandomUser(seed: seed + 5_000)
       for _ in 0..<60 { sitting.act() }
       var text = SessionWriter.file(
         sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
-      var generator = Generator(seed: seed)
+      var generator = SyntaxGenerator(seed: seed)
       if generator.coin() {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
         lines.remove(at: 10 + generator.below(lines.count - 11))
@@ -103,7 +103,7 @@ import Testing
       }
       switch (whole, sliced) {
       case (.success(let one), .success(let other)):
-        #expect(one.script == other.script && one.reached == other.reached)
+        #expect(one.scenario == other.scenario && one.reached == other.reached)
         #expect(one.history.world == other.history.world, "PBFT_SEED=\(seed)")
       case (.failure(let one as SessionProblem), .failure(let other as SessionProblem)):
         #expect(one.description == other.description, "PBFT_SEED=\(seed)")
@@ -114,21 +114,21 @@ import Testing
   }
 }
 
-/// How much is done at a time, by chance, and when somebody has had enough.
-struct Pieces {
-  private var generator: Generator
+/// Runs an operation in slices of random length, and decides at random when to interrupt it.
+struct RandomSlicer {
+  private var generator: SyntaxGenerator
   private let chance: Int?
   private(set) var count = 0
   private(set) var stops = 0
 
   init(seed: UInt64, stopsOneIn chance: Int? = nil) {
-    generator = Generator(seed: seed)
+    generator = SyntaxGenerator(seed: seed)
     self.chance = chance
   }
 
-  mutating func carryOut(
-    _ undertaking: Undertaking, in history: inout History, _ tell: ([Happening]) -> Void
-  ) throws(Refusal) {
+  mutating func perform(
+    _ undertaking: ResumableOperation, in history: inout History, _ tell: ([TraceEvent]) -> Void
+  ) throws(CommandError) {
     var undertaking = undertaking
     while true {
       var steps = 1 + generator.below(12)

@@ -134,8 +134,8 @@ import Testing
     for line in situation.lines {
       _ = try world.perform(Command(parsing: line, in: Vocabulary(configuration)))
     }
-    let speaker = Speaker(digests: world.letters, cluster: world.cluster)
-    let sentences = world.progress().map { speaker.sentence($0) }
+    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+    let sentences = world.progress().map { formatter.sentence($0) }
     #expect(sentences.first == situation.sentence)
     for waiting in world.progress() { #expect(!waiting.reason.remedies.isEmpty) }
   }

@@ -18,10 +18,10 @@ import Testing
   }
 
   private func answer(_ question: String, in world: World) throws -> [String] {
-    let speaker = Speaker(digests: world.letters, cluster: world.cluster)
+    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
     let query = try Query(parsing: question, in: Vocabulary(Self.configuration))
     #expect(try Query(parsing: query.text, in: Vocabulary(Self.configuration)) == query)
-    return speaker.answer(query, in: world)
+    return formatter.answer(query, in: world)
   }
 
   @Test func `why a cell is empty, and what it rests on once it is not`() throws {
@@ -104,19 +104,19 @@ import Testing
 
   @Test func `every happening says why`() throws {
     var world = World(Self.configuration)
-    var steps: [[Happening]] = []
+    var steps: [[TraceEvent]] = []
     for line in ["request alice put x 1", "crash R0", "run 4s", "forge R1>R2 COMMIT v7 n99 bogus"] {
-      let happenings = try world.perform(
+      let traceEvents = try world.perform(
         Command(parsing: line, in: Vocabulary(Self.configuration)))
-      steps += Dictionary(grouping: happenings, by: \.step).sorted { $0.key < $1.key }
+      steps += Dictionary(grouping: traceEvents, by: \.step).sorted { $0.key < $1.key }
         .map(\.value)
     }
-    let speaker = Speaker(digests: world.letters, cluster: world.cluster)
+    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
     var told: [[String]] = []
     for step in steps {
-      for happening in step {
-        let lines = speaker.why(happening, among: step)
-        #expect(lines.first == speaker.sentence(happening))
+      for traceEvent in step {
+        let lines = formatter.why(traceEvent, among: step)
+        #expect(lines.first == formatter.sentence(traceEvent))
         #expect(lines.allSatisfy { !$0.isEmpty && !$0.contains("Optional") })
         // Whatever was found was found at somebody.
         #expect(!lines.contains { $0.hasPrefix("in this case: ") }, "\(lines)")
@@ -136,11 +136,11 @@ import Testing
           && lines.contains { $0.hasPrefix("rule new-view-quorum (section 4.4): ") }
           && lines.contains { $0.hasPrefix("because R1 receives VIEW-CHANGE v1") }
       })
-    let violation = Happening(
+    let violation = TraceEvent(
       step: 1, time: .start,
       kind: .violation(Violation(.exactlyOnce, SequenceNumber(1), View(0), [])))
     #expect(
-      speaker.why(violation).last
+      formatter.why(violation).last
         == "invariant exactly-once (section 4.1): No correct replica executes a request twice.")
   }
 }

@@ -3,21 +3,21 @@ import PBFT
 import Scenarios
 import Simulation
 
-/// A person who does this and that with a history, back and forth: by chance.
-struct Sitting {
-  private var generator: Generator
-  let page: Script
+/// A simulated user who performs random commands on a history and moves back and forth in time.
+struct RandomUser {
+  private var generator: SyntaxGenerator
+  let page: Scenario
   private(set) var history: History
   /// The number of each stop, the lasting number of its branch, and its step.
   private var stops: [(number: Int, branch: Int, step: Int)] = []
   /// Where everything is done piece by piece.
-  var pieces: Pieces?
-  /// What happened, and what was refused.
-  private(set) var told: [String] = []
+  var pieces: RandomSlicer?
+  /// What happened, and which commands were rejected.
+  private(set) var transcript: [String] = []
 
   init(seed: UInt64) throws {
-    generator = Generator(seed: seed)
-    page = try Script(
+    generator = SyntaxGenerator(seed: seed)
+    page = try Scenario(
       parsing: """
         title "A \\"page\\""
         world seed=\(seed) clients=3 scheme=ideal
@@ -45,14 +45,14 @@ struct Sitting {
   /// Does something, or tries to.
   mutating func act() {
     switch generator.below(20) {
-    case 0...8: carryOut(Undertaking(command()))
+    case 0...8: carryOut(ResumableOperation(command()))
     case 9, 10:
-      carryOut(Undertaking(.run(.milliseconds(generator.below(300)))))
-    case 11...17: carryOut(Undertaking(timeCommand()))
+      carryOut(ResumableOperation(.run(.milliseconds(generator.below(300)))))
+    case 11...17: carryOut(ResumableOperation(timeCommand()))
     case 18:
       // Acting at once where a line goes on: the first deed of a branch is anything.
       history.go(to: generator.below(history.branches.count), step: generator.below(60))
-      carryOut(Undertaking(generator.coin() ? .run(.milliseconds(1)) : command()))
+      carryOut(ResumableOperation(generator.coin() ? .run(.milliseconds(1)) : command()))
     default:
       if stops.count < page.stopCount {
         stops.append((stops.count + 1, history.branches[history.branch].id, history.step))
@@ -60,18 +60,18 @@ struct Sitting {
     }
   }
 
-  private mutating func carryOut(_ undertaking: Undertaking) {
-    var happenings = 0
-    do throws(Refusal) {
+  private mutating func carryOut(_ undertaking: ResumableOperation) {
+    var traceEvents = 0
+    do throws(CommandError) {
       if pieces != nil {
-        try pieces?.carryOut(undertaking, in: &history) { happenings += $0.count }
+        try pieces?.perform(undertaking, in: &history) { traceEvents += $0.count }
       } else {
         var undertaking = undertaking
-        try undertaking.finish(in: &history) { happenings += $0.count }
+        try undertaking.finish(in: &history) { traceEvents += $0.count }
       }
-      told.append("\(happenings) happenings to step \(history.step)")
+      transcript.append("\(traceEvents) happenings to step \(history.step)")
     } catch {
-      told.append(error.description)
+      transcript.append(error.description)
     }
   }
 
@@ -97,7 +97,7 @@ struct Sitting {
     case 13: .drop(.number(generator.below(60)))
     case 14: .fire(.replica(replica), .viewChange)
     case 15: .silence(replica)
-    case 16: .misbehave(replica, Misconduct(.wrongDigest))
+    case 16: .misbehave(replica, FaultSpecification(.wrongDigest))
     default: .load(every: generator.maybe { .milliseconds(100 + $0.below(300)) })
     }
   }
@@ -119,7 +119,8 @@ struct Sitting {
         ? .breakAt(generator.condition(depth: 1))
         : .breakOff(generator.coin() ? history.breakpoints.first : nil)
     case 11:
-      generator.coin() ? .watch(generator.gauge()) : .watchOff(generator.maybe { $0.gauge() })
+      generator.coin()
+        ? .watch(generator.watchExpression()) : .watchOff(generator.maybe { $0.watchExpression() })
     default: .forget(branch.name)
     }
   }

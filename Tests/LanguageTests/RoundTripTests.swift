@@ -7,9 +7,9 @@ import Testing
 private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `The language prints what it parses` {
-  @Test(arguments: 0..<Generator.commandForms)
+  @Test(arguments: 0..<SyntaxGenerator.commandForms)
   func `every command comes back from its text`(form: Int) throws {
-    var generator = Generator(seed: UInt64(form) + 1)
+    var generator = SyntaxGenerator(seed: UInt64(form) + 1)
     for _ in 0..<200 {
       let command = generator.command(form: form)
       let again = try Command(parsing: command.text, in: large)
@@ -19,7 +19,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   }
 
   @Test func `every condition comes back from its text`() throws {
-    var generator = Generator(seed: 99)
+    var generator = SyntaxGenerator(seed: 99)
     for _ in 0..<2_000 {
       let condition = generator.condition(depth: 4)
       #expect(try Condition(parsing: condition.text, in: large) == condition, "\(condition.text)")
@@ -117,10 +117,10 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
   @Test func `digest names are never words of the language`() {
     for index in 0..<20_000 {
-      #expect(Letters.index(of: Letters.name(of: index)) == index)
+      #expect(DigestLetters.index(of: DigestLetters.name(of: index)) == index)
     }
-    #expect(["at", "OR", "as", "null", "aB"].allSatisfy { Letters.index(of: $0) == nil })
-    #expect([0, 25, 26].map(Letters.name) == ["A", "Z", "AA"])
-    #expect(Letters.index(of: "b") == 1, "small letters are read too")
+    #expect(["at", "OR", "as", "null", "aB"].allSatisfy { DigestLetters.index(of: $0) == nil })
+    #expect([0, 25, 26].map(DigestLetters.name) == ["A", "Z", "AA"])
+    #expect(DigestLetters.index(of: "b") == 1, "small letters are read too")
   }
 }

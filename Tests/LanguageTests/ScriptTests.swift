@@ -21,28 +21,29 @@ private let page = """
 
 @Suite struct `A script` {
   @Test func `is read with its title, its world and its lines`() throws {
-    let script = try Script(parsing: page)
-    #expect(script.title == "The primary \"crashes\"")
-    #expect(script.configuration.settings.cluster.replicaCount == 7)
-    #expect(script.configuration.settings.checkpointInterval == 2)
-    #expect(script.configuration.leastLatency == .milliseconds(10))
-    #expect(script.lines.map(\.number) == [5, 6, 7, 8, 9, 10, 11, 12])
-    #expect(script.statements[3] == .stop("before the crash"))
-    #expect(script.statements[7] == .stop(nil))
-    #expect(script.commands.count == 3)
+    let scenario = try Scenario(parsing: page)
+    #expect(scenario.title == "The primary \"crashes\"")
+    #expect(scenario.configuration.settings.cluster.replicaCount == 7)
+    #expect(scenario.configuration.settings.checkpointInterval == 2)
+    #expect(scenario.configuration.leastLatency == .milliseconds(10))
+    #expect(scenario.lines.map(\.number) == [5, 6, 7, 8, 9, 10, 11, 12])
+    #expect(scenario.statements[3] == .stop("before the crash"))
+    #expect(scenario.statements[7] == .stop(nil))
+    #expect(scenario.commands.count == 3)
   }
 
   @Test func `comes back from its text`() throws {
-    let script = try Script(parsing: page)
-    let again = try Script(parsing: script.text)
-    #expect(again.statements == script.statements)
-    #expect(again.title == script.title)
-    #expect(again.configuration == script.configuration)
-    #expect(again.text == script.text)
+    let scenario = try Scenario(parsing: page)
+    let again = try Scenario(parsing: scenario.text)
+    #expect(again.statements == scenario.statements)
+    #expect(again.title == scenario.title)
+    #expect(again.configuration == scenario.configuration)
+    #expect(again.text == scenario.text)
     #expect(
       again
-        == Script(
-          title: script.title, configuration: script.configuration, statements: script.statements))
+        == Scenario(
+          title: scenario.title, configuration: scenario.configuration,
+          statements: scenario.statements))
   }
 
   @Test(arguments: [
@@ -95,7 +96,7 @@ private let page = """
     ),
   ])
   func `with a mistake says where it is`(text: String, message: String) {
-    let error = #expect(throws: LanguageError.self) { try Script(parsing: text) }
+    let error = #expect(throws: LanguageError.self) { try Scenario(parsing: text) }
     #expect(error?.description == message)
   }
 

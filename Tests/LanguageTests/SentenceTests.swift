@@ -6,7 +6,7 @@ import Testing
 
 private let digestA = Digest(of: [1])
 private let digestB = Digest(of: [2])
-private let speaker = Speaker(digests: [digestA, digestB])
+private let formatter = EventFormatter(digests: [digestA, digestB])
 private let r2 = Principal.replica(ReplicaID(2))
 private let signer = Signer(owner: r2, seed: 1, scheme: .ideal)
 
@@ -27,9 +27,9 @@ private func prepare(_ digest: Digest) -> Message {
     ]
     for value in values {
       for finding in [
-        Finding.accepted(rule, value), .kept(rule, value), .refused(rule, value),
+        RuleResult.accepted(rule, value), .kept(rule, value), .refused(rule, value),
       ] {
-        let sentence = speaker.sentence(finding)
+        let sentence = formatter.sentence(finding)
         #expect(!sentence.isEmpty)
         #expect(!sentence.contains("Optional") && !sentence.contains("\n"))
       }
@@ -38,7 +38,7 @@ private func prepare(_ digest: Digest) -> Message {
 
   @Test(arguments: [
     (
-      Finding.refused(.withinWatermarks, Values(.n, 14, .low, 0, .high, 10)),
+      RuleResult.refused(.withinWatermarks, Values(.n, 14, .low, 0, .high, 10)),
       "seq 14 is above the high watermark (H = 10) (section 4.2)"
     ),
     (
@@ -75,41 +75,41 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `carry the values of a finding`(finding: Finding, sentence: String) {
-    #expect(speaker.sentence(finding) == sentence)
+  func `carry the values of a finding`(finding: RuleResult, sentence: String) {
+    #expect(formatter.sentence(finding) == sentence)
   }
 
   @Test func `name digests by letter, null request or first digits`() {
-    #expect(speaker.name(of: digestB) == "B")
-    #expect(speaker.name(of: Batch.null.digest) == "null")
-    #expect(Speaker().name(of: Batch.null.digest) == "null")
+    #expect(formatter.name(of: digestB) == "B")
+    #expect(formatter.name(of: Batch.null.digest) == "null")
+    #expect(EventFormatter().name(of: Batch.null.digest) == "null")
     let other = Digest(of: [3])
-    #expect(speaker.name(of: other) == String(other.description.prefix(4)))
+    #expect(formatter.name(of: other) == String(other.description.prefix(4)))
   }
 
   @Test func `tell what happened`() {
-    let finding = Finding.accepted(.prepareCounts, Values(.have, 2, .need, 2, .n, 1))
-    let happening = Happening(
+    let finding = RuleResult.accepted(.prepareCounts, Values(.have, 2, .need, 2, .n, 1))
+    let traceEvent = TraceEvent(
       step: 16, time: Instant(microseconds: 342_000),
       kind: .receive(
         id: 31, prepare(digestA), from: r2, to: .replica(ReplicaID(1)), finding))
     #expect(
-      speaker.sentence(happening)
+      formatter.sentence(traceEvent)
         == "R1 receives PREPARE v0 seq 1 A from R2: 2 of 2 matching PREPAREs (2f needed)")
     #expect(
-      speaker.plain(happening)
+      formatter.plain(traceEvent)
         == "   16     0.342     receive    R1 <- R2     #31 PREPARE v0 n1 A  accepted  prepare-counts 2 of 2"
     )
   }
 
   @Test func `in plain lines stand in stable columns`() {
-    let kinds: [Happening.Kind] = [
+    let kinds: [TraceEvent.Kind] = [
       .crash(ReplicaID(0)), .fault(.cut(LinkPattern(from: r2, to: nil))),
       .drop(id: 2, prepare(digestB), from: r2, to: .client(ClientID(0)), .cut),
       .timerSet(r2, .viewChange, for: Instant(microseconds: 2_500_001)),
     ]
     let lines = kinds.map {
-      speaker.plain(Happening(step: 1_000, time: Instant(microseconds: 12_000_345), kind: $0))
+      formatter.plain(TraceEvent(step: 1_000, time: Instant(microseconds: 12_000_345), kind: $0))
     }
     #expect(
       lines == [
@@ -121,7 +121,7 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test func `of a whole run with a crash and a view change are complete`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         request alice append x 1
         request bob append x b
@@ -145,15 +145,15 @@ private func prepare(_ digest: Digest) -> Message {
         honest R2
         partition R0 R1 | R2
         """)
-    var world = World(script.configuration)
+    var world = World(scenario.configuration)
     var lines: [String] = []
-    for command in script.commands {
-      let happenings = try world.perform(command)
-      let speaker = Speaker(digests: world.letters, cluster: world.cluster)
-      for happening in happenings {
-        let sentence = speaker.sentence(happening)
+    for command in scenario.commands {
+      let traceEvents = try world.perform(command)
+      let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+      for traceEvent in traceEvents {
+        let sentence = formatter.sentence(traceEvent)
         #expect(!sentence.isEmpty && !sentence.contains("Optional"))
-        #expect(!speaker.plain(happening).contains { $0.isNewline })
+        #expect(!formatter.plain(traceEvent).contains { $0.isNewline })
         lines.append(sentence)
       }
     }
@@ -204,10 +204,10 @@ private func prepare(_ digest: Digest) -> Message {
   ])
   func `tell of a misbehaviour with its values`(line: String, sentence: String) throws {
     let command = try Command(parsing: line, in: Vocabulary())
-    let happening = Happening(
+    let traceEvent = TraceEvent(
       step: 1, time: Instant(microseconds: 0), kind: .fault(command))
-    #expect(speaker.sentence(happening) == sentence)
-    #expect(speaker.plain(happening).hasSuffix(line))
+    #expect(formatter.sentence(traceEvent) == sentence)
+    #expect(formatter.plain(traceEvent).hasSuffix(line))
   }
 
   @Test func `tell what is written to a disk, and what a restart has forgotten`() throws {
@@ -215,8 +215,8 @@ private func prepare(_ digest: Digest) -> Message {
       view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(0),
       by: signer)
     let writes = [ReplicaID(0), ReplicaID(1)].map {
-      speaker.sentence(
-        Happening(step: 1, time: .start, kind: .write($0, .prePrepared(prepare, nil))))
+      formatter.sentence(
+        TraceEvent(step: 1, time: .start, kind: .write($0, .prePrepared(prepare, nil))))
     }
     #expect(
       writes == [
@@ -224,17 +224,17 @@ private func prepare(_ digest: Digest) -> Message {
         "R1 writes its PREPARE for A at seq 1 in view 0 to disk",
       ])
     #expect(
-      speaker.sentence(.refused(.durableView, Values(.view, 1, .ownView, 0)))
+      formatter.sentence(.refused(.durableView, Values(.view, 1, .ownView, 0)))
         == "the view change to view 1 was not on disk, so the replica is back in view 0 (stable storage)"
     )
     #expect(
-      try Script(parsing: "restart R2 amnesia\ncorrupt R1\ntimers tie\ntimers spread").commands
+      try Scenario(parsing: "restart R2 amnesia\ncorrupt R1\ntimers tie\ntimers spread").commands
         == [
           .restartEmpty(ReplicaID(2)), .corruptState(ReplicaID(1)),
           .spreadTimers(by: .seconds(0)), .spreadTimers(by: World.ordinarySpread),
         ])
     let races = [Duration.seconds(0), .milliseconds(250)].map {
-      speaker.sentence(Happening(step: 1, time: .start, kind: .fault(.spreadTimers(by: $0))))
+      formatter.sentence(TraceEvent(step: 1, time: .start, kind: .fault(.spreadTimers(by: $0))))
     }
     #expect(
       races == [
@@ -246,18 +246,18 @@ private func prepare(_ digest: Digest) -> Message {
       .restartConsistent, SequenceNumber(1), View(0),
       [.init(ReplicaID(2), digestA), .init(ReplicaID(2), digestB)])
     #expect(
-      speaker.sentence(violation)
+      formatter.sentence(violation)
         == "restart-consistent is violated at seq 1 in view 0: after a restart, R2 supports B, although it supported A before"
     )
   }
 
   @Test func `call a replica faulty after amnesia in PBFT, but not in VR`() throws {
     func sentences(_ name: String) throws -> [String] {
-      let script = try Script(
+      let scenario = try Scenario(
         parsing: "world protocol=\(name) scheme=ideal\ncrash R1\nrestart R1 amnesia")
-      var world = World(script.configuration)
-      let happenings = try script.commands.flatMap { try world.perform($0) }
-      return happenings.map { world.speaker.sentence($0) }
+      var world = World(scenario.configuration)
+      let traceEvents = try scenario.commands.flatMap { try world.perform($0) }
+      return traceEvents.map { world.formatter.sentence($0) }
     }
     let (pbft, vr) = (try sentences("pbft"), try sentences("vr"))
     #expect(pbft.contains { $0.hasPrefix("R1 restarts with an empty disk and counts as faulty") })
@@ -266,7 +266,7 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test func `open a message into its fields`() {
-    let fields = speaker.fields(prepare(digestA))
+    let fields = formatter.fields(prepare(digestA))
     #expect(
       fields.map(\.name) == ["type", "v view", "n sequence", "d digest", "sender", "signed by"])
     #expect(fields.last?.value == "R2")
@@ -274,12 +274,12 @@ private func prepare(_ digest: Digest) -> Message {
       Prepare(
         view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(1),
         by: signer))
-    #expect(speaker.fields(forged).last?.value == "R2, but the message names R1 as its sender")
+    #expect(formatter.fields(forged).last?.value == "R2, but the message names R1 as its sender")
   }
 
   @Test func `tell times in seconds`() {
-    #expect(Speaker.seconds(Instant(microseconds: 3_420_000)) == "3.42 s")
-    #expect(Speaker.seconds(.start) == "0.00 s")
-    #expect(Speaker.seconds(Instant(microseconds: 1_234_567)) == "1.234567 s")
+    #expect(EventFormatter.seconds(Instant(microseconds: 3_420_000)) == "3.42 s")
+    #expect(EventFormatter.seconds(.start) == "0.00 s")
+    #expect(EventFormatter.seconds(Instant(microseconds: 1_234_567)) == "1.234567 s")
   }
 }

@@ -9,7 +9,7 @@ import Testing
 @Suite struct `A session with trouble in it` {
   /// The lines of a short session, as they are written.
   private static func lines() throws -> [String] {
-    let page = try Script(parsing: "world seed=1 latency=60ms scheme=ideal\nstop\nstop\n")
+    let page = try Scenario(parsing: "world seed=1 latency=60ms scheme=ideal\nstop\nstop\n")
     var history = History(page.configuration)
     try history.perform(.request(ClientID(0), .append(key: "x", value: "1")))
     try history.perform(.forward(12))
@@ -130,7 +130,7 @@ import Testing
     ] {
       let loaded = try SessionReader.read(text, upTo: line)
       #expect(loaded.history.step == step && loaded.linesPlayed == played, "line \(line)")
-      #expect(loaded.script.lines.count == 2)
+      #expect(loaded.scenario.lines.count == 2)
     }
   }
 
@@ -147,7 +147,7 @@ import Testing
       }
       let loaded = try SessionReader.read(text)
       let number = text.split(separator: "\n").count
-      guard let ignored = loaded.script.session?.ignoredLine else {
+      guard let ignored = loaded.scenario.session?.ignoredLine else {
         // Only a whole line may count.
         #expect(whole.hasPrefix(text + "\n"), "\(text)")
         #expect(loaded.linesPlayed == number - 4)
@@ -163,12 +163,12 @@ import Testing
   @Test(arguments: 0..<4)
   func `edited by chance gives a sentence and never harm`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try Sitting(seed: seed + 2_000)
+      var sitting = try RandomUser(seed: seed + 2_000)
       for _ in 0..<40 { sitting.act() }
       let text = SessionWriter.file(
         sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
       let whole = text.split(separator: "\n").map(String.init)
-      var generator = Generator(seed: seed)
+      var generator = SyntaxGenerator(seed: seed)
       for _ in 0..<4 {
         var lines = whole
         let place = 10 + generator.below(lines.count - 10)
@@ -180,7 +180,7 @@ import Testing
         }
         do {
           let loaded = try SessionReader.read(Self.text(lines), limit: 3_000)
-          #expect(loaded.script.session != nil)
+          #expect(loaded.scenario.session != nil)
         } catch {
           let sentence = error.description
           #expect(!sentence.contains("\n") && sentence.hasPrefix("line \(error.line)"))
@@ -198,13 +198,13 @@ import Testing
 
   @Test func `is a failed expectation when it is played`() throws {
     var lines = try Self.lines()
-    var player = Player(try Script(parsing: Self.text(lines)))
+    var player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()
-    #expect(player.held && player.outcomes.map(\.line) == [8, 13])
+    #expect(player.passed && player.outcomes.map(\.line) == [8, 13])
     #expect(player.history.branches.map(\.name) == ["main", "crash-R2"])
 
     lines[12] = "check 9 ~0000000000000000 a"
-    player = Player(try Script(parsing: Self.text(lines)))
+    player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()
     #expect(
       player.outcomes.map(\.failure) == [
@@ -212,7 +212,7 @@ import Testing
       ])
 
     lines[9] = "restart R2"
-    player = Player(try Script(parsing: Self.text(lines)))
+    player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     let error = #expect(throws: LanguageError.self) { try player.play() }
     #expect(
       error?.description

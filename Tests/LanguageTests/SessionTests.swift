@@ -11,7 +11,7 @@ import Testing
     var branches = 0
     let seeds = Seeds.part(part, of: 4, outOf: 16)
     for seed in seeds {
-      var sitting = try Sitting(seed: seed)
+      var sitting = try RandomUser(seed: seed)
       for _ in 0..<80 { sitting.act() }
       let text = SessionWriter.file(
         sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
@@ -21,19 +21,19 @@ import Testing
         if let difference = sitting.difference(from: loaded.history, loaded.reached) {
           fail("\(difference)\n\(text)", seed)
         }
-        let script = try Script(parsing: text)
-        #expect(script == loaded.script && script.text == text)
-        #expect(script.session?.lines.count == loaded.linesPlayed)
+        let scenario = try Scenario(parsing: text)
+        #expect(scenario == loaded.scenario && scenario.text == text)
+        #expect(scenario.session?.lines.count == loaded.linesPlayed)
         var again = SessionWriter(
-          continuing: try #require(script.session), loaded.history, reached: loaded.reached,
+          continuing: try #require(scenario.session), loaded.history, reached: loaded.reached,
           program: "0.1")
         #expect(again.lines(loaded.history, reached: loaded.reached) == [])
         #expect(
           SessionWriter.file(
-            loaded.script, loaded.history, reached: loaded.reached, program: "0.1") == text)
-        var player = Player(script)
+            loaded.scenario, loaded.history, reached: loaded.reached, program: "0.1") == text)
+        var player = ScenarioPlayer(scenario)
         try player.play()
-        #expect(player.held && player.history.world == sitting.history.world)
+        #expect(player.passed && player.history.world == sitting.history.world)
       } catch {
         fail("\(error)\n\(text)", seed)
       }
@@ -45,7 +45,7 @@ import Testing
   @Test(arguments: 0..<4)
   func `that was told bit by bit is the same history`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try Sitting(seed: seed + 1_000)
+      var sitting = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
       var text = writer.beginning(sitting.page, program: "0.1")
       var lengths: Set<Int> = []
@@ -127,10 +127,10 @@ import Testing
       try history.perform(.crash(ReplicaID(replica)))
     }
     var text = SessionWriter.file(
-      Script(configuration: Configuration(seed: 1, scheme: .ideal), lines: []), history,
+      Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: []), history,
       program: "0.1")
     var writer = SessionWriter(
-      continuing: try #require(Script(parsing: text).session), history, program: "0.1")
+      continuing: try #require(Scenario(parsing: text).session), history, program: "0.1")
     try history.perform(.name("z"))
     history.go(to: 1)
     try history.perform(.name("crash-R2"))
@@ -145,7 +145,7 @@ import Testing
   }
 
   @Test func `may wait where the line goes on with an event`() throws {
-    let page = Script(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
+    let page = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       page.text + "session 1 \"0.1\"\n"
       + "request alice get x\nstep 1\ngoto 1\nrun 1ms\nnote \"it waited\"\n"
@@ -163,10 +163,10 @@ import Testing
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))
-    let page = Script(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
+    let page = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text = SessionWriter.file(page, history, program: "0.1")
-    let script = try Script(parsing: text)
-    let states = (script.session?.lines ?? []).compactMap(\.entry.checkedStep)
+    let scenario = try Scenario(parsing: text)
+    let states = (scenario.session?.lines ?? []).compactMap(\.entry.checkedStep)
     #expect(states == [1_024, 2_048, 2_101])
     #expect(try SessionReader.read(text).history.world == history.world)
   }

@@ -44,7 +44,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   }
 
   /// Lines that were right before somebody mistyped, swapped, left out or repeated a word.
-  private func damaged(_ line: String, _ generator: inout Generator) -> String {
+  private func damaged(_ line: String, _ generator: inout SyntaxGenerator) -> String {
     var words = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     let place = generator.below(words.count)
     switch generator.below(5) {
@@ -62,10 +62,10 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   }
 
   @Test func `over damaged commands and conditions`() {
-    var generator = Generator(seed: 12)
+    var generator = SyntaxGenerator(seed: 12)
     var suggested = 0
     for round in 0..<3_000 {
-      let command = generator.command(form: round % Generator.commandForms)
+      let command = generator.command(form: round % SyntaxGenerator.commandForms)
       let line = damaged(command.text, &generator)
       if suggestsWell(
         line, { (text) throws(LanguageError) in _ = try Command(parsing: text, in: large) })
@@ -86,13 +86,13 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   }
 
   @Test func `over damaged pages and ways through time`() {
-    var generator = Generator(seed: 13)
+    var generator = SyntaxGenerator(seed: 13)
     var suggested = 0
     for round in 0..<2_000 {
-      let time = generator.timeCommand(form: round % Generator.timeForms)
+      let time = generator.timeCommand(form: round % SyntaxGenerator.timeForms)
       let line = damaged(time.text, &generator)
       let ofPage = suggestsWell(line) { (text) throws(LanguageError) in
-        _ = try Script.Statement(parsing: text, in: large)
+        _ = try Scenario.Statement(parsing: text, in: large)
       }
       let ofTime = suggestsWell(line) { (text) throws(LanguageError) in
         _ = try TimeCommand(parsing: text, in: large)

@@ -7,14 +7,15 @@ import Testing
 private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `What is done with a history is a line of the language` {
-  @Test(arguments: 0..<Generator.timeForms)
+  @Test(arguments: 0..<SyntaxGenerator.timeForms)
   func `and comes back from its text`(form: Int) throws {
-    var generator = Generator(seed: UInt64(form) + 500)
+    var generator = SyntaxGenerator(seed: UInt64(form) + 500)
     for _ in 0..<200 {
       let command = generator.timeCommand(form: form)
       #expect(try TimeCommand(parsing: command.text, in: large) == command, "\(command.text)")
       #expect(
-        try Script.Statement(parsing: command.text, in: large) == .time(command), "\(command.text)")
+        try Scenario.Statement(parsing: command.text, in: large) == .time(command),
+        "\(command.text)")
     }
   }
 
@@ -80,15 +81,15 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   ])
   func `and a mistake in it says where it is`(text: String, message: String) {
     let error = #expect(throws: LanguageError.self) {
-      try Script.Statement(parsing: text, in: Vocabulary())
+      try Scenario.Statement(parsing: text, in: Vocabulary())
     }
     #expect(error?.description == message)
   }
 
   @Test func `every branch gets a name that can be written`() throws {
-    var generator = Generator(seed: 77)
+    var generator = SyntaxGenerator(seed: 77)
     var opened = 0
-    for form in 0..<Generator.commandForms {
+    for form in 0..<SyntaxGenerator.commandForms {
       for _ in 0..<40 {
         let command = generator.command(form: form)
         var history = History(Configuration(scheme: .ideal))
@@ -117,7 +118,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
         == ["main", "vote-for-other-digest-of", "vote-for-other-digest--2"])
     #expect(history.branches.map(\.id) == [0, 1, 2])
     for name in ["of", "a b", "12", ""] {
-      #expect(throws: Refusal.self) { try history.perform(.name(name)) }
+      #expect(throws: CommandError.self) { try history.perform(.name(name)) }
     }
   }
 
@@ -179,7 +180,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   }
 
   @Test func `a page goes back and forth, and tells each event once`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         world seed=3 scheme=ideal
         request alice append x 1
@@ -196,16 +197,16 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
         expect R2 crashed
 
         """)
-    var player = Player(script)
+    var player = ScenarioPlayer(scenario)
     var told = 0
     var last = 0
-    try player.play { _, happenings in
-      for happening in happenings where happening.step != last {
+    try player.play { _, traceEvents in
+      for traceEvent in traceEvents where traceEvent.step != last {
         told += 1
-        last = happening.step
+        last = traceEvent.step
       }
     }
-    #expect(player.held && player.outcomes.count == 4)
+    #expect(player.passed && player.outcomes.count == 4)
     #expect(player.history.branches.map(\.name) == ["main", "crashed"])
     #expect(player.history.step == 11 && player.history.branch == 1)
     // Thirteen steps of the first branch, then three of the other.

@@ -3,9 +3,9 @@ import Testing
 @testable import PBFT
 
 @Suite struct `Every condition of acceptance (§4.1 to §4.4)` {
-  @Test(arguments: Refused.all)
-  func `refuses with its rule and its values, and changes nothing`(refused: Refused) {
-    var replica = Refused.bench.replica(1)
+  @Test(arguments: RejectedMessageCase.all)
+  func `refuses with its rule and its values, and changes nothing`(refused: RejectedMessageCase) {
+    var replica = RejectedMessageCase.fixture.replica(1)
     for message in refused.before { replica.take(message) }
     let before = replica
 
@@ -18,8 +18,8 @@ import Testing
   }
 
   @Test func `a stale timer does nothing`() {
-    var replica = Refused.bench.replica(1)
-    replica.take(Refused.proposed)
+    var replica = RejectedMessageCase.fixture.replica(1)
+    replica.take(RejectedMessageCase.proposed)
     let before = replica
     #expect(
       replica.step(.timer(.viewChange, token: 99)) == [.observed(.held(.nothingNew(.timerCurrent)))]
@@ -30,59 +30,64 @@ import Testing
   }
 
   @Test func `a body that comes while the view changes brings no vote`() {
-    let bench = Refused.bench
-    var replica = bench.replica(1)
-    replica.take(.prePrepare(bench.prePrepare(0, 1, bench.a.digest), nil))
-    for other in [2, 3] { replica.take(.prepare(bench.prepare(0, 1, bench.a.digest, from: other))) }
-    for message in Refused.leaving { replica.take(message) }
+    let fixture = RejectedMessageCase.fixture
+    var replica = fixture.replica(1)
+    replica.take(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
+    for other in [2, 3] {
+      replica.take(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
+    }
+    for message in RejectedMessageCase.leaving { replica.take(message) }
 
     let effects = replica.step(
       .receive(
         .data(
           DataMessage(
-            .batch(SequenceNumber(1), bench.a.digest), .batch(bench.a), replica: ReplicaID(2),
-            by: bench.key(2))), link: .replica(ReplicaID(2))))
+            .batch(SequenceNumber(1), fixture.a.digest), .batch(fixture.a), replica: ReplicaID(2),
+            by: fixture.key(2))), link: .replica(ReplicaID(2))))
 
     #expect(effects.count == 1)
-    #expect(replica.log[SequenceNumber(1)]?.batch == bench.a)
+    #expect(replica.log[SequenceNumber(1)]?.batch == fixture.a)
   }
 
   @Test func `a bare digest is voted for when its requests have come`() {
-    let bench = Refused.bench
-    var replica = bench.replica(1)
+    let fixture = RejectedMessageCase.fixture
+    var replica = fixture.replica(1)
     let bare = replica.step(
       .receive(
-        .prePrepare(bench.prePrepare(0, 1, bench.a.digest), nil), link: .replica(ReplicaID(0))))
-    #expect(!bare.contains(.broadcast(.prepare(bench.prepare(0, 1, bench.a.digest, from: 1)))))
+        .prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil), link: .replica(ReplicaID(0))))
+    #expect(!bare.contains(.broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
 
     let whole = replica.step(
       .receive(
-        .prePrepare(bench.prePrepare(0, 1, bench.a.digest), bench.a), link: .replica(ReplicaID(0))))
-    #expect(whole.contains(.broadcast(.prepare(bench.prepare(0, 1, bench.a.digest, from: 1)))))
+        .prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), fixture.a),
+        link: .replica(ReplicaID(0))))
+    #expect(whole.contains(.broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
   }
 
   @Test func `a missing body is asked of all who voted for it`() {
-    let bench = Refused.bench
-    var replica = bench.replica(1)
-    replica.take(.prePrepare(bench.prePrepare(0, 1, bench.a.digest), nil))
-    for other in [2, 3] { replica.take(.prepare(bench.prepare(0, 1, bench.a.digest, from: other))) }
+    let fixture = RejectedMessageCase.fixture
+    var replica = fixture.replica(1)
+    replica.take(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
+    for other in [2, 3] {
+      replica.take(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
+    }
 
     let effects = replica.step(.timer(.resend, token: Replica.forcedToken))
 
     let fetch = Fetch(
-      .batch(SequenceNumber(1), bench.a.digest), replica: ReplicaID(1), by: bench.key(1))
+      .batch(SequenceNumber(1), fixture.a.digest), replica: ReplicaID(1), by: fixture.key(1))
     for other in [0, 2, 3] {
       #expect(effects.contains(.send(.fetch(fetch), to: .replica(ReplicaID(other)))))
     }
   }
 
   @Test func `a state transfer does not end the wait for a NEW-VIEW`() {
-    let bench = Refused.bench
-    var replica = bench.replica(1)
-    for message in Refused.leaving { replica.take(message) }
+    let fixture = RejectedMessageCase.fixture
+    var replica = fixture.replica(1)
+    for message in RejectedMessageCase.leaving { replica.take(message) }
     #expect(replica.viewChangeTimer?.purpose == .newView)
     for other in [0, 2] {
-      replica.take(.checkpoint(bench.checkpoint(6, bench.a.digest, from: other)))
+      replica.take(.checkpoint(fixture.checkpoint(6, fixture.a.digest, from: other)))
     }
     #expect(replica.transfer?.sequence == SequenceNumber(6))
     #expect(replica.viewChangeTimer?.purpose == .newView)

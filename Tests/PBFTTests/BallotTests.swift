@@ -7,10 +7,10 @@ import Testing
   private static let digests = [Digest(of: [1]), Digest(of: [2])]
 
   /// Mostly what the others say; sometimes another digest, an older view, or a name that did not sign.
-  private func vote(_ chance: inout SplitMix64) -> Ballot {
+  private func vote(_ chance: inout SplitMix64) -> Vote {
     func isRare() -> Bool { Int.random(in: 0..<12, using: &chance) == 0 }
     let replica = ReplicaID(Int.random(in: 0..<13, using: &chance))
-    return Ballot(
+    return Vote(
       view: View(isRare() ? 1 : 2), sequence: SequenceNumber(7),
       digest: Self.digests[isRare() ? 1 : 0], replica: replica,
       signature: isRare() ? .invalid : Signature(signedBy: .replica(replica)))
@@ -20,7 +20,7 @@ import Testing
     var (alike, various) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var chance = SplitMix64(seed)
-      var (ballots, plain) = (Ballots(), [Ballot]())
+      var (ballots, plain) = (VoteSet(), [Vote]())
       for _ in 0..<30 {
         if Int.random(in: 0..<8, using: &chance) == 0,
           let gone = plain.randomElement(using: &chance)
@@ -34,7 +34,7 @@ import Testing
           ballots.append(vote)
           plain.append(vote)
         }
-        var again = Ballots()
+        var again = VoteSet()
         for vote in plain { again.append(vote) }
         if Array(ballots) != plain || ballots != again { fail("\(plain.count) votes differ", seed) }
         let senders = plain.reduce(UInt16(0)) { $0 | 1 << UInt16($1.replica.number) }

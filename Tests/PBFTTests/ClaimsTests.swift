@@ -27,10 +27,10 @@ import Testing
 
   /// `1:A`, `2 of 3 for 1`.
   private func choice(_ claims: [Claims], of n: Int = 4) -> String {
-    let bench = Workbench()
+    let fixture = ReplicaFixture()
     let founders = (0..<n).map { ReplicaID($0) }
     let viewChanges = claims.enumerated().map { index, claims in
-      ViewChange(view: View(5), claims: claims, replica: founders[index], by: bench.key(index))
+      ViewChange(view: View(5), claims: claims, replica: founders[index], by: fixture.key(index))
     }
     let choice = Selection.choose(
       from: viewChanges, by: Membership(epoch: 1, since: .zero, leading: founders), logSize: 4,
@@ -89,10 +89,10 @@ import Testing
   }
 
   @Test func `where messages are signed, a claim without a proof counts for nothing`() {
-    let bench = Workbench()
-    var replica = bench.replica(1)
+    let fixture = ReplicaFixture()
+    var replica = fixture.replica(1)
     let claim = ViewChange(
-      view: View(1), claims: Self.claims(), replica: ReplicaID(2), by: bench.key(2))
+      view: View(1), claims: Self.claims(), replica: ReplicaID(2), by: fixture.key(2))
     #expect(
       replica.take(.viewChange(claim)) == .refused(.stableProof, Values(.have, 0, .need, 3, .n, 0)))
     #expect(replica.viewChanges.isEmpty)

@@ -4,7 +4,7 @@ import Testing
 
 /// A state may name other members than those who began: replicas go by it.
 @Suite struct `The members are a part of the state` {
-  private static let bench = Workbench()
+  private static let fixture = ReplicaFixture()
   /// The first view of epoch 1.
   private static let view = View(0, in: 1).number
 
@@ -24,7 +24,7 @@ import Testing
   ) -> Checkpoint {
     Checkpoint(
       sequence: SequenceNumber(n), digest: digest, replica: ReplicaID(replica),
-      in: epoch ?? (n > 4 ? 1 : 0), by: bench.key(replica))
+      in: epoch ?? (n > 4 ? 1 : 0), by: fixture.key(replica))
   }
 
   private static func stable(_ n: Int, from replicas: [Int]) -> StableProof {
@@ -36,10 +36,10 @@ import Testing
   /// R1, started from a disk that holds the state after n = 4.
   private static func replica() -> Replica {
     var disk = StableStorage()
-    disk.write(.checkpoint(bench.checkpoint(4, state.digest, from: 1), state))
+    disk.write(.checkpoint(fixture.checkpoint(4, state.digest, from: 1), state))
     disk.write(.stable(stable(4, from: [0, 1, 2])))
     return Replica(
-      restoring: disk, as: ReplicaID(1), settings: bench.settings, signer: bench.key(1))
+      restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.key(1))
   }
 
   @Test func `who is a member is told by the digest, whoever leads`() {
@@ -56,8 +56,8 @@ import Testing
 
   @Test func `it has another digest, and the founders' is what it was`() {
     #expect(Self.state.digest != Snapshot().digest)
-    let founded = Self.bench.replica(1)
-    #expect(founded.members(at: SequenceNumber(9)) == Self.bench.settings.founders)
+    let founded = Self.fixture.replica(1)
+    #expect(founded.members(at: SequenceNumber(9)) == Self.fixture.settings.founders)
   }
 
   @Test func `who starts from it follows its primary and counts its quorum`() {
@@ -65,12 +65,12 @@ import Testing
     #expect(replica.primary == ReplicaID(3))
     #expect(replica.needs.quorum == 4 && replica.needs.prepares == 3)
     // R4 is a stranger to the founders.
-    let vote = Message.prepare(Self.bench.prepare(Self.view, 5, Self.bench.a.digest, from: 4))
+    let vote = Message.prepare(Self.fixture.prepare(Self.view, 5, Self.fixture.a.digest, from: 4))
     #expect(replica.take(vote)?.verdict != .refused)
-    var founded = Self.bench.replica(1)
+    var founded = Self.fixture.replica(1)
     #expect(founded.take(vote)?.rule == .knownSender)
     // What the laboratory changes does not bring the founders back.
-    var settings = Self.bench.settings
+    var settings = Self.fixture.settings
     settings.rulesOff = [.join]
     replica.use(settings)
     #expect(replica.primary == ReplicaID(3) && replica.needs.quorum == 4)
@@ -79,7 +79,7 @@ import Testing
   @Test func `who has left has a say about the numbers that it decided on, and no other`() {
     var replica = Self.replica()
     func rule(_ message: Message) -> Rule? { replica.take(message)?.rule }
-    let digest = Self.bench.a.digest
+    let digest = Self.fixture.a.digest
     #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
     #expect(rule(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
     #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
@@ -94,8 +94,8 @@ import Testing
       let votes = (0...2).map { Self.checkpoint(4, Self.state.digest, from: $0, in: epoch) }
       let proof = EpochProof(
         members: Self.state.epochs[0], service: Self.state.serviceDigest, checkpoints: votes)
-      #expect(proof.signers(among: Self.bench.settings.founders, after: []) == signers)
-      let change = Self.bench.viewChange(1, from: 2, stable: proof.stable(after: []))
+      #expect(proof.signers(among: Self.fixture.settings.founders, after: []) == signers)
+      let change = Self.fixture.viewChange(1, from: 2, stable: proof.stable(after: []))
       #expect(replica.refusal(of: change)?.rule == (epoch == 0 ? nil : .stableProof))
     }
   }
@@ -103,7 +103,7 @@ import Testing
   @Test func `a certificate is counted by those who decided on its number`() {
     let replica = Self.replica()
     func refusal(_ stable: StableProof) -> Rule? {
-      replica.refusal(of: Self.bench.viewChange(1, from: 2, stable: stable))?.rule
+      replica.refusal(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule
     }
     #expect(refusal(Self.stable(4, from: [0, 1, 2])) == nil)
     #expect(refusal(Self.stable(4, from: [0, 1, 4])) == .stableProof)

@@ -65,36 +65,37 @@ import Testing
   // MARK: What counts of a message, and of a replica
 
   @Test func `whose key signed a message counts, and how it was signed does not`() {
-    let bench = Workbench()
-    var real = Workbench()
+    let fixture = ReplicaFixture()
+    var real = ReplicaFixture()
     real.scheme = .ed25519
-    let digest = bench.a.digest
+    let digest = fixture.a.digest
     let prepares = [
-      bench.prepare(0, 1, digest, from: 1), bench.prepare(0, 1, digest, from: 2),
-      bench.prepare(0, 1, digest, from: 1, by: bench.key(2)),
-      bench.prepare(0, 1, digest, from: 1, by: .broken), bench.prepare(0, 2, digest, from: 1),
-      bench.prepare(1, 1, digest, from: 1), bench.prepare(0, 1, bench.b.digest, from: 1),
+      fixture.prepare(0, 1, digest, from: 1), fixture.prepare(0, 1, digest, from: 2),
+      fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)),
+      fixture.prepare(0, 1, digest, from: 1, by: .broken), fixture.prepare(0, 2, digest, from: 1),
+      fixture.prepare(1, 1, digest, from: 1), fixture.prepare(0, 1, fixture.b.digest, from: 1),
     ]
     #expect(Set(prepares.map { bits(Message.prepare($0)) }).count == prepares.count)
     #expect(bits(prepares[0]) == bits(real.prepare(0, 1, digest, from: 1)))
     #expect(bits(real.prepare(0, 1, digest, from: 1, by: .broken)) == bits(prepares[3]))
 
     // A batch is the same requests, and the same verdicts on them.
-    let forged = Batch([bench.request(0, by: bench.key(ofClient: 1))])
-    #expect(forged.digest == bench.a.digest && bits(forged) != bits(bench.a))
+    let forged = Batch([fixture.request(0, by: fixture.key(ofClient: 1))])
+    #expect(forged.digest == fixture.a.digest && bits(forged) != bits(fixture.a))
   }
 
   @Test func `equal replicas have equal fingerprints, and each event changes them`() {
-    let bench = Workbench()
-    var (one, other) = (bench.replica(1), bench.replica(1))
+    let fixture = ReplicaFixture()
+    var (one, other) = (fixture.replica(1), fixture.replica(1))
     var seen: Set<UInt64> = [bits(one)]
-    #expect(bits(bench.replica(2)) != bits(one))
-    let digest = bench.a.digest
+    #expect(bits(fixture.replica(2)) != bits(one))
+    let digest = fixture.a.digest
     let events: [Message] = [
-      .request(bench.request(0)), .prePrepare(bench.prePrepare(0, 1, digest), bench.a),
-      .prepare(bench.prepare(0, 1, digest, from: 2)),
-      .prepare(bench.prepare(0, 1, digest, from: 3)),
-      .commit(bench.commit(0, 1, digest, from: 2)), .commit(bench.commit(0, 1, digest, from: 3)),
+      .request(fixture.request(0)), .prePrepare(fixture.prePrepare(0, 1, digest), fixture.a),
+      .prepare(fixture.prepare(0, 1, digest, from: 2)),
+      .prepare(fixture.prepare(0, 1, digest, from: 3)),
+      .commit(fixture.commit(0, 1, digest, from: 2)),
+      .commit(fixture.commit(0, 1, digest, from: 3)),
     ]
     for message in events {
       _ = one.step(.receive(message, link: message.author))

@@ -2,11 +2,12 @@ import PBFT
 import Testing
 
 @Suite struct `What a new view takes over: O (§4.4)` {
-  let bench = Workbench()
+  let fixture = ReplicaFixture()
 
   private func rows(_ viewChanges: [ViewChange]) -> [String] {
     let names = [
-      bench.a.digest: "A", bench.b.digest: "B", bench.d.digest: "D", Batch.null.digest: "null",
+      fixture.a.digest: "A", fixture.b.digest: "B", fixture.d.digest: "D",
+      Batch.null.digest: "null",
     ]
     return Selection(from: viewChanges, rulesOff: []).rows.map { row in
       let reason =
@@ -20,10 +21,10 @@ import Testing
   }
 
   @Test func `one proof is enough for A`() {
-    let proof = bench.proof(0, 1, bench.a, from: [1, 2])
+    let proof = fixture.proof(0, 1, fixture.a, from: [1, 2])
     let v = [
-      bench.viewChange(1, from: 1, [proof]), bench.viewChange(1, from: 2, [proof]),
-      bench.viewChange(1, from: 3),
+      fixture.viewChange(1, from: 1, [proof]), fixture.viewChange(1, from: 2, [proof]),
+      fixture.viewChange(1, from: 3),
     ]
     #expect(rows(v) == ["1:A v0 R1 R2"])
     #expect(rows(v.reversed()) == rows(v))
@@ -31,39 +32,40 @@ import Testing
 
   @Test func `nothing prepared, nothing taken over`() {
     let selection = Selection(
-      from: [1, 2, 3].map { bench.viewChange(1, from: $0) }, rulesOff: [])
+      from: [1, 2, 3].map { fixture.viewChange(1, from: $0) }, rulesOff: [])
     #expect(selection.rows.isEmpty)
     #expect(selection.minS == .zero && selection.maxS == .zero)
   }
 
   @Test func `the gap between two proofs is null`() {
     let proofs = [
-      bench.proof(0, 1, bench.a, from: [1, 2]), bench.proof(0, 3, bench.d, from: [2, 3]),
+      fixture.proof(0, 1, fixture.a, from: [1, 2]), fixture.proof(0, 3, fixture.d, from: [2, 3]),
     ]
-    let v = [bench.viewChange(1, from: 1, proofs)] + [2, 3].map { bench.viewChange(1, from: $0) }
+    let v =
+      [fixture.viewChange(1, from: 1, proofs)] + [2, 3].map { fixture.viewChange(1, from: $0) }
     #expect(rows(v) == ["1:A v0 R1", "2:null no proof", "3:D v0 R1"])
   }
 
   @Test func `the proof of the highest view wins, whoever holds it and in whatever order`() {
     let v = [
-      bench.viewChange(3, from: 1, [bench.proof(0, 1, bench.a, from: [1, 2])]),
-      bench.viewChange(3, from: 2, [bench.proof(2, 1, bench.b, from: [0, 1])]),
-      bench.viewChange(3, from: 3, [bench.proof(1, 1, bench.d, from: [0, 2])]),
+      fixture.viewChange(3, from: 1, [fixture.proof(0, 1, fixture.a, from: [1, 2])]),
+      fixture.viewChange(3, from: 2, [fixture.proof(2, 1, fixture.b, from: [0, 1])]),
+      fixture.viewChange(3, from: 3, [fixture.proof(1, 1, fixture.d, from: [0, 2])]),
     ]
     #expect(rows(v) == ["1:B v2 R2"])
     #expect(rows(v.reversed()) == ["1:B v2 R2"])
   }
 
   @Test func `what lies at or below the latest stable checkpoint is left out`() {
-    let proofs = (1...3).map { bench.proof(0, $0, bench.a, from: [1, 2]) }
+    let proofs = (1...3).map { fixture.proof(0, $0, fixture.a, from: [1, 2]) }
     let v = [
-      bench.viewChange(1, from: 1, proofs),
-      bench.viewChange(1, from: 2, stable: bench.stable(2)),
-      bench.viewChange(1, from: 3),
+      fixture.viewChange(1, from: 1, proofs),
+      fixture.viewChange(1, from: 2, stable: fixture.stable(2)),
+      fixture.viewChange(1, from: 3),
     ]
     let selection = Selection(from: v, rulesOff: [])
     #expect(selection.minS == SequenceNumber(2) && selection.maxS == SequenceNumber(3))
-    #expect(selection.stable == bench.stable(2))
+    #expect(selection.stable == fixture.stable(2))
     #expect(rows(v) == ["3:A v0 R1"])
   }
 }

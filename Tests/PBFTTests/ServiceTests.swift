@@ -84,8 +84,8 @@ import Testing
   }
 
   @Test func `the digest of a batch tells its requests and their order`() {
-    let bench = Workbench()
-    let (one, other) = (bench.request(0), bench.request(1))
+    let fixture = ReplicaFixture()
+    let (one, other) = (fixture.request(0), fixture.request(1))
     #expect(Batch([one, other]).digest != Batch([other, one]).digest)
     #expect(Batch([one]).digest != Batch([one, other]).digest)
     #expect(Batch([]).digest == Batch.null.digest && Batch.null.isNull)

@@ -3,7 +3,7 @@ import Testing
 @testable import PBFT
 
 @Suite struct `Ed25519 signatures (§4.1)` {
-  let bench = Workbench(scheme: .ed25519)
+  let fixture = ReplicaFixture(scheme: .ed25519)
   let digest = Digest(of: [1, 2, 3])
 
   private func content(_ tag: String, _ view: Int = 0, _ n: Int = 1, _ replica: Int = 1) -> Encoder
@@ -12,16 +12,16 @@ import Testing
   }
 
   @Test func `verify under the key and over the content they were made with`() throws {
-    let bytes = try #require(bench.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     #expect(bytes.count == 64)
-    #expect(bench.key(1).verifies(bytes, over: content("PREPARE")))
-    #expect(bench.prepare(0, 1, digest, from: 1).isOfAuthor)
+    #expect(fixture.key(1).verifies(bytes, over: content("PREPARE")))
+    #expect(fixture.prepare(0, 1, digest, from: 1).isOfAuthor)
   }
 
   @Test func `verify under no other key`() throws {
-    let bytes = try #require(bench.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     for other in [0, 2, 3] {
-      #expect(!bench.key(other).verifies(bytes, over: content("PREPARE")))
+      #expect(!fixture.key(other).verifies(bytes, over: content("PREPARE")))
     }
     #expect(
       !Signer(owner: .replica(ReplicaID(1)), seed: 2, scheme: .ed25519)
@@ -29,48 +29,49 @@ import Testing
   }
 
   @Test func `verify over no other content`() throws {
-    let bytes = try #require(bench.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     for other in [
       content("PREPARE", 1), content("PREPARE", 0, 2), content("PREPARE", 0, 1, 2),
       .vote("PREPARE", View(0), SequenceNumber(1), Digest(of: []), ReplicaID(1)),
     ] {
-      #expect(!bench.key(1).verifies(bytes, over: other))
+      #expect(!fixture.key(1).verifies(bytes, over: other))
     }
   }
 
   @Test func `a PREPARE is no COMMIT, and no PRE-PREPARE`() throws {
-    let bytes = try #require(bench.key(1).signatureBytes(for: content("PREPARE")))
+    let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     for tag in ["COMMIT", "PRE-PREPARE", "CHECKPOINT"] {
-      #expect(!bench.key(1).verifies(bytes, over: content(tag)))
+      #expect(!fixture.key(1).verifies(bytes, over: content(tag)))
     }
-    let commit = try #require(bench.key(1).signatureBytes(for: content("COMMIT")))
-    #expect(bench.key(1).verifies(commit, over: content("COMMIT")))
-    #expect(!bench.key(1).verifies(commit, over: content("PREPARE")))
+    let commit = try #require(fixture.key(1).signatureBytes(for: content("COMMIT")))
+    #expect(fixture.key(1).verifies(commit, over: content("COMMIT")))
+    #expect(!fixture.key(1).verifies(commit, over: content("PREPARE")))
   }
 
   @Test(arguments: Scheme.allCases)
   func `a message in another's name is not authentic`(scheme: Scheme) {
-    let bench = Workbench(scheme: scheme)
-    #expect(!bench.prepare(0, 1, digest, from: 1, by: bench.key(2)).isOfAuthor)
-    #expect(!bench.request(0, by: bench.key(0)).isOfAuthor)
-    #expect(!bench.viewChange(1, from: 1, by: bench.key(3)).isOfAuthor)
-    #expect(bench.viewChange(1, from: 1).isOfAuthor)
+    let fixture = ReplicaFixture(scheme: scheme)
+    #expect(!fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)).isOfAuthor)
+    #expect(!fixture.request(0, by: fixture.key(0)).isOfAuthor)
+    #expect(!fixture.viewChange(1, from: 1, by: fixture.key(3)).isOfAuthor)
+    #expect(fixture.viewChange(1, from: 1).isOfAuthor)
   }
 
   @Test func `both schemes say the same messages`() {
-    let ideal = Workbench(scheme: .ideal)
-    #expect(ideal.prepare(0, 1, digest, from: 1) == bench.prepare(0, 1, digest, from: 1))
-    #expect(ideal.request(0) == bench.request(0))
-    #expect(ideal.viewChange(1, from: 1).digest == bench.viewChange(1, from: 1).digest)
+    let ideal = ReplicaFixture(scheme: .ideal)
+    #expect(ideal.prepare(0, 1, digest, from: 1) == fixture.prepare(0, 1, digest, from: 1))
+    #expect(ideal.request(0) == fixture.request(0))
+    #expect(ideal.viewChange(1, from: 1).digest == fixture.viewChange(1, from: 1).digest)
   }
 
   @Test func `what is made for each receiver apart may convince only some`() {
-    let bench = Workbench()
-    let key = bench.key(0).failing(for: ReplicaSet([ReplicaID(2), ReplicaID(15)]))
-    let proposal = Message.prePrepare(bench.prePrepare(0, 1, bench.a.digest, by: key), bench.a)
+    let fixture = ReplicaFixture()
+    let key = fixture.key(0).failing(for: ReplicaSet([ReplicaID(2), ReplicaID(15)]))
+    let proposal = Message.prePrepare(
+      fixture.prePrepare(0, 1, fixture.a.digest, by: key), fixture.a)
     #expect(proposal.signedBy == .replica(ReplicaID(0)))
     let verdicts = (1...3).map { number in
-      var replica = bench.replica(number)
+      var replica = fixture.replica(number)
       return replica.take(proposal)?.rule
     }
     #expect(verdicts == [.onePrePrepare, .authentic, .onePrePrepare])

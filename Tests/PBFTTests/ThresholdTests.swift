@@ -64,7 +64,7 @@ import Testing
 
   @Test func `coverage counts what a message has passed, and nothing of a rule that is off`() {
     var coverage = Coverage()
-    let refused = Finding.refused(.withinWatermarks, Values(.n, 14))
+    let refused = RuleResult.refused(.withinWatermarks, Values(.n, 14))
     coverage.count(refused, of: .commit)
     #expect(coverage[.authentic] == (1, 0))
     #expect(coverage[.withinWatermarks] == (0, 1))

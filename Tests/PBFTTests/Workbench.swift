@@ -1,7 +1,7 @@
 import PBFT
 
-/// Everything that replica-level tests are made of: keys, messages and certificates, each made in one line.
-struct Workbench {
+/// Builds the keys, messages and certificates of replica-level tests, each in one line.
+struct ReplicaFixture {
   var settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
   var scheme = Scheme.ideal
 
@@ -96,7 +96,7 @@ struct Workbench {
 extension Replica {
   /// Takes a message from its author and says what it made of it.
   @discardableResult
-  mutating func take(_ message: Message) -> Finding? {
+  mutating func take(_ message: Message) -> RuleResult? {
     guard
       case .observed(.judged(let finding))? = step(.receive(message, link: message.author)).first
     else {

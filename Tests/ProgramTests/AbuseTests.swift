@@ -6,48 +6,48 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Rough handling` {
     @Test func `a storm of resizes while keys come`() async throws {
-      var twin = try await Twin.started()
-      var chance = Chances(seed: 3)
+      var twin = try await MirroredTerminal.started()
+      var chance = SeededRandom(seed: 3)
       for _ in 0..<40 {
         try twin.resize(columns: 1 + chance.below(180), rows: 1 + chance.below(60))
         try twin.press(.right, "Right")
       }
       try twin.resize(columns: 90, rows: 26)
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
     }
 
     @Test func `a held key`() async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       for key in ["l", "n", "h", "]", "c", "t"] {
         try twin.type(String(repeating: key, count: 60))
-        try await twin.agree()
+        try await twin.waitUntilScreenMatches()
       }
     }
 
     @Test func `clicks and wheels anywhere`() async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       try twin.type("llllll")
-      var chance = Chances(seed: 5)
+      var chance = SeededRandom(seed: 5)
       // Not the last row: what is pressed there may be the end, or a run.
       for _ in 0..<60 {
         let button = [0, 0, 0, 1, 2, 64, 65][chance.below(7)]
         try twin.click(chance.below(80), chance.below(23), button: button)
       }
       try twin.click(500, 200)
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
     }
 
     @Test func `every letter on the page, and at a window`() async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       // s writes files, and S shows which demos there are: both are the program's alone.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
         try twin.type(String(letter))
-        try await twin.agree()
+        try await twin.waitUntilScreenMatches()
       }
       try twin.type("?" + letters)
       try twin.press(.escape, "Escape")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
     }
 
     @Test(arguments: [
@@ -55,27 +55,27 @@ extension RealProgram {
       "request alice append é漢字", "forge ######", "run until not not (", "delay R0>R1 999999999s",
     ])
     func `garbage in the palette is answered, and Escape returns`(text: String) async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       let page = try twin.terminal.screen()
 
       try twin.type(":" + text)
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       try twin.press(.enter, "Enter")
-      let answer = try await twin.agree()
+      let answer = try await twin.waitUntilScreenMatches()
       #expect(answer.contains("Command"))
       try twin.press(.escape, "Escape")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(twin.model.overlay == nil)
 
       try twin.type("hl")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(try twin.terminal.screen().count == page.count)
     }
   }
 }
 
-/// The same numbers every time.
-private struct Chances {
+/// A deterministic random number generator.
+private struct SeededRandom {
   private var state: UInt64
 
   init(seed: UInt64) { state = seed }

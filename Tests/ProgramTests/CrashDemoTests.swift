@@ -11,34 +11,35 @@ extension RealProgram {
     func `from the first request to the execution in view 1, and back`(
       columns: Int, rows: Int
     ) async throws {
-      var twin = try await Twin.started(demo: "2-primary-crash.pbft", columns: columns, rows: rows)
+      var twin = try await MirroredTerminal.started(
+        demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
       // The lesson's commands come with space, stop by stop.
       while !twin.hasExecuted(3, at: 2, in: 1) {
         try twin.press(.character(" "), "Space")
-        if twin.model.page != .cluster { try twin.type("C") }
-        twin.expectPanes(try await twin.agree())
+        if twin.model.tab != .cluster { try twin.type("C") }
+        twin.expectPanes(try await twin.waitUntilScreenMatches())
       }
       let end = twin.model.history.step
       #expect(end > 100)
       try twin.press(.home, "Home")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(twin.model.history.step == 0)
 
       while twin.model.history.step < end {
         try twin.press(.right, "Right")
-        twin.expectPanes(try await twin.agree())
+        twin.expectPanes(try await twin.waitUntilScreenMatches())
       }
       #expect(twin.hasExecuted(3, at: 2, in: 1))
       while twin.model.history.step > 0 {
         try twin.press(.left, "Left")
-        twin.expectPanes(try await twin.agree())
+        twin.expectPanes(try await twin.waitUntilScreenMatches())
       }
     }
   }
 }
 
-extension Twin {
+extension MirroredTerminal {
   fileprivate func hasExecuted(_ number: Int, at replica: Int, in view: Int) -> Bool {
     let replica = model.world.replicas[replica]
     return replica.lastExecuted.number >= number && replica.view.number == view

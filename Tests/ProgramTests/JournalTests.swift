@@ -13,9 +13,9 @@ extension RealProgram {
     func `a torn last line is reported and kept, and a new journal goes on`(line: String)
       async throws
     {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       for _ in 0..<4 { try twin.press(.right, "Right") }
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       try twin.kill()
       let journal = try #require(try twin.journals().first)
       let whole = try String(contentsOfFile: journal, encoding: .utf8)
@@ -27,7 +27,7 @@ extension RealProgram {
 
       #expect(resumed.model.history.step == 5)
       try resumed.press(.right, "Right")
-      try await resumed.agree()
+      try await resumed.waitUntilScreenMatches()
       #expect(try String(contentsOfFile: journal, encoding: .utf8) == whole + line)
       #expect(try resumed.journals().count == 2)
       #expect(try resumed.loadedJournal().report.lines == [])
@@ -36,9 +36,9 @@ extension RealProgram {
     @Test func `without anything done there is no journal, and with --no-journal never`()
       async throws
     {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       try twin.type("?")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(try twin.journals() == [])
       try twin.kill()
       let terminal = twin.terminal
@@ -56,9 +56,9 @@ extension RealProgram {
     }
 
     @Test func `those who are open are listed and not taken`() async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       try twin.press(.right, "Right")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       let program = builtProgram("pbftscope")
       let environment = "XDG_STATE_HOME='\(twin.terminal.stateHome)'"
       let list = try Tmux.shell("\(environment) '\(program)' resume --list")
@@ -126,7 +126,7 @@ extension RealProgram {
     @Test func `what could not be written is written as soon as there is a place again`()
       async throws
     {
-      var twin = try await Twin.started(columns: 200)
+      var twin = try await MirroredTerminal.started(columns: 200)
       let folder = twin.terminal.stateHome + "/pbftscope"
       let hidden = folder + "-hidden"
       // Something else lies there for a while.
@@ -145,18 +145,18 @@ extension RealProgram {
       ) { $0 == 1 }
       // The next key takes away what was said of it.
       try twin.press(.left, "Left")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(try twin.loadedJournal().history.world == twin.model.history.world)
     }
 
     @Test func `a journal that somebody deletes is written again, whole`() async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       for _ in 0..<3 { try twin.press(.right, "Right") }
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       try FileManager.default.removeItem(atPath: twin.terminal.stateHome + "/pbftscope")
       #expect(try twin.journals() == [])
       try twin.press(.right, "Right")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(try twin.loadedJournal().history.world == twin.model.history.world)
     }
 
@@ -183,7 +183,7 @@ extension RealProgram {
   }
 }
 
-extension Twin {
+extension MirroredTerminal {
   /// The files in which this terminal's programs have written what was done.
   func journals() throws -> [String] {
     let folder = terminal.stateHome + "/pbftscope"
@@ -207,7 +207,7 @@ extension Twin {
   }
 
   /// Kills the program and has another go on; the picture must be what it was.
-  func killedAndResumed() async throws -> Twin {
+  func killedAndResumed() async throws -> MirroredTerminal {
     try kill()
     return try await resumed(saying: "resumed the last session")
   }
@@ -215,16 +215,16 @@ extension Twin {
   /// The program that goes on in the place of one that was killed, and the model that it must show.
   func resumed(
     _ arguments: String = "resume", saying words: String
-  ) async throws -> Twin {
+  ) async throws -> MirroredTerminal {
     try terminal.restart()
     try terminal.runProgram(arguments)
     try await terminal.shows(words)
     let model = Model(history: model.history, lesson: model.lesson)
-    var twin = Twin(terminal: terminal, model: model, size: size)
+    var twin = MirroredTerminal(terminal: terminal, model: model, size: size)
     try twin.resize(columns: size.columns, rows: size.rows)
     // The answer is gone with the next key.
     try twin.press(.escape, "Escape")
-    try await twin.agree()
+    try await twin.waitUntilScreenMatches()
     return twin
   }
 }

@@ -6,10 +6,10 @@ import Screens
 import Simulation
 import TmuxSupport
 
-/// The program in a terminal, and beside it a model that is given the same inputs.
+/// The program in a terminal, together with a model that receives the same inputs.
 ///
-/// What the one shows must always be what the other draws.
-struct Twin {
+/// The terminal must always show what the model draws.
+struct MirroredTerminal {
   let terminal: Tmux
   private(set) var model: Model
   private(set) var size: Size
@@ -18,30 +18,30 @@ struct Twin {
   static func started(
     demo: String? = nil, columns: Int = 80, rows: Int = 24, environment: String = "",
     glyphs: Glyphs = .unicode
-  ) async throws -> Twin {
+  ) async throws -> MirroredTerminal {
     let terminal = try Tmux(columns: columns, rows: rows, environment: environment)
     let path = demo.map { checkedOut($0.contains("/") ? $0 : "demos/\($0)") }
     try terminal.runProgram("--no-motion " + (path.map { "'\($0)'" } ?? ""))
     let size = Size(columns: columns, rows: rows)
-    var twin = Twin(terminal: terminal, model: try model(path, glyphs), size: size)
+    var twin = MirroredTerminal(terminal: terminal, model: try model(path, glyphs), size: size)
     twin.model.hasMotion = false
     _ = twin.model.update(.resize(size))
-    try await twin.agree()
+    try await twin.waitUntilScreenMatches()
     return twin
   }
 
   private static func model(_ path: String?, _ glyphs: Glyphs) throws -> Model {
     if let path {
-      let script = try Script(parsing: String(contentsOfFile: path, encoding: .utf8))
+      let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
       var model = Model(
-        history: History(script.configuration), lesson: Lesson(script), glyphs: glyphs)
+        history: History(scenario.configuration), lesson: Lesson(scenario), glyphs: glyphs)
       let folder = checkedOut("demos")
       let own = URL(fileURLWithPath: path).deletingLastPathComponent().path
       model.demos =
         try (own == folder ? [] : demos(in: own, .lesson))
         + DemoFile.Kind.allCases.flatMap { try demos(in: "\(folder)/\($0.folder)", $0) }
       model.openFile = path
-      model.isKept = true
+      model.isAutosaved = true
       return model
     }
     var history = History(Configuration())
@@ -58,19 +58,19 @@ struct Twin {
       .sorted { $0.compare($1, options: .numeric) == .orderedAscending }
       .map { name in
         let path = "\(folder)/\(name)"
-        let script = try Script(parsing: String(contentsOfFile: path, encoding: .utf8))
+        let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
         return DemoFile(
-          name: String(name.dropLast(5)), path: path, title: script.title ?? "",
-          stops: script.stopCount, kind: kind, topics: script.about.topics)
+          name: String(name.dropLast(5)), path: path, title: scenario.title ?? "",
+          stops: scenario.stopCount, kind: kind, topics: scenario.about.topics)
       }
   }
 
   /// What should be on the screen.
-  var picture: String { withoutBlanks(draw(model, size).agreed.text) }
+  var picture: String { withoutBlanks(draw(model, size).portable.text) }
 
   /// Waits until the screen shows what should be on it.
   @discardableResult
-  func agree() async throws -> String {
+  func waitUntilScreenMatches() async throws -> String {
     let picture = picture
     return try await terminal.eventually(
       "the screen shows\n\(picture)\n", { withoutBlanks(try terminal.screen()) }

@@ -35,7 +35,7 @@ private struct JournalledModel {
   private(set) var model: Model
   private(set) var journal: String
   private var chance: SplitMix64
-  private var page: Script
+  private var page: Scenario
   private var writer = SessionWriter()
   private var saved: [String] = []
   private let limit: Int
@@ -47,11 +47,11 @@ private struct JournalledModel {
     limit = seed % 4 == 0 ? 60 : 5_000
     let demos = ["2-primary-crash.pbft", "5-what-if.pbft", nil]
     if let demo = demos[Int(seed % 3)] {
-      page = try Script(parsing: try text(of: demo))
+      page = try Scenario(parsing: try text(of: demo))
       page.configuration.scheme = .ideal
       model = Model(history: History(page.configuration, limit: limit), lesson: Lesson(page))
     } else {
-      page = Script(configuration: Configuration(clientCount: 3, scheme: .ideal), lines: [])
+      page = Scenario(configuration: Configuration(clientCount: 3, scheme: .ideal), lines: [])
       model = Model(history: History(page.configuration, limit: limit))
     }
     journal = writer.beginning(page, program: "0.1")
@@ -153,10 +153,10 @@ private struct JournalledModel {
 
   private mutating func open(_ loaded: SessionReader.Loaded, journal text: String) {
     let lesson =
-      loaded.script.lines.isEmpty
-      ? nil : Lesson(loaded.script, reached: loaded.reached.map(\.moment))
+      loaded.scenario.lines.isEmpty
+      ? nil : Lesson(loaded.scenario, reached: loaded.reached.map(\.moment))
     model.open(loaded.history, lesson)
-    guard let session = loaded.script.session else { preconditionFailure("no session was saved") }
+    guard let session = loaded.scenario.session else { preconditionFailure("no session was saved") }
     writer = SessionWriter(continuing: session, model.history, reached: reached, program: "0.1")
     journal = text
   }

@@ -12,23 +12,23 @@ extension RealProgram {
     func `forwards and backwards`(story: String, before: String, after: Int) async throws {
       // The header words the epoch and the size as fully as it has room for.
       let epochOne = try Regex("^ (e1|epoch 1,) (n=\(after)|\(after) replicas) ")
-      var twin = try await Twin.started(
+      var twin = try await MirroredTerminal.started(
         demo: "Tests/HouseTests/Stories/members-\(story).pbft", columns: 80, rows: 24)
       try twin.press(.character(" "), "Space")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       try twin.type(":back view")
       try twin.press(.enter, "Enter")
-      #expect(try await twin.agree().contains(epochOne))
+      #expect(try await twin.waitUntilScreenMatches().contains(epochOne))
       for _ in 0..<12 {
         try twin.press(.left, "Left")
-        try await twin.agree()
+        try await twin.waitUntilScreenMatches()
       }
-      #expect(try await twin.agree().contains(before))
+      #expect(try await twin.waitUntilScreenMatches().contains(before))
       for _ in 0..<24 {
         try twin.press(.right, "Right")
-        try await twin.agree()
+        try await twin.waitUntilScreenMatches()
       }
-      #expect(try await twin.agree().contains(epochOne))
+      #expect(try await twin.waitUntilScreenMatches().contains(epochOne))
     }
   }
 }

@@ -10,19 +10,20 @@ extension RealProgram {
   @Suite struct `Saving and loading` {
     @Test func `saved in the palette, it is opened at the moment where it was saved`() async throws
     {
-      var twin = try await Twin.started(demo: "2-primary-crash.pbft", columns: 100, rows: 30)
+      var twin = try await MirroredTerminal.started(
+        demo: "2-primary-crash.pbft", columns: 100, rows: 30)
       try twin.press(.character(" "), "Space")
       try twin.press(.character(" "), "Space")
       for _ in 0..<5 { try twin.press(.left, "Left") }
       try twin.type("C2c")
       try twin.press(.right, "Right")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       let path = try twin.scratchFile("session.pbft")
 
       try await twin.enter("save \"\(path)\"", shows: "saved: ")
       let saved = twin.model
       try twin.press(.right, "Right")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       try twin.terminal.press("q")
       try await twin.terminal.leftWith(0)
 
@@ -35,17 +36,17 @@ extension RealProgram {
       // The stops go on where they had been.
       var further = opened
       try further.press(.character(" "), "Space")
-      try await further.agree()
+      try await further.waitUntilScreenMatches()
     }
 
     @Test func `loaded in the palette, it takes the place of what was there`() async throws {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       for _ in 0..<5 { try twin.press(.right, "Right") }
       let path = try twin.scratchFile("session.pbft")
       try await twin.enter("save \"\(path)\"", shows: "saved: ")
       let saved = twin.model
       for _ in 0..<5 { try twin.press(.right, "Right") }
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
 
       try twin.type(":load \"\(path)\"")
       try twin.terminal.press("Enter")
@@ -54,7 +55,7 @@ extension RealProgram {
 
       var further = loaded
       try further.press(.right, "Right")
-      try await further.agree()
+      try await further.waitUntilScreenMatches()
       // What was there before is in its own journal, to its end.
       let steps = try further.journals().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
@@ -74,7 +75,7 @@ extension RealProgram {
       #expect(
         try String(contentsOfFile: path, encoding: .utf8).replacing(checksum, with: "")
           == titled.replacing(checksum, with: ""))
-      #expect(try Twin.session(path).report.lines == [])
+      #expect(try MirroredTerminal.session(path).report.lines == [])
 
       try twin.type(":load \"\(path)\" to line 5")
       try twin.terminal.press("Enter")
@@ -82,7 +83,7 @@ extension RealProgram {
     }
 
     @Test func `what cannot be loaded is refused, and nothing changes`() async throws {
-      var twin = try await Twin.started(columns: 160, rows: 30)
+      var twin = try await MirroredTerminal.started(columns: 160, rows: 30)
       try twin.press(.right, "Right")
       let bad = try twin.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
@@ -100,7 +101,7 @@ extension RealProgram {
     @Test func `what could be loaded all the same is offered to its last word on a small screen`()
       async throws
     {
-      var twin = try await Twin.started()
+      var twin = try await MirroredTerminal.started()
       let bad = try twin.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: bad, atomically: false, encoding: .utf8)
@@ -122,7 +123,7 @@ extension RealProgram {
     @Test func `a stop that was reached without those before it is not taken for the first`()
       async throws
     {
-      let twin = try await Twin.started()
+      let twin = try await MirroredTerminal.started()
       let page = try twin.scratchFile("page.pbft")
       let text = "stop\nrequest alice get x\nstop\nsession 1 \"0.1\"\nrequest alice get x\n"
       for (reached, kept) in [("reached 2\n", 0), ("reached 1\nreached 2\n", 2)] {
@@ -133,12 +134,12 @@ extension RealProgram {
         try twin.terminal.type(":save \"\(page)\"")
         try twin.terminal.press("Enter")
         try await twin.terminal.shows("saved: ")
-        #expect(try Twin.session(page).reached.count == kept)
+        #expect(try MirroredTerminal.session(page).reached.count == kept)
       }
     }
 
     @Test func `a disk that is full leaves what was saved before as it was`() async throws {
-      let twin = try await Twin.started(columns: 200)
+      let twin = try await MirroredTerminal.started(columns: 200)
       let page = try twin.scratchFile("page.pbft")
       let demo = try String(
         contentsOfFile: checkedOut("demos/2-primary-crash.pbft"), encoding: .utf8)
@@ -159,7 +160,7 @@ extension RealProgram {
     }
 
     @Test func `what is not this session is never written over`() async throws {
-      var twin = try await Twin.started(columns: 160, rows: 30)
+      var twin = try await MirroredTerminal.started(columns: 160, rows: 30)
       try twin.press(.right, "Right")
       let mine = try twin.scratchFile("mine.txt")
       try "my notes\n".write(toFile: mine, atomically: false, encoding: .utf8)
@@ -190,7 +191,7 @@ extension RealProgram {
   }
 }
 
-extension Twin {
+extension MirroredTerminal {
   /// The path of a file that is gone with the terminal.
   fileprivate func scratchFile(_ name: String) throws -> String {
     try FileManager.default.createDirectory(
@@ -204,7 +205,7 @@ extension Twin {
     try terminal.press("Enter")
     try await terminal.shows(words)
     try press(.escape, "Escape")
-    try await agree()
+    try await waitUntilScreenMatches()
   }
 }
 
@@ -212,19 +213,19 @@ extension Model {
   /// The program started again, which must show this session as one that has just been opened; without
   /// arguments, the one that runs.
   fileprivate func shown(
-    by twin: Twin, _ arguments: String? = nil, saying words: String = "loaded: "
-  ) async throws -> Twin {
+    by twin: MirroredTerminal, _ arguments: String? = nil, saying words: String = "loaded: "
+  ) async throws -> MirroredTerminal {
     if let arguments {
       try twin.terminal.restart()
       try twin.terminal.runProgram(arguments)
     }
     try await twin.terminal.shows(words)
     let model = Model(history: history, lesson: lesson)
-    var other = Twin(terminal: twin.terminal, model: model, size: twin.size)
+    var other = MirroredTerminal(terminal: twin.terminal, model: model, size: twin.size)
     try other.resize(columns: twin.size.columns, rows: twin.size.rows)
     // An answer is gone with the next key.
     if arguments == nil { try other.press(.escape, "Escape") }
-    try await other.agree()
+    try await other.waitUntilScreenMatches()
     return other
   }
 }

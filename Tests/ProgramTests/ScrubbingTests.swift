@@ -7,9 +7,10 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Time in the hand` {
     @Test func `the bar is dragged, and two stories are kept and compared`() async throws {
-      var twin = try await Twin.started(demo: "2-primary-crash.pbft", columns: 80, rows: 24)
+      var twin = try await MirroredTerminal.started(
+        demo: "2-primary-crash.pbft", columns: 80, rows: 24)
       for _ in 0..<3 { try twin.press(.character(" "), "Space") }
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       let end = twin.model.history.step
       #expect(end > 20)
 
@@ -18,7 +19,7 @@ extension RealProgram {
         (Mouse.Action.press, 60), (.drag, 50), (.drag, 40), (.drag, 35), (.release, 35),
       ] {
         try twin.point(action, x, 22)
-        try await twin.agree()
+        try await twin.waitUntilScreenMatches()
       }
       let step = twin.model.history.step
       #expect(step > 0 && step < end)
@@ -28,10 +29,10 @@ extension RealProgram {
       try twin.press(.character("u"), "u")
       for _ in 0..<5 { try twin.press(.right, "Right") }
       try twin.press(.character("T"), "T")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       #expect(twin.model.history.branches.count == 2)
       try twin.press(.character("v"), "v")
-      let screen = try await twin.agree()
+      let screen = try await twin.waitUntilScreenMatches()
       #expect(screen.contains("silence-R2 and main, which split after step \(step)"))
       #expect(screen.contains("≠"))
     }

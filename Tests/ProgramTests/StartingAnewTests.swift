@@ -14,7 +14,8 @@ extension RealProgram {
       `a demo from the menu, once more from its start, and a world of seven; each has its journal`()
       async throws
     {
-      let twin = try await Twin.started(demo: "2-primary-crash.pbft", columns: 100, rows: 30)
+      let twin = try await MirroredTerminal.started(
+        demo: "2-primary-crash.pbft", columns: 100, rows: 30)
       let terminal = twin.terminal
       try terminal.type("2c")
       try await terminal.shows("R2 ✗ CRASHED")
@@ -67,11 +68,11 @@ extension RealProgram {
 
       let journals = try twin.journals()
       let told = try journals.map { path -> String in
-        let session = try Twin.session(path)
+        let session = try MirroredTerminal.session(path)
         let n = session.history.world.replicas.count
         let crashed = session.history.world.isCrashed(ReplicaID(2)) ? " crashed" : ""
         return
-          "\(session.script.title ?? "-") n=\(n) stops \(session.reached.count)\(crashed)"
+          "\(session.scenario.title ?? "-") n=\(n) stops \(session.reached.count)\(crashed)"
       }
       #expect(
         told.sorted() == [

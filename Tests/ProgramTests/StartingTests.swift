@@ -7,7 +7,7 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Starting` {
     @Test func `without arguments there are four replicas and what happens next`() async throws {
-      let twin = try await Twin.started()
+      let twin = try await MirroredTerminal.started()
 
       let screen = try twin.terminal.screen()
 
@@ -25,9 +25,9 @@ extension RealProgram {
     func `any terminal shows the same picture in its own colours`(
       environment: String, sequence: String
     ) async throws {
-      var twin = try await Twin.started(environment: environment)
+      var twin = try await MirroredTerminal.started(environment: environment)
       try twin.type("llll")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
 
       let screen = try twin.terminal.colouredScreen()
 
@@ -37,10 +37,10 @@ extension RealProgram {
 
     @Test(arguments: ["LC_ALL=C", "LANG=POSIX", "TERM=linux"])
     func `without line drawing it is plain ASCII`(environment: String) async throws {
-      var twin = try await Twin.started(environment: environment, glyphs: .ascii)
+      var twin = try await MirroredTerminal.started(environment: environment, glyphs: .ascii)
       try twin.type("llll")
 
-      let screen = try await twin.agree()
+      let screen = try await twin.waitUntilScreenMatches()
 
       #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
     }

@@ -9,8 +9,8 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Something long` {
     /// A run that would last for hours, and tells how far it is.
-    private func running() async throws -> Twin {
-      let twin = try await Twin.started(columns: 100, rows: 28)
+    private func running() async throws -> MirroredTerminal {
+      let twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.terminal.type(":load 300ms")
       try twin.terminal.press("Enter")
       try await twin.terminal.shows("load 300ms")
@@ -32,7 +32,7 @@ extension RealProgram {
       let screen = try await twin.terminal.shows("stopped at step")
       let loaded = try twin.loadedJournal()
       #expect(loaded.history.step == (try step(screen)) && loaded.history.branches.count == 1)
-      #expect(loaded.script.session?.commands == ["request alice append x a", "load 300ms"])
+      #expect(loaded.scenario.session?.commands == ["request alice append x a", "load 300ms"])
       try twin.terminal.press("l")
       try await twin.terminal.shows("step \(loaded.history.step + 1)/")
     }
@@ -89,11 +89,11 @@ extension RealProgram {
       let journal = try #require(try twin.journals().first)
       try twin.terminal.close()
       try await twin.terminal.eventually("the program has ended", { kill(process, 0) }) { $0 != 0 }
-      #expect(try Twin.session(journal).history.step >= seen)
+      #expect(try MirroredTerminal.session(journal).history.step >= seen)
     }
 
     @Test func `that is pasted with other lines is done in its turn`() async throws {
-      let twin = try await Twin.started(columns: 100, rows: 28)
+      let twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.terminal.type(":")
       try twin.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
       try await twin.terminal.shows("ran 3 pasted lines (last result: crash R0")
@@ -110,9 +110,9 @@ extension RealProgram {
     }
 
     @Test func `that is loaded can be stopped, and what was open is open`() async throws {
-      var twin = try await Twin.started(columns: 100, rows: 28)
+      var twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.press(.right, "Right")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       let path = try session(twin.terminal)
       try twin.terminal.type(":load \"\(path)\"")
       try twin.terminal.press("Enter")
@@ -121,7 +121,7 @@ extension RealProgram {
       try twin.terminal.press("Escape")
       try await twin.terminal.shows("loading was cancelled")
       try twin.press(.escape, "Escape")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
     }
 
     @Test(arguments: ["", "resume "])

@@ -13,7 +13,8 @@ extension RealProgram {
     func `the crash, back to before it, another choice; both side by side; saved, killed, resumed`()
       async throws
     {
-      var twin = try await Twin.started(demo: "2-primary-crash.pbft", columns: 100, rows: 30)
+      var twin = try await MirroredTerminal.started(
+        demo: "2-primary-crash.pbft", columns: 100, rows: 30)
       let stops = try await twin.playToTheEnd()
       let crashed = twin.model.history
       #expect(crashed.world.replicas[2].view == View(1))
@@ -23,7 +24,7 @@ extension RealProgram {
       let fork = twin.model.history.step
       #expect(fork < crashed.end && !twin.model.world.isCrashed(ReplicaID(0)))
       try twin.type("1c")
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       try await twin.command("run until alice/2 accepted")
       let other = twin.model.history
       #expect(other.branches.map(\.name) == ["main", "crash-R1"])
@@ -32,24 +33,24 @@ extension RealProgram {
       #expect(other.world.replicas[2].lastExecuted == SequenceNumber(3))
 
       try twin.type("T")
-      let timeline = try await twin.agree()
+      let timeline = try await twin.waitUntilScreenMatches()
       #expect(timeline.contains("main") && timeline.contains("crash-R1"))
       try twin.type("v")
-      let comparison = try await twin.agree()
+      let comparison = try await twin.waitUntilScreenMatches()
       #expect(comparison.contains("crash-R1 and main, which split after step \(fork)"))
       #expect(comparison.contains("≠"))
       try twin.type("vC")
       for _ in 0..<3 { try twin.type("h") }
-      try await twin.agree()
+      try await twin.waitUntilScreenMatches()
       let path = "\(twin.terminal.stateHome)/story.pbft"
       try twin.type(":save \"\(path)\"")
       try twin.terminal.press("Enter")
       try await twin.terminal.shows("saved: ")
       try twin.press(.escape, "Escape")
-      let before = try await twin.agree()
+      let before = try await twin.waitUntilScreenMatches()
 
       var resumed = try await twin.killedAndResumed()
-      let screen = try await resumed.agree()
+      let screen = try await resumed.waitUntilScreenMatches()
       let history = resumed.model.history
       for picture in [before, screen] {
         #expect(picture.contains(history.world.stateHash.short))
@@ -57,7 +58,7 @@ extension RealProgram {
       }
       #expect(history.step == history.end - 3)
       // The journal and the saved file, read again: not the model that the picture is drawn from.
-      for loaded in [try resumed.loadedJournal(), try Twin.session(path)] {
+      for loaded in [try resumed.loadedJournal(), try MirroredTerminal.session(path)] {
         #expect(loaded.history.step == history.step)
         #expect(loaded.history.branch == history.branch)
         #expect(loaded.history.branches.map(\.name) == history.branches.map(\.name))
@@ -70,7 +71,7 @@ extension RealProgram {
       // It goes on in the same journal, and can be killed again.
       try resumed.type("r")
       for _ in 0..<3 { try resumed.press(.right, "Right") }
-      try await resumed.agree()
+      try await resumed.waitUntilScreenMatches()
       let again = try await resumed.killedAndResumed()
       #expect(try again.loadedJournal().history.world == again.model.history.world)
       #expect(try again.journals().count == 1)
@@ -78,13 +79,13 @@ extension RealProgram {
   }
 }
 
-extension Twin {
+extension MirroredTerminal {
   /// Goes from stop to stop until the lesson is over, and says how many there were.
   fileprivate mutating func playToTheEnd() async throws -> Int {
-    let stops = model.lesson?.script.stopCount ?? 0
+    let stops = model.lesson?.scenario.stopCount ?? 0
     for _ in 0..<stops {
       try press(.character(" "), "Space")
-      try await agree()
+      try await waitUntilScreenMatches()
     }
     #expect(model.lesson?.reachedMoments.count == stops && stops > 5)
     return stops
@@ -94,7 +95,7 @@ extension Twin {
   fileprivate mutating func command(_ line: String) async throws {
     try type(":" + line)
     try press(.enter, "Enter")
-    try await agree()
+    try await waitUntilScreenMatches()
     #expect(model.overlay == nil, "\(line)")
   }
 }

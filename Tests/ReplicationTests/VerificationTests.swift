@@ -13,7 +13,7 @@ import Testing
       let signature = Signer(owner: owner, keys: keys).sign(as: owner, in: epoch) {
         Encoder(tag: "test")
       }
-      #expect(signature.isOf(ReplicaID(1), for: ReplicaID(2)) == isValid)
+      #expect(signature.isSignedBy(ReplicaID(1), for: ReplicaID(2)) == isValid)
     }
   }
 }

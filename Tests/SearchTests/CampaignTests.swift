@@ -26,7 +26,7 @@ import Testing
     var campaign = Campaign(rulesOff: [.committed])
     campaign.search(from: 1, jobs: jobs)
     let failure = try #require(campaign.failure)
-    #expect(failure.script == inTurn.failure?.script && campaign.tally == inTurn.tally)
+    #expect(failure.scenario == inTurn.failure?.scenario && campaign.tally == inTurn.tally)
     #expect(UInt64(campaign.tally.worlds) == failure.seed)
     var bounded = Campaign()
     bounded.search(from: .max - 2, jobs: jobs)
@@ -42,7 +42,7 @@ import Testing
   @Test func `gives up a world that takes too long, and is told to end within one`() {
     // A client of this world was made to ask so often that it waits for days.
     let rules: RuleSet = [.timeout, .resend, .reconnect]
-    let long = Walk.outcome(of: 16_000, rulesOff: rules)
+    let long = RandomWalk.outcome(of: 16_000, rulesOff: rules)
     #expect(long.tally.givenUp == 1 && long.tally.steps >= Trial.mostSteps)
     #expect(long.isFine && long.complaints.isEmpty)
     var asked = 0
@@ -70,12 +70,12 @@ import Testing
     let invariant = try #require(failure.violations.first?.invariant)
     #expect(shortest.violations.first?.invariant == invariant)
 
-    let script = try Script(parsing: shortest.script.text)
-    #expect(script.statements == shortest.script.statements)
-    var wrong = Player(script)
+    let scenario = try Scenario(parsing: shortest.scenario.text)
+    #expect(scenario.statements == shortest.scenario.statements)
+    var wrong = ScenarioPlayer(scenario)
     try wrong.play()
     #expect(wrong.history.world.violations == shortest.violations, "PBFT_SEED=\(seed)")
-    #expect(!wrong.held)
+    #expect(!wrong.passed)
   }
 
   @Test func `tells of a walk in which a request is never done, and that too is a page to play`()
@@ -89,10 +89,10 @@ import Testing
     let shortest = Minimiser.minimised(failure, plays: 60)
     #expect(shortest.unsettled != nil)
     #expect(shortest.commands.count < failure.commands.count)
-    let script = try Script(parsing: shortest.script.text)
-    var player = Player(script)
+    let scenario = try Scenario(parsing: shortest.scenario.text)
+    var player = ScenarioPlayer(scenario)
     try player.play()
-    #expect(player.outcomes.count == 1 && !player.held)
+    #expect(player.outcomes.count == 1 && !player.passed)
   }
 
   @Test func `finds who is left behind where links come back without a word`() throws {
@@ -100,7 +100,7 @@ import Testing
     campaign.run(seeds: 1...100) { $0.failure != nil }
     let failure = try #require(campaign.failure, "100 walks without reconnect went well")
     #expect(failure.unsettled?.contains("still behind") == true)
-    #expect(Walk.outcome(of: failure.seed).isFine)
+    #expect(RandomWalk.outcome(of: failure.seed).isFine)
   }
 
   @Test func `the shortest way is looked for only until it is told to end`() throws {
@@ -118,10 +118,10 @@ import Testing
   }
 
   @Test func `what went well stays as it is`() {
-    let outcome = Walk.outcome(of: 1)
+    let outcome = RandomWalk.outcome(of: 1)
     #expect(outcome.isFine && outcome.complaints.isEmpty)
     let minimised = Minimiser.minimised(outcome)
     #expect(minimised.commands == outcome.commands && minimised.tally == outcome.tally)
-    #expect(outcome.script.commands == outcome.commands)
+    #expect(outcome.scenario.commands == outcome.commands)
   }
 }

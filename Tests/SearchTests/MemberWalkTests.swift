@@ -15,7 +15,7 @@ import Testing
   func `nothing goes wrong, and everything is done after it`(part: Int) {
     var epochs = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var walk = Walk(seed: seed, changingMembers: true)
+      var walk = RandomWalk(seed: seed, changingMembers: true)
       walk.finish()
       for complaint in walk.outcome.complaints { fail(complaint, seed) }
       if walk.outcome.tally.givenUp > 0 { fail("given up", seed) }

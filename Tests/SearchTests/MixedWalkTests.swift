@@ -13,7 +13,7 @@ import Testing
     var changed: [(settings: Settings, size: Int)] = []
     // The last two leave a replica behind with a conflicting proposal and with a conflicting vote.
     for seed in Seeds.part(part, of: 2, outOf: 300) + [part == 0 ? 22_038 : 5_021_215] {
-      var walk = Walk(seed: seed, mixed: true)
+      var walk = RandomWalk(seed: seed, mixed: true)
       walk.finish()
       for complaint in walk.outcome.complaints { fail(complaint, seed) }
       if walk.outcome.tally.givenUp > 0 { fail("given up", seed) }

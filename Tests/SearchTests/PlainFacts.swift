@@ -2,9 +2,9 @@ import PBFT
 import Search
 import Simulation
 
-/// What correct replicas reached in a run, and the invariants worked out from it once more in the plainest
-/// way, to be compared with the judge that folds over the happenings as they come.
-struct Facts {
+/// Recomputes the protocol invariants naively from what correct replicas reached in a run, for
+/// comparison with the incremental `InvariantChecker`.
+struct ReferenceProtocolChecker {
   private struct Reached: Hashable {
     let replica: ReplicaID
     let view: View
@@ -17,15 +17,15 @@ struct Facts {
   private var fewestPrepared = Int.max
   private var executed: Set<Reached> = []
   private var selections: [View: [Selection]] = [:]
-  private var promises: Promises
+  private var promises: ReferenceServiceChecker
   private(set) var viewsEntered = 0
   private(set) var executions = 0
 
   /// What the replicas of a walk reached that were honest throughout.
-  init(_ walk: Walk) {
-    promises = Promises(faulty: walk.faultyClient)
+  init(_ walk: RandomWalk) {
+    promises = ReferenceServiceChecker(faulty: walk.faultyClient)
     take(
-      walk.trial.happenings.filter {
+      walk.trial.traceEvents.filter {
         switch $0.kind {
         case .observed(.replica(let replica), _), .send(_, _, .replica(let replica), _, _),
           .receive(_, _, _, .replica(let replica), _):
@@ -36,10 +36,10 @@ struct Facts {
       })
   }
 
-  private mutating func take(_ happenings: [Happening]) {
-    for happening in happenings {
-      promises.take(happening.kind)
-      switch happening.kind {
+  private mutating func take(_ traceEvents: [TraceEvent]) {
+    for traceEvent in traceEvents {
+      promises.take(traceEvent.kind)
+      switch traceEvent.kind {
       case .observed(.replica(let replica), .phase(.prepared, let view, let n, let digest, _)):
         prepared.insert(Reached(replica: replica, view: view, sequence: n, digest: digest))
       case .observed(_, .phase(.committed, let view, let n, let digest, _)):

@@ -1,8 +1,8 @@
 import PBFT
 import Simulation
 
-/// The invariants of the whole service, worked out once more in the plainest way from what happened.
-struct Promises {
+/// Recomputes the service invariants naively from the trace.
+struct ReferenceServiceChecker {
   private struct Execution {
     let replica: ReplicaID
     let sequence: SequenceNumber
@@ -21,7 +21,7 @@ struct Promises {
 
   init(faulty: ClientID?) { self.faulty = faulty }
 
-  mutating func take(_ kind: Happening.Kind) {
+  mutating func take(_ kind: TraceEvent.Kind) {
     switch kind {
     case .observed(_, .requested(let request)): requested.append(request)
     case .observed(
@@ -66,7 +66,7 @@ struct Promises {
     executions.append(execution)
   }
 
-  private mutating func takeIn(_ message: Message, _ finding: Finding, at replica: ReplicaID) {
+  private mutating func takeIn(_ message: Message, _ finding: RuleResult, at replica: ReplicaID) {
     guard [.prePrepare, .prepare, .commit].contains(message.kind),
       [.accepted, .kept].contains(finding.verdict),
       finding.rule != .higherViewKept, let n = message.sequence, let window = windows[replica]

@@ -15,13 +15,13 @@ import Testing
     var executions = 0
     var viewsEntered = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var walk = Walk(seed: seed, keepingHappenings: true)
+      var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
       walk.finish()
       let outcome = walk.outcome
       for complaint in outcome.complaints { fail(complaint, seed) }
       if outcome.tally.givenUp > 0 { fail("given up after \(outcome.tally.steps) steps", seed) }
       let violations = outcome.violations
-      let facts = Facts(walk)
+      let facts = ReferenceProtocolChecker(walk)
       let broken = facts.broken(in: walk.world.cluster)
       let judged = Invariant.allCases.filter { one in violations.contains { $0.invariant == one } }
       if broken != judged {
@@ -41,12 +41,12 @@ import Testing
     for seed in UInt64(1)...300 {
       var rules = RuleSet()
       rules.insert(rule)
-      var walk = Walk(seed: seed, rulesOff: rules, keepingHappenings: true)
-      walk.rage()
+      var walk = RandomWalk(seed: seed, rulesOff: rules, keepingTraceEvents: true)
+      walk.injectFaults()
       let judged = Invariant.allCases.filter { one in
         walk.world.violations.contains { $0.invariant == one }
       }
-      if Facts(walk).broken(in: walk.world.cluster) != judged {
+      if ReferenceProtocolChecker(walk).broken(in: walk.world.cluster) != judged {
         fail("the facts disagree with the judge without \(rule.name)", seed)
       }
       if !judged.isEmpty { caught += 1 }

@@ -9,15 +9,15 @@ import Testing
     var samples: [Message.Kind: Message] = [:]
     var rejected = 0
     for seed in UInt64(1)...16 {
-      var walk = Walk(seed: seed, changingMembers: true, keepingHappenings: true)
-      walk.rage()
+      var walk = RandomWalk(seed: seed, changingMembers: true, keepingTraceEvents: true)
+      walk.injectFaults()
       var configuration = walk.world.configuration
       configuration.scheme = .ed25519
-      var real = Trial(configuration, keepingHappenings: true)
+      var real = Trial(configuration, keepingTraceEvents: true)
       for command in walk.trial.commands { real.attempt(command) }
-      let areEqual = real.happenings == walk.trial.happenings
+      let areEqual = real.traceEvents == walk.trial.traceEvents
       #expect(areEqual && real.world.stateHash == walk.world.stateHash, "seed \(seed)")
-      for case .receive(_, let message, _, _, let finding) in real.happenings.map(\.kind) {
+      for case .receive(_, let message, _, _, let finding) in real.traceEvents.map(\.kind) {
         if finding.rule == .authentic { rejected += 1 }
         if message.keyEpoch ?? 0 == 0 { samples[message.kind] = message }
       }

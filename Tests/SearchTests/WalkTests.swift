@@ -5,18 +5,18 @@ import Testing
 
 @Suite struct `A random walk` {
   @Test func `draws every fault that there is, and the same ones again from the same seed`() {
-    var misconducts: Set<MisconductKind> = []
+    var misconducts: Set<FaultKind> = []
     var ofClients: Set<String> = []
     var alterations: Set<String> = []
     var others: Set<String> = []
     // Every fifth seed alters parts of messages, and O is rarely there to alter.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
-      var walk = Walk(seed: seed)
-      walk.rage()
+      var walk = RandomWalk(seed: seed)
+      walk.injectFaults()
       if seed < 4 {
-        var again = Walk(seed: seed)
-        again.rage()
+        var again = RandomWalk(seed: seed)
+        again.injectFaults()
         #expect(again.trial.commands == walk.trial.commands, "PBFT_SEED=\(seed)")
       }
       #expect(walk.faulty.count <= walk.world.cluster.faultsTolerated, "PBFT_SEED=\(seed)")
@@ -41,8 +41,8 @@ import Testing
         }
       }
     }
-    #expect(misconducts.count == MisconductKind.all(in: .pbft).count)
-    #expect(ofClients == Set(ClientMisconduct.words))
+    #expect(misconducts.count == FaultKind.all(in: .pbft).count)
+    #expect(ofClients == Set(ClientFault.words))
     #expect(alterations == Set(Alteration.words))
     #expect(others.count == 11, "\(others.sorted())")
   }

@@ -24,8 +24,8 @@ import Testing
   private func check(_ property: (_ text: String, _ spelt: String) throws -> Bool) rethrows {
     let alphabet = Self.printable + Self.controls.keys.sorted()
     for seed in Seeds.part(0, of: 1, outOf: 300) {
-      var dice = Dice(seed)
-      let scalars = (0..<dice.below(16)).map { _ in dice.one(of: alphabet) }
+      var randomSource = RandomSource(seed)
+      let scalars = (0..<randomSource.below(16)).map { _ in randomSource.one(of: alphabet) }
       let text = scalars.map(String.init).joined()
       if try !property(text, scalars.map { Self.controls[$0] ?? String($0) }.joined()) {
         fail("\(text.debugDescription) does not survive", seed)

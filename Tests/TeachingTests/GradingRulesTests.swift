@@ -19,7 +19,7 @@ extension Exercise {
     """
 
   init(_ text: String, seed: UInt64? = nil) throws {
-    try self.init(Script(parsing: text), seed: seed)
+    try self.init(Scenario(parsing: text), seed: seed)
   }
 
   func grade(_ text: String) -> Grade { grade(Submission("x", parsing: text, in: history.world)) }

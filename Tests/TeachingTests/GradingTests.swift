@@ -18,7 +18,7 @@ import Testing
     solution heal
     """
 
-  private static func exercise() throws -> Exercise { try Exercise(Script(parsing: page)) }
+  private static func exercise() throws -> Exercise { try Exercise(Scenario(parsing: page)) }
 
   private func grade(_ text: String) throws -> Grade {
     let exercise = try Self.exercise()
@@ -86,7 +86,7 @@ import Testing
     ),
   ])
   func `refuses a page that is no exercise`(text: String, problem: String) throws {
-    #expect { try Exercise(Script(parsing: text)) } throws: {
+    #expect { try Exercise(Scenario(parsing: text)) } throws: {
       "\($0)".contains(problem)
     }
   }

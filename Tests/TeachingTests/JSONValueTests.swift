@@ -76,11 +76,13 @@ import Testing
     let line = Array(#"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
     var accepted = 0
     for seed in Seeds.part(0, of: 1, outOf: 1_000) {
-      var (dice, bytes) = (Dice(seed), line)
-      for _ in 0...dice.below(3) {
-        let index = dice.below(bytes.count)
-        let byte = dice.chance(80) ? dice.one(of: line) : UInt8(dice.below(256))
-        bytes.replaceSubrange(index..<index + dice.below(2), with: dice.chance(70) ? [byte] : [])
+      var (randomSource, bytes) = (RandomSource(seed), line)
+      for _ in 0...randomSource.below(3) {
+        let index = randomSource.below(bytes.count)
+        let byte =
+          randomSource.chance(80) ? randomSource.one(of: line) : UInt8(randomSource.below(256))
+        bytes.replaceSubrange(
+          index..<index + randomSource.below(2), with: randomSource.chance(70) ? [byte] : [])
       }
       guard let value = try? JSON(parsing: bytes) else { continue }
       accepted += 1

@@ -3,12 +3,12 @@ import PBFT
 import Simulation
 import Teaching
 
-/// The answers to questions, worked out once more in the plainest way: by counting what replicas hold.
+/// Computes the answers to quiz questions independently, by counting what the replicas hold.
 ///
-/// Nothing of what the program counts with is used: neither thresholds nor tallies nor the choice of O.
-struct PlainAnswers {
+/// It uses none of the program's thresholds or tallies, nor its computation of O.
+struct ReferenceAnswers {
   let world: World
-  let subject: Subject
+  let subject: QuizSubject
 
   private var n: Int { world.replicas.count }
   /// The most faults with n >= 3f + 1.
@@ -154,7 +154,7 @@ struct PlainAnswers {
     guard end > start else { return "empty" }
     return ((start + 1)...end).map { number in
       let best = all.filter { $0.sequence.number == number }.max { $0.view < $1.view }
-      return "\(number):\(best.map { world.speaker.name(of: $0.digest) } ?? "null")"
+      return "\(number):\(best.map { world.formatter.name(of: $0.digest) } ?? "null")"
     }.joined(separator: " ")
   }
 
@@ -175,8 +175,8 @@ struct PlainAnswers {
         .request(ClientID(0), .append(key: "x", value: "a")),
         .runUntil(.executed(SequenceNumber(1), nil, .allCorrect), within: nil),
       ]
-      for happening in commands.flatMap({ (try? world.perform($0)) ?? [] }) {
-        if case .send(_, let message, _, _, _) = happening.kind {
+      for traceEvent in commands.flatMap({ (try? world.perform($0)) ?? [] }) {
+        if case .send(_, let message, _, _, _) = traceEvent.kind {
           counts[message.kind, default: 0] += 1
         }
       }

@@ -10,8 +10,8 @@ import Testing
 @Suite struct `The questions that the cluster makes` {
   /// A random world in the middle of its troubles.
   private static func world(_ seed: UInt64) -> World {
-    var walk = Walk(seed: seed)
-    walk.rage(rounds: Int(seed % 60) + 3)
+    var walk = RandomWalk(seed: seed)
+    walk.injectFaults(rounds: Int(seed % 60) + 3)
     return walk.world
   }
 
@@ -30,7 +30,8 @@ import Testing
         {
           fail("\(item.kind): \(item.question.text): \(choices)", seed)
         }
-        guard let plain = PlainAnswers(world: world, subject: item.subject).answer(item.kind) else {
+        guard let plain = ReferenceAnswers(world: world, subject: item.subject).answer(item.kind)
+        else {
           if item.kind != .executes {
             fail("\(item.kind): \(item.question.text): no plain answer", seed)
           }
@@ -43,7 +44,7 @@ import Testing
           fail("\(item.question.text): nobody counts votes of a view that is over", seed)
         }
         for wrong in choices where wrong != item.answer && item.kind == .refusal {
-          if PlainAnswers(world: world, subject: item.subject).refuses(wrong) {
+          if ReferenceAnswers(world: world, subject: item.subject).refuses(wrong) {
             fail("\(item.question.text): \(wrong) refuses it as well", seed)
           }
         }

@@ -10,13 +10,14 @@ import Testing
     var history = try Exercise(page).history
     let start = ReachedStop(1, history.moment)
     for line in typed {
-      switch try Script.Statement(parsing: line, in: Vocabulary(history.world.configuration)) {
+      switch try Scenario.Statement(parsing: line, in: Vocabulary(history.world.configuration)) {
       case .command(let command): try history.perform(command)
       case .time(let command): try history.perform(command)
       default: Issue.record("\(line) cannot be typed")
       }
     }
-    return SessionWriter.file(try Script(parsing: page), history, reached: [start], program: "0.1")
+    return SessionWriter.file(
+      try Scenario(parsing: page), history, reached: [start], program: "0.1")
   }
 
   @Test(

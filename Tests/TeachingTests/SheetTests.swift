@@ -13,16 +13,16 @@ import Testing
   private static let items: [QuizItem] = {
     var items: [QuizItem] = []
     for seed in UInt64(1)...20 {
-      var walk = Walk(seed: seed)
-      walk.rage(rounds: 20)
+      var walk = RandomWalk(seed: seed)
+      walk.injectFaults(rounds: 20)
       var quiz = Quiz(seed: seed)
       if let item = quiz.next(about: walk.world) { items.append(item) }
     }
     return items
   }()
 
-  private func sheet(hasKey: Bool = true) -> Sheet {
-    Sheet(title: "A <sheet> & \"more\"", items: Self.items, hasKey: hasKey)
+  private func sheet(hasKey: Bool = true) -> QuizSheet {
+    QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasKey: hasKey)
   }
 
   @Test func `in GIFT mark the answer of the engine, and no other`() throws {
@@ -40,8 +40,8 @@ import Testing
     }
   }
 
-  @Test(arguments: [Sheet.Format.moodle, .qti])
-  func `in XML are well formed, and know the key`(format: Sheet.Format) throws {
+  @Test(arguments: [QuizSheet.Format.moodle, .qti])
+  func `in XML are well formed, and know the key`(format: QuizSheet.Format) throws {
     let files = sheet().files(format)
     for file in files {
       let document = try XMLDocument(data: Data(file.text.utf8))
@@ -88,12 +88,13 @@ import Testing
   }
 
   @Test func `in GIFT keep a title with line breaks in its comment`() {
-    let text = Sheet(title: "a\n\n::b:: c {=d}", items: [], hasKey: false).files(.gift)[0].text
+    let text = QuizSheet(title: "a\n\n::b:: c {=d}", items: [], hasKey: false).files(.gift)[0].text
     #expect(text == "// a\\n\\n::b:: c {=d}\n")
   }
 
-  @Test(arguments: [Sheet.Format.markdown, .html])
-  func `on paper tell the answers at the end, and only if that is wanted`(format: Sheet.Format) {
+  @Test(arguments: [QuizSheet.Format.markdown, .html])
+  func `on paper tell the answers at the end, and only if that is wanted`(format: QuizSheet.Format)
+  {
     let (with, without) = (
       sheet().files(format)[0].text, sheet(hasKey: false).files(format)[0].text
     )

@@ -7,9 +7,9 @@ extension Role {
 
 let rainbow = Theme(
   name: "rainbow",
-  indexed256: [Ink(.index(255), on: .index(234))]
-    + [75, 178, 49, 225, 167, 209].map { Ink(.index($0), on: .index(234)) },
-  sixteen: [.standard] + (1...6).map { Ink(.index($0)) },
+  indexed256: [TextAttributes(.index(255), on: .index(234))]
+    + [75, 178, 49, 225, 167, 209].map { TextAttributes(.index($0), on: .index(234)) },
+  sixteen: [.standard] + (1...6).map { TextAttributes(.index($0)) },
   monochrome: [[], .bold, .reverse, .underline])
 
 /// The known picture: a title, a framed rainbow, and the latest inputs.
@@ -59,7 +59,7 @@ func benchmark(_ console: inout Console) -> QuitReason? {
   }
   let clock = ContinuousClock()
   var timings: [(String, [Duration])] = [("drawn", []), ("sent", []), ("all sent", [])]
-  let still = Theme(name: "other", indexed256: [Ink(.index(16), on: .index(231))])
+  let still = Theme(name: "other", indexed256: [TextAttributes(.index(16), on: .index(231))])
   for step in 0..<200 {
     var buffer = CellBuffer(size: size)
     timings[0].1.append(clock.measure { buffer = picture(step) })

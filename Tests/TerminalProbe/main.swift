@@ -10,7 +10,7 @@ import Terminal
   import Glibc
 #endif
 
-let wishes = Set(CommandLine.arguments.dropFirst())
+let options = Set(CommandLine.arguments.dropFirst())
 
 do {
   try start()
@@ -21,8 +21,8 @@ do {
 
 func start() throws(ConsoleError) {
   var console = try Console(
-    mouse: !wishes.contains("--no-mouse"), colour: !wishes.contains("--no-colour"))
-  let reason = wishes.contains("--bench") ? benchmark(&console) : run(&console)
+    mouse: !options.contains("--no-mouse"), colour: !options.contains("--no-colour"))
+  let reason = options.contains("--bench") ? benchmark(&console) : run(&console)
   if let reason { report("saved on \(reason)\n") }
   console.close()
   reason?.die()
@@ -62,7 +62,7 @@ func run(_ console: inout Console) -> QuitReason? {
 func fall(_ letter: Character) {
   switch letter {
   case "F": fatalError("the probe fell over")
-  case "T": report("\(Int.max - wishes.count + Int(getpid()))")
+  case "T": report("\(Int.max - options.count + Int(getpid()))")
   case "S": UnsafeMutablePointer<Int>(bitPattern: 8)?.pointee = 1
   case "O": _ = endless(0)
   case "A": abort()

@@ -8,16 +8,16 @@ import Testing
 
   /// All that comes of these pieces, with a pause after each.
   private func inputs(_ pieces: [UInt8]..., isLatin1: Bool = false) -> [Input] {
-    var decoder = Decoder(isLatin1: isLatin1)
+    var decoder = InputDecoder(isLatin1: isLatin1)
     for piece in pieces {
       decoder.take(piece)
-      if decoder.patience != nil { decoder.pause() }
+      if decoder.sequenceTimeout != nil { decoder.pause() }
     }
     return decoder.take()
   }
 
   @Test func `of a burst so many are taken at a time, in order`() {
-    var decoder = Decoder()
+    var decoder = InputDecoder()
     decoder.take(Array("abcde".utf8))
     var taken: [[Input]] = []
     while decoder.hasInputs { taken.append(decoder.take(most: 2)) }
@@ -63,7 +63,7 @@ import Testing
   func `answers of the terminal are no keys, however they are cut`(answer: String) {
     let bytes = Array(answer.utf8)
     for cut in 2...bytes.count {
-      var decoder = Decoder()
+      var decoder = InputDecoder()
       decoder.take(bytes[..<cut])
       decoder.take(bytes[cut...])
       decoder.take("q".utf8)
@@ -82,11 +82,11 @@ import Testing
     for end in ["\u{7}", "\u{1B}\\"] {
       let bytes = Array("a\u{1B}]11;\(colour)\(end)q".utf8)
       for cut in 0...bytes.count {
-        var decoder = Decoder()
+        var decoder = InputDecoder()
         decoder.awaitsAnswer = true
         decoder.take(bytes[..<cut])
         // A hiccup of the line does not end an answer, wherever it comes.
-        if let patience = decoder.patience { #expect(patience >= .milliseconds(500)) }
+        if let patience = decoder.sequenceTimeout { #expect(patience >= .milliseconds(500)) }
         decoder.take(bytes[cut...])
         #expect(
           decoder.take() == [
@@ -107,7 +107,7 @@ import Testing
   @Test func `an answer that is cut off takes no key and is none`() {
     let answer = Array("\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\".utf8)
     for cut in 2..<answer.count - 1 {
-      var decoder = Decoder()
+      var decoder = InputDecoder()
       decoder.take(answer[..<cut])
       decoder.take(Self.right)
       #expect(decoder.take() == [.key(.right)], "cut after \(cut)")
@@ -116,7 +116,7 @@ import Testing
   }
 
   @Test func `the background can be heard before the keys that were typed earlier`() {
-    var decoder = Decoder()
+    var decoder = InputDecoder()
     decoder.take("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackground() == .background(isLight: true))
     #expect(decoder.takeBackground() == nil)
@@ -127,17 +127,17 @@ import Testing
     #expect(inputs(Array("\u{1B}]11;rgb:".utf8), Array("q".utf8)) == [.key(.character("q"))])
     let endless = [UInt8](repeating: UInt8(ascii: "1"), count: 100_000)
     for start in ["\u{1B}]", "\u{1B}["] {
-      var decoder = Decoder()
+      var decoder = InputDecoder()
       decoder.take(Array(start.utf8) + endless)
       #expect(decoder.take().allSatisfy { $0 == .key(.character("1")) })
-      #expect(decoder.patience == nil)
+      #expect(decoder.sequenceTimeout == nil)
     }
   }
 
   @Test func `of a burst of a thousand events of the mouse none is lost and none overtakes`() {
     let places = (1...1_000).map { Position(x: $0 % 300, y: $0 / 7) }
     let reports = places.map { "\u{1B}[<\([0, 1, 2, 64, 65][$0.x % 5]);\($0.x + 1);\($0.y + 1)M" }
-    var decoder = Decoder()
+    var decoder = InputDecoder()
 
     decoder.take(reports.joined().utf8)
 
@@ -148,16 +148,16 @@ import Testing
   @Test func `a paste is text, whatever is in it and however it is cut`() {
     let bytes = Array("\u{1B}[200~quit\r节 \u{1B}[A1\u{1B}[201~q".utf8)
     for cut in 0...bytes.count {
-      var decoder = Decoder()
+      var decoder = InputDecoder()
       decoder.take(bytes[..<cut])
       decoder.take(bytes[cut...])
       #expect(decoder.take() == [.paste("quit\n节 1"), .key(.character("q"))])
     }
     // A line that falters is given the same time wherever it does, also within the mark of the end.
     for cut in 6..<(bytes.count - 1) {
-      var decoder = Decoder()
+      var decoder = InputDecoder()
       decoder.take(bytes[..<cut])
-      #expect(decoder.patience == .seconds(10), "cut after \(cut)")
+      #expect(decoder.sequenceTimeout == .seconds(10), "cut after \(cut)")
     }
     #expect(
       inputs(Array("\u{1B}[200~never ended".utf8), Array("q".utf8)) == [

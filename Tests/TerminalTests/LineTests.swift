@@ -15,7 +15,7 @@
       func `every byte may come, alone or behind the first half of a letter`(
         locale: String
       ) throws {
-        let probe = try BlindProbe(locale: locale)
+        let probe = try HeadlessProbe(locale: locale)
         for byte in UInt8.min...UInt8.max where !Self.orders.contains(byte) {
           for first: [UInt8] in [[], [0xC3], [0xE4, 0xB8]] {
             probe.terminal.send(first)
@@ -35,13 +35,13 @@
         defer { try? FileManager.default.removeItem(atPath: folder) }
         // It warns of what this locale leaves out, and says so by its exit code.
         try Tmux.shell("localedef -i POSIX -f ISO-8859-1 '\(folder)/latin1' 2> /dev/null || true")
-        let probe = try BlindProbe(locale: "latin1", ["LOCPATH": folder])
+        let probe = try HeadlessProbe(locale: "latin1", ["LOCPATH": folder])
         probe.terminal.send([0xE9])
         try probe.records("key é", for: "the byte E9")
       }
 
       @Test func `of any size, the picture is drawn`() throws {
-        let probe = try BlindProbe()
+        let probe = try HeadlessProbe()
         let sides: [UInt16] = [
           0, 1, 2, 7, 24, 63, 80, 120, 200, 255, 256, 300, 500, 999, 1_000, 1_001, 5_000, 32_767,
           32_768,
@@ -57,7 +57,7 @@
 
       @Test(arguments: [SIGTERM, SIGINT, SIGUSR1])
       func `a terminal that takes nothing does not keep it from ending`(signal: Int32) throws {
-        let probe = try BlindProbe()
+        let probe = try HeadlessProbe()
         // Each changes the picture; nobody takes what is sent for it.
         for turn in 0..<2_000 { probe.terminal.type(turn % 2 == 0 ? "\u{C}" : "a") }
 
@@ -68,8 +68,8 @@
     }
   }
 
-  /// The probe in a terminal that nobody looks at; it writes down what it understands.
-  private final class BlindProbe {
+  /// The probe program in a pseudo-terminal without a display; it logs the inputs that it decodes.
+  private final class HeadlessProbe {
     let terminal: PseudoTerminal
     private let folder: URL
     private var known = 0
@@ -102,7 +102,7 @@
         }
         terminal.read(for: .milliseconds(1))
       }
-      throw Tmux.Disappointment(expected: "\(line) is understood after \(what)", found: "nothing")
+      throw Tmux.TimeoutError(expected: "\(line) is understood after \(what)", found: "nothing")
     }
   }
 

@@ -6,10 +6,10 @@ enum Probe {
 
   /// A terminal in which the probe has drawn its first picture.
   static func started(
-    columns: Int = 80, rows: Int = 24, environment: String = "", wishes: String = ""
+    columns: Int = 80, rows: Int = 24, environment: String = "", options: String = ""
   ) async throws -> Tmux {
     let terminal = try Tmux(columns: columns, rows: rows, environment: environment)
-    try terminal.runProbe(wishes)
+    try terminal.runProbe(options)
     try await terminal.shows("probe \(columns)x\(rows)")
     return terminal
   }
@@ -17,8 +17,8 @@ enum Probe {
 
 extension Tmux {
   /// Types a command line that starts the probe.
-  func runProbe(_ wishes: String = "", before: String = "") throws {
-    try run("clear; \(before) '\(Probe.path)' \(wishes)")
+  func runProbe(_ options: String = "", before: String = "") throws {
+    try run("clear; \(before) '\(Probe.path)' \(options)")
   }
 
   /// Waits until the shell has the terminal again, and asks it how the probe has ended.

@@ -116,12 +116,13 @@ public final class Tmux: Sendable {
     while true {
       let found = try value()
       if isRight(found) { return found }
-      if ContinuousClock.now > deadline { throw Disappointment(expected: what, found: "\(found)") }
+      if ContinuousClock.now > deadline { throw TimeoutError(expected: what, found: "\(found)") }
       try await Task.sleep(for: .milliseconds(5))
     }
   }
 
-  public struct Disappointment: Error, CustomStringConvertible {
+  /// The error thrown when an expected state does not appear in time.
+  public struct TimeoutError: Error, CustomStringConvertible {
     let expected: String
     let found: String
     public var description: String { "waited in vain until \(expected); instead:\n\(found)" }
@@ -148,7 +149,7 @@ public final class Tmux: Sendable {
     let result = try runShell(command)
     let text = result.output.trimmingSuffix { $0.isNewline }
     guard result.status == 0 else {
-      throw Disappointment(expected: "`\(command)` succeeds", found: text)
+      throw TimeoutError(expected: "`\(command)` succeeds", found: text)
     }
     return text
   }

@@ -1,18 +1,19 @@
 internal import PBFT
 
-/// What replicas of both protocols do alike: they execute in order, answer clients, and remember who waits.
-struct Attendant: Hashable, Sendable {
+/// The request handling that VR and Multi-Paxos replicas share: it executes batches in order,
+/// replies to clients and tracks pending requests.
+struct RequestExecutor: Hashable, Sendable {
   let id: ReplicaID
   var settings: Settings
   var signer: Signer
-  let tells: Tells
+  let tells: ReportingOptions
   /// *k*: the last executed number.
   private(set) var executed = SequenceNumber.zero
   private(set) var state = Snapshot()
   /// The newest request of each client that is not executed, in order of receipt.
   private(set) var waiting: [Request] = []
 
-  init(_ id: ReplicaID, settings: Settings, signer: Signer, telling tells: Tells) {
+  init(_ id: ReplicaID, settings: Settings, signer: Signer, telling tells: ReportingOptions) {
     self.id = id
     self.settings = settings
     self.signer = signer
@@ -21,27 +22,27 @@ struct Attendant: Hashable, Sendable {
 
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
-  func message(_ content: BenignMessage.Content, in view: View) -> Message {
-    .benign(BenignMessage(content, in: view, from: id, by: signer))
+  func message(_ content: CrashTolerantMessage.Content, in view: View) -> Message {
+    .benign(CrashTolerantMessage(content, in: view, from: id, by: signer))
   }
 
   /// Why a message does not count, whatever it says; nil where nothing is wrong with it.
-  func refusal(of message: BenignMessage) -> Finding? {
+  func refusal(of message: CrashTolerantMessage) -> RuleResult? {
     guard message.replica.index < settings.cluster.replicaCount else {
       return .refused(.knownSender, Values(.replica, message.replica.index))
     }
     // Both papers take it that the network tells who speaks (VRR 2.1): the rule is off unless somebody asks for it.
-    return message.signature.isOf(message.replica) || isOff(.authentic)
+    return message.signature.isSignedBy(message.replica) || isOff(.authentic)
       ? nil : .refused(.authentic)
   }
 
   // MARK: Requests
 
-  /// What becomes of a request that is not new; nil where it is.
+  /// Handles a request that is not new and returns the result; returns nil for a new request.
   ///
-  /// Only who leads answers a new one (VRR 4.1). To one that is repeated everybody has the answer, and gives it: the leader
-  /// may have crashed, and nobody would miss it (added here).
-  func judge(_ request: Request, in view: View, _ effects: inout [Effect]) -> Finding? {
+  /// Only the leader answers a new request (VRR 4.1). Unlike in the paper, every replica answers a
+  /// repeated one, because the leader may have crashed without anybody noticing.
+  func checkFreshness(_ request: Request, in view: View, _ effects: inout [Effect]) -> RuleResult? {
     guard request.isAuthentic(for: id) || isOff(.authentic) else { return .refused(.authentic) }
     guard let last = state.replies[request.client], request.timestamp <= last.timestamp else {
       return nil
@@ -56,14 +57,15 @@ struct Attendant: Hashable, Sendable {
     return .accepted(.requestFresh, values)
   }
 
-  /// What becomes of a request at a replica that does not order it.
+  /// Handles a request at a replica that does not order it.
   ///
-  /// Backups ignore clients in the paper (VRR 4.1). Here they keep the newest request of each, so that somebody misses it,
-  /// and pass it on to who leads, where they know of one (added here).
-  mutating func passOn(
+  /// In the paper backups ignore clients (VRR 4.1). Here they keep the newest request of each
+  /// client, so that they notice if it is not executed, and forward it to the leader if they know
+  /// one.
+  mutating func forward(
     _ request: Request, _ link: Principal, to leader: ReplicaID?, in view: View,
     _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     let isNew = keep(request)
     if let leader, case .client = link {
       effects.append(.send(.request(request), to: .replica(leader)))
@@ -130,13 +132,13 @@ struct Attendant: Hashable, Sendable {
   }
 
   /// A rule that came to hold.
-  func tell(_ finding: @autoclosure () -> Finding, _ effects: inout [Effect]) {
+  func report(_ finding: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
     if tells.contains(.details) { effects.append(.observed(.held(finding()))) }
   }
 
   /// A number has reached a phase.
-  func tell(
-    _ phase: Phase, _ view: View, _ n: SequenceNumber, _ batch: Batch, _ finding: Finding,
+  func report(
+    _ phase: Phase, _ view: View, _ n: SequenceNumber, _ batch: Batch, _ finding: RuleResult,
     _ effects: inout [Effect]
   ) {
     if tells.contains(.phases) {
@@ -145,7 +147,7 @@ struct Attendant: Hashable, Sendable {
   }
 }
 
-extension Attendant: Fingerprintable {
+extension RequestExecutor: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, settings, executed, state, waiting)
   }

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// A timer of a replica: it is set while there is a reason for it.
-struct Bell: Hashable, Sendable {
+/// One timer of a VR or Multi-Paxos replica, which runs for as long as its condition holds.
+struct ReplicaTimer: Hashable, Sendable {
   let name: TimerName
   private(set) var isSet = false
   private var token = 0
@@ -10,8 +10,9 @@ struct Bell: Hashable, Sendable {
 
   init(_ name: TimerName) { self.name = name }
 
-  /// Runs for so long, or rests (nil); when more has been seen it starts again.
-  mutating func settle(_ duration: Duration?, seen: Int = 0, _ effects: inout [Effect]) {
+  /// Runs the timer for `duration`, or stops it if that is nil; a running timer restarts when
+  /// `seen` has increased.
+  mutating func update(_ duration: Duration?, seen: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
     guard !isSet || seen > mark else { return }
     token += 1
@@ -25,8 +26,8 @@ struct Bell: Hashable, Sendable {
     effects.append(.stopTimer(name))
   }
 
-  /// Whether it is this setting that has run out, and no earlier one.
-  mutating func rings(_ token: Int) -> Bool {
+  /// Handles an expiry; returns false if the token is stale.
+  mutating func fire(_ token: Int) -> Bool {
     guard token == Replica.forcedToken || (isSet && token == self.token) else { return false }
     isSet = false
     return true
@@ -36,32 +37,32 @@ struct Bell: Hashable, Sendable {
   mutating func forget() { isSet = false }
 }
 
-/// The timers of a replica: both protocols have the same three.
-struct Bells: Hashable, Sendable {
-  /// With who leads, or with who is to lead.
-  var patience = Bell(.viewChange)
+/// The three timers that VR and Multi-Paxos replicas both have: view change, resend and idle.
+struct ReplicaTimers: Hashable, Sendable {
+  /// Runs while the replica waits for the leader, or for the next leader.
+  var viewChange = ReplicaTimer(.viewChange)
   /// What has not been answered is said again.
-  var again = Bell(.resend)
-  /// Who leads and has nothing to propose tells the others what is decided.
-  var silence = Bell(.idle)
+  var again = ReplicaTimer(.resend)
+  /// Makes a leader with nothing to propose announce what is decided.
+  var idle = ReplicaTimer(.idle)
   /// How often the leader has been heard of, where it has a heartbeat.
   var heard = 0
 
   mutating func forget() {
-    patience.forget()
+    viewChange.forget()
     again.forget()
-    silence.forget()
+    idle.forget()
   }
 }
 
-extension Bell: Fingerprintable {
+extension ReplicaTimer: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(name, isSet, token, mark)
   }
 }
 
-extension Bells: Fingerprintable {
+extension ReplicaTimers: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(patience, again, silence, heard)
+    fingerprint.combine(viewChange, again, idle, heard)
   }
 }

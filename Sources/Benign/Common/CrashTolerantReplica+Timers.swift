@@ -9,12 +9,12 @@ extension CrashTolerantReplica {
   private static var reminderLimit: Int { 6 }
 
   /// Starts the timers that are needed and stops the others; called after every event.
-  mutating func settleTimers(_ effects: inout [Effect]) {
-    var timers: Bells = bells
-    timers.patience.settle(patience, seen: executed.number + timers.heard, &effects)
-    timers.again.settle(resendPeriod, &effects)
-    timers.silence.settle(idlePeriod, seen: executed.number + end.number, &effects)
-    bells = timers
+  mutating func updateTimers(_ effects: inout [Effect]) {
+    var timers: ReplicaTimers = replicaTimers
+    timers.viewChange.update(leaderTimeout, seen: executed.number + timers.heard, &effects)
+    timers.again.update(resendPeriod, &effects)
+    timers.idle.update(idlePeriod, seen: executed.number + end.number, &effects)
+    replicaTimers = timers
   }
 
   /// The time until it resends; nil if there is nothing to resend.
@@ -34,19 +34,19 @@ extension CrashTolerantReplica {
   }
 
   /// Handles an expired timer, unless it has been restarted or stopped since.
-  mutating func ring(_ name: TimerName, _ token: Int, _ effects: inout [Effect]) {
+  mutating func timerFired(_ name: TimerName, _ token: Int, _ effects: inout [Effect]) {
     switch name {
-    case .viewChange where bells.patience.rings(token):
+    case .viewChange where replicaTimers.viewChange.fire(token):
       if !isOff(.timeout) { timeOut(&effects) }
-    case .resend where bells.again.rings(token):
-      tell(
+    case .resend where replicaTimers.again.fire(token):
+      reportRule(
         .accepted(.resend, Values(.executed, executed.number, .view, currentView.number)), &effects)
       resend(&effects)
-    case .idle where bells.silence.rings(token):
+    case .idle where replicaTimers.idle.fire(token):
       guard leads else { return }
       announced = executed
-      effects.append(.broadcast(say(.commit(executed))))
-    default: tell(.nothingNew(.timerCurrent, Values(.replica, id.index)), &effects)
+      effects.append(.broadcast(makeMessage(.commit(executed))))
+    default: reportRule(.nothingNew(.timerCurrent, Values(.replica, id.index)), &effects)
     }
   }
 
@@ -54,7 +54,7 @@ extension CrashTolerantReplica {
   mutating func remindLagging(_ effects: inout [Effect]) {
     reminders += 1
     for replica in settings.cluster.replicas where isLagging(replica) {
-      effects.append(.send(say(.commit(executed)), to: .replica(replica)))
+      effects.append(.send(makeMessage(.commit(executed)), to: .replica(replica)))
     }
   }
 }

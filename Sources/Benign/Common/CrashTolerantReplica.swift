@@ -5,8 +5,8 @@ protocol CrashTolerantReplica {
   /// The messages from the leader that count as a heartbeat.
   static var heartbeatKinds: [Message.Kind] { get }
 
-  var attendant: Attendant { get set }
-  var bells: Bells { get set }
+  var executor: RequestExecutor { get set }
+  var replicaTimers: ReplicaTimers { get set }
   /// The highest sequence number that it has announced as committed.
   var announced: SequenceNumber { get set }
   /// How often it has repeated that announcement since it last executed something.
@@ -22,12 +22,12 @@ protocol CrashTolerantReplica {
   var end: SequenceNumber { get }
 
   /// Handles a message from another replica whose sender has been checked.
-  mutating func take(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding
+  mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult
 
   // MARK: Requests
 
   /// Why it ignores all requests at present; nil if it handles them.
-  var requestRejection: Finding? { get }
+  var requestRejection: RuleResult? { get }
   /// The replica to which it relays requests; nil while it knows of no leader.
   var knownLeader: ReplicaID? { get }
 
@@ -40,7 +40,7 @@ protocol CrashTolerantReplica {
   // MARK: Timers
 
   /// How long it waits for the leader; nil if it is not waiting.
-  var patience: Duration? { get }
+  var leaderTimeout: Duration? { get }
   /// Whether it has sent something that still needs an answer.
   var awaitsAnswer: Bool { get }
 
@@ -55,59 +55,59 @@ protocol CrashTolerantReplica {
 }
 
 extension CrashTolerantReplica {
-  func isOff(_ rule: Rule) -> Bool { attendant.isOff(rule) }
+  func isOff(_ rule: Rule) -> Bool { executor.isOff(rule) }
 
   /// A message in its current view.
-  func say(_ content: BenignMessage.Content) -> Message {
-    attendant.message(content, in: currentView)
+  func makeMessage(_ content: CrashTolerantMessage.Content) -> Message {
+    executor.message(content, in: currentView)
   }
 
   /// The view of a message and its own, for a finding.
-  func values(_ message: BenignMessage) -> Values {
+  func values(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
   }
 
-  func tell(_ finding: @autoclosure () -> Finding, _ effects: inout [Effect]) {
-    attendant.tell(finding(), &effects)
+  func reportRule(_ finding: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
+    executor.report(finding(), &effects)
   }
 
   /// Handles any message, and then updates the timers.
   mutating func handle(
     _ message: Message, _ link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
-    let finding: Finding =
+  ) -> RuleResult {
+    let finding: RuleResult =
       switch message {
-      case .request(let request): requestRejection ?? take(request, link, &effects)
-      case .benign(let message): attendant.refusal(of: message) ?? take(message, &effects)
+      case .request(let request): requestRejection ?? process(request, link, &effects)
+      case .benign(let message): executor.refusal(of: message) ?? process(message, &effects)
       default: .refused(.authentic)
       }
     if settings.heartbeat != nil, message.author == .replica(settings.primary(of: currentView)),
       message.view == currentView, Self.heartbeatKinds.contains(message.kind)
     {
-      bells.heard += 1
+      replicaTimers.heard += 1
     }
-    settleTimers(&effects)
+    updateTimers(&effects)
     return finding
   }
 
   /// The leader proposes a new request, and any other replica relays it (VRR 4.1, PMS 3).
-  private mutating func take(
+  private mutating func process(
     _ request: Request, _ link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     let view: View = currentView
-    if let finding = attendant.judge(request, in: view, &effects) { return finding }
+    if let finding = executor.checkFreshness(request, in: view, &effects) { return finding }
     guard leads else {
       let leader: ReplicaID? = knownLeader
-      return attendant.passOn(request, link, to: leader, in: view, &effects)
+      return executor.forward(request, link, to: leader, in: view, &effects)
     }
     guard !isOrdered(request) else {
-      return .nothingNew(.requestNewest, Attendant.newest(request))
+      return .nothingNew(.requestNewest, RequestExecutor.newest(request))
     }
     return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
   }
 
   /// A new leader proposes the waiting requests that its log does not hold.
   mutating func proposeWaiting(_ effects: inout [Effect]) {
-    for request in attendant.waiting where !isOrdered(request) { _ = propose(request, &effects) }
+    for request in executor.waiting where !isOrdered(request) { _ = propose(request, &effects) }
   }
 }

@@ -5,29 +5,29 @@ package protocol MessageBuilder {
   /// The leader's proposal of a batch at a sequence number.
   static func proposal(
     of batch: Batch, at n: SequenceNumber, committed: SequenceNumber
-  ) -> BenignMessage.Content
+  ) -> CrashTolerantMessage.Content
 
   /// A follower's acknowledgement of a sequence number.
-  static func vote(for n: SequenceNumber) -> BenignMessage.Content
+  static func vote(for n: SequenceNumber) -> CrashTolerantMessage.Content
 
   /// The message with which a replica asks for a view, and the view that the message names.
   static func viewChange(
     to view: View, by replica: ReplicaID, executed: SequenceNumber
-  ) -> (content: BenignMessage.Content, view: View)
+  ) -> (content: CrashTolerantMessage.Content, view: View)
 }
 
 extension ViewstampedReplica: MessageBuilder {
   package static func proposal(
     of batch: Batch, at n: SequenceNumber, committed: SequenceNumber
-  ) -> BenignMessage.Content {
+  ) -> CrashTolerantMessage.Content {
     .prepare(batch, n, committed: committed)
   }
 
-  package static func vote(for n: SequenceNumber) -> BenignMessage.Content { .prepareOk(n) }
+  package static func vote(for n: SequenceNumber) -> CrashTolerantMessage.Content { .prepareOk(n) }
 
   package static func viewChange(
     to view: View, by replica: ReplicaID, executed: SequenceNumber
-  ) -> (content: BenignMessage.Content, view: View) {
+  ) -> (content: CrashTolerantMessage.Content, view: View) {
     (.startViewChange, view)
   }
 }
@@ -35,15 +35,15 @@ extension ViewstampedReplica: MessageBuilder {
 extension PaxosReplica: MessageBuilder {
   package static func proposal(
     of batch: Batch, at n: SequenceNumber, committed: SequenceNumber
-  ) -> BenignMessage.Content {
+  ) -> CrashTolerantMessage.Content {
     .accept(batch, n, committed: committed)
   }
 
-  package static func vote(for n: SequenceNumber) -> BenignMessage.Content { .accepted(n) }
+  package static func vote(for n: SequenceNumber) -> CrashTolerantMessage.Content { .accepted(n) }
 
   package static func viewChange(
     to view: View, by replica: ReplicaID, executed: SequenceNumber
-  ) -> (content: BenignMessage.Content, view: View) {
+  ) -> (content: CrashTolerantMessage.Content, view: View) {
     // A replica can start only a ballot that it owns (PMS 2.5).
     (.ask(from: executed.next), View(replica.index, in: max(view.epoch, view.place)))
   }

@@ -2,9 +2,9 @@ public import PBFT
 
 extension StableStorage {
   /// What a replica of Multi-Paxos has promised or accepted and will not know again when it starts from this disk.
-  public func forgotten(by replica: PaxosReplica) -> [Finding] {
-    let disk = benign ?? BenignDisk()
-    var findings: [Finding] = []
+  public func forgotten(by replica: PaxosReplica) -> [RuleResult] {
+    let disk = benign ?? CrashTolerantDisk()
+    var findings: [RuleResult] = []
     if disk.view < replica.promised {
       findings.append(.refused(.promiseDurable, Values(.view, replica.promised.number)))
     }

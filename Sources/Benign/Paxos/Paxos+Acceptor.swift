@@ -4,8 +4,8 @@ internal import PBFT
 extension PaxosReplica {
   /// A PREPARE, phase 1a: one of them covers all numbers from `start` on.
   mutating func promise(
-    from start: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     let ballot = message.view
     // Each ballot has one owner (PMS 2.5).
     guard settings.primary(of: ballot) == message.replica else {
@@ -16,16 +16,16 @@ extension PaxosReplica {
     if isNew { keep(ballot, &effects) }
     // A PROMISE names everything that has been accepted from there on, each with its ballot (PMS 2.2, 3).
     let held = isOff(.promiseTells) ? [] : Array(entries[firstPlace(from: start)...])
-    tell(
-      Finding(
+    reportRule(
+      RuleResult(
         .promiseTells, held.isEmpty ? .notYet : .accepted,
         Values(.n, start.number, .have, held.count)), &effects)
-    effects.append(.send(say(.promise(held)), to: .replica(message.replica)))
+    effects.append(.send(makeMessage(.promise(held)), to: .replica(message.replica)))
     return isNew
       ? .accepted(.promiseHigher, values(message)) : .nothingNew(.promiseHigher, values(message))
   }
 
-  func ownership(_ message: BenignMessage) -> Values {
+  func ownership(_ message: CrashTolerantMessage) -> Values {
     Values(
       .replica, message.replica.index, .need, settings.primary(of: message.view).index, .view,
       message.view.number)
@@ -39,24 +39,25 @@ extension PaxosReplica {
     write(.view(promised, isNormal: true, lastNormal: promised), &effects)
     effects.append(.observed(.view(ballot, active: true, nil)))
     // Somebody else tries now: its patience with the one before has ended.
-    bells.patience.stop(&effects)
+    replicaTimers.viewChange.stop(&effects)
   }
 
   /// A refusal names the ballot that stands in the way (PMS 2.2).
   private func refuse(
-    _ rule: Rule, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     if !isOff(.nackTells) {
-      effects.append(.send(say(.nack), to: .replica(message.replica)))
+      effects.append(.send(makeMessage(.nack), to: .replica(message.replica)))
     }
     return .refused(rule, values(message))
   }
 
   /// An ACCEPT, phase 2a: numbers may come in any order.
   mutating func accept(
-    _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber, _ message: BenignMessage,
+    _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
+    _ message: CrashTolerantMessage,
     _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     guard settings.primary(of: message.view) == message.replica else {
       return .refused(.ballotOwner, ownership(message))
     }
@@ -73,7 +74,7 @@ extension PaxosReplica {
     if isKnown != true { hold(batch, at: n, in: message.view, &effects) }
     effects.append(
       .send(
-        attendant.message(.accepted(n), in: message.view), to: .replica(message.replica)))
+        executor.message(.accepted(n), in: message.view), to: .replica(message.replica)))
     _ = learn(upTo: committed, message, &effects)
     // Its owner proposes one value for a number in a ballot; nobody checks it.
     return isKnown == true
@@ -85,11 +86,11 @@ extension PaxosReplica {
     _ batch: Batch, at n: SequenceNumber, in ballot: View, isChosen: Bool = false,
     _ effects: inout [Effect]
   ) {
-    let entry = Accepted(n, ballot, batch, isChosen: isChosen)
+    let entry = AcceptedEntry(n, ballot, batch, isChosen: isChosen)
     entries.put(entry)
     write(.entry(entry), &effects)
     guard !isChosen else { return }
-    attendant.tell(
+    executor.report(
       .accepted, ballot, n, batch,
       .accepted(.oneValuePerBallot, Values(.n, n.number, .view, ballot.number)), &effects)
   }

@@ -3,7 +3,7 @@ public import PBFT
 /// Phase 1: a replica that has waited in vain takes a higher ballot, and with the promises of q replicas it leads (PMS 2.2,
 /// 2.4).
 extension PaxosReplica {
-  mutating func stand(_ effects: inout [Effect]) {
+  mutating func startElection(_ effects: inout [Effect]) {
     // An owner uses a round once, also after a restart: it has promised its own ballot (PMS 2.5).
     round += 1
     promised = View(id.index, in: round)
@@ -11,7 +11,7 @@ extension PaxosReplica {
     role = .candidate
     (votes, question) = ([], nil)
     write(.view(promised, isNormal: true, lastNormal: promised), &effects)
-    tell(
+    reportRule(
       .accepted(.ballotOwner, Values(.replica, id.index, .need, id.index, .view, promised.number)),
       &effects)
     effects.append(.observed(.view(promised, active: false, nil)))
@@ -21,13 +21,13 @@ extension PaxosReplica {
   }
 
   func ask(_ effects: inout [Effect]) {
-    effects.append(.broadcast(say(.ask(from: executed.next))))
+    effects.append(.broadcast(makeMessage(.ask(from: executed.next))))
   }
 
   /// A PROMISE, phase 1b.
   mutating func count(
-    _ held: [Accepted], _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ held: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard message.view == promised, settings.primary(of: promised) == id else {
       return .refused(.majorityPromises, values(message))
     }
@@ -40,9 +40,9 @@ extension PaxosReplica {
     return tally
   }
 
-  private var tally: Finding {
+  private var tally: RuleResult {
     let need = settings.needs.newView
-    return Finding(
+    return RuleResult(
       .majorityPromises, promises.count >= need ? .accepted : .notYet,
       Values(.have, promises.count, .need, need, .view, promised.number))
   }
@@ -51,7 +51,7 @@ extension PaxosReplica {
   private mutating func lead(_ effects: inout [Effect]) {
     guard tally.verdict == .accepted else { return }
     role = .leader
-    tell(tally, &effects)
+    reportRule(tally, &effects)
     effects.append(.observed(.view(promised, active: true, nil)))
     // What is known to be chosen needs no choice.
     for entry in promises.flatMap(\.accepted) where entry.isChosen && entry.sequence > executed {
@@ -74,24 +74,24 @@ extension PaxosReplica {
   /// anything, the no-op (PMS 3).
   private mutating func repropose(_ n: SequenceNumber, _ effects: inout [Effect]) {
     if let choice = choice(at: n) {
-      tell(
+      reportRule(
         .accepted(.highestBallotValue, Values(.n, n.number, .view, choice.ballot.number)), &effects)
-      tell(.notYet(.noOpFills, Values(.n, n.number)), &effects)
+      reportRule(.notYet(.noOpFills, Values(.n, n.number)), &effects)
       propose(choice.batch, at: n, &effects)
     } else if !isOff(.noOpFills) {
-      tell(.notYet(.highestBallotValue, Values(.n, n.number)), &effects)
-      tell(.accepted(.noOpFills, Values(.n, n.number)), &effects)
+      reportRule(.notYet(.highestBallotValue, Values(.n, n.number)), &effects)
+      reportRule(.accepted(.noOpFills, Values(.n, n.number)), &effects)
       propose(.null, at: n, &effects)
     }
   }
 
   /// What it proposes at a number: what it knows to be chosen, else what its promises report.
-  func choice(at n: SequenceNumber) -> Accepted? {
+  func choice(at n: SequenceNumber) -> AcceptedEntry? {
     self[n].flatMap { $0.isChosen ? $0 : nil } ?? report(at: n)
   }
 
   /// Which of the values that its promises report for a number counts.
-  public func report(at n: SequenceNumber) -> Accepted? {
+  public func report(at n: SequenceNumber) -> AcceptedEntry? {
     let held = promises.flatMap(\.accepted).filter { $0.sequence == n }
     if let chosen = held.first(where: \.isChosen) { return chosen }
     // Without the rule any value will do: that of the lowest ballot.
@@ -101,8 +101,8 @@ extension PaxosReplica {
 
   /// A NACK: a higher ballot stands in the way.
   mutating func stepDown(
-    for message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    for message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard message.view > promised else { return .nothingNew(.nackTells, values(message)) }
     hear(of: message.view, &effects)
     return .accepted(.nackTells, values(message))
@@ -116,8 +116,8 @@ extension PaxosReplica {
 
   mutating func stepDown(before ballot: View, _ effects: inout [Effect]) {
     let values = Values(.view, ballot.number, .ownView, promised.number)
-    guard role != .follower else { return tell(.nothingNew(.stepDown, values), &effects) }
-    tell(.accepted(.stepDown, values), &effects)
+    guard role != .follower else { return reportRule(.nothingNew(.stepDown, values), &effects) }
+    reportRule(.accepted(.stepDown, values), &effects)
     resign()
   }
 

@@ -2,9 +2,9 @@ public import PBFT
 
 extension PaxosReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(attendant, promised, entries, role.rawValue, round)
+    fingerprint.combine(executor, promised, entries, role.rawValue, round)
     fingerprint.combine(promises, votes, next, announced, reminders, electionsInVain)
-    fingerprint.combine(question, bells)
+    fingerprint.combine(question, replicaTimers)
   }
 }
 
@@ -18,6 +18,6 @@ extension PaxosReplica.Votes: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(sequence, senders) }
 }
 
-extension PaxosReplica.Question: Fingerprintable {
+extension PaxosReplica.CatchUpRequest: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(end, replica) }
 }

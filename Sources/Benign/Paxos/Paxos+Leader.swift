@@ -2,7 +2,7 @@ public import PBFT
 
 /// Who leads orders requests: a promise for its ballot holds for every later number, and phase 2 alone is enough (PMS 3).
 extension PaxosReplica {
-  var requestRejection: Finding? { nil }
+  var requestRejection: RuleResult? { nil }
 
   var knownLeader: ReplicaID? { role == .candidate || leader == id ? nil : leader }
 
@@ -32,13 +32,13 @@ extension PaxosReplica {
   /// With each ACCEPT all hear how far it has executed.
   mutating func broadcast(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     announced = executed
-    effects.append(.broadcast(say(.accept(batch, n, committed: executed))))
+    effects.append(.broadcast(makeMessage(.accept(batch, n, committed: executed))))
   }
 
   /// An ACCEPTED, phase 2b: it names a ballot and a number, and no value.
   mutating func count(
-    _ n: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard leads, message.view == promised || isOff(.acceptedByMajority) else {
       // Votes of different ballots do not add up (PMS 2.2).
       return .refused(.acceptedByMajority, values(message))
@@ -47,7 +47,7 @@ extension PaxosReplica {
       let values = Values(.n, n.number, .executed, executed.number)
       guard n <= executed else { return .refused(.acceptedByMajority, values) }
       // Who says it again has not heard that it is chosen.
-      effects.append(.send(say(.commit(executed)), to: .replica(message.replica)))
+      effects.append(.send(makeMessage(.commit(executed)), to: .replica(message.replica)))
       return .nothingNew(.acceptedByMajority, values)
     }
     let isRepeated = votes[place].senders.contains(message.replica)
@@ -56,12 +56,12 @@ extension PaxosReplica {
     let values = Values(.have, have, .need, settings.needs.quorum, .n, n.number)
     guard n > executed else {
       if isRepeated {
-        effects.append(.send(say(.commit(executed)), to: .replica(message.replica)))
+        effects.append(.send(makeMessage(.commit(executed)), to: .replica(message.replica)))
       }
       return .nothingNew(.acceptedByMajority, values)
     }
     choose(&effects)
-    return Finding(
+    return RuleResult(
       .acceptedByMajority, have >= settings.needs.quorum ? .accepted : .notYet, values)
   }
 
@@ -75,7 +75,7 @@ extension PaxosReplica {
     let need = settings.needs.quorum
     for vote in votes where vote.sequence > executed && vote.senders.count >= need {
       guard let place = place(of: vote.sequence), !entries[place].isChosen else { continue }
-      settle(
+      markChosen(
         at: place,
         .accepted(
           .acceptedByMajority,

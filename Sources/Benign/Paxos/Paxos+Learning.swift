@@ -6,8 +6,8 @@ extension PaxosReplica {
   ///
   /// It names no values: what was accepted in another ballot may be something else (added here).
   mutating func learn(
-    upTo committed: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     let values = Values(
       .n, committed.number, .executed, executed.number, .view, message.view.number)
     if message.view > promised { hear(of: message.view, &effects) }
@@ -16,40 +16,41 @@ extension PaxosReplica {
     where entries[place].sequence <= committed && !entries[place].isChosen
       && (entries[place].ballot == message.view || isOff(.commitOwnBallot))
     {
-      settle(at: place, .accepted(.commitOwnBallot, values), &effects)
+      markChosen(at: place, .accepted(.commitOwnBallot, values), &effects)
     }
     execute(&effects)
     guard executed < committed else { return .accepted(.commitOwnBallot, values) }
     if let question {
       self.question?.end = max(question.end, committed)
     } else {
-      let question = Question(end: committed, replica: settings.primary(of: message.view))
+      let question = CatchUpRequest(end: committed, replica: settings.primary(of: message.view))
       self.question = question
       send(question, &effects)
     }
     return .notYet(.commitOwnBallot, values)
   }
 
-  func send(_ question: Question, _ effects: inout [Effect]) {
+  func send(_ question: CatchUpRequest, _ effects: inout [Effect]) {
     guard question.replica != id else { return }
-    effects.append(.send(say(.catchUp(from: executed.next)), to: .replica(question.replica)))
+    effects.append(
+      .send(makeMessage(.catchUp(from: executed.next)), to: .replica(question.replica)))
   }
 
-  /// A CATCH-UP: whoever knows what is chosen can tell it.
-  func teach(
-    from start: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+  /// Answers a CATCH-UP; any replica that knows the chosen values can.
+  func answerCatchUp(
+    from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     let known = entries[firstPlace(from: start)...].filter(\.isChosen)
     if !known.isEmpty {
-      effects.append(.send(say(.learn(known)), to: .replica(message.replica)))
+      effects.append(.send(makeMessage(.learn(known)), to: .replica(message.replica)))
     }
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, known.count))
   }
 
   /// A LEARN: these are chosen, whatever it has accepted.
   mutating func learn(
-    _ entries: [Accepted], _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ entries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     let before = executed
     for entry in entries where entry.sequence > executed && reaches(entry.sequence) {
       adopt(entry, &effects)
@@ -62,7 +63,7 @@ extension PaxosReplica {
   }
 
   /// Holds what somebody else knows to be chosen.
-  mutating func adopt(_ entry: Accepted, _ effects: inout [Effect]) {
+  mutating func adopt(_ entry: AcceptedEntry, _ effects: inout [Effect]) {
     guard self[entry.sequence].map({ !$0.isChosen }) ?? true else { return }
     hold(entry.batch, at: entry.sequence, in: entry.ballot, isChosen: true, &effects)
     tellChosen(
@@ -70,21 +71,22 @@ extension PaxosReplica {
       &effects)
   }
 
-  /// What it holds there is chosen, for good.
-  mutating func settle(at place: Int, _ finding: Finding, _ effects: inout [Effect]) {
+  /// Marks the entry at this position as chosen, for good.
+  mutating func markChosen(at place: Int, _ finding: RuleResult, _ effects: inout [Effect]) {
     entries[place].isChosen = true
     write(.entry(entries[place]), &effects)
     tellChosen(entries[place], finding, &effects)
   }
 
-  private func tellChosen(_ entry: Accepted, _ finding: Finding, _ effects: inout [Effect]) {
-    attendant.tell(.chosen, entry.ballot, entry.sequence, entry.batch, finding, &effects)
+  private func tellChosen(_ entry: AcceptedEntry, _ finding: RuleResult, _ effects: inout [Effect])
+  {
+    executor.report(.chosen, entry.ballot, entry.sequence, entry.batch, finding, &effects)
   }
 
   /// Executes what is chosen, as far as there is no gap.
   mutating func execute(_ effects: inout [Effect]) {
     while let entry = self[executed.next], entry.isChosen {
-      attendant.execute(entry.batch, in: promised, leads: leads, &effects)
+      executor.execute(entry.batch, in: promised, leads: leads, &effects)
       electionsInVain = 0
       reminders = 0
     }

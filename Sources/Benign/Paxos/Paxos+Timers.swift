@@ -13,7 +13,7 @@ extension PaxosReplica {
   ///
   /// Proposers that overtake each other would go on for ever: each waits longer after an election in vain, and the one
   /// who comes after the leader waits least (PMS 2.4 leaves open how).
-  var patience: Duration? {
+  var leaderTimeout: Duration? {
     guard role == .follower, hasUnexecuted || !waiting.isEmpty || settings.heartbeat != nil else {
       return nil
     }
@@ -33,12 +33,12 @@ extension PaxosReplica {
   mutating func timeOut(_ effects: inout [Effect]) {
     guard role == .follower else { return }
     let next: View = View(id.index, in: round + 1)
-    tell(.accepted(.timeout, Values(.ownView, promised.number, .view, next.number)), &effects)
-    tell(
-      Finding(
+    reportRule(.accepted(.timeout, Values(.ownView, promised.number, .view, next.number)), &effects)
+    reportRule(
+      RuleResult(
         .duelBackOff, electionsInVain > 0 ? .accepted : .notYet,
         Values(.view, next.number, .have, electionsInVain)), &effects)
-    stand(&effects)
+    startElection(&effects)
   }
 
   mutating func resend(_ effects: inout [Effect]) {
@@ -49,7 +49,7 @@ extension PaxosReplica {
     case .follower:
       for entry in open
       where entry.ballot == promised && leader != id {
-        effects.append(.send(say(.accepted(entry.sequence)), to: .replica(leader)))
+        effects.append(.send(makeMessage(.accepted(entry.sequence)), to: .replica(leader)))
       }
     }
     if var question {

@@ -20,15 +20,15 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     }
   }
 
-  var attendant: Attendant
+  var executor: RequestExecutor
 
   // On its disk
   /// The highest ballot that it has promised: it accepts nothing in a lower one (PMS 2.2).
   public internal(set) var promised = View(0)
   /// What it has accepted, in order of the numbers; there may be gaps.
-  package internal(set) var entries: SharedList<Accepted> = SharedList()
+  package internal(set) var entries: SharedList<AcceptedEntry> = SharedList()
   /// A copy of all that it has accepted.
-  public var accepted: [Accepted] { Array(entries) }
+  public var accepted: [AcceptedEntry] { Array(entries) }
 
   // As proposer
   public internal(set) var role = Role.follower
@@ -48,12 +48,12 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   var electionsInVain = 0
 
   /// An open CATCH-UP: up to where it is behind, and whom it has asked last.
-  var question: Question?
-  var bells = Bells()
+  var question: CatchUpRequest?
+  var replicaTimers = ReplicaTimers()
 
   public struct Promise: Hashable, Sendable {
     public let replica: ReplicaID
-    public let accepted: [Accepted]
+    public let accepted: [AcceptedEntry]
   }
 
   struct Votes: Hashable, Sendable {
@@ -61,35 +61,37 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     var senders = ReplicaSet()
   }
 
-  struct Question: Hashable, Sendable {
+  /// An unanswered CATCH-UP: the sequence number up to which the replica is behind, and the replica
+  /// that it asked last.
+  struct CatchUpRequest: Hashable, Sendable {
     var end: SequenceNumber
     var replica: ReplicaID
   }
 
   /// A replica that starts with what is on its disk: nothing at first.
   public init(
-    restoring disk: BenignDisk, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells
+    restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
+    telling tells: ReportingOptions
   ) {
-    attendant = Attendant(id, settings: settings, signer: signer, telling: tells)
+    executor = RequestExecutor(id, settings: settings, signer: signer, telling: tells)
     promised = disk.view
     round = disk.view.epoch
     entries = disk.log
     var forgotten: [Effect] = []
     while let entry = self[executed.next], executed < disk.executed {
-      attendant.execute(entry.batch, in: promised, leads: false, &forgotten)
+      executor.execute(entry.batch, in: promised, leads: false, &forgotten)
     }
     // Ballot 0 is R0's from the start: nobody can have accepted anything earlier. Who has started again needs a higher
     // one, since it cannot know whether others have promised that since (PMS 2.5).
-    if disk == BenignDisk(), settings.primary(of: promised) == id { role = .leader }
+    if disk == CrashTolerantDisk(), settings.primary(of: promised) == id { role = .leader }
   }
 
-  public var id: ReplicaID { attendant.id }
-  public var settings: Settings { attendant.settings }
+  public var id: ReplicaID { executor.id }
+  public var settings: Settings { executor.settings }
   /// *k*: it has executed all up to here.
-  public var executed: SequenceNumber { attendant.executed }
-  public var state: Snapshot { attendant.state }
-  public var waiting: [Request] { attendant.waiting }
+  public var executed: SequenceNumber { executor.executed }
+  public var state: Snapshot { executor.state }
+  public var waiting: [Request] { executor.waiting }
   /// The owner of the ballot that it has promised.
   public var leader: ReplicaID { settings.primary(of: promised) }
   public var leads: Bool { role == .leader }
@@ -99,7 +101,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   static var heartbeatKinds: [Message.Kind] { [.accept, .commit] }
 
   /// What it has accepted at a number, or nil.
-  public subscript(n: SequenceNumber) -> Accepted? { place(of: n).map { entries[$0] } }
+  public subscript(n: SequenceNumber) -> AcceptedEntry? { place(of: n).map { entries[$0] } }
 
   func place(of n: SequenceNumber) -> Int? {
     let place = firstPlace(from: n)
@@ -112,19 +114,19 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   }
 
   /// What it has accepted and not executed.
-  package var open: Slice<SharedList<Accepted>> { entries[firstPlace(from: executed.next)...] }
+  package var open: Slice<SharedList<AcceptedEntry>> { entries[firstPlace(from: executed.next)...] }
 
   /// Whether a number is near enough that a leader could fill what lies below it: without a liar every one is.
   func reaches(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
 
   /// Signs with another key of the same owner from now on.
-  public mutating func use(_ signer: Signer) { attendant.signer = signer }
+  public mutating func use(_ signer: Signer) { executor.signer = signer }
 
   /// Goes by these settings from now on.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
-    attendant.settings = settings
+    executor.settings = settings
     if leads { choose(&effects) }
-    settleTimers(&effects)
+    updateTimers(&effects)
   }
 
   // MARK: Events
@@ -132,11 +134,11 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// A message arrives; adds what follows from it, and returns what it made of the message.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     handle(message, link, &effects)
   }
 
-  mutating func take(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding {
+  mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     switch message.content {
     case .ask(let start): return promise(from: start, message, &effects)
     case .promise(let accepted): return count(accepted, message, &effects)
@@ -145,7 +147,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     case .accepted(let n): return count(n, message, &effects)
     case .commit(let committed): return learn(upTo: committed, message, &effects)
     case .nack: return stepDown(for: message, &effects)
-    case .catchUp(let start): return teach(from: start, message, &effects)
+    case .catchUp(let start): return answerCatchUp(from: start, message, &effects)
     case .learn(let entries): return learn(entries, message, &effects)
     case .prepare, .prepareOk, .startViewChange, .doViewChange, .startView, .getState, .newState,
       .recovery, .recoveryResponse:
@@ -157,28 +159,28 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
-    case .timer(let name, let token): ring(name, token, &effects)
+    case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart:
-      bells.forget()
+      replicaTimers.forget()
       if role != .follower { resign() }
       // Whether it has missed anything, nobody may tell it for a long time (added here).
-      effects.append(.broadcast(say(.catchUp(from: executed.next))))
+      effects.append(.broadcast(makeMessage(.catchUp(from: executed.next))))
     case .reconnected:
       // What was lost while the link was down is told again.
       reminders = 0
       if leads { announced = .zero }
     }
-    settleTimers(&effects)
+    updateTimers(&effects)
   }
 
   /// What it promises and accepts is on the disk before the answer leaves (PMS 2.5).
-  func write(_ record: BenignRecord, _ effects: inout [Effect]) {
+  func write(_ record: CrashTolerantRecord, _ effects: inout [Effect]) {
     guard !isOff(.promiseDurable) else { return }
     if case .entry(let entry) = record {
       let values = Values(.n, entry.sequence.number, .view, entry.ballot.number)
-      tell(.accepted(.promiseDurable, values), &effects)
+      reportRule(.accepted(.promiseDurable, values), &effects)
     } else {
-      tell(.accepted(.promiseDurable, Values(.view, promised.number)), &effects)
+      reportRule(.accepted(.promiseDurable, Values(.view, promised.number)), &effects)
     }
     effects.append(.write(.benign(record)))
   }

@@ -11,45 +11,45 @@ extension ViewstampedReplica {
       cut(after: executed.number, &effects)
     }
     let primary = settings.primary(of: view)
-    let question = Question(
+    let question = StateRequest(
       view: view, start: start,
       replica: primary == id ? settings.replica(after: id, butNot: id) : primary)
     self.question = question
     send(question, &effects)
   }
 
-  func send(_ question: Question, _ effects: inout [Effect]) {
+  func send(_ question: StateRequest, _ effects: inout [Effect]) {
     effects.append(
       .send(
-        attendant.message(.getState(after: question.start), in: question.view),
+        executor.message(.getState(after: question.start), in: question.view),
         to: .replica(question.replica)))
   }
 
   /// A GET-STATE is answered by whoever is in that view.
   func answer(
-    _ start: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     // Who is in another view, or changes it, has no log of this one (VRR 5.2).
     guard isOfThisView(message) else {
       // It has missed that a view has begun (added here).
       if leads, message.view < view {
-        effects.append(.send(say(.startView(ownLog)), to: .replica(message.replica)))
+        effects.append(.send(makeMessage(.startView(ownLog)), to: .replica(message.replica)))
       }
       return .refused(.stateFromNormal, values(message))
     }
-    tell(.accepted(.stateFromNormal, values(message)), &effects)
+    reportRule(.accepted(.stateFromNormal, values(message)), &effects)
     let after = entries.dropFirst(max(start.number, 0))
     effects.append(
       .send(
-        say(.newState(ViewLog(after: start, Array(after), committed: executed))),
+        makeMessage(.newState(ViewLog(after: start, Array(after), committed: executed))),
         to: .replica(message.replica)))
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, after.count))
   }
 
   /// A NEW-STATE: only now the log is cut, when the new end of it is here (added here).
-  mutating func take(
-    _ log: ViewLog, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+  mutating func process(
+    _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     let values = Values(.n, log.end.number, .executed, executed.number)
     guard let question, question.view == message.view, question.start == log.start else {
       return .nothingNew(.transferKeepsLog, values)
@@ -67,8 +67,8 @@ extension ViewstampedReplica {
       adopt(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
       becomeNormal(&effects)
     }
-    if !isPrimary { effects.append(.send(say(.prepareOk(end)), to: .replica(primary))) }
-    executeTold(log.committed, &effects)
+    if !isPrimary { effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary))) }
+    executeCommitted(log.committed, &effects)
     return .accepted(.transferKeepsLog, values)
   }
 
@@ -80,13 +80,13 @@ extension ViewstampedReplica {
     // A number is used once, also if it loses its memory again.
     effects.append(.write(.benign(.recovery(nonce: recovery.nonce))))
     effects.append(
-      .broadcast(attendant.message(.recovery(nonce: recovery.nonce), in: recovery.least)))
+      .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.least)))
   }
 
-  /// A RECOVERY: only who takes part can help, and only the primary sends its log.
-  mutating func help(
-    _ nonce: Int, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+  /// Answers a RECOVERY; only a replica in normal status does, and only the primary sends its log.
+  mutating func answerRecovery(
+    _ nonce: Int, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, values(message)) }
     guard message.view <= view else {
       // It has been further than anybody here: they go there, so that it can find its way back (added here). It
@@ -97,15 +97,15 @@ extension ViewstampedReplica {
     }
     effects.append(
       .send(
-        say(.recoveryResponse(nonce: nonce, isPrimary ? ownLog : nil)),
+        makeMessage(.recoveryResponse(nonce: nonce, isPrimary ? ownLog : nil)),
         to: .replica(message.replica)))
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, 1))
   }
 
   /// A RECOVERY-RESPONSE: it takes q of them, and the log of the primary of the highest view among them (VRR 4.3).
   mutating func recover(
-    _ message: BenignMessage, _ nonce: Int, _ log: ViewLog?, _ effects: inout [Effect]
-  ) -> Finding {
+    _ message: CrashTolerantMessage, _ nonce: Int, _ log: ViewLog?, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard var recovery else { return .nothingNew(.recoveryNonce) }
     guard nonce == recovery.nonce || isOff(.recoveryNonce) else {
       return .refused(.recoveryNonce, Values(.have, nonce, .need, recovery.nonce))
@@ -124,15 +124,15 @@ extension ViewstampedReplica {
     guard have >= needed, let log = leader?.log else { return .notYet(.recoveryQuorum, values) }
     let survival = Values(.view, highest.number, .ownView, recovery.least.number)
     guard highest >= recovery.least else { return .notYet(.viewSurvives, survival) }
-    tell(.accepted(.viewSurvives, survival), &effects)
+    reportRule(.accepted(.viewSurvives, survival), &effects)
     self.recovery = nil
     view = highest
     adopt(log.batches, &effects)
     becomeNormal(&effects)
     if end > log.committed {
-      effects.append(.send(say(.prepareOk(end)), to: .replica(primary)))
+      effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary)))
     }
-    executeTold(log.committed, &effects)
+    executeCommitted(log.committed, &effects)
     return .accepted(.recoveryQuorum, values)
   }
 }

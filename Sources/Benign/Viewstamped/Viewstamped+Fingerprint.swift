@@ -2,25 +2,25 @@ public import PBFT
 
 extension ViewstampedReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(attendant, view, status.rawValue, lastNormal, entries)
+    fingerprint.combine(executor, view, status.rawValue, lastNormal, entries)
     fingerprint.combine(acknowledged, announced, reminders)
     fingerprint.combine(callers, offers, hasOffered, viewsInVain)
     fingerprint.combine(early, question, recovery)
-    fingerprint.combine(bells)
+    fingerprint.combine(replicaTimers)
   }
 }
 
-extension ViewstampedReplica.Offer: Fingerprintable {
+extension ViewstampedReplica.DoViewChange: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(replica, log, lastNormal)
   }
 }
 
-extension ViewstampedReplica.Early: Fingerprintable {
+extension ViewstampedReplica.BufferedPrepare: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(sequence, batch) }
 }
 
-extension ViewstampedReplica.Question: Fingerprintable {
+extension ViewstampedReplica.StateRequest: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(view, start, replica) }
 }
 

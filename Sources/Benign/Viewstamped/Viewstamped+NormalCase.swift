@@ -3,7 +3,7 @@ public import PBFT
 /// The normal case: the primary orders, backups acknowledge, and it tells them what is committed (VRR 4.1).
 extension ViewstampedReplica {
   /// A recovering replica answers nobody (VRR 4.3).
-  var requestRejection: Finding? {
+  var requestRejection: RuleResult? {
     status == .recovering ? .refused(.recoveringSilent, Values(.replica, id.index)) : nil
   }
 
@@ -29,25 +29,26 @@ extension ViewstampedReplica {
   /// With each PREPARE all hear how far it has executed.
   mutating func broadcast(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     announced = executed
-    effects.append(.broadcast(say(.prepare(batch, n, committed: executed))))
+    effects.append(.broadcast(makeMessage(.prepare(batch, n, committed: executed))))
   }
 
   mutating func append(_ batch: Batch, _ effects: inout [Effect]) {
     entries.append(batch)
     // The entry is on the disk before anybody hears that it is in the log.
     effects.append(
-      .write(.benign(.entry(Accepted(end, view, batch, isChosen: false)))))
-    attendant.tell(
+      .write(.benign(.entry(AcceptedEntry(end, view, batch, isChosen: false)))))
+    executor.report(
       .logged, view, end, batch, .accepted(.logInOrder, Values(.n, end.number)), &effects)
   }
 
   // MARK: Backups
 
   /// A PREPARE.
-  mutating func take(
-    _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber, _ message: BenignMessage,
+  mutating func process(
+    _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
+    _ message: CrashTolerantMessage,
     _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     // Who has left a view says nothing in it any more (VRR 4.1, 8.1).
     let isLate =
       status == .viewChange && message.view == lastNormal && isOff(.viewChangingSilent)
@@ -57,7 +58,7 @@ extension ViewstampedReplica {
     if n > end.next {
       // One number acknowledges all below: it appends n only after n - 1 (VRR 4.1).
       if !early.contains(where: { $0.sequence == n }), early.count < Self.most {
-        early.append(Early(sequence: n, batch: batch))
+        early.append(BufferedPrepare(sequence: n, batch: batch))
       }
       if isOff(.logInOrder) {
         effects.append(.send(answer(.prepareOk(n), to: message), to: .replica(message.replica)))
@@ -74,7 +75,7 @@ extension ViewstampedReplica {
       dropEarly()
     }
     effects.append(.send(answer(.prepareOk(end), to: message), to: .replica(message.replica)))
-    executeTold(committed, &effects)
+    executeCommitted(committed, &effects)
     return isNew ? .accepted(.logInOrder, values) : .nothingNew(.logInOrder, values)
   }
 
@@ -88,30 +89,32 @@ extension ViewstampedReplica {
   private static var most: Int { 64 }
 
   /// In the view that it is answered for: that of the message.
-  private func answer(_ content: BenignMessage.Content, to message: BenignMessage) -> Message {
-    attendant.message(content, in: message.view)
+  private func answer(_ content: CrashTolerantMessage.Content, to message: CrashTolerantMessage)
+    -> Message
+  {
+    executor.message(content, in: message.view)
   }
 
   /// A COMMIT: a backup counts nothing itself (VRR 4.1).
-  mutating func take(
-    _ committed: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+  mutating func process(
+    _ committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard isOfThisView(message), !leads else { return miss(message, committed, &effects) }
     let values = Values(.n, committed.number, .executed, executed.number)
     if committed > end { ask(view, after: end, &effects) }
     guard committed > executed else { return .nothingNew(.commitTold, values) }
-    executeTold(committed, &effects)
+    executeCommitted(committed, &effects)
     return .accepted(.commitTold, values)
   }
 
-  func isOfThisView(_ message: BenignMessage) -> Bool {
+  func isOfThisView(_ message: CrashTolerantMessage) -> Bool {
     message.view == view && status == .normal
   }
 
   /// A PREPARE or COMMIT of another view, or of this one before it has begun here: somebody is ahead.
   private mutating func miss(
-    _ message: BenignMessage, _ committed: SequenceNumber, _ effects: inout [Effect]
-  ) -> Finding {
+    _ message: CrashTolerantMessage, _ committed: SequenceNumber, _ effects: inout [Effect]
+  ) -> RuleResult {
     if message.view < view {
       return .refused(
         status == .viewChange ? .viewChangingSilent : .sameView, values(message))
@@ -125,7 +128,7 @@ extension ViewstampedReplica {
   }
 
   /// Executes what the primary says is committed, as far as the log goes.
-  mutating func executeTold(_ committed: SequenceNumber, _ effects: inout [Effect]) {
+  mutating func executeCommitted(_ committed: SequenceNumber, _ effects: inout [Effect]) {
     while executed < min(committed, end) {
       let n = executed.next
       execute(n, .accepted(.commitTold, Values(.n, n.number, .executed, executed.number)), &effects)
@@ -133,11 +136,11 @@ extension ViewstampedReplica {
   }
 
   private mutating func execute(
-    _ n: SequenceNumber, _ finding: Finding, _ effects: inout [Effect]
+    _ n: SequenceNumber, _ finding: RuleResult, _ effects: inout [Effect]
   ) {
     let batch = entries[n.number - 1]
-    attendant.tell(.committed, view, n, batch, finding, &effects)
-    attendant.execute(batch, in: view, leads: leads, &effects)
+    executor.report(.committed, view, n, batch, finding, &effects)
+    executor.execute(batch, in: view, leads: leads, &effects)
     viewsInVain = 0
     reminders = 0
   }
@@ -146,8 +149,8 @@ extension ViewstampedReplica {
 
   /// A PREPARE-OK says that its sender holds everything up to n.
   mutating func count(
-    _ n: SequenceNumber, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     guard leads, message.view == view || isOff(.prepareOkCounts) else {
       return .refused(
         .prepareOkCounts,
@@ -161,7 +164,7 @@ extension ViewstampedReplica {
     guard n > executed else {
       // Who says it again has not heard that it is committed.
       if n <= before {
-        effects.append(.send(say(.commit(executed)), to: .replica(message.replica)))
+        effects.append(.send(makeMessage(.commit(executed)), to: .replica(message.replica)))
       }
       return .nothingNew(.prepareOkCounts, values)
     }

@@ -10,7 +10,7 @@ extension ViewstampedReplica {
   }
 
   /// How long it waits for who leads, or is to lead; nil where it waits for nothing.
-  var patience: Duration? {
+  var leaderTimeout: Duration? {
     let isNeeded =
       switch status {
       // Who does not lead waits while it knows of something that is not executed (VRR 4.2; the condition is PBFT's, so
@@ -32,7 +32,8 @@ extension ViewstampedReplica {
 
   mutating func timeOut(_ effects: inout [Effect]) {
     guard status != .recovering else { return }
-    tell(.accepted(.timeout, Values(.ownView, view.number, .view, view.next.number)), &effects)
+    reportRule(
+      .accepted(.timeout, Values(.ownView, view.number, .view, view.next.number)), &effects)
     enter(view.next, &effects)
   }
 
@@ -40,11 +41,13 @@ extension ViewstampedReplica {
     switch status {
     case .recovering: askToRecover(&effects)
     case .viewChange:
-      effects.append(.broadcast(say(.startViewChange)))
+      effects.append(.broadcast(makeMessage(.startViewChange)))
       if hasOffered, !isPrimary { sendLog(&effects) }
     case .normal where leads: tellAgain(&effects)
     case .normal:
-      if end > executed { effects.append(.send(say(.prepareOk(end)), to: .replica(primary))) }
+      if end > executed {
+        effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary)))
+      }
     }
     if var question {
       // Whoever is in that view can answer: the next one is asked.

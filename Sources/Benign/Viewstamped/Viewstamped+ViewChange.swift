@@ -7,7 +7,7 @@ extension ViewstampedReplica {
     self.view = view
     status = .viewChange
     if isOff(.lastNormalOnNormal) { lastNormal = view }
-    tell(.notYet(.lastNormalOnNormal, normality), &effects)
+    reportRule(.notYet(.lastNormalOnNormal, normality), &effects)
     callers = ReplicaSet()
     offers = []
     hasOffered = false
@@ -15,10 +15,10 @@ extension ViewstampedReplica {
     question = nil
     // Each view change in a row doubles the wait for the next, until something new is executed (added here).
     viewsInVain += 1
-    bells.patience.stop(&effects)
+    replicaTimers.viewChange.stop(&effects)
     write(&effects)
     effects.append(.observed(.view(view, active: false, nil)))
-    effects.append(.broadcast(say(.startViewChange)))
+    effects.append(.broadcast(makeMessage(.startViewChange)))
     offerLog(&effects)
   }
 
@@ -27,11 +27,11 @@ extension ViewstampedReplica {
     guard status == .viewChange, !hasOffered else { return }
     let exchange = exchange
     guard exchange.verdict == .accepted || isOff(.twoExchanges) else {
-      return tell(exchange, &effects)
+      return reportRule(exchange, &effects)
     }
     hasOffered = true
     if isPrimary {
-      store(Offer(replica: id, log: ownLog, lastNormal: lastNormal))
+      store(DoViewChange(replica: id, log: ownLog, lastNormal: lastNormal))
       begin(&effects)
     } else {
       sendLog(&effects)
@@ -39,21 +39,21 @@ extension ViewstampedReplica {
   }
 
   /// Whether q - 1 others are known to be in its view.
-  private var exchange: Finding {
+  private var exchange: RuleResult {
     let need = settings.needs.quorum - 1
-    return Finding(
+    return RuleResult(
       .twoExchanges, callers.count >= need ? .accepted : .notYet,
       Values(.have, callers.count, .need, need, .view, view.number))
   }
 
   func sendLog(_ effects: inout [Effect]) {
     effects.append(
-      .send(say(.doViewChange(ownLog, lastNormal: lastNormal)), to: .replica(primary)))
+      .send(makeMessage(.doViewChange(ownLog, lastNormal: lastNormal)), to: .replica(primary)))
   }
 
   var ownLog: ViewLog { ViewLog(after: .zero, log, committed: executed) }
 
-  private mutating func store(_ offer: Offer) {
+  private mutating func store(_ offer: DoViewChange) {
     offers.removeAll { $0.replica == offer.replica }
     offers.append(offer)
   }
@@ -62,11 +62,11 @@ extension ViewstampedReplica {
   ///
   /// Returns why the message does not count, or nil.
   private mutating func follow(
-    _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding? {
+    _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult? {
     if message.view > view {
       guard !isOff(.oneVoiceCalls) else { return .refused(.oneVoiceCalls, values(message)) }
-      tell(.accepted(.oneVoiceCalls, values(message)), &effects)
+      reportRule(.accepted(.oneVoiceCalls, values(message)), &effects)
       enter(message.view, &effects)
     }
     if message.view == view, status == .viewChange {
@@ -74,12 +74,14 @@ extension ViewstampedReplica {
       return nil
     }
     // It has missed that a view has begun.
-    if leads { effects.append(.send(say(.startView(ownLog)), to: .replica(message.replica))) }
+    if leads {
+      effects.append(.send(makeMessage(.startView(ownLog)), to: .replica(message.replica)))
+    }
     return .nothingNew(.oneVoiceCalls, values(message))
   }
 
   /// A START-VIEW-CHANGE.
-  mutating func join(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding {
+  mutating func join(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     if let finding = follow(message, &effects) { return finding }
     let exchange = exchange
     offerLog(&effects)
@@ -87,9 +89,9 @@ extension ViewstampedReplica {
   }
 
   /// A DO-VIEW-CHANGE: its sender is in the view too.
-  mutating func take(
-    _ offer: Offer, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+  mutating func process(
+    _ offer: DoViewChange, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     if let finding = follow(message, &effects) { return finding }
     guard isPrimary else { return .refused(.fromPrimary, values(message)) }
     store(offer)
@@ -100,9 +102,9 @@ extension ViewstampedReplica {
   }
 
   /// Whether it holds the logs of q replicas.
-  private var tally: Finding {
+  private var tally: RuleResult {
     let need = settings.needs.newView
-    return Finding(
+    return RuleResult(
       .doViewChangeQuorum, offers.count >= need ? .accepted : .notYet,
       Values(.have, offers.count, .need, need, .view, view.number))
   }
@@ -113,13 +115,13 @@ extension ViewstampedReplica {
       return
     }
     let committed = isOff(.highestCommit) ? executed : offers.map(\.log.committed).max() ?? executed
-    tell(tally, &effects)
+    reportRule(tally, &effects)
     for offer in offers {
       let isChosen = offer.replica == choice.replica
-      tell(
-        Finding(.latestNormalView, isChosen ? .accepted : .notYet, offer.values), &effects)
-      tell(
-        Finding(
+      reportRule(
+        RuleResult(.latestNormalView, isChosen ? .accepted : .notYet, offer.values), &effects)
+      reportRule(
+        RuleResult(
           .highestCommit, offer.log.committed == committed ? .accepted : .notYet,
           Values(.replica, offer.replica.index, .n, offer.log.committed.number)), &effects)
     }
@@ -127,15 +129,16 @@ extension ViewstampedReplica {
     adopt(choice.log.batches, &effects)
     becomeNormal(&effects)
     effects.append(
-      .broadcast(say(.startView(ViewLog(after: .zero, log, committed: min(committed, end))))))
-    executeTold(committed, &effects)
+      .broadcast(
+        makeMessage(.startView(ViewLog(after: .zero, log, committed: min(committed, end))))))
+    executeCommitted(committed, &effects)
     announced = max(min(committed, end), executed)
     commit(&effects)
     proposeWaiting(&effects)
   }
 
   /// The log of the largest last normal view; the length decides only among equals, and then the number of the replica.
-  public var choice: Offer? {
+  public var choice: DoViewChange? {
     offers.min { one, other in
       if one.lastNormal != other.lastNormal, !isOff(.latestNormalView) {
         return one.lastNormal > other.lastNormal
@@ -147,8 +150,8 @@ extension ViewstampedReplica {
 
   /// A START-VIEW.
   mutating func start(
-    _ log: ViewLog, _ message: BenignMessage, _ effects: inout [Effect]
-  ) -> Finding {
+    _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  ) -> RuleResult {
     let values = values(message)
     // A late copy must not undo what has been appended since (added here).
     let isFirst = message.view > view || (message.view == view && status == .viewChange)
@@ -160,9 +163,9 @@ extension ViewstampedReplica {
     adopt(log.batches, &effects)
     becomeNormal(&effects)
     if end > log.committed {
-      effects.append(.send(say(.prepareOk(end)), to: .replica(primary)))
+      effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary)))
     }
-    executeTold(log.committed, &effects)
+    executeCommitted(log.committed, &effects)
     return .accepted(.startViewOnce, values)
   }
 
@@ -173,10 +176,10 @@ extension ViewstampedReplica {
   mutating func becomeNormal(_ effects: inout [Effect]) {
     status = .normal
     lastNormal = view
-    tell(.accepted(.lastNormalOnNormal, normality), &effects)
+    reportRule(.accepted(.lastNormalOnNormal, normality), &effects)
     early = []
     question = nil
-    bells.patience.stop(&effects)
+    replicaTimers.viewChange.stop(&effects)
     write(&effects)
     effects.append(.observed(.view(view, active: true, nil)))
   }
@@ -194,7 +197,7 @@ extension ViewstampedReplica {
   }
 }
 
-extension ViewstampedReplica.Offer {
+extension ViewstampedReplica.DoViewChange {
   /// What it is judged by: whose it is, how new it is, and how long.
   fileprivate var values: Values {
     Values(.replica, replica.index, .view, lastNormal.number, .n, log.end.number)

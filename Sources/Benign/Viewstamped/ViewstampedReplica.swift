@@ -20,7 +20,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     }
   }
 
-  var attendant: Attendant
+  var executor: RequestExecutor
 
   // On its disk
   public internal(set) var view = View(0)
@@ -44,33 +44,34 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// The others that are known to be in this view too.
   public internal(set) var callers = ReplicaSet()
   /// The DO-VIEW-CHANGEs for this view: one of each sender, the last.
-  public internal(set) var offers: [Offer] = []
+  public internal(set) var offers: [DoViewChange] = []
   var hasOffered = false
   /// How many views in a row have brought nothing new.
   var viewsInVain = 0
 
   // Catching up
   /// PREPAREs that have come before their turn.
-  var early: [Early] = []
-  var question: Question?
+  var early: [BufferedPrepare] = []
+  var question: StateRequest?
   var recovery: Recovery?
 
-  var bells = Bells()
+  var replicaTimers = ReplicaTimers()
 
-  /// A DO-VIEW-CHANGE.
-  public struct Offer: Hashable, Sendable {
+  /// The content of a DO-VIEW-CHANGE: its sender, the sender's log and its last normal view.
+  public struct DoViewChange: Hashable, Sendable {
     public let replica: ReplicaID
     public let log: ViewLog
     public let lastNormal: View
   }
 
-  struct Early: Hashable, Sendable {
+  /// A PREPARE that arrived out of order and waits for the entries before it.
+  struct BufferedPrepare: Hashable, Sendable {
     let sequence: SequenceNumber
     let batch: Batch
   }
 
-  /// An open GET-STATE.
-  struct Question: Hashable, Sendable {
+  /// An unanswered GET-STATE.
+  struct StateRequest: Hashable, Sendable {
     let view: View
     let start: SequenceNumber
     /// Whom it has asked last.
@@ -93,10 +94,10 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   /// A replica that starts with what is on its disk: nothing at first.
   public init(
-    restoring disk: BenignDisk, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells
+    restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
+    telling tells: ReportingOptions
   ) {
-    attendant = Attendant(id, settings: settings, signer: signer, telling: tells)
+    executor = RequestExecutor(id, settings: settings, signer: signer, telling: tells)
     acknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
     view = disk.view
     guard !disk.isEmpty else {
@@ -111,19 +112,19 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     entries = SharedList(disk.log.lazy.map(\.batch))
     var forgotten: [Effect] = []
     for batch in entries.prefix(disk.executed.number) {
-      attendant.execute(batch, in: view, leads: false, &forgotten)
+      executor.execute(batch, in: view, leads: false, &forgotten)
     }
-    announced = attendant.executed
+    announced = executor.executed
   }
 
-  public var id: ReplicaID { attendant.id }
-  public var settings: Settings { attendant.settings }
+  public var id: ReplicaID { executor.id }
+  public var settings: Settings { executor.settings }
   /// *k*: it has executed all up to here.
-  public var executed: SequenceNumber { attendant.executed }
+  public var executed: SequenceNumber { executor.executed }
   /// *n*, the last number of its log.
   public var end: SequenceNumber { SequenceNumber(entries.count) }
-  public var state: Snapshot { attendant.state }
-  public var waiting: [Request] { attendant.waiting }
+  public var state: Snapshot { executor.state }
+  public var waiting: [Request] { executor.waiting }
   public var primary: ReplicaID { settings.primary(of: view) }
   public var isPrimary: Bool { primary == id }
   /// It leads, and its view has begun.
@@ -133,13 +134,13 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   static var heartbeatKinds: [Message.Kind] { [.prepare, .commit, .startView] }
 
   /// Signs with another key of the same owner from now on.
-  public mutating func use(_ signer: Signer) { attendant.signer = signer }
+  public mutating func use(_ signer: Signer) { executor.signer = signer }
 
   /// Goes by these settings from now on.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
-    attendant.settings = settings
+    executor.settings = settings
     if leads { commit(&effects) }
-    settleTimers(&effects)
+    updateTimers(&effects)
   }
 
   // MARK: Events
@@ -147,11 +148,11 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// A message arrives; adds what follows from it, and returns what it made of the message.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     handle(message, link, &effects)
   }
 
-  mutating func take(_ message: BenignMessage, _ effects: inout [Effect]) -> Finding {
+  mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     if status == .recovering {
       guard case .recoveryResponse(let nonce, let log) = message.content else {
         // It votes for nothing and answers nobody (VRR 4.3).
@@ -161,17 +162,17 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     }
     switch message.content {
     case .prepare(let batch, let n, let committed):
-      return take(batch, at: n, committed, message, &effects)
-    case .commit(let committed): return take(committed, message, &effects)
+      return process(batch, at: n, committed, message, &effects)
+    case .commit(let committed): return process(committed, message, &effects)
     case .prepareOk(let n): return count(n, message, &effects)
     case .startViewChange: return join(message, &effects)
     case .doViewChange(let log, let lastNormal):
-      return take(
-        Offer(replica: message.replica, log: log, lastNormal: lastNormal), message, &effects)
+      return process(
+        DoViewChange(replica: message.replica, log: log, lastNormal: lastNormal), message, &effects)
     case .startView(let log): return start(log, message, &effects)
     case .getState(let start): return answer(start, message, &effects)
-    case .newState(let log): return take(log, message, &effects)
-    case .recovery(let nonce): return help(nonce, message, &effects)
+    case .newState(let log): return process(log, message, &effects)
+    case .recovery(let nonce): return answerRecovery(nonce, message, &effects)
     case .recoveryResponse: return .nothingNew(.recoveryNonce)
     case .ask, .promise, .accept, .accepted, .nack, .catchUp, .learn:
       return .refused(.sameView, values(message))
@@ -182,17 +183,17 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
-    case .timer(let name, let token): ring(name, token, &effects)
+    case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart: resume(&effects)
     case .reconnected:
       // What was lost while the link was down is told again.
       reminders = 0
     }
-    settleTimers(&effects)
+    updateTimers(&effects)
   }
 
   private mutating func resume(_ effects: inout [Effect]) {
-    bells.forget()
+    replicaTimers.forget()
     if recovery != nil { return askToRecover(&effects) }
     // Whether it has missed anything, nobody may tell it for a long time (added here).
     if status == .normal { ask(view, after: end, &effects) }

@@ -1,10 +1,10 @@
 public import PBFT
 public import Simulation
 
-/// What has become of one copy of a message.
+/// The delivery status of one copy of a message.
 ///
-/// Every page, mark and sentence asks this, so that no two of them disagree about one copy.
-public enum CopyFate: Hashable, Sendable {
+/// Every tab, symbol and sentence uses this type, so that no two of them disagree about a copy.
+public enum DeliveryStatus: Hashable, Sendable {
   /// Nobody has sent it there.
   case unsent
   /// Its recipient is its sender, and holds it.
@@ -12,16 +12,16 @@ public enum CopyFate: Hashable, Sendable {
   case onItsWay(arrives: Instant)
   case held
   /// It never arrives; a faulty sender may have kept it back.
-  case lost(Happening.Loss)
+  case lost(TraceEvent.Loss)
   /// It has arrived, and its recipient made this of it.
-  case judged(Finding)
+  case judged(RuleResult)
   /// It was there, and is nowhere any more.
   case gone
   /// Nobody has looked it up yet.
   case unknown
 
-  /// What is to be seen of a fate at a glance.
-  package enum Mark: Hashable, Sendable, CaseIterable {
+  /// A delivery status without its details, as one symbol shows it.
+  package enum Category: Hashable, Sendable, CaseIterable {
     case onItsWay, held, counts, kept, refused, lost
     /// It says what is known already, or there was enough without it.
     case late
@@ -39,7 +39,7 @@ public enum CopyFate: Hashable, Sendable {
     package var hasArrived: Bool { [.counts, .kept, .late, .refused].contains(self) }
   }
 
-  package var mark: Mark {
+  package var mark: Category {
     switch self {
     case .unsent, .gone: .absent
     case .own: .counts
@@ -52,7 +52,7 @@ public enum CopyFate: Hashable, Sendable {
   }
 
   /// The rule that has refused it, with its values; nil where none has.
-  package var refusal: Finding? {
+  package var refusal: RuleResult? {
     if case .judged(let finding) = self, finding.verdict == .refused { finding } else { nil }
   }
 
@@ -69,7 +69,7 @@ public enum CopyFate: Hashable, Sendable {
   package var isLast: Bool { mark.isLast }
 }
 
-extension Finding {
+extension RuleResult {
   /// A PREPARE or COMMIT that counts, and without which there were enough (§4.2).
   package var isSpareVote: Bool {
     guard verdict == .accepted, rule == .prepareCounts || rule == .commitCounts,
@@ -79,7 +79,7 @@ extension Finding {
   }
 
   /// The fate that a finding gives a message.
-  package var mark: CopyFate.Mark {
+  package var mark: DeliveryStatus.Category {
     switch verdict {
     case .accepted: isSpareVote ? .late : .counts
     case .kept: .kept

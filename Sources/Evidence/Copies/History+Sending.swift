@@ -15,10 +15,10 @@ extension History {
   /// Nil if no such copy is known.
   public func stepOfSending(_ id: Int) -> Int? { leaving(id)?.step }
 
-  /// The message that a copy belongs to, with all its copies, as far as they have come by now.
+  /// The message that a copy belongs to, with the current status of all its copies.
   ///
   /// Nil if the copy has not been sent.
-  public func sending(of id: Int) -> Sending? {
+  public func sentMessage(of id: Int) -> SentMessage? {
     var id = id
     guard id <= world.copiesSent else { return nil }
     while let found = leaving(id), found.step <= step {
@@ -26,30 +26,30 @@ extension History {
         id = original
         continue
       }
-      guard var follower = Follower(id, found.happenings) else { return nil }
+      guard var follower = DeliveryTracker(id, found.traceEvents) else { return nil }
       follow(&follower, found.following)
       return follower.sending
     }
     return nil
   }
 
-  /// Where a copy left.
-  private struct Leaving {
+  /// The step at which a copy of a message was sent, with the events of that step.
+  private struct SendingStep {
     let step: Int
     /// The copy that it was made of, if it is a second one.
     let of: Int?
     /// All that happened at that step.
-    let happenings: [Happening]
+    let traceEvents: [TraceEvent]
     /// What happened at the next steps, as far as it is at hand.
-    var following: [[Happening]] = []
+    var following: [[TraceEvent]] = []
 
-    init?(_ id: Int, in happenings: [Happening]) {
+    init?(_ id: Int, in traceEvents: [TraceEvent]) {
       // What is kept back by hand had been sent before.
-      if case .command(.alter(_, .withheld))? = happenings.first?.kind { return nil }
-      for happening in happenings {
-        if let leaving = happening.kind.leaving, leaving.id == id {
-          (step, of) = (happening.step, leaving.of)
-          self.happenings = happenings
+      if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
+      for traceEvent in traceEvents {
+        if let leaving = traceEvent.kind.leaving, leaving.id == id {
+          (step, of) = (traceEvent.step, leaving.of)
+          self.traceEvents = traceEvents
           return
         }
       }
@@ -57,9 +57,9 @@ extension History {
     }
   }
 
-  private func leaving(_ id: Int) -> Leaving? {
+  private func leaving(_ id: Int) -> SendingStep? {
     for index in recent.indices.reversed() {
-      if var found = Leaving(id, in: recent[index]) {
+      if var found = SendingStep(id, in: recent[index]) {
         found.following = Array(recent[(index + 1)...])
         return found
       }
@@ -69,15 +69,15 @@ extension History {
     let low: Int =
       (1..<end / Self.stride + 1).partitionPoint { world(at: $0 * Self.stride).copiesSent >= id }
       - 1
-    var found: Leaving?
+    var found: SendingStep?
     let first = low * Self.stride + 1
     visit(first...max(first, min(first - 1 + Self.stride, end))) {
-      if found == nil { found = Leaving(id, in: $0) } else { found?.following.append($0) }
+      if found == nil { found = SendingStep(id, in: $0) } else { found?.following.append($0) }
     }
     return found
   }
 
-  private func follow(_ follower: inout Follower, _ following: [[Happening]]) {
+  private func follow(_ follower: inout DeliveryTracker, _ following: [[TraceEvent]]) {
     let line = line(of: branch)
     var (next, walks) = (follower.sending.step + 1, 0)
     for those in following where next <= step {
@@ -100,7 +100,7 @@ extension History {
 
   /// Whether something can have happened to the copies at some steps, up to the next snapshot or the present.
   private func concerns(
-    _ steps: ClosedRange<Int>, _ line: [Stretch], _ follower: Follower
+    _ steps: ClosedRange<Int>, _ line: [BranchSegment], _ follower: DeliveryTracker
   ) -> Bool {
     let copies = follower.sending.copies
     if follower.waits, marks(in: steps, along: line).contains(.viewChange) { return true }
@@ -110,7 +110,7 @@ extension History {
       let inFlight = world(at: last).inFlight
       for copy in pending {
         guard let there = inFlight.first(where: { $0.id == copy.id }) else { return true }
-        let fate = there.due.map { CopyFate.onItsWay(arrives: $0) } ?? .held
+        let fate = there.due.map { DeliveryStatus.onItsWay(arrives: $0) } ?? .held
         if fate != copy.status || there.message != copy.message { return true }
       }
     }
@@ -118,9 +118,9 @@ extension History {
   }
 }
 
-/// Follows the copies of one message from step to step.
-private struct Follower {
-  var sending: Sending
+/// Tracks the copies of one message from step to step.
+private struct DeliveryTracker {
+  var sending: SentMessage
   /// The place of each copy.
   private var places: [Int: Int] = [:]
   /// Some copy is kept for a view that its recipient has not entered yet.
@@ -130,9 +130,9 @@ private struct Follower {
   /// The copies that left together with one of them: at its step, from its sender, one after the other.
   ///
   /// What leaves a faulty sender need not say the same to all.
-  init?(_ id: Int, _ happenings: [Happening]) {
-    let leaving = happenings.compactMap(\.kind.leaving)
-    guard let one = leaving.first(where: { $0.id == id }), let first = happenings.first else {
+  init?(_ id: Int, _ traceEvents: [TraceEvent]) {
+    let leaving = traceEvents.compactMap(\.kind.leaving)
+    guard let one = leaving.first(where: { $0.id == id }), let first = traceEvents.first else {
       return nil
     }
     let mine = leaving.filter { $0.from == one.from && $0.of == nil }
@@ -150,12 +150,12 @@ private struct Follower {
       range = range.lowerBound...(range.upperBound + 1)
     }
     let copies = mine[range].map {
-      SentCopy(id: $0.id, to: $0.to, original: nil, sent: $0.message, happenings: [])
+      SentCopy(id: $0.id, to: $0.to, original: nil, sent: $0.message, traceEvents: [])
     }
-    sending = Sending(
+    sending = SentMessage(
       from: one.from, step: first.step, time: first.time, copies: copies, followed: first.step)
     for (place, copy) in copies.enumerated() { places[copy.id] = place }
-    take(happenings)
+    take(traceEvents)
   }
 
   /// Whether what left after something else belongs to the same message: a multicast goes to the recipients in
@@ -185,46 +185,46 @@ private struct Follower {
   }
 
   /// All that happened at one step.
-  mutating func take(_ happenings: [Happening]) {
-    for happening in happenings {
-      let kind = happening.kind.ofEither
+  mutating func take(_ traceEvents: [TraceEvent]) {
+    for traceEvent in traceEvents {
+      let kind = traceEvent.kind.ofEither
       if case .duplicate(let id, let original, let message, _, let to, _) = kind {
         guard let place = places[original] else { continue }
-        sending.copies[place].happenings.append(happening)
+        sending.copies[place].traceEvents.append(traceEvent)
         places[id] = sending.copies.count
         sending.copies.append(
-          SentCopy(id: id, to: to, original: original, sent: message, happenings: [happening]))
+          SentCopy(id: id, to: to, original: original, sent: message, traceEvents: [traceEvent]))
       } else if let copy = kind.copy, let place = places[copy.id] {
-        sending.copies[place].happenings.append(happening)
+        sending.copies[place].traceEvents.append(traceEvent)
         if let view = sending.copies[place].viewToWaitFor { views.append((place, view)) }
       } else if !views.isEmpty,
         case .observed(.replica(let replica), .judgedLater(let message, _)) = kind
       {
         for (place, _) in views {
           let copy = sending.copies[place]
-          let isTwin = if case .ofTwin = happening.kind { true } else { false }
+          let isTwin = if case .ofTwin = traceEvent.kind { true } else { false }
           if copy.to == .replica(replica), copy.message == message, copy.judgedLater == nil,
             copy.wentToTwin == isTwin
           {
-            sending.copies[place].happenings.append(happening)
+            sending.copies[place].traceEvents.append(traceEvent)
           }
         }
       }
     }
-    if !views.isEmpty { forgetEntered(happenings) }
+    if !views.isEmpty { forgetEntered(traceEvents) }
     waits = !views.isEmpty
   }
 
   /// What was kept for a view that has been entered since is judged there, or never.
-  private mutating func forgetEntered(_ happenings: [Happening]) {
-    for happening in happenings {
+  private mutating func forgetEntered(_ traceEvents: [TraceEvent]) {
+    for traceEvent in traceEvents {
       guard
-        case .observed(.replica(let replica), .view(let view, active: true, _)) = happening.kind
+        case .observed(.replica(let replica), .view(let view, active: true, _)) = traceEvent.kind
           .ofEither
       else {
         continue
       }
-      let isTwin = if case .ofTwin = happening.kind { true } else { false }
+      let isTwin = if case .ofTwin = traceEvent.kind { true } else { false }
       views.removeAll { place, wanted in
         let copy = sending.copies[place]
         return copy.to == .replica(replica) && wanted <= view && copy.wentToTwin == isTwin

@@ -1,8 +1,8 @@
 public import PBFT
 public import Simulation
 
-/// One message as it left its sender at one step: a copy for each recipient, and what became of every one of them.
-public struct Sending: Hashable, Sendable {
+/// A message sent at one step, with a copy for each recipient and the delivery status of each copy.
+public struct SentMessage: Hashable, Sendable {
   /// Its real sender, whatever the message names.
   public let from: Principal
   /// When it left.
@@ -16,7 +16,7 @@ public struct Sending: Hashable, Sendable {
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
 }
 
-/// What became of one copy of a message, from its sending on.
+/// One copy of a message, with every event that concerns it since it was sent.
 public struct SentCopy: Hashable, Sendable {
   public let id: Int
   public let to: Principal
@@ -24,19 +24,19 @@ public struct SentCopy: Hashable, Sendable {
   public let original: Int?
   /// What it said when it left.
   public let sent: Message
-  /// All that happened to it, in order; where another copy was made of it, that too.
-  public internal(set) var happenings: [Happening]
+  /// Every event that concerns the copy, in order, including its duplication.
+  public internal(set) var traceEvents: [TraceEvent]
 
   /// How far it has come.
-  public var status: CopyFate { course.fate }
+  public var status: DeliveryStatus { course.fate }
 
   /// When that was decided; nil as long as it can still arrive.
   public var decided: Instant? { status.isLast ? course.since : nil }
 
-  var course: (fate: CopyFate, since: Instant) {
-    var (fate, since) = (CopyFate.held, Instant.start)
-    for happening in happenings {
-      switch happening.kind.ofEither {
+  var course: (fate: DeliveryStatus, since: Instant) {
+    var (fate, since) = (DeliveryStatus.held, Instant.start)
+    for traceEvent in traceEvents {
+      switch traceEvent.kind.ofEither {
       case .send(_, _, _, _, let due): fate = due.map { .onItsWay(arrives: $0) } ?? .held
       case .duplicate(id, _, _, _, _, let due), .release(_, _, _, _, let due):
         fate = .onItsWay(arrives: due)
@@ -45,16 +45,16 @@ public struct SentCopy: Hashable, Sendable {
       case .receive(_, _, _, _, let finding): fate = .judged(finding)
       default: continue
       }
-      since = happening.time
+      since = traceEvent.time
     }
     return (fate, since)
   }
 
   /// What its recipient made of it on entering the view that it was kept for.
-  public var judgedLater: (finding: Finding, time: Instant)? {
-    for happening in happenings {
-      if case .observed(_, .judgedLater(_, let finding)) = happening.kind.ofEither {
-        return (finding, happening.time)
+  public var judgedLater: (finding: RuleResult, time: Instant)? {
+    for traceEvent in traceEvents {
+      if case .observed(_, .judgedLater(_, let finding)) = traceEvent.kind.ofEither {
+        return (finding, traceEvent.time)
       }
     }
     return nil
@@ -62,16 +62,16 @@ public struct SentCopy: Hashable, Sendable {
 
   /// What it says by now: the last alteration holds.
   public var message: Message {
-    for happening in happenings.reversed() {
-      if case .alter(_, let message, _, _, _) = happening.kind { return message }
+    for traceEvent in traceEvents.reversed() {
+      if case .alter(_, let message, _, _, _) = traceEvent.kind { return message }
     }
     return sent
   }
 
   /// The last alteration that was made to it by hand.
   public var alteration: Alteration? {
-    for happening in happenings.reversed() {
-      if case .alter(_, _, _, _, let alteration) = happening.kind { return alteration }
+    for traceEvent in traceEvents.reversed() {
+      if case .alter(_, _, _, _, let alteration) = traceEvent.kind { return alteration }
     }
     return nil
   }
@@ -86,11 +86,11 @@ public struct SentCopy: Hashable, Sendable {
 
   /// Whether the second of two copies of its recipient got it.
   var wentToTwin: Bool {
-    happenings.contains { if case .ofTwin(.receive) = $0.kind { true } else { false } }
+    traceEvents.contains { if case .ofTwin(.receive) = $0.kind { true } else { false } }
   }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   /// The copy that leaves here: sent, made of another one, or kept back by its sender.
   var leaving: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
     switch self {

@@ -31,7 +31,7 @@ package struct MessageDiagram: Hashable, Sendable {
     package let sent: Instant
     /// When it arrived or is due; nil if it is held or was lost on the way.
     package let arrival: Instant?
-    package let fate: CopyFate
+    package let fate: DeliveryStatus
 
     /// How much of it is drawn at an instant, from 0 to 1; one that does not arrive ends short of its recipient.
     package func extent(at instant: Instant) -> Double {

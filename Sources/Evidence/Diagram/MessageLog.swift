@@ -11,7 +11,7 @@ package struct MessageLog: Sendable {
     struct State: Sendable {
       let step: Int
       let message: Message
-      let fate: CopyFate
+      let fate: DeliveryStatus
       /// When it arrived or is due; nil if it is held or was lost on the way.
       let arrival: Instant?
     }
@@ -31,7 +31,7 @@ package struct MessageLog: Sendable {
 
   /// In order of their numbers; some may lie after the present step.
   private var records: [Record] = []
-  private var trail: Trail = Trail()
+  private var trail: HistoryCursor = HistoryCursor()
   /// The steps that `records` covers.
   private var covered: Range<Int> = 1..<1
   private(set) var step: Int = 0
@@ -61,33 +61,33 @@ package struct MessageLog: Sendable {
     covered = first..<max(covered.upperBound, step + 1)
   }
 
-  private mutating func add(_ event: [Happening], _ known: ReplicationProtocol) {
+  private mutating func add(_ event: [TraceEvent], _ known: ReplicationProtocol) {
     let isRepeat: Bool =
       switch event.first?.kind.ofEither {
       case .timerFired(_, .resend), .receive(_, .status, _, _, _): true
       default: false
       }
-    for happening in event {
-      guard let (id, message) = happening.kind.copy,
+    for traceEvent in event {
+      guard let (id, message) = traceEvent.kind.copy,
         let subject = MessageDiagram.Subject(message, in: known)
       else { continue }
-      func state(_ fate: CopyFate, _ arrival: Instant?) -> Record.State {
-        Record.State(step: happening.step, message: message, fate: fate, arrival: arrival)
+      func state(_ fate: DeliveryStatus, _ arrival: Instant?) -> Record.State {
+        Record.State(step: traceEvent.step, message: message, fate: fate, arrival: arrival)
       }
       func open(_ from: Principal, _ to: Principal, _ due: Instant?) {
         records.append(
           Record(
-            id: id, from: from, to: to, step: happening.step, sent: happening.time,
+            id: id, from: from, to: to, step: traceEvent.step, sent: traceEvent.time,
             subject: subject,
-            isRepeat: isRepeat, states: [state(due.map(CopyFate.onItsWay) ?? .held, due)]))
+            isRepeat: isRepeat, states: [state(due.map(DeliveryStatus.onItsWay) ?? .held, due)]))
       }
-      switch happening.kind.ofEither {
+      switch traceEvent.kind.ofEither {
       case .send(_, _, let from, let to, let due): open(from, to, due)
       case .duplicate(_, _, _, let from, let to, let due): open(from, to, due)
       case .receive(_, _, _, _, let finding):
-        update(id) { _ in state(.judged(finding), happening.time) }
+        update(id) { _ in state(.judged(finding), traceEvent.time) }
       case .drop(_, _, _, _, let loss):
-        update(id) { _ in state(.lost(loss), loss == .crashed ? happening.time : nil) }
+        update(id) { _ in state(.lost(loss), loss == .crashed ? traceEvent.time : nil) }
       case .hold: update(id) { _ in state(.held, nil) }
       case .release(_, _, _, _, let due): update(id) { _ in state(.onItsWay(arrives: due), due) }
       case .alter: update(id) { state($0.fate, $0.arrival) }

@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// What a replica knows of one sequence number, and how far it has come with it.
-package struct NumberFacts: Hashable, Sendable {
+/// What a replica has logged for one sequence number, and the phase that it has reached there.
+package struct SlotSummary: Hashable, Sendable {
   package let sequence: SequenceNumber
   /// The PRE-PREPARE that it has accepted in its view.
   package let prePrepare: PrePrepare?
@@ -50,19 +50,20 @@ package struct NumberFacts: Hashable, Sendable {
 }
 
 extension World {
-  /// What a replica of this world, or a second copy of one, knows of a number.
-  package func facts(of n: SequenceNumber, at own: Replica) -> NumberFacts {
+  /// What a replica of this cluster, or its twin, has logged for a sequence number.
+  package func slotSummary(of n: SequenceNumber, at own: Replica) -> SlotSummary {
     // Votes that it holds are of its own epoch, whoever will decide on the number.
-    NumberFacts(n, own.log[n], own.log[n] == nil ? settings(at: n) : own.settings)
+    SlotSummary(n, own.log[n], own.log[n] == nil ? settings(at: n) : own.settings)
   }
 
-  /// The numbers that a replica holds anything for, in order.
-  package func numbersInUse(at own: Replica) -> [NumberFacts] {
-    own.log.slots.map { NumberFacts($0.sequence, $0, own.settings) }.filter(\.isInUse)
+  /// The sequence numbers for which a replica has logged anything, in order.
+  package func slotsInUse(at own: Replica) -> [SlotSummary] {
+    own.log.slots.map { SlotSummary($0.sequence, $0, own.settings) }.filter(\.isInUse)
   }
 
-  /// How many VIEW-CHANGEs a replica holds for the view that it changes to, of how many that it takes.
-  package func asking(with own: Replica) -> QuorumTally {
+  /// How many VIEW-CHANGEs a replica holds for the view that it is changing to, and how many it
+  /// needs.
+  package func viewChangeTally(with own: Replica) -> QuorumTally {
     QuorumTally(
       have: own.viewChanges.count { $0.view == own.view }, need: settings(of: own.view).needs.quorum
     )

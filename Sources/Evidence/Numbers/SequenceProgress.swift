@@ -45,7 +45,7 @@ extension World {
 
   /// The same for a PBFT replica, or for the second copy of one.
   package func progress(of n: SequenceNumber, at own: Replica) -> SequenceProgress {
-    let facts: NumberFacts = facts(of: n, at: own)
+    let facts: SlotSummary = slotSummary(of: n, at: own)
     var progress: SequenceProgress = SequenceProgress(sequence: n, digest: facts.digest)
     let early: Int = facts.preparers.count + facts.committers.count
     if n <= own.lastExecuted {
@@ -71,7 +71,7 @@ extension World {
   }
 
   private func loggedProgress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
-    let row: Portrait.Number? = logRow(at: n, of: id)
+    let row: NodeSummary.LogRow? = logRow(at: n, of: id)
     var progress: SequenceProgress = SequenceProgress(sequence: n, digest: row?.digest)
     if n <= lastExecuted(of: id) {
       progress.phase = .executed
@@ -86,7 +86,7 @@ extension World {
   }
 
   private func withholds(_ n: SequenceNumber, _ id: ReplicaID) -> Bool {
-    guard isFaulty(id), leads(id), let view = stand(of: id)?.view,
+    guard isFaulty(id), leads(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
       // These propose without naming a sequence number.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })

@@ -21,8 +21,8 @@ package struct VoteCount: Hashable, Sendable {
 extension World {
   /// The votes that a replica holds for the view that it is changing to; nil if it is not changing.
   package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
-    guard stand(of: id)?.isActive == false else { return nil }
-    if let own = pbft(id) { return VoteCount(.viewChange, asking(with: own)) }
+    guard viewStatus(of: id)?.isActive == false else { return nil }
+    if let own = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: own)) }
     if let own = paxos(id) {
       return VoteCount(.promise, have: own.promises.count, need: settings.needs.newView)
     }

@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// Why a vote has not come, as far as its sender shows it.
-package enum Absence: Hashable, Sendable {
+/// Why a vote has not arrived, as far as the state of its sender shows.
+package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
   /// It talks to the other of two copies only.
   case talksToOtherCopy
@@ -19,10 +19,11 @@ package enum Absence: Hashable, Sendable {
 }
 
 extension QuorumTable {
-  /// Why the replica of a column has no vote of a sender; `isSent` is what the lamp says of it.
-  package func absence(
-    of lamp: Lamp, isSent: Bool, in column: QuorumColumn, _ world: World
-  ) -> Absence {
+  /// Why the replica of a column has no vote from a sender; `isSent` comes from the vote's
+  /// ``VoteStatus``.
+  package func missingVoteCause(
+    of lamp: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
+  ) -> MissingVoteCause {
     // Of two copies of the sender that one which is heard here.
     let isTwin =
       lamp.isOwn
@@ -55,7 +56,7 @@ extension QuorumTable {
 
 extension QuorumColumn {
   /// Whether all that is known of a sender's votes is of a later view than those that are counted here.
-  package func isLeftBehind(by lamp: Lamp) -> Bool {
+  package func isLeftBehind(by lamp: VoteStatus) -> Bool {
     guard let view = lamp.view, view > self.view else { return false }
     return lamp.state != .later && lamp.kind != .checkpoint
   }

@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// What a replica lacks so that a number is executed there, and its checkpoint stable.
-package enum Lack: Hashable, Sendable {
+/// What a replica still needs to execute a sequence number and make its checkpoint stable.
+package enum MissingRequirement: Hashable, Sendable {
   /// Nothing: it is none of the members who decide on the number, and these are.
   case noMember(Membership)
   /// The state of this checkpoint, which it fetches.
@@ -39,8 +39,10 @@ extension World {
     return holder(of: column).map { [$0.view, $0.enteredView] } ?? []
   }
 
-  /// What the replica of a column lacks of a number.
-  package func lack(of n: SequenceNumber, in column: QuorumColumn) -> Lack {
+  /// What the replica of a column still needs for a sequence number.
+  package func missingRequirement(of n: SequenceNumber, in column: QuorumColumn)
+    -> MissingRequirement
+  {
     guard let own = holder(of: column) else { return .noMember(members) }
     if let transfer = own.transfer, n <= transfer.sequence, !column.isExecuted {
       return .state(transfer.sequence)

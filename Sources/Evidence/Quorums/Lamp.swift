@@ -1,8 +1,8 @@
 public import PBFT
 public import Simulation
 
-/// What one recipient holds of one vote: a lamp of the table of quorums.
-public struct Lamp: Hashable, Sendable {
+/// The status of one vote at one recipient: a cell of a ``QuorumTable``.
+public struct VoteStatus: Hashable, Sendable {
   /// PRE-PREPARE, PREPARE, COMMIT, CHECKPOINT or REPLY.
   public let kind: Message.Kind
   /// Whose vote it is, or would be.
@@ -14,7 +14,7 @@ public struct Lamp: Hashable, Sendable {
   public internal(set) var digest: Digest?
   public internal(set) var view: View?
   /// A second vote of the same sender for another digest, and the finding that refused it.
-  public internal(set) var second: Second?
+  public internal(set) var second: ConflictingVote?
   /// It counts, and as many as it takes had come before it (§4.2).
   package internal(set) var isSpare = false
   /// The number of its copy on its way.
@@ -22,10 +22,10 @@ public struct Lamp: Hashable, Sendable {
   /// When it was refused or lost, or came too late.
   public internal(set) var time: Instant?
 
-  /// A further vote of the same sender.
-  public struct Second: Hashable, Sendable {
+  /// A second vote from the same sender, for another digest.
+  public struct ConflictingVote: Hashable, Sendable {
     public let digest: Digest
-    public let finding: Finding
+    public let finding: RuleResult
   }
 
   /// What became of it.
@@ -42,7 +42,7 @@ public struct Lamp: Hashable, Sendable {
     /// A proposal is held whose requests are not known.
     case withoutRequests
     /// It is not held; this has become of the copy that says most.
-    case copy(CopyFate)
+    case copy(DeliveryStatus)
     /// It has not come; its sender has sent it, or has not.
     case absent(isSent: Bool)
     /// The number is at or below h: what was held has been discarded (§4.3).
@@ -54,7 +54,7 @@ public struct Lamp: Hashable, Sendable {
     public var isCounted: Bool { if case .counts = self { true } else { false } }
 
     /// What has become of its copy, where it is not held.
-    public var fate: CopyFate? { if case .copy(let fate) = self { fate } else { nil } }
+    public var fate: DeliveryStatus? { if case .copy(let fate) = self { fate } else { nil } }
   }
 
   init(_ kind: Message.Kind, from sender: ReplicaID, isOwn: Bool, _ state: State) {
@@ -73,7 +73,7 @@ public struct QuorumTally: Hashable, Sendable {
   public var isReached: Bool { have >= need }
 }
 
-/// What one recipient knows of a number, beside its lamps.
+/// One recipient's state for a sequence number, apart from its individual votes.
 public struct QuorumColumn: Hashable, Sendable {
   public let replica: ReplicaID
   /// Whether it is one of those who decide on the number.
@@ -116,22 +116,24 @@ extension QuorumColumn {
   }
 }
 
-/// The votes of one kind: a row for each sender, a lamp for each recipient.
+/// The votes of one kind: a row for each sender, with a ``VoteStatus`` for each recipient.
 public struct QuorumBlock: Hashable, Sendable {
   public let voteKind: VoteKind
   public let rows: [Row]
 
   public struct Row: Hashable, Sendable {
     public let sender: ReplicaID
-    /// By recipient, in the order of the columns: the replicas, then the second copies that there are.
-    public let lamps: [Lamp]
+    /// The vote's status at each recipient, in the order of the columns: the replicas, then any
+    /// twins.
+    public let statuses: [VoteStatus]
   }
 }
 
-/// The replies to one request, a lamp for each replica that answers.
+/// The replies to one request, with a ``VoteStatus`` for each replica that replies.
 public struct ReplyRow: Hashable, Sendable {
   public let request: RequestName
-  public let lamps: [Lamp]
+  /// The status of each replica's reply.
+  public let statuses: [VoteStatus]
   /// What each has answered, where that is known.
   public let results: [String?]
   public let tally: QuorumTally

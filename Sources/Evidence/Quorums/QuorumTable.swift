@@ -3,8 +3,8 @@ public import Simulation
 
 /// The votes that each replica holds for one sequence number, by sender and kind.
 ///
-/// What is held, and what of it counts, is read from the logs; what was refused or lost, from what has happened; what is
-/// to come, from the messages on their way.
+/// The logs say which votes are held and which of them count, past events which were rejected or
+/// lost, and the messages in flight which are still to come.
 public struct QuorumTable: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// The first checkpoint from the number on (§4.3).
@@ -42,14 +42,14 @@ public struct QuorumTable: Hashable, Sendable {
 
   /// The table of a world; `strays` is what is recollected of votes that never counted, up to that moment.
   public init(
-    _ sequence: SequenceNumber, in world: World, strays: some Sequence<Happening>
+    _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {
-    let maker = QuorumTableMaker(sequence, world, strays)
+    let maker = QuorumTableBuilder(sequence, world, strays)
     self.sequence = sequence
     checkpoint = maker.checkpoint
     // Either copy of a replica has a log of its own, and hears other things.
     let twins = world.pbftReplicas.compactMap { world.twin(of: $0.id) }
-    let makers = twins.map { QuorumTableMaker(sequence, world, strays, toTwin: $0.id) }
+    let makers = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
     let columns =
       world.pbftReplicas.map { maker.column($0) } + zip(makers, twins).map { $0.column($1) }
     self.columns = columns
@@ -60,9 +60,9 @@ public struct QuorumTable: Hashable, Sendable {
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            lamps: world.pbftReplicas.map { maker.lamp(kind, from: sender, at: $0) }
+            statuses: world.pbftReplicas.map { maker.lamp(kind, from: sender, at: $0) }
               + zip(makers, twins).map { $0.lamp(kind, from: sender, at: $1) })
-        }.filter { row in row.lamps.contains { $0.state != .unexpected } })
+        }.filter { row in row.statuses.contains { $0.state != .unexpected } })
     }
     (proposals, prepares) = (block(.prePrepare), block(.prepare))
     (commits, checkpoints) = (block(.commit), block(.checkpoint))
@@ -70,7 +70,7 @@ public struct QuorumTable: Hashable, Sendable {
     let seen =
       [proposals, prepares, commits].flatMap { block in
         block.rows.flatMap { row in
-          row.lamps.flatMap { [$0.digest, $0.second?.digest].compactMap { $0 } }
+          row.statuses.flatMap { [$0.digest, $0.second?.digest].compactMap { $0 } }
         }
       } + columns.compactMap { $0.certificate?.digest }
     let digests = seen.uniqued().sorted {
@@ -88,13 +88,13 @@ public struct QuorumTable: Hashable, Sendable {
   }
 
   /// The same from only those stray votes and replies that concern the sequence number.
-  package init(_ sequence: SequenceNumber, in world: World, recalling memory: Recollection) {
-    let checkpoint: SequenceNumber = QuorumTableMaker.checkpoint(of: sequence, in: world)
-    let votes: [Happening] = memory.strays(
+  package init(_ sequence: SequenceNumber, in world: World, recalling memory: EventArchive) {
+    let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
+    let votes: [TraceEvent] = memory.strays(
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
     let copies: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
     let requests: [Request] = copies.flatMap {
-      QuorumTableMaker(sequence, world, votes, toTwin: $0).batches
+      QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
     }.flatMap(\.requests)
     self.init(
       sequence, in: world,

@@ -2,8 +2,8 @@ internal import PBFT
 internal import Simulation
 
 /// What became of the CHECKPOINTs for the first checkpoint from a number on (§4.3).
-extension QuorumTableMaker {
-  func holdCheckpoint(_ lamp: inout Lamp, _ own: Replica) {
+extension QuorumTableBuilder {
+  func holdCheckpoint(_ lamp: inout VoteStatus, _ own: Replica) {
     if own.low >= checkpoint {
       let proof = own.stable
       guard proof.sequence == checkpoint,

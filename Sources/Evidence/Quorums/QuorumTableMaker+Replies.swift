@@ -2,12 +2,12 @@ internal import PBFT
 internal import Simulation
 
 /// What became of the replies to a request.
-extension QuorumTableMaker {
+extension QuorumTableBuilder {
   func replies(_ name: RequestName) -> ReplyRow {
     let need = world.settings.needs.replies
     guard name.client.index < world.clients.count else {
       return ReplyRow(
-        request: name, lamps: [], results: [], tally: QuorumTally(have: 0, need: need),
+        request: name, statuses: [], results: [], tally: QuorumTally(have: 0, need: need),
         isAccepted: false)
     }
     let client = world.clients[name.client.index]
@@ -17,9 +17,9 @@ extension QuorumTableMaker {
         && reply.replica == replica
     }
     var results: [String?] = []
-    var lamps: [Lamp] = []
+    var lamps: [VoteStatus] = []
     for replica in world.pbftReplicas {
-      var lamp = Lamp(.reply, from: replica.id, isOwn: false, .absent(isSent: false))
+      var lamp = VoteStatus(.reply, from: replica.id, isOwn: false, .absent(isSent: false))
       let known = replies.filter { $0.to == .client(client.id) && fits($0.message, replica.id) }
       let copy = inFlight.first { $0.to == .client(client.id) && fits($0.message, replica.id) }
       let best = known.last { $0.state.isCounted } ?? (copy == nil ? known.last : nil)
@@ -47,7 +47,7 @@ extension QuorumTableMaker {
     for index in taken where results[index] != winner { lamps[index].state = .otherDigest }
     let isAccepted = client.accepted.map { $0.timestamp >= name.timestamp } ?? false
     return ReplyRow(
-      request: name, lamps: lamps, results: results, tally: QuorumTally(have: best, need: need),
+      request: name, statuses: lamps, results: results, tally: QuorumTally(have: best, need: need),
       isAccepted: isAccepted)
   }
 }

@@ -1,8 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Finds out the lamps of one number in one world.
-struct QuorumTableMaker {
+/// Computes the status of every vote for one sequence number in one cluster state.
+struct QuorumTableBuilder {
   let sequence: SequenceNumber
   let checkpoint: SequenceNumber
   let world: World
@@ -13,14 +13,15 @@ struct QuorumTableMaker {
   /// What is on its way and belongs to the number, to those copies.
   let inFlight: [Envelope]
   /// What was refused or lost, likewise, in order.
-  private let strays: [Stray]
+  private let strays: [UncountedVote]
   /// The places of both by what they are and between whom; only looked up.
-  private var copiesOf: [Way: [Int]] = [:]
-  private var straysOf: [Way: [Int]] = [:]
+  private var copiesOf: [Route: [Int]] = [:]
+  private var straysOf: [Route: [Int]] = [:]
   /// The replies that were received, refused or lost.
-  let replies: [Stray]
+  let replies: [UncountedVote]
 
-  private struct Way: Hashable {
+  /// The kind, sender and recipient of a message.
+  private struct Route: Hashable {
     let kind: Message.Kind
     let from: Principal
     let to: Principal
@@ -29,21 +30,21 @@ struct QuorumTableMaker {
       (kind, from, to) = (message.kind, message.author, recipient)
     }
 
-    init(_ lamp: Lamp, to recipient: ReplicaID) {
+    init(_ lamp: VoteStatus, to recipient: ReplicaID) {
       (kind, from, to) = (lamp.kind, .replica(lamp.sender), .replica(recipient))
     }
   }
 
   /// A vote that never counted, and why.
-  struct Stray {
+  struct UncountedVote {
     let message: Message
     let to: Principal
-    let state: Lamp.State
+    let state: VoteStatus.State
     let time: Instant
   }
 
   init(
-    _ sequence: SequenceNumber, _ world: World, _ all: some Sequence<Happening>,
+    _ sequence: SequenceNumber, _ world: World, _ all: some Sequence<TraceEvent>,
     toTwin twin: ReplicaID? = nil
   ) {
     self.twin = twin
@@ -65,17 +66,17 @@ struct QuorumTableMaker {
       copy.toTwin == (twin != nil) && belongs(copy.message)
         && (twin.map { copy.to == .replica($0) } ?? true)
     }
-    var (votes, replies): ([Stray], [Stray]) = ([], [])
-    for happening in all {
-      guard let stray = Self.stray(happening, of: twin), belongs(stray.message) else { continue }
+    var (votes, replies): ([UncountedVote], [UncountedVote]) = ([], [])
+    for traceEvent in all {
+      guard let stray = Self.stray(traceEvent, of: twin), belongs(stray.message) else { continue }
       if stray.message.kind == .reply { replies.append(stray) } else { votes.append(stray) }
     }
     (strays, self.replies) = (votes, replies)
     for (place, copy) in inFlight.enumerated() {
-      copiesOf[Way(copy.message, to: copy.to), default: []].append(place)
+      copiesOf[Route(copy.message, to: copy.to), default: []].append(place)
     }
     for (place, stray) in strays.enumerated() {
-      straysOf[Way(stray.message, to: stray.to), default: []].append(place)
+      straysOf[Route(stray.message, to: stray.to), default: []].append(place)
     }
   }
 
@@ -86,27 +87,28 @@ struct QuorumTableMaker {
     return rest == 0 ? sequence : sequence + (interval - rest)
   }
 
-  private static func stray(_ happening: Happening, of twin: ReplicaID?) -> Stray? {
-    var kind = happening.kind
+  private static func stray(_ traceEvent: TraceEvent, of twin: ReplicaID?) -> UncountedVote? {
+    var kind = traceEvent.kind
     if let twin {
       guard case .ofTwin(let own) = kind, own.isAt(twin) else { return nil }
       kind = own
     }
     switch kind {
     case .receive(_, let message, _, let to, let finding):
-      return stray(message, to, finding, happening.time)
+      return stray(message, to, finding, traceEvent.time)
     case .observed(.replica(let replica), .judgedLater(let message, let finding)):
-      return stray(message, .replica(replica), finding, happening.time)
+      return stray(message, .replica(replica), finding, traceEvent.time)
     case .drop(_, let message, _, let to, let loss):
-      return Stray(message: message, to: to, state: .copy(.lost(loss)), time: happening.time)
+      return UncountedVote(
+        message: message, to: to, state: .copy(.lost(loss)), time: traceEvent.time)
     default: return nil
     }
   }
 
   private static func stray(
-    _ message: Message, _ to: Principal, _ finding: Finding, _ time: Instant
-  ) -> Stray? {
-    let state: Lamp.State
+    _ message: Message, _ to: Principal, _ finding: RuleResult, _ time: Instant
+  ) -> UncountedVote? {
+    let state: VoteStatus.State
     switch finding.verdict {
     case .refused: state = .copy(.judged(finding))
     case .nothingNew where message.kind == .reply: state = .copy(.judged(finding))
@@ -114,7 +116,7 @@ struct QuorumTableMaker {
     // What is kept is in the log, for as long as it is kept, and what is nothing new has been there.
     case .accepted, .kept, .notYet, .nothingNew: return nil
     }
-    return Stray(message: message, to: to, state: state, time: time)
+    return UncountedVote(message: message, to: to, state: state, time: time)
   }
 
   // MARK: Columns
@@ -144,9 +146,9 @@ struct QuorumTableMaker {
 
   // MARK: Lamps
 
-  func lamp(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> Lamp {
+  func lamp(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
     var lamp = held(kind, from: sender, at: own)
-    let way = Way(lamp, to: own.id)
+    let way = Route(lamp, to: own.id)
     // What is of an earlier view does not matter any more.
     func matters(_ message: Message) -> Bool {
       (message.view ?? own.enteredView) >= own.enteredView
@@ -159,7 +161,7 @@ struct QuorumTableMaker {
       if let finding = other?.state.fate?.refusal, let digest = other?.message.digest,
         lamp.digest != nil
       {
-        lamp.second = Lamp.Second(digest: digest, finding: finding)
+        lamp.second = VoteStatus.ConflictingVote(digest: digest, finding: finding)
       }
       return lamp
     }
@@ -177,8 +179,9 @@ struct QuorumTableMaker {
   }
 
   /// What the recipient holds itself; that it is absent, or that it is not to be expected.
-  private func held(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> Lamp {
-    var lamp = Lamp(kind.message, from: sender, isOwn: sender == own.id, .absent(isSent: false))
+  private func held(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
+    var lamp = VoteStatus(
+      kind.message, from: sender, isOwn: sender == own.id, .absent(isSent: false))
     guard settings.members.contains(sender) else {
       lamp.state = .unexpected
       return lamp
@@ -290,7 +293,7 @@ struct QuorumTableMaker {
   }
 }
 
-extension Lamp {
+extension VoteStatus {
   /// It is on its way with this copy.
   mutating func take(_ envelope: Envelope) {
     state = .copy(envelope.due.map { .onItsWay(arrives: $0) } ?? .held)
@@ -298,7 +301,7 @@ extension Lamp {
   }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   /// Whether a message was judged at this replica, or lost on its way to it.
   fileprivate func isAt(_ replica: ReplicaID) -> Bool {
     switch self {

@@ -1,8 +1,9 @@
 package import PBFT
 package import Simulation
 
-/// One number of O: what V proves for it, what was chosen, what follows from V, and why.
-package struct ChoiceRow: Hashable, Sendable {
+/// One sequence number of a NEW-VIEW's set O: what V proves for it, what was proposed, what follows
+/// from V, and why.
+package struct NewViewRow: Hashable, Sendable {
   package let sequence: SequenceNumber
   /// The digests that are proved for it, those of higher views first, and in whose VIEW-CHANGEs.
   package let proofs: [Proof]
@@ -20,12 +21,12 @@ package struct ChoiceRow: Hashable, Sendable {
   }
 }
 
-/// O and where it comes from: of a NEW-VIEW that was sent, or as it would be now.
-package struct Derivation: Sendable {
+/// How the set O follows from V, for a NEW-VIEW that was sent or for one that would be sent now.
+package struct NewViewDerivation: Sendable {
   package let members: [ViewChange]
   package let selection: Selection
-  package let newView: Sent<NewView>?
-  package let rows: [ChoiceRow]
+  package let newView: TrackedMessage<NewView>?
+  package let rows: [NewViewRow]
   /// The rules that are off where O is computed.
   package let rulesOff: RuleSet
 
@@ -33,7 +34,7 @@ package struct Derivation: Sendable {
   package static let mostRows = 200
 
   /// Computed with the function with which the primary proposes and every backup checks (§4.4).
-  package init(from members: [ViewChange], _ newView: Sent<NewView>?, rulesOff: RuleSet) {
+  package init(from members: [ViewChange], _ newView: TrackedMessage<NewView>?, rulesOff: RuleSet) {
     self.members = members
     self.newView = newView
     self.rulesOff = rulesOff
@@ -50,7 +51,7 @@ package struct Derivation: Sendable {
     rows = numbers.sorted().prefix(Self.mostRows).map { n in
       let computed = selection.rows.first { $0.sequence == n }
       let proposed = sent?.first { $0.sequence == n }?.digest
-      return ChoiceRow(
+      return NewViewRow(
         sequence: n, proofs: Self.proofs(of: n, in: members), computed: computed,
         proposed: proposed, isWrong: sent != nil && proposed != computed?.digest)
     }
@@ -58,8 +59,8 @@ package struct Derivation: Sendable {
 
   private static func proofs(
     of n: SequenceNumber, in members: [ViewChange]
-  ) -> [ChoiceRow.Proof] {
-    var proofs: [ChoiceRow.Proof] = []
+  ) -> [NewViewRow.Proof] {
+    var proofs: [NewViewRow.Proof] = []
     for member in members {
       for proof in member.prepared where proof.sequence == n {
         if let place = proofs.firstIndex(where: {
@@ -68,7 +69,7 @@ package struct Derivation: Sendable {
           proofs[place].holders.append(member.replica)
         } else {
           proofs.append(
-            ChoiceRow.Proof(view: proof.view, digest: proof.digest, holders: [member.replica]))
+            NewViewRow.Proof(view: proof.view, digest: proof.digest, holders: [member.replica]))
         }
       }
     }
@@ -84,17 +85,18 @@ package struct Derivation: Sendable {
   }
 }
 
-extension ViewStory {
+extension ViewChangeRecord {
   /// O of each NEW-VIEW; before there is one, as it would be now.
-  package func derivations(in world: World) -> [Derivation] {
+  package func derivations(in world: World) -> [NewViewDerivation] {
     newViews.isEmpty
-      ? [Derivation(from: gathered(in: world), nil, rulesOff: world.rulesOff)]
+      ? [NewViewDerivation(from: gathered(in: world), nil, rulesOff: world.rulesOff)]
       : newViews.map { derivation(of: $0, in: world) }
   }
 
   /// O of a NEW-VIEW, by the rules of the moment at which it was sent.
-  package func derivation(of newView: Sent<NewView>, in world: World) -> Derivation {
-    Derivation(
+  package func derivation(of newView: TrackedMessage<NewView>, in world: World) -> NewViewDerivation
+  {
+    NewViewDerivation(
       from: newView.content.viewChanges, newView,
       rulesOff: rulesOff(at: newView.step, in: world))
   }

@@ -1,9 +1,9 @@
 package import PBFT
 internal import Simulation
 
-/// Where a VIEW-CHANGE or a NEW-VIEW stands at one replica.
-package struct Arrival: Hashable, Sendable {
-  package internal(set) var fate = CopyFate.unsent
+/// The delivery status of a VIEW-CHANGE or NEW-VIEW at one replica, and when it last changed.
+package struct DeliveryRecord: Hashable, Sendable {
+  package internal(set) var fate = DeliveryStatus.unsent
   /// Since when it is so, and since which step.
   package internal(set) var time = Instant.start
   package internal(set) var step = 0
@@ -18,8 +18,8 @@ package struct Arrival: Hashable, Sendable {
   package var counts: Bool { fate.hasArrived && fate.mark == .counts }
 }
 
-/// A message with what became of it at every replica.
-package struct Sent<Content: Hashable & Sendable>: Sendable {
+/// A message with its delivery status at every replica.
+package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let content: Content
   /// Whom it names.
   package let sender: ReplicaID
@@ -28,7 +28,7 @@ package struct Sent<Content: Hashable & Sendable>: Sendable {
   package let time: Instant
   package let step: Int
   /// What was decided last at each replica.
-  package private(set) var arrivals: [Arrival]
+  package private(set) var arrivals: [DeliveryRecord]
   /// Every copy, with its recipient.
   package private(set) var copies: [(id: Int, to: ReplicaID)] = []
   /// The copies on their way to each replica; without a time while they are held.
@@ -39,12 +39,12 @@ package struct Sent<Content: Hashable & Sendable>: Sendable {
   ) {
     (self.content, self.sender, self.number) = (content, sender, number)
     (self.time, self.step) = (time, step)
-    arrivals = Array(repeating: Arrival(), count: n)
+    arrivals = Array(repeating: DeliveryRecord(), count: n)
     live = Array(repeating: [], count: n)
   }
 
   /// Where it stands at a replica: what has been decided there, or else the copy that arrives first.
-  package func arrival(at replica: ReplicaID) -> Arrival {
+  package func arrival(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if arrival.isSettled { return arrival }
     let copies = live[replica.index]
@@ -66,16 +66,16 @@ package struct Sent<Content: Hashable & Sendable>: Sendable {
     }
   }
 
-  /// What happens to a copy.
-  enum Deed {
+  /// A change in the delivery status of one copy.
+  enum Update {
     case sent(arrives: Instant?)
     /// It arrives, or is lost.
-    case became(CopyFate)
+    case became(DeliveryStatus)
     /// It is not on its way any more, and nothing else follows.
     case gone
   }
 
-  mutating func take(_ deed: Deed, _ id: Int, to: ReplicaID, _ time: Instant, _ step: Int) {
+  mutating func take(_ deed: Update, _ id: Int, to: ReplicaID, _ time: Instant, _ step: Int) {
     live[to.index].removeAll { $0.id == id }
     let isSettled = arrivals[to.index].isSettled
     if case .gone = deed { return }
@@ -85,19 +85,21 @@ package struct Sent<Content: Hashable & Sendable>: Sendable {
       live[to.index].append((id, arrives))
       if !isSettled { (arrivals[to.index].time, arrivals[to.index].step) = (time, step) }
     case .became(let fate):
-      if !isSettled { arrivals[to.index] = Arrival(fate: fate, time: time, step: step, id: id) }
+      if !isSettled {
+        arrivals[to.index] = DeliveryRecord(fate: fate, time: time, step: step, id: id)
+      }
     case .gone: break
     }
   }
 
   /// Its sender holds it; nothing has to arrive for that.
   mutating func becameOwn(_ time: Instant, _ step: Int) {
-    arrivals[sender.index] = Arrival(fate: .own, time: time, step: step)
+    arrivals[sender.index] = DeliveryRecord(fate: .own, time: time, step: step)
   }
 
   /// A replica starts again from its disk, on which are its own messages and no others.
   mutating func restarted(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
     guard arrivals[replica.index].counts else { return }
-    arrivals[replica.index] = Arrival(fate: .gone, time: time, step: step)
+    arrivals[replica.index] = DeliveryRecord(fate: .gone, time: time, step: step)
   }
 }

@@ -1,24 +1,25 @@
 package import PBFT
 package import Simulation
 
-/// Where one replica stands with the change to one view, and what it waits for.
-package enum Standing: Hashable, Sendable {
+/// How far one replica has come in the change to one view, and what it is waiting for.
+package enum ViewChangeProgress: Hashable, Sendable {
   case crashed(since: Instant?)
   /// It has left for a higher view, or works in one.
   case beyond(View, isActive: Bool)
   case works(since: Instant?, leads: Bool)
   /// It is in a lower view, and holds `have` of the `need` VIEW-CHANGEs that it would join.
-  case notAsked(View, isActive: Bool, have: Int, need: Need)
+  case notAsked(View, isActive: Bool, have: Int, need: VoteRequirement)
   /// As the new primary: holds `have` of the `need` VIEW-CHANGEs, and lacks those of the others.
-  case collects(have: Int, need: Need)
+  case collects(have: Int, need: VoteRequirement)
   /// Its wait for the NEW-VIEW has not begun, since it holds too few VIEW-CHANGEs.
-  case waitsForOthers(have: Int, need: Need)
+  case waitsForOthers(have: Int, need: VoteRequirement)
   /// It waits for the NEW-VIEW, which stands so with it; nil: there is none yet.
-  case waitsForNewView(Arrival?)
+  case waitsForNewView(DeliveryRecord?)
 }
 
-extension ViewStory {
-  package func standing(of id: ReplicaID, in world: World) -> Standing {
+extension ViewChangeRecord {
+  /// How far a replica has come in this view change.
+  package func progress(of id: ReplicaID, in world: World) -> ViewChangeProgress {
     guard let own = world.pbft(id) else { return .waitsForNewView(nil) }
     let settings = world.settings(of: view)
     if world.isCrashed(id) { return .crashed(since: crashed[id.index]) }
@@ -49,8 +50,11 @@ extension ViewStory {
     return .waitsForNewView(newView)
   }
 
-  /// Those whose VIEW-CHANGEs a replica lacks, each with where it is; nil: it has not been sent.
-  package func lacks(_ id: ReplicaID, in world: World) -> [(sender: ReplicaID, arrival: Arrival?)] {
+  /// The senders whose VIEW-CHANGEs a replica lacks, each with its delivery record; nil if it has
+  /// not been sent.
+  package func missingViewChanges(_ id: ReplicaID, in world: World) -> [(
+    sender: ReplicaID, arrival: DeliveryRecord?
+  )] {
     guard let own = world.pbft(id) else { return [] }
     let isPrimary = world.settings(of: view).primary(of: view) == id
     return world.settings(of: view).members.replicas.compactMap { sender in

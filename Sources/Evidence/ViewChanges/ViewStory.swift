@@ -1,15 +1,16 @@
 package import PBFT
 package import Simulation
 
-/// All that is known of the change to one view: who asked, what arrived where, who entered.
-package struct ViewStory: Sendable {
+/// The record of the change to one view: which replicas asked for it, which messages arrived where,
+/// and which replicas entered it.
+package struct ViewChangeRecord: Sendable {
   package let view: View
   /// Every VIEW-CHANGE for it, by sender; a liar may have sent several that differ.
-  package private(set) var viewChanges: [Sent<ViewChange>] = []
+  package private(set) var viewChanges: [TrackedMessage<ViewChange>] = []
   /// Every NEW-VIEW for it, the first first; what a liar made and kept back comes last.
-  package private(set) var newViews: [Sent<NewView>] = []
+  package private(set) var newViews: [TrackedMessage<NewView>] = []
   /// When each replica asked for it, and why.
-  package private(set) var asked: [Asking?]
+  package private(set) var asked: [Initiation?]
   /// When each replica entered it, at which step, and with which O.
   package private(set) var entered: [Entry?]
   /// Since when each replica is down.
@@ -17,8 +18,8 @@ package struct ViewStory: Sendable {
   /// When each replica first left for, or entered, a higher view.
   package private(set) var movedOn: [Departure?]
 
-  /// A replica asks for the view.
-  package struct Asking: Hashable, Sendable {
+  /// When and why a replica asked for the view.
+  package struct Initiation: Hashable, Sendable {
     package let time: Instant
     package let step: Int
     /// Its own timer ran out; otherwise it joined f + 1 others.
@@ -47,7 +48,7 @@ package struct ViewStory: Sendable {
   private var fired: [Int]
 
   /// From all that happened up to a moment, and what the replicas hold then.
-  package init(of view: View, _ past: some Sequence<Happening>, in world: World) {
+  package init(of view: View, _ past: some Sequence<TraceEvent>, in world: World) {
     self.view = view
     count = world.settings.machineCount
     asked = Array(repeating: nil, count: count)
@@ -55,51 +56,51 @@ package struct ViewStory: Sendable {
     crashed = Array(repeating: nil, count: count)
     movedOn = Array(repeating: nil, count: count)
     fired = Array(repeating: -1, count: count)
-    for happening in past where happening.step <= world.step { take(happening) }
+    for traceEvent in past where traceEvent.step <= world.step { take(traceEvent) }
     addUntravelled(world)
     newViews = newViews.filter { !$0.isKeptBack } + newViews.filter(\.isKeptBack)
     viewChanges.sort { ($0.sender, $0.number) < ($1.sender, $1.number) }
   }
 
-  private mutating func take(_ happening: Happening) {
-    switch happening.kind {
+  private mutating func take(_ traceEvent: TraceEvent) {
+    switch traceEvent.kind {
     case .send(let id, let message, _, .replica(let to), let arrives):
-      send(id, message, to, arrives, happening)
+      send(id, message, to, arrives, traceEvent)
     case .duplicate(let id, _, let message, _, .replica(let to), let arrives),
       .release(let id, let message, _, .replica(let to), let arrives):
-      send(id, message, to, arrives, happening)
+      send(id, message, to, arrives, traceEvent)
     case .hold(let id, let message, _, .replica(let to)):
-      send(id, message, to, nil, happening)
+      send(id, message, to, nil, traceEvent)
     case .alter(let id, let message, _, .replica(let to), _):
       // From now on the copy carries this; what it carried before is not on its way any more.
       for place in viewChanges.indices {
-        viewChanges[place].take(.gone, id, to: to, happening.time, happening.step)
+        viewChanges[place].take(.gone, id, to: to, traceEvent.time, traceEvent.step)
       }
       for place in newViews.indices {
-        newViews[place].take(.gone, id, to: to, happening.time, happening.step)
+        newViews[place].take(.gone, id, to: to, traceEvent.time, traceEvent.step)
       }
-      send(id, message, to, arrivals[id], happening)
+      send(id, message, to, arrivals[id], traceEvent)
     case .drop(let id, let message, _, .replica(let to), let loss):
-      change(message, id, to, happening, becomes: .lost(loss))
+      change(message, id, to, traceEvent, becomes: .lost(loss))
     case .receive(let id, let message, _, .replica(let to), let finding):
       change(
-        message, id, to, happening,
+        message, id, to, traceEvent,
         becomes: .judged(finding))
     case .ofTwin(.receive(let id, let message, _, .replica(let to), _)),
       .ofTwin(.drop(let id, let message, _, .replica(let to), _)):
       // The second copy of a replica takes it; at the first it never arrives.
-      change(message, id, to, happening, becomes: nil)
+      change(message, id, to, traceEvent, becomes: nil)
     case .timerFired(.replica(let replica), .viewChange):
-      fired[replica.index] = happening.step
+      fired[replica.index] = traceEvent.step
     case .observed(.replica(let replica), .view(let view, let isActive, let entrance)):
-      note(view, isActive, entrance?.selection, replica, happening)
-    case .crash(let replica): crashed[replica.index] = happening.time
+      note(view, isActive, entrance?.selection, replica, traceEvent)
+    case .crash(let replica): crashed[replica.index] = traceEvent.time
     case .restart(let replica):
       crashed[replica.index] = nil
       for place in viewChanges.indices where viewChanges[place].sender != replica {
-        viewChanges[place].restarted(replica, happening.time, happening.step)
+        viewChanges[place].restarted(replica, traceEvent.time, traceEvent.step)
       }
-    case .fault(.rule(let rule, let isOn)): switches.append((happening.step, rule, isOn))
+    case .fault(.rule(let rule, let isOn)): switches.append((traceEvent.step, rule, isOn))
     default: break
     }
   }
@@ -120,9 +121,9 @@ package struct ViewStory: Sendable {
 
   private mutating func note(
     _ view: View, _ isActive: Bool, _ selection: Selection?, _ replica: ReplicaID,
-    _ happening: Happening
+    _ traceEvent: TraceEvent
   ) {
-    let (time, step) = (happening.time, happening.step)
+    let (time, step) = (traceEvent.time, traceEvent.step)
     if view > self.view {
       if movedOn[replica.index] == nil {
         movedOn[replica.index] = Departure(view: view, time: time)
@@ -130,16 +131,16 @@ package struct ViewStory: Sendable {
     } else if view == self.view, isActive {
       entered[replica.index] = Entry(time: time, step: step, selection: selection)
     } else if view == self.view, asked[replica.index] == nil {
-      asked[replica.index] = Asking(
+      asked[replica.index] = Initiation(
         time: time, step: step, byTimer: fired[replica.index] == step)
     }
   }
 
   private mutating func send(
-    _ id: Int, _ message: Message, _ to: ReplicaID, _ arrives: Instant?, _ happening: Happening
+    _ id: Int, _ message: Message, _ to: ReplicaID, _ arrives: Instant?, _ traceEvent: TraceEvent
   ) {
     arrivals[id] = arrives
-    let (time, step) = (happening.time, happening.step)
+    let (time, step) = (traceEvent.time, traceEvent.step)
     switch message {
     case .viewChange(let content) where isOfThisView(content.view, content.replica):
       let place = place(of: content, time, step)
@@ -155,10 +156,10 @@ package struct ViewStory: Sendable {
 
   /// Records the fate of a copy; nil where the copy is gone and nobody reports it any more.
   private mutating func change(
-    _ message: Message, _ id: Int, _ to: ReplicaID, _ happening: Happening,
-    becomes fate: CopyFate?
+    _ message: Message, _ id: Int, _ to: ReplicaID, _ traceEvent: TraceEvent,
+    becomes fate: DeliveryStatus?
   ) {
-    let (time, step) = (happening.time, happening.step)
+    let (time, step) = (traceEvent.time, traceEvent.step)
     switch message {
     case .viewChange(let content) where isOfThisView(content.view, content.replica):
       let place = place(of: content, time, step)
@@ -182,14 +183,16 @@ package struct ViewStory: Sendable {
     }
     if let known { return known }
     let number = viewChanges.count { $0.sender == content.replica }
-    viewChanges.append(Sent(content, from: content.replica, number: number, time, step, count))
+    viewChanges.append(
+      TrackedMessage(content, from: content.replica, number: number, time, step, count))
     return viewChanges.count - 1
   }
 
   private mutating func place(of content: NewView, _ time: Instant, _ step: Int) -> Int {
     if let place = newViews.firstIndex(where: { $0.content == content }) { return place }
     let number = newViews.count { $0.sender == content.replica }
-    newViews.append(Sent(content, from: content.replica, number: number, time, step, count))
+    newViews.append(
+      TrackedMessage(content, from: content.replica, number: number, time, step, count))
     return newViews.count - 1
   }
 
@@ -211,14 +214,14 @@ package struct ViewStory: Sendable {
   }
 }
 
-extension ViewStory {
+extension ViewChangeRecord {
   /// The views that anybody has asked for or entered, or that a message names, in order; and the one that was
   /// begun last, whatever a liar asks for alone.
-  package static func views(in past: some Sequence<Happening>) -> (all: [View], latest: View?) {
+  package static func views(in past: some Sequence<TraceEvent>) -> (all: [View], latest: View?) {
     var named: Set<View> = []
     var begun: View?
-    for happening in past {
-      switch happening.kind.ofEither {
+    for traceEvent in past {
+      switch traceEvent.kind.ofEither {
       case .observed(_, .view(let view, _, _)):
         named.insert(view)
         begun = max(begun ?? view, view)

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Numbers that others have discarded: they come with the state of a checkpoint (§4.3).
-extension Explainer {
+extension WaitAnalyser {
   /// Why a replica has no state yet that covers n; nil where the number can still come by its votes.
   mutating func whyBehind(_ n: SequenceNumber, _ own: Replica) -> Reason? {
     let holders = running.filter { $0.id != own.id && !world.isFaulty($0.id) && $0.low >= n }

@@ -3,7 +3,7 @@ internal import PBFT
 internal import Simulation
 
 /// Why nobody leads in VR or Multi-Paxos, and why a replica is still recovering.
-extension Explainer {
+extension WaitAnalyser {
   /// What keeps the owner of the highest view from leading; only the clients of `requests` matter.
   func whyNoLeader(for requests: [Request]) -> Reason {
     let all: [ReplicaSummary] = world.summaries
@@ -18,7 +18,7 @@ extension Explainer {
     }
     let obstacles: [Reason] =
       electionFaults(among: up.map(\.id)) + world.machines.filter(world.isCrashed).map(down)
-    let trouble: Reason.Trouble? =
+    let trouble: Reason.PrimaryProblem? =
       isRecovering(owner.id)
       ? .recovering
       : owner.view < view

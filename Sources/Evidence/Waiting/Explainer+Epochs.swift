@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Why a replica or a client is still in an earlier epoch.
-extension Explainer {
+extension WaitAnalyser {
   /// Why a replica has not followed the others into the current epoch; nil if it has.
   func whyInEarlierEpoch(_ own: Replica) -> Reason? {
     guard own.view.epoch < world.members.epoch else { return nil }

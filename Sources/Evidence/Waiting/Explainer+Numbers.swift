@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Why a number has not reached a milestone at a replica: for the grid's empty cells, and for requests.
-extension Explainer {
+extension WaitAnalyser {
   /// Nil where it has reached the milestone.
   mutating func whyNot(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID

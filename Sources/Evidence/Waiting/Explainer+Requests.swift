@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Why a client waits.
-extension Explainer {
+extension WaitAnalyser {
   mutating func whyWaits(_ request: Request, _ client: Client) -> Reason {
     self.request = request
     let done = members.filter {
@@ -147,7 +147,7 @@ extension Explainer {
     return whyNotProposed(primary)
   }
 
-  func trouble(of primary: Replica, in view: View) -> Reason.Trouble? {
+  func trouble(of primary: Replica, in view: View) -> Reason.PrimaryProblem? {
     if world.isCrashed(primary.id) { return .crashed }
     if let misbehaviour = world.misbehaviour(of: primary.id)?.order {
       return .misbehaves(misbehaviour)

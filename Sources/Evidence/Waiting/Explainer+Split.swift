@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Links that leave too few together: as long as they are down, no timer leads anywhere.
-extension Explainer {
+extension WaitAnalyser {
   /// Whether nothing new can be committed, whoever leads, for want of links and not of replicas.
   private var isSplit: Bool {
     let needs = world.settings.needs

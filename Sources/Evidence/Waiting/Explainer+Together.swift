@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Reasons where replicas trust one another: one of them leads, counts the votes and tells the others.
-extension Explainer {
+extension WaitAnalyser {
   /// Why nobody has answered a client.
   mutating func whyUnanswered(_ request: Request) -> Reason {
     let client = Principal.client(request.client)
@@ -21,7 +21,7 @@ extension Explainer {
         ])
     }
     let digest: Digest = Batch([request]).digest
-    let open: Portrait? = world.portrait(
+    let open: NodeSummary? = world.nodeSummary(
       of: leader, last: max(0, own.lastUsed.number - own.lastExecuted.number))
     guard let n = open?.numbers.last(where: { $0.digest == digest })?.sequence else {
       return completed(
@@ -88,7 +88,8 @@ extension Explainer {
       let (from, to) = (Principal.replica(leader), Principal.replica(other))
       if world.isCrashed(other) { return down(other) }
       if let reason = whyRecovering(other) { return reason }
-      if let stand = world.stand(of: other), stand != Stand(view(of: leader), isActive: true),
+      if let stand = world.viewStatus(of: other),
+        stand != ViewStatus(view(of: leader), isActive: true),
         let elect = kind(.elect)
       {
         // It takes no proposal of this view: a link may keep the two apart.
@@ -123,5 +124,7 @@ extension Explainer {
     world.machines.filter(world.leads).max { view(of: $0) < view(of: $1) }
   }
 
-  private func view(of replica: ReplicaID) -> View { world.stand(of: replica)?.view ?? View(0) }
+  private func view(of replica: ReplicaID) -> View {
+    world.viewStatus(of: replica)?.view ?? View(0)
+  }
 }

@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Why no view works, or a replica does not work in it (§4.4).
-extension Explainer {
+extension WaitAnalyser {
   /// No quorum works in one view: the change to the view that most are in, or are changing to.
   mutating func whyNoView() -> Reason {
     let first: View = View(0, in: world.members.epoch)

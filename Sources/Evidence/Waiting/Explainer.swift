@@ -1,14 +1,14 @@
 internal import PBFT
 internal import Simulation
 
-/// Finds reasons in one world.
+/// Finds out why a request or a sequence number is waiting in one cluster state.
 ///
-/// For each missing message it asks who should have sent it, what became of it, and why it was not sent. Each
-/// question is answered once in a chain, so that chains end.
-struct Explainer {
+/// For each missing message it asks who should have sent it, what became of it, and why it was not
+/// sent. Each question is answered once in a chain of reasons, so every chain ends.
+struct WaitAnalyser {
   let world: World
   let inFlight: [Envelope]
-  let alarms: [Alarm]
+  let alarms: [PendingTimer]
   var asked: Set<Question> = []
   /// The request whose waiting is explained, if it is one.
   var request: Request?
@@ -25,7 +25,7 @@ struct Explainer {
   init(_ world: World) {
     self.world = world
     inFlight = world.inFlight
-    alarms = world.alarms
+    alarms = world.pendingTimers
   }
 
   /// For the PBFT explanations only, which `progress` and `whyNot` choose by protocol.
@@ -76,7 +76,7 @@ struct Explainer {
   /// A copy on its way.
   func travelling(_ copy: Envelope) -> Reason {
     let link = LinkPattern(from: copy.from, to: copy.to)
-    func told(_ fate: CopyFate, _ remedy: Command) -> Reason {
+    func told(_ fate: DeliveryStatus, _ remedy: Command) -> Reason {
       Reason(
         .message(
           copy.message.kind, from: copy.message.author, to: copy.to, .copy(fate, id: copy.id)),
@@ -99,7 +99,7 @@ struct Explainer {
       ?? world.links.treatment(of: kind, on: Link(from, to))
     if let apart = apart(from, to) { return apart }
     let all = world.links.state(of: Link(from, to))
-    let trace: Reason.Trace
+    let trace: Reason.DeliveryProblem
     if link.isCut {
       trace = .cut(ofSome: !all.isCut)
     } else if link.lossPercent > 0 {
@@ -123,7 +123,7 @@ struct Explainer {
   }
 
   /// What the recipient would say against the message, found out by giving it to a copy.
-  private func refusal(of message: Message, _ from: Principal, _ to: Principal) -> Finding? {
+  private func refusal(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
     guard case .replica(let recipient) = to, var copy = world.pbft(recipient) else { return nil }
     var effects: [Effect] = []
     let finding = copy.receive(message, over: from, into: &effects)
@@ -173,9 +173,9 @@ struct Explainer {
     if let reason = whyInEarlierEpoch(own) { return reason }
     if world.rulesOff.contains(.timeout) { return off(.timeout) }
     if let timer = timer(owner, .viewChange) { return timer }
-    var rest = TimerState.Rest.unset
+    var rest = TimerState.InactiveReason.unset
     if case .rests(let why) = own.timerState { rest = why }
-    let why = Reason.Idleness.rests(rest)
+    let why = Reason.TimerIdleReason.rests(rest)
     if case .fewViewChanges = rest {
       // Its own VIEW-CHANGE goes out again; a timer by hand would only carry it further away.
       let again =

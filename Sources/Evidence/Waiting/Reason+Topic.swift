@@ -143,7 +143,7 @@ extension Reason.Fact {
   }
 }
 
-extension Reason.Trace {
+extension Reason.DeliveryProblem {
   var topic: Reason.Topic {
     switch self {
     case .copy(.onItsWay, _): .inFlight
@@ -157,7 +157,7 @@ extension Reason.Trace {
   }
 }
 
-extension Reason.Idleness {
+extension Reason.TimerIdleReason {
   var topic: Reason.Topic {
     switch self {
     case .rests(.leads): .primaryRunsNoTimer

@@ -1,7 +1,7 @@
 public import PBFT
 public import Simulation
 
-/// Why something has not happened, down to what a person can change.
+/// Why something has not happened, as a chain of causes that ends in something the user can change.
 public struct Reason: Hashable, Sendable {
   public let fact: Fact
   /// The command that would help here; `run` where it is only a matter of time.
@@ -52,7 +52,7 @@ public struct Reason: Hashable, Sendable {
     /// The primary has not received it.
     case requestMissing(RequestName, ReplicaID, View)
     /// The primary does not lead, since it is crashed, misbehaves or is elsewhere.
-    case primary(ReplicaID, View, Trouble)
+    case primary(ReplicaID, View, PrimaryProblem)
     /// No backup's timer runs, since none of these has received the request.
     case nobodySuspects([ReplicaID])
 
@@ -100,13 +100,13 @@ public struct Reason: Hashable, Sendable {
     /// The replica has entered this epoch, and is not one of its members.
     case hasLeft(ReplicaID, epoch: Int)
     // What lies at the end
-    case message(Message.Kind, from: Principal, to: Principal, Trace)
+    case message(Message.Kind, from: Principal, to: Principal, DeliveryProblem)
     case down(ReplicaID)
     /// It has lost its memory, and asks the others for it (VRR 4.3).
     case recovering(ReplicaID)
-    case misbehaves(ReplicaID, Misbehaviour.Order)
+    case misbehaves(ReplicaID, ActiveFault.Behaviour)
     case timer(Principal, TimerName, due: Instant)
-    case noTimer(Principal, TimerName, Idleness)
+    case noTimer(Principal, TimerName, TimerIdleReason)
     /// What would bring it about is a matter of a rule that has been taken away.
     case ruleOff(Rule)
     /// This principal talks to the second copy of the replica only.
@@ -119,10 +119,10 @@ public struct Reason: Hashable, Sendable {
     case next(Instant)
   }
 
-  /// What keeps a primary from leading.
-  public enum Trouble: Hashable, Sendable {
+  /// What prevents a primary from leading its view.
+  public enum PrimaryProblem: Hashable, Sendable {
     case crashed
-    case misbehaves(Misbehaviour.Order)
+    case misbehaves(ActiveFault.Behaviour)
     /// It is in this view, or is changing to it.
     case elsewhere(View, isActive: Bool)
     /// It has lost its disk, and recovery needs the primary's log (VRR 4.3).
@@ -131,38 +131,39 @@ public struct Reason: Hashable, Sendable {
     case steppedDown
   }
 
-  /// What is the matter with a message that is missed: with its copy, or with the link that it needs.
-  public enum Trace: Hashable, Sendable {
+  /// Why an expected message has not arrived: the status of its copy, or a fault on the link that
+  /// it needs.
+  public enum DeliveryProblem: Hashable, Sendable {
     /// `id`: its number, while it is on its way.
-    case copy(CopyFate, id: Int?)
+    case copy(DeliveryStatus, id: Int?)
     case heldOnLink(id: Int)
     /// `ofSome`: not all that is sent over the link, but such messages.
     case cut(ofSome: Bool)
     case lossy(percent: Int, ofSome: Bool)
   }
 
-  /// Why a timer does not run.
-  public enum Idleness: Hashable, Sendable {
+  /// Why a timer is not running.
+  public enum TimerIdleReason: Hashable, Sendable {
     /// As the replica itself says of its view-change timer.
-    case rests(TimerState.Rest)
+    case rests(TimerState.InactiveReason)
     /// It does not know that it lacks anything.
     case unaware
   }
 }
 
-/// A request that a client waits for, and why.
-public struct Waiting: Hashable, Sendable {
+/// A request whose client is still waiting, with the reason.
+public struct WaitingRequest: Hashable, Sendable {
   public let request: Request
   public let reason: Reason
 }
 
 extension World {
   /// For every request that a client waits for, why it waits.
-  public func progress() -> [Waiting] {
+  public func progress() -> [WaitingRequest] {
     clients.compactMap { client in
       guard let request = client.outstanding else { return nil }
-      var explainer = Explainer(self)
-      return Waiting(
+      var explainer = WaitAnalyser(self)
+      return WaitingRequest(
         request: request,
         reason: supports(.certificates)
           ? explainer.whyWaits(request, client) : explainer.whyUnanswered(request))
@@ -175,7 +176,7 @@ extension World {
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Reason? {
     guard n > .zero, replica.index < machines.count else { return nil }
-    var explainer = Explainer(self)
+    var explainer = WaitAnalyser(self)
     if !supports(.certificates) { return explainer.whyBehind(milestone, n, replica) }
     guard let reason = explainer.whyNot(milestone, n, replica) else { return nil }
     let blamed = milestone == .prePrepared ? nil : explainer.blamingLinks(reason)

@@ -1,10 +1,11 @@
 package import PBFT
 package import Simulation
 
-/// A second copy of a replica that has come farther with a request than the first.
+/// The progress of a replica's twin that is further along with a request than the replica itself.
 ///
-/// Why a request waits is found out from the first copies; what one of these lacks the other may have.
-package struct SecondCopy: Hashable, Sendable {
+/// The reasons why a request waits are computed from the original replicas, so a twin may have what
+/// its original lacks.
+package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress
   /// It leads its view.
@@ -19,17 +20,17 @@ package struct SecondCopy: Hashable, Sendable {
 }
 
 extension World {
-  /// The second copies that have come farther with a request than the first.
-  package func secondCopies(with request: Request) -> [SecondCopy] {
+  /// The twins that are further along with a request than their originals.
+  package func twinProgress(with request: Request) -> [TwinProgress] {
     pbftReplicas.compactMap { first in
       guard let second = twin(of: first.id) else { return nil }
       let progress = progress(of: request, at: second)
       guard progress > self.progress(of: request, at: first) else { return nil }
-      return SecondCopy(replica: first.id, progress: progress, isPrimary: second.isPrimary)
+      return TwinProgress(replica: first.id, progress: progress, isPrimary: second.isPrimary)
     }
   }
 
-  private func progress(of request: Request, at own: Replica) -> SecondCopy.Progress {
+  private func progress(of request: Request, at own: Replica) -> TwinProgress.Progress {
     if own.state.replies[request.client]?.timestamp ?? Timestamp(0) >= request.timestamp {
       return .executed
     }

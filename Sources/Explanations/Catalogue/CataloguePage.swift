@@ -1,8 +1,8 @@
 internal import Language
 package import PBFT
 
-/// The rule catalogue as text for a terminal.
-package enum RulesPage {
+/// The catalogue of rules as text, generated from their own descriptions.
+package enum RuleCatalogue {
   /// One line for each rule, for a terminal.
   package static var overview: [String] {
     let width = Rule.allCases.map(\.name.count).max() ?? 0
@@ -35,7 +35,7 @@ package enum RulesPage {
     let others = all.filter { $0 != .request }
     if kinds == all { return "all messages" }
     if kinds == others { return "all messages except REQUESTs" }
-    return Speaker.list(kinds.map { plural($0.rawValue) })
+    return EventFormatter.list(kinds.map { plural($0.rawValue) })
   }
 
   private static func plural(_ kind: String) -> String {

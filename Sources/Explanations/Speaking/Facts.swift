@@ -1,10 +1,10 @@
 internal import Language
 internal import PBFT
 
-/// The numbers of a finding as words; a missing number leaves a sentence without it.
-struct Facts {
+/// Formats the values of a rule result as phrases; a phrase omits a value that is missing.
+struct RuleValueFormatter {
   let values: Values
-  let speaker: Speaker
+  let formatter: EventFormatter
 
   subscript(_ quantity: Quantity) -> Int? { values[quantity] }
 
@@ -13,8 +13,8 @@ struct Facts {
   var low: String { "the low watermark" + (values[.low].map { " (h = \($0))" } ?? "") }
   var high: String { "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "") }
   /// The view of the message: `view 1`, or `that view`.
-  var view: String { viewLabel(.view) ?? "that \(speaker.terms.view)" }
-  var ownView: String { viewLabel(.ownView) ?? "the current \(speaker.terms.view)" }
+  var view: String { viewLabel(.view) ?? "that \(formatter.terms.view)" }
+  var ownView: String { viewLabel(.ownView) ?? "the current \(formatter.terms.view)" }
   var replica: String { Self.replica(values[.replica]) ?? "the sender" }
   var timestamp: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
 
@@ -25,7 +25,7 @@ struct Facts {
 
   /// `view 1`, or in Multi-Paxos `ballot 1.1`; nil if the finding lacks the value.
   func viewLabel(_ quantity: Quantity) -> String? {
-    values[quantity].map { speaker.label(View($0)) }
+    values[quantity].map { formatter.label(View($0)) }
   }
 
   /// `the window (W = 5 past seq 4)`.
@@ -45,7 +45,7 @@ struct Facts {
   var client: String { Self.client(values[.client]) ?? "the client" }
 
   /// `2 s`.
-  var duration: String { values[.duration].map { Times.text(microseconds: $0) } ?? "a while" }
+  var duration: String { values[.duration].map { TimeLiteral.text(microseconds: $0) } ?? "a while" }
 
   var have: String { values[.have].map { "\($0)" } ?? "some" }
 
@@ -54,13 +54,14 @@ struct Facts {
   }
 
   func digest(_ quantity: Quantity) -> String {
-    values[quantity].map { speaker.name(ofDigestNumbered: $0) } ?? "another digest"
+    values[quantity].map { formatter.name(ofDigestNumbered: $0) } ?? "another digest"
   }
 
   /// `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` where the paper's formula does not apply.
-  func tally(_ step: Need.Step, _ votes: String) -> String {
+  func tally(_ step: VoteRequirement.Step, _ votes: String) -> String {
     let need = need(step)
-    let formula: String? = need.short == nil || speaker.protocol.isBenign ? nil : step.formula
+    let formula: String? =
+      need.short == nil || formatter.protocol.toleratesOnlyCrashes ? nil : step.formula
     let usual: String = need.isOfPaper ? "" : " (normally \(need.paper))"
     guard let have = values[.have] else { return "\(need.now) \(votes)\(usual)" }
     if have > need.now {
@@ -73,17 +74,17 @@ struct Facts {
   }
 
   /// What a step took when this was decided.
-  func need(_ step: Need.Step) -> Need {
-    let clusters = [speaker.cluster] + speaker.earlier
-    let then = clusters.first { Need(step, in: $0).paper == values[.need] }
-    return Need(step, in: then ?? speaker.cluster, now: values[.need])
+  func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+    let clusters = [formatter.cluster] + formatter.earlier
+    let then = clusters.first { VoteRequirement(step, in: $0).paper == values[.need] }
+    return VoteRequirement(step, in: then ?? formatter.cluster, now: values[.need])
   }
 
   /// Why this number is enough: at most f of them may lie.
   ///
   /// With a rule off all of them may.
   var assurance: String {
-    let f = speaker.cluster.faultsTolerated
+    let f = formatter.cluster.faultsTolerated
     return (values[.need] ?? f + 1) > f
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
   }

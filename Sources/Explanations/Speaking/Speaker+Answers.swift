@@ -4,7 +4,7 @@ internal import PBFT
 package import Simulation
 
 /// Answers to questions about a world.
-extension Speaker {
+extension EventFormatter {
   /// The answer, line by line; a cause stands further in than what it causes.
   package func answer(_ query: Query, in world: World) -> [String] {
     guard world.supports(.inspection) else { return [world.refusalForGuests] }
@@ -50,7 +50,7 @@ extension Speaker {
     return lines.contains { $0.hasSuffix(off) } ? lines : lines + ["  " + off]
   }
 
-  private func lines(_ waiting: Waiting) -> [String] {
+  private func lines(_ waiting: WaitingRequest) -> [String] {
     ["\(waiting.request) is waiting:"] + lines(waiting.reason).map { "  " + $0 }
   }
 
@@ -73,7 +73,9 @@ extension Speaker {
       return "\(done); its last executed sequence number is \(replica.lastExecuted.number)"
     }
     let proposal = "\(name(of: accepted.digest)) in \(label(accepted.view))"
-    func withVotes(_ kind: String, _ voters: [ReplicaID], _ need: Need, _ rule: Rule) -> String {
+    func withVotes(_ kind: String, _ voters: [ReplicaID], _ need: VoteRequirement, _ rule: Rule)
+      -> String
+    {
       let votes = "\(kind)s from \(Self.list(voters.sorted()))"
       if voters.count < need.now {
         let isOff = replica.settings.rulesOff.contains(rule)

@@ -1,7 +1,7 @@
 internal import PBFT
 package import Simulation
 
-extension Speaker {
+extension EventFormatter {
   /// What there is at the end of a branch: `view 1, executed seq 3, no violations`.
   package func summary(_ branch: BranchSummary) -> String {
     let violations =

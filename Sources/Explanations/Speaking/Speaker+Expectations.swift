@@ -4,7 +4,7 @@ internal import PBFT
 package import Simulation
 
 /// Why a condition is not true.
-extension Speaker {
+extension EventFormatter {
   /// The reasons, line by line, as `why` gives them; a cause stands further in than what it causes.
   package func whyNot(_ condition: Condition, in world: World) -> [String] {
     if world.protocol == nil || world.holds(condition) { return [] }
@@ -20,7 +20,8 @@ extension Speaker {
       return cell(.executed, n, scope, condition, name, in: world)
     case .accepted(let name, _): return answer(.client(name.client), in: world)
     case .view(let view, let scope), .changing(let view, let scope):
-      guard let replica = failing(condition, scope, in: world), let own = world.stand(of: replica)
+      guard let replica = failing(condition, scope, in: world),
+        let own = world.viewStatus(of: replica)
       else { return [] }
       let state = "\(own.isActive ? "is in" : "is changing to") \(terms.view) \(own.view.name)"
       let reason = own.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
@@ -75,7 +76,7 @@ extension Speaker {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
     }
-    return world.correct.first { !world.holds(condition.speaking(of: $0)) }
+    return world.correct.first { !world.holds(condition.about(of: $0)) }
   }
 
   /// What makes a condition true that should not be.

@@ -2,7 +2,7 @@ internal import Language
 package import PBFT
 
 /// What the fields of messages mean, in the words of the paper.
-extension Speaker {
+extension EventFormatter {
   /// What a kind of message is for, with the section of the paper.
   package func purpose(of kind: Message.Kind) -> String {
     switch kind {
@@ -26,7 +26,7 @@ extension Speaker {
 
   /// What a field stands for; nil where its value says it.
   package func meaning(
-    of field: Field, in message: Message, under settings: Settings
+    of field: MessageField, in message: Message, under settings: Settings
   ) -> String? {
     if case .benign(let message) = message {
       return field.name == "type" ? purpose(of: message.content) : nil

@@ -2,10 +2,10 @@ internal import Language
 package import PBFT
 package import Simulation
 
-extension Speaker {
+extension EventFormatter {
   /// One thing that happened, as a sentence: `R1 receives PREPARE v0 seq 1 A from R2: 2 of 2 …`.
-  package func sentence(_ happening: Happening) -> String {
-    switch happening.kind {
+  package func sentence(_ traceEvent: TraceEvent) -> String {
+    switch traceEvent.kind {
     case .command(let command): return "command: \(command.text)"
     case .send(_, let message, let from, let to, _):
       return "\(from) sends \(said(message, by: from)) to \(to)"
@@ -29,15 +29,15 @@ extension Speaker {
     case .write(let replica, let record):
       return "\(replica) writes \(contents(of: record, at: replica)) to disk"
     case .ofTwin(let kind):
-      let one = Happening(step: happening.step, time: happening.time, kind: kind)
+      let one = TraceEvent(step: traceEvent.step, time: traceEvent.time, kind: kind)
       return "(second copy) " + sentence(one)
     case .timerSet, .timerFired, .timerStopped, .crash, .restart, .fault, .violation:
-      return outcome(happening.kind)
+      return outcome(traceEvent.kind)
     }
   }
 
   /// What came of it: timers and faults.
-  private func outcome(_ kind: Happening.Kind) -> String {
+  private func outcome(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .timerSet(let principal, let timer, let due):
       return "\(principal) sets its \(timer.word) timer to expire at \(seconds(due))"
@@ -96,7 +96,7 @@ extension Speaker {
   }
 
   /// The verb for what a node does with a message that arrives.
-  private static func reception(_ finding: Finding) -> String {
+  private static func reception(_ finding: RuleResult) -> String {
     switch finding.verdict {
     case .refused: "rejects"
     case .nothingNew: "ignores"
@@ -105,13 +105,13 @@ extension Speaker {
   }
 
   /// The verdict in brackets, such as ` (rejected)`; empty for an accepted finding.
-  func verdictNote(_ finding: Finding) -> String {
+  func verdictNote(_ finding: RuleResult) -> String {
     finding.verdict == .accepted ? "" : " (\(finding.verdict.label))"
   }
 
   /// Why a copy was lost.
   package func reason(
-    _ loss: Happening.Loss, _ from: Principal, _ to: Principal
+    _ loss: TraceEvent.Loss, _ from: Principal, _ to: Principal
   ) -> String {
     switch loss {
     case .dropped: "a command dropped it"
@@ -124,7 +124,7 @@ extension Speaker {
   }
 
   /// The same in a word or two, where its sender and recipient have been named.
-  package func brief(_ loss: Happening.Loss) -> String {
+  package func brief(_ loss: TraceEvent.Loss) -> String {
     switch loss {
     case .dropped: "dropped"
     case .cut: "link cut"
@@ -136,7 +136,7 @@ extension Speaker {
   }
 }
 
-extension Speaker {
+extension EventFormatter {
   /// A forged message as its command spells it, but with `seq 1` for `n1`.
   fileprivate func label(_ content: Forgery.Content) -> String {
     // A result is the user's own text.

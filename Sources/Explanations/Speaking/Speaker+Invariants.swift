@@ -4,7 +4,7 @@ internal import PBFT
 package import Simulation
 
 /// What the judge finds, in sentences with the values that show it.
-extension Speaker {
+extension EventFormatter {
   /// An invariant that does not hold, as a sentence with its witnesses.
   package func sentence(_ violation: Violation) -> String {
     let violated: String = "\(violation.invariant.name) is violated"
@@ -101,7 +101,7 @@ extension Speaker {
   }
 
   /// The misbehaviour of a replica, as the end of a sentence about it.
-  func verb(_ order: Misbehaviour.Order) -> String {
+  func verb(_ order: ActiveFault.Behaviour) -> String {
     switch order {
     case .silence: "is silent"
     case .equivocation: "equivocates"

@@ -1,8 +1,8 @@
 internal import PBFT
 
-extension Speaker {
-  /// Why a message, or a timer, brings nothing new.
-  func known(_ rule: Rule, _ facts: Facts) -> String {
+extension EventFormatter {
+  /// Why a message or a timeout changes nothing.
+  func redundancyReason(_ rule: Rule, _ facts: RuleValueFormatter) -> String {
     switch rule {
     case .requestFresh: "\(facts.timestamp) is not above \(facts.lastTimestamp)"
     case .requestNewest:
@@ -31,7 +31,7 @@ extension Speaker {
       "the epoch of \(facts.view) has ended, and the sequence number is already decided"
     case .epochProof: "the receiver has already reached \(facts.view)"
     case .timerCurrent: "the timer was stopped or restarted, so its expiry has no effect"
-    default: knownByCousins(rule, facts)
+    default: crashTolerantRedundancyReason(rule, facts)
     }
   }
 }

@@ -1,8 +1,8 @@
 internal import Language
 package import PBFT
 
-/// One field of a message: its name in the paper and what it holds.
-package struct Field: Hashable, Sendable {
+/// One field of a message: its name in the paper, and its value.
+package struct MessageField: Hashable, Sendable {
   package let name: String
   package let value: String
   /// The value in few words: of a digest its letter.
@@ -15,7 +15,7 @@ package struct Field: Hashable, Sendable {
   }
 }
 
-extension Speaker {
+extension EventFormatter {
   /// A message in short, without its sender: `PREPARE v0 seq 1 A`.
   package func short(_ message: Message) -> String {
     let kind = message.kind.rawValue
@@ -56,54 +56,57 @@ extension Speaker {
   }
 
   /// Every field of a message by the paper's name, in the paper's order.
-  package func fields(_ message: Message) -> [Field] {
+  package func fields(_ message: Message) -> [MessageField] {
     let signer =
       message.signedBy.map(\.description) ?? "nobody"
     let honest = message.isOfAuthor ? "" : ", but the message names \(message.author) as its sender"
     // Replicas that trust one another believe the name.
     let signature =
-      !`protocol`.signsMessages && message.isOfAuthor ? [] : [Field("signed by", signer + honest)]
-    return [Field("type", message.kind.rawValue)] + content(message)
-      + [Field("sender", message.author.description)] + signature
+      !`protocol`.signsMessages && message.isOfAuthor
+      ? [] : [MessageField("signed by", signer + honest)]
+    return [MessageField("type", message.kind.rawValue)] + content(message)
+      + [MessageField("sender", message.author.description)] + signature
   }
 
-  private func content(_ message: Message) -> [Field] {
+  private func content(_ message: Message) -> [MessageField] {
     switch message {
     case .request(let m):
       [
-        Field("o operation", m.operation.text), Field("t timestamp", "\(m.timestamp.number)"),
-        Field("c client", "\(m.client)"), field("D(m) digest", m.digest),
+        MessageField("o operation", m.operation.text),
+        MessageField("t timestamp", "\(m.timestamp.number)"),
+        MessageField("c client", "\(m.client)"), field("D(m) digest", m.digest),
       ]
     case .prePrepare(let m, let batch):
-      vote(m.view, m.sequence, m.digest) + [Field("m requests", requests(batch))]
+      vote(m.view, m.sequence, m.digest) + [MessageField("m requests", requests(batch))]
     case .prepare(let m): vote(m.view, m.sequence, m.digest)
     case .commit(let m): vote(m.view, m.sequence, m.digest)
     case .reply(let m):
       [
-        Field("v view", "\(m.view.name)"), Field("t timestamp", "\(m.timestamp.number)"),
-        Field("c client", "\(m.client)"), Field("r result", m.result),
+        MessageField("v view", "\(m.view.name)"),
+        MessageField("t timestamp", "\(m.timestamp.number)"),
+        MessageField("c client", "\(m.client)"), MessageField("r result", m.result),
       ]
     case .checkpoint(let m):
-      [Field("n sequence", "\(m.sequence.number)"), field("d state digest", m.digest)]
+      [MessageField("n sequence", "\(m.sequence.number)"), field("d state digest", m.digest)]
     case .viewChange(let m): viewChange(m)
     case .newView(let m): newView(m)
     case .status(let m): status(m)
-    case .fetch(let m): [Field("asks for", short(m.item)), field("d digest", m.item.digest)]
+    case .fetch(let m): [MessageField("asks for", short(m.item)), field("d digest", m.item.digest)]
     case .data(let m):
-      [Field("answers", short(m.item)), field("d requested", m.item.digest)] + data(m)
-    case .epoch(let m): [Field("e epoch", "\(m.number)")] + m.proofs.flatMap(epoch)
+      [MessageField("answers", short(m.item)), field("d requested", m.item.digest)] + data(m)
+    case .epoch(let m): [MessageField("e epoch", "\(m.number)")] + m.proofs.flatMap(epoch)
     case .benign(let m): fields(m)
     }
   }
 
   /// Who the members are, from which number on, and who of those before them has signed it.
-  private func epoch(_ proof: EpochProof) -> [Field] {
+  private func epoch(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])
     return [
-      Field("epoch \(members.epoch) members", names(members.leaders)),
-      Field("starts after", members.since.label),
-      Field("C checkpoints", names(proof.checkpoints.map(\.replica))),
+      MessageField("epoch \(members.epoch) members", names(members.leaders)),
+      MessageField("starts after", members.since.label),
+      MessageField("C checkpoints", names(proof.checkpoints.map(\.replica))),
       field("d state digest", proof.checkpoints.first?.digest ?? digest),
     ]
   }
@@ -112,20 +115,20 @@ extension Speaker {
     replicas.map(\.description).joined(separator: " ")
   }
 
-  private func vote(_ view: View, _ n: SequenceNumber, _ digest: Digest) -> [Field] {
+  private func vote(_ view: View, _ n: SequenceNumber, _ digest: Digest) -> [MessageField] {
     [
-      Field("v view", "\(view.name)"), Field("n sequence", "\(n.number)"),
+      MessageField("v view", "\(view.name)"), MessageField("n sequence", "\(n.number)"),
       field("d digest", digest),
     ]
   }
 
-  private func data(_ message: DataMessage) -> [Field] {
+  private func data(_ message: DataMessage) -> [MessageField] {
     switch message.content {
     case .batch(let batch):
-      [Field("m requests", requests(batch)), field("D(m) digest", batch.digest)]
+      [MessageField("m requests", requests(batch)), field("D(m) digest", batch.digest)]
     case .state(let snapshot):
       [
-        Field("keys", "\(snapshot.store.entries.count)"),
+        MessageField("keys", "\(snapshot.store.entries.count)"),
         field("D(state) digest", snapshot.digest),
       ]
     }
@@ -139,11 +142,11 @@ extension Speaker {
   }
 
   /// The name of a digest and all of its digits, in groups of sixteen.
-  func field(_ label: String, _ digest: Digest) -> Field {
+  func field(_ label: String, _ digest: Digest) -> MessageField {
     let (name, digits) = (name(of: digest), digest.description)
     let groups = stride(from: 0, to: digits.count, by: 16).map {
       String(digits.dropFirst($0).prefix(16))
     }
-    return Field(label, "\(name) = \(groups.joined(separator: " "))", brief: name)
+    return MessageField(label, "\(name) = \(groups.joined(separator: " "))", brief: name)
   }
 }

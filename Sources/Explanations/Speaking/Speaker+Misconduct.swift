@@ -2,9 +2,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-extension Speaker {
+extension EventFormatter {
   /// A misbehaviour that begins: `from now on R0 withholds every COMMIT (withhold), towards R1 and R2`.
-  func sentence(_ replica: ReplicaID, _ misconduct: Misconduct) -> String {
+  func sentence(_ replica: ReplicaID, _ misconduct: FaultSpecification) -> String {
     var sentence = "from now on \(replica) \(deed(misconduct)) (\(misconduct.kind.word))"
     let target = misconduct.target
     if let recipients = target.recipients {
@@ -20,7 +20,7 @@ extension Speaker {
   }
 
   /// What it does, with the values in it.
-  private func deed(_ misconduct: Misconduct) -> String {
+  private func deed(_ misconduct: FaultSpecification) -> String {
     switch (misconduct.kind, misconduct.parameter) {
     case (.withhold, .message(let kind)): "withholds every \(kind.rawValue)"
     case (.censor, .client(let client)):

@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 
 /// What replicas and clients tell of themselves: in a line of the plain trace, and as a sentence.
-extension Speaker {
+extension EventFormatter {
   /// The word of the trace.
   func plainKind(_ observation: Observation) -> String {
     switch observation {
@@ -107,7 +107,7 @@ extension Speaker {
   }
 
   /// The tally of a phase, without naming the phase once more.
-  private func reason(for phase: Phase, _ finding: Finding) -> String {
+  private func reason(for phase: Phase, _ finding: RuleResult) -> String {
     let sentence: String = sentence(finding)
     let endings: [String] = [", so the request is \(phase.word)", ": \(phase.word)"]
     guard let end = endings.first(where: { sentence.hasSuffix($0) }) else { return sentence }

@@ -3,7 +3,7 @@ internal import PBFT
 package import Simulation
 
 /// Why a condition does not become true by itself.
-extension Speaker {
+extension EventFormatter {
   /// What has gone past it, in a sentence; nil where it may still come true by itself.
   ///
   /// Views, last executed numbers and h never go back (§4.2, §4.3, §4.4), but by a restart with an empty disk.

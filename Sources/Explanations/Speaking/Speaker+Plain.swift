@@ -2,15 +2,15 @@ internal import Language
 package import PBFT
 package import Simulation
 
-extension Speaker {
+extension EventFormatter {
   /// One thing that happened, as a line with stable columns: step, seconds, kind, who, and the rest.
-  package func plain(_ happening: Happening) -> String {
-    let kind = plainKind(happening.kind)
-    let (who, rest) = plainFields(happening.kind)
-    let time = Self.decimal(happening.time.microseconds, atLeast: 3)
+  package func plain(_ traceEvent: TraceEvent) -> String {
+    let kind = plainKind(traceEvent.kind)
+    let (who, rest) = plainFields(traceEvent.kind)
+    let time = Self.decimal(traceEvent.time.microseconds, atLeast: 3)
     let decimals = time.split(separator: ".").last?.count ?? 3
     let line = [
-      "\(happening.step)".leftPadded(5), time.leftPadded(decimals + 5) + "".padded(6 - decimals),
+      "\(traceEvent.step)".leftPadded(5), time.leftPadded(decimals + 5) + "".padded(6 - decimals),
       kind.padded(9), who.padded(11),
     ]
     let text = (line + rest).joined(separator: "  ")
@@ -18,7 +18,7 @@ extension Speaker {
   }
 
   /// The word of the trace for this kind of happening.
-  private func plainKind(_ kind: Happening.Kind) -> String {
+  private func plainKind(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .command: "command"
     case .send: "send"
@@ -40,7 +40,7 @@ extension Speaker {
   }
 
   /// Who it happened to, and the other fields.
-  private func plainFields(_ kind: Happening.Kind) -> (who: String, rest: [String]) {
+  private func plainFields(_ kind: TraceEvent.Kind) -> (who: String, rest: [String]) {
     switch kind {
     case .command(let command), .fault(let command): ("-", [command.text])
     case .send(let id, let message, let from, let to, let arrives):
@@ -108,7 +108,7 @@ extension Speaker {
   }
 
   /// `accepted`, and `prepare-counts 2 of 2`; where there is no tally, the values by name.
-  func plain(_ finding: Finding) -> [String] {
+  func plain(_ finding: RuleResult) -> [String] {
     [finding.verdict.word, ([finding.rule.name] + plain(finding.values)).joined(separator: " ")]
   }
 
@@ -134,14 +134,14 @@ extension Speaker {
     case .ownView: "own-view=\(View(number).name)"
     case .have: "have=\(number)"
     case .need: "need=\(number)"
-    case .replica: "replica=" + (Facts.replica(number) ?? "\(number)")
-    case .client: "client=" + (Facts.client(number) ?? "\(number)")
+    case .replica: "replica=" + (RuleValueFormatter.replica(number) ?? "\(number)")
+    case .client: "client=" + (RuleValueFormatter.client(number) ?? "\(number)")
     case .timestamp: "t=\(number)"
     case .lastTimestamp: "last-t=\(number)"
     case .held: "held=\(self.name(ofDigestNumbered: number))"
     case .offered: "offered=\(self.name(ofDigestNumbered: number))"
     case .heldTimestamp, .heldView: "held=\(number)"
-    case .duration: "duration=\(Times.text(microseconds: number))"
+    case .duration: "duration=\(TimeLiteral.text(microseconds: number))"
     case .minS: "min-s=\(number)"
     case .maxS: "max-s=\(number)"
     case .interval: "K=\(number)"

@@ -4,9 +4,9 @@ package import PBFT
 internal import Simulation
 
 /// Reasons in sentences: why a request waits, why a number has not come further.
-extension Speaker {
+extension EventFormatter {
   /// Why a request waits, in one line: each link of the chain with the command that helps.
-  package func sentence(_ waiting: Waiting) -> String {
+  package func sentence(_ waiting: WaitingRequest) -> String {
     "\(waiting.request) is waiting: \(sentence(waiting.reason))"
   }
 
@@ -40,7 +40,7 @@ extension Speaker {
   }
 
   /// How far the second copy of a replica has come with a request: `R0' has proposed the request as seq 1`.
-  package func sentence(_ copy: SecondCopy) -> String {
+  package func sentence(_ copy: TwinProgress) -> String {
     let done =
       switch copy.progress {
       case .none, .received: "received the request"
@@ -183,7 +183,7 @@ extension Speaker {
     case .waitsForLower(let replica, let n, let lower):
       "\(replica) has committed \(n.label) but must execute \(lower.label) first"
     case .decidedByOthers(let replica, let n, let epoch, let members):
-      "\(n.label) belongs to epoch \(epoch), whose members are \(Speaker.list(members)), not "
+      "\(n.label) belongs to epoch \(epoch), whose members are \(EventFormatter.list(members)), not "
         + "\(replica)"
     case .windowFull(let replica, let n, let high):
       "\(n.label) is above \(replica)'s high watermark (H = \(high.number))"
@@ -226,7 +226,7 @@ extension Speaker {
     "\(replica) is \(isActive ? "in" : "changing to") \(terms.view) \(view.name)"
   }
 
-  private func trouble(_ trouble: Reason.Trouble) -> String {
+  private func trouble(_ trouble: Reason.PrimaryProblem) -> String {
     switch trouble {
     case .crashed: "has crashed"
     case .recovering: "is recovering and needs the log of another primary"
@@ -237,7 +237,8 @@ extension Speaker {
     }
   }
 
-  private func idle(_ owner: Principal, _ name: TimerName, _ why: Reason.Idleness) -> String {
+  private func idle(_ owner: Principal, _ name: TimerName, _ why: Reason.TimerIdleReason) -> String
+  {
     let timer = "\(owner)'s \(name.word) timer is not running"
     return switch why {
     case .rests(let rest): "\(timer): \(self.why(rest))"
@@ -246,7 +247,7 @@ extension Speaker {
   }
 
   /// Why a view-change timer does not run: `no request is waiting`.
-  package func why(_ rest: TimerState.Rest) -> String {
+  package func why(_ rest: TimerState.InactiveReason) -> String {
     let f = cluster.faultsTolerated
     let fewer = f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
     return switch rest {
@@ -263,7 +264,7 @@ extension Speaker {
 
   /// A missing message: only `R2's COMMIT` where the parent has named the recipient.
   private func clause(
-    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ trace: Reason.Trace,
+    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ trace: Reason.DeliveryProblem,
     under parent: Reason.Fact?
   ) -> String {
     let what =

@@ -2,7 +2,7 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-extension Speaker {
+extension EventFormatter {
   /// What a replica writes to disk, as the object of a sentence.
   func contents(of record: StableRecord, at replica: ReplicaID) -> String {
     let digest: String = record.digest.map(name(of:)) ?? ""
@@ -23,7 +23,7 @@ extension Speaker {
     }
   }
 
-  private func contents(of record: BenignRecord) -> String {
+  private func contents(of record: CrashTolerantRecord) -> String {
     switch record {
     case .entry(let entry):
       "\(name(of: entry.batch.digest)) at \(entry.sequence.label) in \(label(entry.ballot))"
@@ -57,7 +57,7 @@ extension Speaker {
     }
   }
 
-  private func short(_ record: BenignRecord) -> String {
+  private func short(_ record: CrashTolerantRecord) -> String {
     switch record {
     case .entry(let entry):
       "\(name(of: entry.batch.digest)) at \(entry.sequence) \(entry.ballot)"
@@ -95,21 +95,21 @@ extension Speaker {
   }
 
   /// The rules of stable storage: refused is what a restart finds forgotten.
-  func storage(_ rule: Rule, _ facts: Facts) -> Forms {
+  func storage(_ rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
     case .durablePrePrepared:
-      return Forms(
+      return VerdictSentences(
         accepted: "the replica's vote for \(facts.n) is on disk",
         refused: "the replica lost its vote for \(facts.n) in \(facts.view), which was not on disk")
     case .durablePrepared:
-      return Forms(
+      return VerdictSentences(
         accepted: "the prepared certificate for \(facts.n) is on disk",
         refused:
           "the replica lost its prepared certificate for \(facts.n) in \(facts.view), which was "
           + "not on disk"
       )
     case .durableView:
-      return Forms(
+      return VerdictSentences(
         accepted: "the view change to \(facts.view) is recorded on disk",
         refused:
           "the view change to \(facts.view) was not on disk, so the replica is back in "
@@ -118,17 +118,17 @@ extension Speaker {
     case .durableNewView:
       let state: String =
         facts[.view] == facts[.ownView] ? "waiting for it again" : "back in \(facts.ownView)"
-      return Forms(
+      return VerdictSentences(
         accepted: "the NEW-VIEW for \(facts.view) is on disk",
         refused: "the NEW-VIEW for \(facts.view) was not on disk, so the replica is \(state)")
     case .durableCheckpoint:
-      return Forms(
+      return VerdictSentences(
         accepted: "the state of the checkpoint at \(facts.n) is on disk",
         refused: "the replica lost the state of its checkpoint at \(facts.n), which was not on disk"
       )
     default:
       let executed = facts[.executed].map { "up to seq \($0)" } ?? "further"
-      return Forms(
+      return VerdictSentences(
         accepted: "the execution of \(facts.n) is recorded on disk",
         refused:
           "the disk records execution only up to \(facts.n), but the replica had executed "

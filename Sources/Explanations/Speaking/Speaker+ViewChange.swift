@@ -1,23 +1,27 @@
 internal import Language
 internal import PBFT
 
-extension Speaker {
-  func viewChange(_ message: ViewChange) -> [Field] {
+extension EventFormatter {
+  func viewChange(_ message: ViewChange) -> [MessageField] {
     guard case .proofs(let stable, _) = message.evidence else {
-      return [Field("v view", "\(message.view.name)"), Field("C P", "claims without certificates")]
+      return [
+        MessageField("v view", "\(message.view.name)"),
+        MessageField("C P", "claims without certificates"),
+      ]
     }
     let signers = stable.checkpoints.map(\.replica.description).joined(separator: " ")
     var fields = [
-      Field("v view", "\(message.view.name)"),
-      Field("n checkpoint", "\(stable.sequence.number)"),
-      Field("C checkpoints", signers.isEmpty ? "none (the initial state needs no proof)" : signers),
+      MessageField("v view", "\(message.view.name)"),
+      MessageField("n checkpoint", "\(stable.sequence.number)"),
+      MessageField(
+        "C checkpoints", signers.isEmpty ? "none (the initial state needs no proof)" : signers),
     ]
-    if message.prepared.isEmpty { fields.append(Field("P prepared", "nothing")) }
+    if message.prepared.isEmpty { fields.append(MessageField("P prepared", "nothing")) }
     for proof in message.prepared {
       let senders = proof.prepares.map(\.replica.description).joined(separator: " ")
       let prepares: String = senders.isEmpty ? "no PREPAREs" : "PREPAREs from \(senders)"
       fields.append(
-        Field(
+        MessageField(
           "P \(proof.sequence.label)",
           "\(name(of: proof.digest)) in \(label(proof.view)): PRE-PREPARE from "
             + "\(proof.prePrepare.replica), \(prepares)"
@@ -27,20 +31,20 @@ extension Speaker {
   }
 
   /// *V* with every VIEW-CHANGE opened, and *O* with what each of its choices rests on.
-  func newView(_ message: NewView) -> [Field] {
-    var fields = [Field("v view", "\(message.view.name)")]
+  func newView(_ message: NewView) -> [MessageField] {
+    var fields = [MessageField("v view", "\(message.view.name)")]
     for change in message.viewChanges {
       let isFor = change.view == message.view ? "" : ", but for \(label(change.view))"
       let honest = change.isOfAuthor ? "" : ", not signed by \(change.replica)"
       fields.append(
-        Field("V \(change.replica)", "\(change.replica)'s VIEW-CHANGE\(isFor)\(honest)"))
-      fields += viewChange(change).dropFirst().map { Field("  " + $0.name, $0.value) }
+        MessageField("V \(change.replica)", "\(change.replica)'s VIEW-CHANGE\(isFor)\(honest)"))
+      fields += viewChange(change).dropFirst().map { MessageField("  " + $0.name, $0.value) }
     }
-    if message.prePrepares.isEmpty { fields.append(Field("O", "nothing to re-propose")) }
+    if message.prePrepares.isEmpty { fields.append(MessageField("O", "nothing to re-propose")) }
     for prePrepare in message.prePrepares {
       let ground = ground(of: prePrepare, in: message)
       fields.append(
-        Field("O \(prePrepare.sequence.label)", "\(name(of: prePrepare.digest)): \(ground)"))
+        MessageField("O \(prePrepare.sequence.label)", "\(name(of: prePrepare.digest)): \(ground)"))
     }
     return fields
   }
@@ -64,18 +68,18 @@ extension Speaker {
     return "prepared in \(label(highest)), with a certificate from \(Self.list(holders.map(\.0)))"
   }
 
-  func status(_ message: Status) -> [Field] {
+  func status(_ message: Status) -> [MessageField] {
     let lacks = message.lacks.map { lack in
       Self.incomplete(
         lack.sequence, hasPrePrepare: lack.hasPrePrepare,
         prepares: lack.prepares.nonzeroBitCount, commits: lack.commits.nonzeroBitCount)
     }
     return [
-      Field("v view", "\(message.view.name)"),
-      Field("active", message.isActive ? "yes" : "no, it is changing views"),
-      Field("h low watermark", "\(message.lowWatermark.number)"),
-      Field("last executed", "\(message.lastExecuted.number)"),
-      Field("incomplete", lacks.isEmpty ? "nothing" : lacks.joined(separator: ", ")),
+      MessageField("v view", "\(message.view.name)"),
+      MessageField("active", message.isActive ? "yes" : "no, it is changing views"),
+      MessageField("h low watermark", "\(message.lowWatermark.number)"),
+      MessageField("last executed", "\(message.lastExecuted.number)"),
+      MessageField("incomplete", lacks.isEmpty ? "nothing" : lacks.joined(separator: ", ")),
     ]
   }
 

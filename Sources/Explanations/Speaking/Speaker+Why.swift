@@ -2,22 +2,22 @@ internal import PBFT
 package import Simulation
 
 /// Why something happened: the rule, what it says and where, and the numbers it was decided on.
-extension Speaker {
+extension EventFormatter {
   /// Why this happened, line by line; `step` is everything that happened at the same step, of which the first
   /// is the cause of the rest.
-  package func why(_ happening: Happening, among step: [Happening] = []) -> [String] {
-    var lines = [sentence(happening)]
-    if case .violation(let violation) = happening.kind {
+  package func why(_ traceEvent: TraceEvent, among step: [TraceEvent] = []) -> [String] {
+    var lines = [sentence(traceEvent)]
+    if case .violation(let violation) = traceEvent.kind {
       let invariant = violation.invariant
       lines.append(
         "invariant \(invariant.name) (\(Self.citation(invariant.section))): "
           + "\(cluster.counted(invariant.sentence))"
       )
     }
-    let finding = finding(of: happening.kind)
-    let behind = rule(behind: happening.kind, among: step)
+    let finding = finding(of: traceEvent.kind)
+    let behind = rule(behind: traceEvent.kind, among: step)
     if let rule = finding?.rule ?? behind.flatMap({ $0.isOf(`protocol`) ? $0 : nil }) {
-      let place = happening.kind.place
+      let place = traceEvent.kind.place
       let told =
         finding
         ?? step.lazy.filter { place == nil || $0.kind.place == place }
@@ -29,19 +29,19 @@ extension Speaker {
         lines.append("\(place.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
     }
-    if let cause = cause(of: happening, among: step) {
+    if let cause = cause(of: traceEvent, among: step) {
       lines.append("because \(sentence(cause))")
     }
     return lines
   }
 
   /// The first happening of a step causes the others; a person's command causes what follows it.
-  private func cause(of happening: Happening, among step: [Happening]) -> Happening? {
-    guard let first = step.first, first != happening, step.contains(happening) else { return nil }
+  private func cause(of traceEvent: TraceEvent, among step: [TraceEvent]) -> TraceEvent? {
+    guard let first = step.first, first != traceEvent, step.contains(traceEvent) else { return nil }
     return first
   }
 
-  private func finding(of kind: Happening.Kind) -> Finding? {
+  private func finding(of kind: TraceEvent.Kind) -> RuleResult? {
     switch kind {
     case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)),
       .observed(_, .held(let finding)), .observed(_, .phase(_, _, _, _, let finding)):
@@ -51,7 +51,7 @@ extension Speaker {
   }
 
   /// The rule by which something follows that carries no finding of its own.
-  private func rule(behind kind: Happening.Kind, among step: [Happening]) -> Rule? {
+  private func rule(behind kind: TraceEvent.Kind, among step: [TraceEvent]) -> Rule? {
     switch kind {
     case .send(_, let message, _, _, _): sending(message.kind, among: step)
     case .observed(_, .executed(_, _, _, _, let skipped)): skipped ? .exactlyOnce : .executeInOrder
@@ -82,7 +82,7 @@ extension Speaker {
     }
   }
 
-  private func sending(_ kind: Message.Kind, among step: [Happening]) -> Rule? {
+  private func sending(_ kind: Message.Kind, among step: [TraceEvent]) -> Rule? {
     switch kind {
     case .request: held([.rebroadcast, .relayRequest], among: step)
     case .prePrepare: .assignNumber
@@ -114,7 +114,7 @@ extension Speaker {
 
   /// The first of these rules that came to hold at the same step.
   private func held(
-    _ rules: [Rule], among step: [Happening], for name: TimerName = .viewChange
+    _ rules: [Rule], among step: [TraceEvent], for name: TimerName = .viewChange
   ) -> Rule? {
     guard name == .viewChange else { return nil }
     return rules.first { rule in

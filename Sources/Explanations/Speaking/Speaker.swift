@@ -2,10 +2,10 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// Tells what happened, and why, in sentences.
+/// Formats trace events, messages, rule results and reasons for waiting as text.
 ///
-/// It knows the names that the digests have on the screen.
-package struct Speaker: Hashable, Sendable {
+/// It knows the letters by which the screen names digests.
+package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
   package var digests: DigestList
   package var cluster: Cluster
@@ -39,7 +39,7 @@ package struct Speaker: Hashable, Sendable {
   /// The name of a digest: its letter, `null` for the null request, or its first four digits.
   package func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return null }
-    if let index = digests.firstIndex(of: digest) { return Letters.name(of: index) }
+    if let index = digests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
     return Self.digits(of: digest.first)
   }
 
@@ -48,7 +48,7 @@ package struct Speaker: Hashable, Sendable {
     let first = UInt64(bitPattern: Int64(number))
     if first == Batch.null.digest.first { return null }
     if let index = digests.firstIndex(beginning: first) {
-      return Letters.name(of: index)
+      return DigestLetters.name(of: index)
     }
     return Self.digits(of: first)
   }
@@ -70,7 +70,9 @@ package struct Speaker: Hashable, Sendable {
   static func joinedAsSentences(_ clauses: [String]) -> String {
     let rest: [String] = clauses.dropFirst().map { (clause: String) -> String in
       let word: String = String(clause.prefix { $0.isLetter || $0.isNumber })
-      let isClient: Bool = (0...255).contains { (number: Int) in Facts.client(number) == word }
+      let isClient: Bool = (0...255).contains { (number: Int) in
+        RuleValueFormatter.client(number) == word
+      }
       return isClient ? clause : clause.sentenceCased
     }
     return (Array(clauses.prefix(1)) + rest).joined(separator: ". ")
@@ -97,7 +99,7 @@ package struct Speaker: Hashable, Sendable {
   /// So many microseconds in seconds, with this many decimals or more.
   static func decimal(_ microseconds: Int, atLeast least: Int) -> String {
     let magnitude = microseconds.magnitude
-    let fraction = Times.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: least)
+    let fraction = TimeLiteral.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: least)
     return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction
   }
 
@@ -109,5 +111,5 @@ package struct Speaker: Hashable, Sendable {
 
 extension World {
   /// Tells of this world with the names that its digests have in it.
-  package var speaker: Speaker { Speaker(self) }
+  package var formatter: EventFormatter { EventFormatter(self) }
 }

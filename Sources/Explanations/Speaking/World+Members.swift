@@ -4,7 +4,7 @@ package import Simulation
 /// What other members would mean (added here).
 extension World {
   /// `replicas 4 -> 5, f 1 -> 1, quorum 3 -> 4`, and whether more than f of them would be faulty.
-  package func numbers(after change: MembersChange) -> String {
+  package func numbers(after change: MembershipChange) -> String {
     if let next = pendingMembers {
       return
         "will be rejected: epoch \(next.epoch) is pending until \(next.since.label) is executed"
@@ -27,20 +27,20 @@ extension World {
   }
 
   /// The change that puts another machine in the place of a member, or this one in the place of the primary.
-  package func replacement(of replica: ReplicaID) -> MembersChange? {
+  package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
       let other = isMember
         ? machines.first(where: { !members.contains($0) && !isCrashed($0) })
         : members.leaders.first
     else { return nil }
-    return MembersChange(
+    return MembershipChange(
       for: members.epoch, joining: [isMember ? other : replica],
       leaving: [isMember ? replica : other])
   }
 
   /// What somebody means who points at a machine: where 4 are left, another one takes its place.
-  package func likelyChange(of replica: ReplicaID) -> MembersChange {
+  package func likelyChange(of replica: ReplicaID) -> MembershipChange {
     let change = change(of: replica)
     let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4
     return isTooSmall ? replacement(of: replica) ?? change : change

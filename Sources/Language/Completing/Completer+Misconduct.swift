@@ -7,10 +7,10 @@ extension Completer {
     guard let who = rest.first else { return principals }
     if clients.contains(where: { $0.text == who.lowercased() }) { return clientMisconduct(rest) }
     guard rest.count > 1 else {
-      return MisconductKind.allCases.map { Completion($0.word, $0.title) }
+      return FaultKind.allCases.map { Completion($0.word, $0.title) }
     }
     let name = rest[1].lowercased()
-    guard let kind = MisconductKind.allCases.first(where: { $0.word == name }) else { return [] }
+    guard let kind = FaultKind.allCases.first(where: { $0.word == name }) else { return [] }
     let behind = rest.dropFirst(2).map { $0.lowercased() }
     guard let first = behind.first else {
       return parameters(of: kind) + (needsParameter(kind) ? [] : target(after: []))
@@ -20,14 +20,14 @@ extension Completer {
     return target(after: Array(behind.dropFirst(hasParameter ? 1 : 0)))
   }
 
-  private func needsParameter(_ kind: MisconductKind) -> Bool {
+  private func needsParameter(_ kind: FaultKind) -> Bool {
     switch kind.form {
     case .none, .words: false
     default: true
     }
   }
 
-  private func parameters(of kind: MisconductKind) -> [Completion] {
+  private func parameters(of kind: FaultKind) -> [Completion] {
     let help = kind.parameterHelp
     switch kind.form {
     case .none: return []

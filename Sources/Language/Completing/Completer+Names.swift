@@ -90,7 +90,7 @@ extension Completer {
 
   var digests: [Completion] {
     let letters = (0..<max(0, min(context.digestCount, 26))).map {
-      Completion(Letters.name(of: $0), "the digest with this letter")
+      Completion(DigestLetters.name(of: $0), "the digest with this letter")
     }
     return letters
       + context.requests.map { Completion("\($0)", "the digest of this request alone") }

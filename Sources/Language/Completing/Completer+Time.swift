@@ -16,8 +16,8 @@ extension Completer {
       return (rest.isEmpty ? [off] : []) + condition(rest, isRun: false)
     case "watch":
       let off = Completion("off", "stop watching all values, or one value")
-      if rest.first?.lowercased() == "off" { return gauge(Array(rest.dropFirst())) }
-      return (rest.isEmpty ? [off] : []) + gauge(rest)
+      if rest.first?.lowercased() == "off" { return watchExpression(Array(rest.dropFirst())) }
+      return (rest.isEmpty ? [off] : []) + watchExpression(rest)
     case "name": return []
     case "note": return rest.isEmpty ? [Completion("\"", "a sentence in quotation marks")] : []
     case "forget": return rest.isEmpty ? branches : []
@@ -53,17 +53,17 @@ extension Completer {
   /// The landmarks, or the replica of one; nil behind that.
   private func landmark(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
-      return Landmark.general.map { Completion($0.word, Self.explanation(of: $0)) }
+      return NavigationTarget.general.map { Completion($0.word, Self.explanation(of: $0)) }
         + [
           Completion("at", "the nearest event at a replica"),
           Completion("change", "a replica's value changes"),
         ]
     }
-    if rest[0].lowercased() == "change" { return gauge(Array(rest.dropFirst())) }
+    if rest[0].lowercased() == "change" { return watchExpression(Array(rest.dropFirst())) }
     return rest.count == 1 && rest[0].lowercased() == "at" ? replicas : nil
   }
 
-  private static func explanation(of landmark: Landmark) -> String {
+  private static func explanation(of landmark: NavigationTarget) -> String {
     switch landmark {
     case .phase: "a sequence number first reaches a phase"
     case .event: "any of these kinds except a phase or a note"

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Knows what may follow the words of a line.
+/// Computes the words that may follow in a partly typed line.
 struct Completer {
   let context: CompletionContext
   /// The words before the one that is being typed.
@@ -68,7 +68,7 @@ struct Completer {
         Completion("save", "save the session to a file"),
         Completion("open", "open another demo, scenario or session"),
         Completion("world", "start a new cluster with these settings: world n=7 seed=3"),
-      ] + ClassCommand.words
+      ] + ClassroomCommand.words
   }
 
   private static func explanation(ofCommand word: String) -> String {

@@ -32,8 +32,8 @@ extension CommandGuide {
     "CONDITION": "a test such as R2 prepared 1, view 1 or alice/1 accepted",
     "OPERATION": "put KEY VALUE, append KEY VALUE, add KEY NUMBER, get KEY or delete KEY",
     "EVENT": "phase, event, view, refusal, violation, checkpoint, fault, timeout or note",
-    "BEHAVIOUR": "one of " + MisconductKind.all(in: .pbft).map(\.word).joined(separator: ", "),
-    "TAB": "one of " + Sight.words.joined(separator: ", "),
+    "BEHAVIOUR": "one of " + FaultKind.all(in: .pbft).map(\.word).joined(separator: ", "),
+    "TAB": "one of " + TabSelection.words.joined(separator: ", "),
   ]
 
   private static let running: [CommandGuide] = [

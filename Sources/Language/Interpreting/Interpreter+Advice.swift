@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// Adds lines that work to an error.
-extension Interpreter {
+extension PromptInterpreter {
   /// The problem of a recognised line, at the place where the strict grammar stopped.
   func advising(_ problem: LanguageError, at rejection: LanguageError) -> LanguageError {
     var error: LanguageError = problem
@@ -69,7 +69,7 @@ extension Interpreter {
 
   /// A line that is accepted in this cluster, in its canonical form if it is one command.
   private func working(_ line: String) -> String? {
-    guard case .commands(let commands)? = Interpreter(line, in: context)?.outcome else {
+    guard case .commands(let commands)? = PromptInterpreter(line, in: context)?.outcome else {
       return nil
     }
     return commands.count == 1 ? commands[0].text : line

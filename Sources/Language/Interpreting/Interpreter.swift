@@ -1,10 +1,10 @@
 package import Simulation
 
-/// Finds the canonical commands for a line that the strict grammar does not accept.
+/// Finds the canonical commands for a typed line that the strict grammar does not accept.
 ///
-/// It only proposes lines. Each is then parsed by the strict grammar, so nothing can be done through
-/// an alias that could not be typed in full.
-struct Interpreter {
+/// It only proposes lines. Each is then parsed by the strict grammar, so nothing can be done
+/// through an alias that could not be typed in full.
+struct PromptInterpreter {
   enum Outcome {
     case commands([PromptCommand])
     /// The line is recognised, but is ambiguous, incomplete or wrong in a value.
@@ -109,7 +109,7 @@ extension PromptCommand {
   package static func interpreting(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
-    guard let interpreter = Interpreter(line, in: context) else { throw error }
+    guard let interpreter = PromptInterpreter(line, in: context) else { throw error }
     switch interpreter.outcome {
     case .commands(let commands): return commands
     case .problem(let problem): throw interpreter.advising(problem, at: error)
@@ -118,7 +118,7 @@ extension PromptCommand {
   }
 }
 
-extension Script.Statement {
+extension Scenario.Statement {
   /// Reads one statement as the prompt would, with aliases; `primary` is the primary of `world`.
   package init(typed text: String, in world: World) throws(LanguageError) {
     do throws(LanguageError) {
@@ -130,7 +130,7 @@ extension Script.Statement {
 
   private static func interpreting(
     _ text: String, rejectedWith rejection: LanguageError, in context: PromptContext
-  ) throws(LanguageError) -> Script.Statement {
+  ) throws(LanguageError) -> Scenario.Statement {
     let commands: [PromptCommand]
     do throws(LanguageError) {
       commands = try PromptCommand.interpreting(text, rejectedWith: rejection, in: context)

@@ -9,7 +9,7 @@ extension LanguageError {
   func suggestingCanonical(for text: String, in configuration: Configuration) -> LanguageError {
     let context: PromptContext = PromptContext(configuration)
     // A line that the prompt accepts as it stands is only in the wrong place.
-    guard let interpreter = Interpreter(text, in: context),
+    guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }
     var error: LanguageError = namingSetting(in: text, context)

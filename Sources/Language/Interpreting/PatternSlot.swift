@@ -42,7 +42,7 @@ extension PatternMatcher {
     let number: Int? = naturalNumber(term.text)
     switch slot {
     case .number: return one(if: number != nil)
-    case .decimal: return one(if: Times.microseconds(term.text + "ms") != nil)
+    case .decimal: return one(if: TimeLiteral.microseconds(term.text + "ms") != nil)
     case .index: return one(if: number.map { $0 < 20 && String($0) == term.text } == true)
     case .milliseconds: return one(if: number ?? 0 >= 20)
     case .repeats:

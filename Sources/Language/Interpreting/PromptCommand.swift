@@ -2,11 +2,11 @@ internal import Simulation
 
 /// Any line that the prompt accepts in its canonical form.
 package enum PromptCommand: Hashable, Sendable {
-  case statement(Script.Statement)
+  case statement(Scenario.Statement)
   case query(Query)
   case file(FileCommand)
   /// With the line that it was read from.
-  case classroom(ClassCommand, String)
+  case classroom(ClassroomCommand, String)
   case screen(ScreenCommand)
 
   /// Reads a line by the strict grammar.
@@ -15,12 +15,12 @@ package enum PromptCommand: Hashable, Sendable {
       self = .query(try Query(parsing: text, in: vocabulary))
     } else if FileCommand.isFileCommand(text) {
       self = .file(try FileCommand(parsing: text, in: vocabulary))
-    } else if ClassCommand.isOne(text) {
-      self = .classroom(try ClassCommand(parsing: text), text)
+    } else if ClassroomCommand.isOne(text) {
+      self = .classroom(try ClassroomCommand(parsing: text), text)
     } else if let command = try ScreenCommand(parsing: text, in: vocabulary) {
       self = .screen(command)
     } else {
-      self = .statement(try Script.Statement(parsing: text, in: vocabulary))
+      self = .statement(try Scenario.Statement(parsing: text, in: vocabulary))
     }
   }
 

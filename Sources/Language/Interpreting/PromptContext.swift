@@ -58,7 +58,7 @@ package struct PromptContext: Sendable {
     case "undo": ["\(undoSteps)"]
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
-    case "previoustab": [tab(after: Sight.words.count - 1)]
+    case "previoustab": [tab(after: TabSelection.words.count - 1)]
     // The rest are for examples, and always have one value.
     case "replica": [example]
     case "other": [names(running + members).first { $0 != example } ?? "R0"]
@@ -101,8 +101,8 @@ package struct PromptContext: Sendable {
   }
 
   private func tab(after distance: Int) -> String {
-    let place: Int = Sight.words.firstIndex(of: tab) ?? Sight.words.count - 1
-    return Sight.words[(place + distance) % Sight.words.count]
+    let place: Int = TabSelection.words.firstIndex(of: tab) ?? TabSelection.words.count - 1
+    return TabSelection.words[(place + distance) % TabSelection.words.count]
   }
 
   private var example: String { subject ?? names(backups + members).first ?? "R0" }

@@ -16,7 +16,7 @@ extension World {
 
   /// The highest view that a correct replica has asked for, and the highest that one is active in.
   package var highestViews: (asked: View, entered: View?) {
-    var stands: [Stand] = (correct.isEmpty ? machines : correct).compactMap(stand)
+    var stands: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
     // A replica that has not reached the current epoch is in none of its views.
     if settings.protocol.hasReconfiguration { stands.removeAll { $0.view.epoch != members.epoch } }
     return (
@@ -32,6 +32,6 @@ extension World {
 
   /// Whether a replica is running and acts as the leader of this view.
   package func leads(_ replica: ReplicaID, _ view: View) -> Bool {
-    summary(of: replica).leads && !isCrashed(replica) && stand(of: replica)?.view == view
+    summary(of: replica).leads && !isCrashed(replica) && viewStatus(of: replica)?.view == view
   }
 }

@@ -1,5 +1,7 @@
-/// What is typed in front of a class or by a learner; it does nothing to the cluster, and stands in no script.
-package enum ClassCommand: Hashable, Sendable {
+/// A command that a teacher or student types during a lesson, such as `answer` or `hint`.
+///
+/// It does not affect the cluster, and no scenario contains it.
+package enum ClassroomCommand: Hashable, Sendable {
   /// `ask`: a question about this moment.
   case ask
   /// `answer R2`: an answer to the question on the screen.

@@ -1,14 +1,14 @@
 package import PBFT
 package import Simulation
 
-/// What the cluster is asked for the answer to a question.
-package enum Expression: Hashable, Sendable {
+/// An expression that is evaluated on the cluster to give the answer to a question.
+package enum AnswerExpression: Hashable, Sendable {
   /// `whether R1 prepared 1`: yes or no.
   case whether(Condition)
   /// `who prepared 1 A`: the replicas of which this is true; the condition speaks of R0.
   case who(Condition)
   /// `R1 view`, `R1 h`, `R1 phase 3`: what could be watched as well.
-  case gauge(Gauge)
+  case watchExpression(WatchExpression)
   /// `primary 5`: the replica that leads this view.
   case primary(View)
   /// `copies PREPARE R1>*`: how many copies of such messages have left.
@@ -25,7 +25,7 @@ package enum Expression: Hashable, Sendable {
   case size(ClusterSize)
   /// `36`, `R2`, `yes`, `rule committed if R1 refused committed`: what the page says by itself; the condition, where
   /// there is one, must agree.
-  case stated(Fact, given: Condition?)
+  case stated(AnswerValue, given: Condition?)
 
   /// The sizes that all others follow from.
   package enum ClusterSize: String, Hashable, Sendable, CaseIterable {
@@ -33,14 +33,14 @@ package enum Expression: Hashable, Sendable {
   }
 }
 
-extension Expression {
+extension AnswerExpression {
   /// What kind of value it gives.
-  package var kind: Fact.Kind {
+  package var kind: AnswerValue.Kind {
     switch self {
     case .whether: .truth
     case .who: .replicas
-    case .gauge(let gauge):
-      switch gauge.quantity {
+    case .watchExpression(let watchExpression):
+      switch watchExpression.quantity {
       case .view, .low, .high, .executed: .number
       case .status, .phase, .value: .word
       }

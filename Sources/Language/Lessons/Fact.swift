@@ -1,7 +1,7 @@
 package import PBFT
 
-/// What a question asks for, and what somebody answers: a value in words of its own.
-package enum Fact: Hashable, Sendable {
+/// The value that a question asks for, or that a student gives as an answer.
+package enum AnswerValue: Hashable, Sendable {
   /// `yes` or `no`.
   case truth(Bool)
   case number(Int)
@@ -28,7 +28,7 @@ package enum Fact: Hashable, Sendable {
   }
 }
 
-extension Fact {
+extension AnswerValue {
   /// What kind of value is asked for.
   package enum Kind: Hashable, Sendable, CaseIterable {
     case truth, number, replica, replicas, digest, proposals, rule, word
@@ -81,7 +81,7 @@ extension Fact {
   }
 }
 
-extension Fact {
+extension AnswerValue {
   /// Reads what somebody answers to a question for this kind of value.
   ///
   /// - Throws: `LanguageError` for a value of another kind; it says what was expected.
@@ -96,7 +96,7 @@ extension Fact {
 
 extension Parser {
   /// A value of this kind.
-  mutating func fact(_ kind: Fact.Kind) throws(LanguageError) -> Fact {
+  mutating func fact(_ kind: AnswerValue.Kind) throws(LanguageError) -> AnswerValue {
     guard let token = next, token.kind != .sign else { throw unexpected(kind.expected) }
     let word = token.text.lowercased()
     switch kind {
@@ -134,18 +134,18 @@ extension Parser {
     }
   }
 
-  private func wrong(_ token: Token, _ kind: Fact.Kind) -> LanguageError {
+  private func wrong(_ token: Token, _ kind: AnswerValue.Kind) -> LanguageError {
     mistake("\(token.shown) is not a valid answer", at: token, kind.expected)
   }
 
   /// `A`, `null` or `none`, however it is written.
   private static func nameOfDigest(_ word: String) -> String? {
     word == "null" || word == "none"
-      ? word : Letters.index(of: word).map(Letters.name)
+      ? word : DigestLetters.index(of: word).map(DigestLetters.name)
   }
 
   /// `R1 R3`, `R1, R3`, `R1 and R3`, or `none`.
-  private mutating func replicas(_ kind: Fact.Kind) throws(LanguageError) -> [ReplicaID] {
+  private mutating func replicas(_ kind: AnswerValue.Kind) throws(LanguageError) -> [ReplicaID] {
     if take("none") { return [] }
     var replicas: [ReplicaID] = []
     while let token = next {
@@ -160,9 +160,11 @@ extension Parser {
   }
 
   /// `1:A 2:null`, or `empty`.
-  private mutating func proposals(_ kind: Fact.Kind) throws(LanguageError) -> [Fact.Proposal] {
+  private mutating func proposals(_ kind: AnswerValue.Kind) throws(LanguageError) -> [AnswerValue
+    .Proposal]
+  {
     if take("empty") || take("none") { return [] }
-    var proposals: [Fact.Proposal] = []
+    var proposals: [AnswerValue.Proposal] = []
     while let token = next {
       if take(sign: ",") { continue }
       let parts = token.text.split(separator: ":", omittingEmptySubsequences: false)
@@ -171,7 +173,7 @@ extension Parser {
         let name = Self.nameOfDigest(parts[1].lowercased()), name != "none"
       else { throw wrong(token, kind) }
       skip()
-      proposals.append(Fact.Proposal(SequenceNumber(number), name))
+      proposals.append(AnswerValue.Proposal(SequenceNumber(number), name))
     }
     return proposals.sorted { $0.sequence < $1.sequence }
   }

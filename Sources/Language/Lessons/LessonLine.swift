@@ -1,25 +1,25 @@
 package import PBFT
 package import Simulation
 
-/// A line of a page that teaches: it turns the page, asks, or hands over.
+/// A line of a scenario that teaches: it selects a tab, asks a question or sets a task.
 ///
-/// None of them does anything to the cluster.
+/// None of these lines affects the cluster.
 package enum LessonLine: Hashable, Sendable {
   /// `show view-change 1`: the lesson turns to this page.
-  case show(Sight)
+  case show(TabSelection)
   /// `focus R1`.
   case focus(ReplicaID)
   /// `big on`: fewer things, larger.
   case big(Bool)
   /// `point R1 prepared 1`: marked until the next stop; `point off` takes all marks away.
-  case point(Pointer?)
+  case point(HighlightTarget?)
   /// `speaker "…"`: for the teacher alone.
-  case speaker(String)
+  case presenterNote(String)
   /// `ask "…"`: a stop at which the learner answers.
   case ask(String)
   case choice(Choice)
   /// `answer R1 lacks COMMIT 1`: what the cluster says when the answer is revealed.
-  case answer(Expression)
+  case answer(AnswerExpression)
   case because(Cause)
   /// `reveal "…"`: a stop at which the answer is told.
   case reveal(String?)
@@ -111,7 +111,7 @@ extension LessonLine {
   package var isPart: Bool {
     switch self {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,
-      .speaker:
+      .presenterNote:
       true
     case .show, .focus, .big, .point, .ask, .reveal, .free, .task: false
     }
@@ -120,11 +120,11 @@ extension LessonLine {
   /// As the language writes it.
   package var text: String {
     switch self {
-    case .show(let sight): "show \(sight.text)"
+    case .show(let tabSelection): "show \(tabSelection.text)"
     case .focus(let replica): "focus \(replica)"
     case .big(let isOn): "big \(isOn ? "on" : "off")"
     case .point(let pointer): "point \(pointer?.text ?? "off")"
-    case .speaker(let text): "speaker \(quoted(text))"
+    case .presenterNote(let text): "speaker \(quoted(text))"
     case .ask(let text): "ask \(quoted(text))"
     case .choice(let choice): choice.line
     case .answer(let expression): "answer \(expression.text)"

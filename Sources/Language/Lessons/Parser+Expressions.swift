@@ -6,7 +6,7 @@ private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n
 
 extension Parser {
   /// What follows `answer`.
-  mutating func expression() throws(LanguageError) -> Expression {
+  mutating func expression() throws(LanguageError) -> AnswerExpression {
     let expected =
       "a query such as `R1 lacks COMMIT 1` or `who prepared 1`, or the answer itself"
     guard let token = next, token.kind != .sign else {
@@ -33,7 +33,7 @@ extension Parser {
     case "yes", "no": return try stated(try fact(.truth))
     default: break
     }
-    if let size = Expression.ClusterSize(rawValue: token.text) {
+    if let size = AnswerExpression.ClusterSize(rawValue: token.text) {
       skip()
       return .size(size)
     }
@@ -47,7 +47,8 @@ extension Parser {
   }
 
   /// What follows a replica: a value of it, votes that it has or lacks; or nothing, and it is the answer.
-  private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> Expression {
+  private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> AnswerExpression
+  {
     if isAtEnd || nextIs("if") { return try stated(.replica(replica)) }
     if take("has") { return .votes(replica, try voteKind(), try place()) }
     if take("lacks") { return .lack(replica, try voteKind(), try place()) }
@@ -56,11 +57,11 @@ extension Parser {
       skip()
       return .proposals(replica)
     }
-    return .gauge(try gauge(of: replica))
+    return .watchExpression(try watchExpression(of: replica))
   }
 
   /// A value that the page says by itself, and what must be true for it.
-  private mutating func stated(_ fact: Fact) throws(LanguageError) -> Expression {
+  private mutating func stated(_ fact: AnswerValue) throws(LanguageError) -> AnswerExpression {
     .stated(fact, given: take("if") ? try condition() : nil)
   }
 
@@ -84,14 +85,14 @@ extension Parser {
   }
 }
 
-extension Expression {
+extension AnswerExpression {
   /// As the language writes it, without `answer`.
   package var text: String {
     switch self {
     case .whether(let condition): "whether \(condition.text)"
     // What is said of R0 is said of each.
     case .who(let condition): "who \(condition.text.dropFirst("R0 ".count))"
-    case .gauge(let gauge): gauge.text
+    case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"
     case .copies(let pattern): "copies \(pattern.text)"
     case .votes(let replica, let kind, let n):
@@ -107,7 +108,7 @@ extension Expression {
   }
 }
 
-extension Fact {
+extension AnswerValue {
   /// As a page states it.
   fileprivate var statement: String {
     switch self {

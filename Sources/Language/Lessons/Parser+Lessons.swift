@@ -15,11 +15,11 @@ extension Parser {
     guard lessonWords.contains(word) else { return nil }
     skip()
     switch word {
-    case "show": return .show(try sight())
+    case "show": return .show(try tabSelection())
     case "focus": return .focus(try replica())
     case "big": return .big(try onOrOff())
     case "point": return .point(take("off") ? nil : try pointer())
-    case "speaker": return .speaker(try narration())
+    case "speaker": return .presenterNote(try narration())
     case "ask": return .ask(try narration())
     case "choice": return .choice(try choice())
     case "answer": return .answer(try expression())

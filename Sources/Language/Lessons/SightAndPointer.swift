@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// What a lesson turns to: a page of the screen, and what of it.
-package enum Sight: Hashable, Sendable {
+/// The tab that a lesson shows, and what is selected in it.
+package enum TabSelection: Hashable, Sendable {
   case cluster, network, diagram, ladder, timeline, beside
   /// `quorums 2`: the votes of this number.
   case quorums(SequenceNumber?)
@@ -14,7 +14,7 @@ package enum Sight: Hashable, Sendable {
   case rules(Rule?)
 }
 
-extension Sight {
+extension TabSelection {
   /// The names of the pages, as they are typed.
   static let words = [
     "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
@@ -39,8 +39,8 @@ extension Sight {
   }
 }
 
-/// What a lesson points at.
-package enum Pointer: Hashable, Sendable {
+/// What a lesson highlights with a `point` line.
+package enum HighlightTarget: Hashable, Sendable {
   /// `R1`.
   case replica(ReplicaID)
   /// `R1 prepared 1`: how far a number has come there.
@@ -53,7 +53,7 @@ package enum Pointer: Hashable, Sendable {
   case rule(Rule)
 }
 
-extension Pointer {
+extension HighlightTarget {
   /// As the language writes it, without `point`.
   package var text: String {
     switch self {
@@ -68,9 +68,9 @@ extension Pointer {
 
 extension Parser {
   /// What follows `show`.
-  mutating func sight() throws(LanguageError) -> Sight {
-    let expected = "a tab: \(Sight.words.joined(separator: ", "))"
-    let token = try word(expected, among: Sight.words)
+  mutating func tabSelection() throws(LanguageError) -> TabSelection {
+    let expected = "a tab: \(TabSelection.words.joined(separator: ", "))"
+    let token = try word(expected, among: TabSelection.words)
     switch token.text.lowercased() {
     case "cluster": return .cluster
     case "network": return .network
@@ -83,12 +83,13 @@ extension Parser {
     case "message": return .message(isAtEnd ? nil : try messageReference())
     case "rules": return .rules(isAtEnd ? nil : try rule())
     default:
-      throw mistake("there is no tab \(token.shown)", at: token, expected, among: Sight.words)
+      throw mistake(
+        "there is no tab \(token.shown)", at: token, expected, among: TabSelection.words)
     }
   }
 
   /// What follows `point`.
-  mutating func pointer() throws(LanguageError) -> Pointer {
+  mutating func pointer() throws(LanguageError) -> HighlightTarget {
     if take("rule") { return .rule(try rule()) }
     guard let token = next, token.kind == .word else {
       throw unexpected("a replica, a message, a timer or a rule to point at")

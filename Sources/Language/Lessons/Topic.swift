@@ -1,7 +1,9 @@
-/// What courses ask about PBFT: the questions of exams, exercise sheets and forums, each with its section of the paper.
+/// A question that courses ask about PBFT in exams, exercise sheets and forums, with its section of
+/// the paper.
 ///
-/// A lesson says with `topic` which of them it answers, and the index of the manual follows from that.
-package enum Topic: String, Hashable, Sendable, CaseIterable {
+/// A lesson names those that it answers in a `topic` line, from which the manual's index is
+/// generated.
+package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case tolerance, intersection, messages, prepares, tallies, conditions
   case twoPhases = "two-phases"
   case noCommit = "no-commit"

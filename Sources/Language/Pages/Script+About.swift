@@ -1,6 +1,8 @@
 /// For whom a lesson is, and what it is about: the lines at the head of a page.
-extension Script {
-  package struct About: Hashable, Sendable {
+extension Scenario {
+  /// The header lines of a lesson: its audience, prerequisites, sections of the paper, topics and
+  /// length.
+  package struct Metadata: Hashable, Sendable {
     /// `audience "…"`.
     package var audience: String?
     /// `needs 1-normal-case`: the lessons that come before this one.
@@ -8,12 +10,13 @@ extension Script {
     /// `section 4.2 4.4`: of the paper.
     package var sections: [String] = []
     /// `topic tallies`: the questions that it answers.
-    package var topics: [Topic] = []
+    package var topics: [CourseTopic] = []
     /// `minutes 10`: how long it takes in front of a class.
     package var minutes: Int?
 
     package init(
-      audience: String? = nil, needs: [String] = [], sections: [String] = [], topics: [Topic] = [],
+      audience: String? = nil, needs: [String] = [], sections: [String] = [],
+      topics: [CourseTopic] = [],
       minutes: Int? = nil
     ) {
       (self.audience, self.needs, self.sections) = (audience, needs, sections)
@@ -43,7 +46,7 @@ private let sectionsOfPaper = [
 
 extension Parser {
   /// Reads a line at the head of a page, if the next word begins one.
-  mutating func about(_ about: inout Script.About) throws(LanguageError) -> Bool {
+  mutating func about(_ about: inout Scenario.Metadata) throws(LanguageError) -> Bool {
     guard let first = next, first.kind == .word else { return false }
     let word = first.text.lowercased()
     guard aboutWords.contains(word) else { return false }
@@ -77,10 +80,12 @@ extension Parser {
     return true
   }
 
-  private mutating func topic() throws(LanguageError) -> Topic {
-    let words = Topic.allCases.map(\.word)
+  private mutating func topic() throws(LanguageError) -> CourseTopic {
+    let words = CourseTopic.allCases.map(\.word)
     let expected = "a course topic, such as tallies or new-view"
-    return try word(as: "a topic", expected, among: words) { Topic(rawValue: $0.lowercased()) }
+    return try word(as: "a topic", expected, among: words) {
+      CourseTopic(rawValue: $0.lowercased())
+    }
   }
 
   private mutating func section() throws(LanguageError) -> String {

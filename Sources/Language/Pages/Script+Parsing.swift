@@ -1,22 +1,22 @@
 internal import PBFT
 internal import Simulation
 
-extension Script {
+extension Scenario {
   /// The longest text of a title, a narration or a caption, in bytes of UTF-8.
   package static let longestText = 1_000
 
   /// Reads a page, its session included; the first mistake in it is thrown with its place.
   package init(parsing text: String) throws(LanguageError) {
-    var reader = PageReader()
+    var reader = ScenarioParser()
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
       try reader.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
     }
-    self = try reader.whole()
+    self = try reader.finish()
   }
 }
 
-extension Script.Statement {
+extension Scenario.Statement {
   /// Reads one line of a script that is neither its title nor its world.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
@@ -25,13 +25,13 @@ extension Script.Statement {
   }
 }
 
-/// The first words of the lines that stand only in pages.
-let pageWords =
+/// The first words of the lines that only a scenario can contain.
+let scenarioWords =
   ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + aboutWords
   + lessonWords
 
 extension Parser {
-  mutating func statement() throws(LanguageError) -> Script.Statement {
+  mutating func statement() throws(LanguageError) -> Scenario.Statement {
     if take("expect") { return .expect(try condition()) }
     if take("control") { return .control(try condition()) }
     if take("say") { return .say(try narration()) }
@@ -52,7 +52,7 @@ extension Parser {
       if ["title", "world", "beside"].contains(word) || aboutWords.contains(word) {
         throw mistake("`\(word)` belongs at the top of a scenario file", at: next)
       }
-      try checkIsCommand(next, or: pageWords)
+      try checkIsCommand(next, or: scenarioWords)
     }
     return .command(try command())
   }
@@ -69,6 +69,6 @@ extension Parser {
   /// A text in quotation marks.
   mutating func narration() throws(LanguageError) -> String {
     if let next, next.kind == .word { throw unexpected("text in quotation marks") }
-    return try text("text in quotation marks", longest: Script.longestText)
+    return try text("text in quotation marks", longest: Scenario.longestText)
   }
 }

@@ -1,8 +1,8 @@
 package import PBFT
 package import Simulation
 
-/// A page of the language: a demo, a saved session or a test.
-package struct Script: Hashable, Sendable {
+/// A parsed `.pbft` file: a demo, a lesson, an exercise, a saved session or a test.
+package struct Scenario: Hashable, Sendable {
   /// What a line of a script says.
   package enum Statement: Hashable, Sendable {
     case command(Command)
@@ -33,16 +33,18 @@ package struct Script: Hashable, Sendable {
   }
 
   package var title: String?
-  package var about: About
+  package var about: Metadata
   package var configuration: Configuration
-  /// `beside pbft vr paxos`: the protocols after the first, whose worlds get the same commands.
-  package var beside: [ReplicationProtocol] = []
+  /// `beside pbft vr paxos`: the protocols after the first, whose clusters receive the same
+  /// commands.
+  package var otherProtocols: [ReplicationProtocol] = []
   package var lines: [Line]
   /// What was done by hand, where the page is a session that was saved.
   package var session: Session?
 
   package init(
-    title: String? = nil, about: About = About(), configuration: Configuration = Configuration(),
+    title: String? = nil, about: Metadata = Metadata(),
+    configuration: Configuration = Configuration(),
     lines: [Line], session: Session? = nil
   ) {
     self.title = title
@@ -81,8 +83,8 @@ package struct Script: Hashable, Sendable {
     var lines: [String] = []
     if let title { lines.append("title \(quoted(title))") }
     lines += about.text
-    if !beside.isEmpty {
-      let names = [configuration.settings.protocol] + beside
+    if !otherProtocols.isEmpty {
+      let names = [configuration.settings.protocol] + otherProtocols
       lines.append("beside " + names.map(\.rawValue).joined(separator: " "))
     }
     lines.append("world \(configuration.text)")
@@ -92,7 +94,7 @@ package struct Script: Hashable, Sendable {
   }
 }
 
-extension Script.Statement {
+extension Scenario.Statement {
   /// The line of the language that says this.
   package var text: String {
     switch self {

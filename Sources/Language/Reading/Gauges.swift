@@ -2,14 +2,14 @@ internal import PBFT
 package import Simulation
 
 /// What can be watched of a replica, by the words for it.
-private let gaugeWords = ["view", "status", "executed", "h", "H", "phase", "holds"]
+private let watchExpressionWords = ["view", "status", "executed", "h", "H", "phase", "holds"]
 
-extension Gauge {
+extension WatchExpression {
   /// The words of the language for it: `R1 view`, `R1 phase 3`, `R1 holds x`.
   package var text: String { "\(replica) \(quantity.text)" }
 }
 
-extension Gauge.Quantity {
+extension WatchExpression.Quantity {
   /// The same without the replica.
   package var text: String {
     switch self {
@@ -24,7 +24,7 @@ extension Gauge.Quantity {
   }
 }
 
-extension Gauge.Value {
+extension WatchExpression.Value {
   /// `3`, `view change`, `prepared`, `"a b"`.
   package var text: String {
     switch self {
@@ -37,22 +37,24 @@ extension Gauge.Value {
   }
 }
 
-extension Landmark {
+extension NavigationTarget {
   /// The words of the language for it: `view`, `at R2`, `change R1 view`.
   package var text: String {
-    if case .change(let gauge) = self { "\(word) \(gauge.text)" } else { word }
+    if case .change(let watchExpression) = self { "\(word) \(watchExpression.text)" } else { word }
   }
 }
 
 extension Parser {
   /// `R1 view`.
-  mutating func gauge() throws(LanguageError) -> Gauge { try gauge(of: try replica()) }
+  mutating func watchExpression() throws(LanguageError) -> WatchExpression {
+    try watchExpression(of: try replica())
+  }
 
   /// `view`, of this replica.
-  mutating func gauge(of replica: ReplicaID) throws(LanguageError) -> Gauge {
-    let expected = gaugeWords.dropLast(2).joined(separator: ", ") + ", phase 3 or holds x"
-    let token = try word(expected, among: gaugeWords)
-    let quantity: Gauge.Quantity
+  mutating func watchExpression(of replica: ReplicaID) throws(LanguageError) -> WatchExpression {
+    let expected = watchExpressionWords.dropLast(2).joined(separator: ", ") + ", phase 3 or holds x"
+    let token = try word(expected, among: watchExpressionWords)
+    let quantity: WatchExpression.Quantity
     switch token.text {
     case "h": quantity = .low
     case "H": quantity = .high
@@ -66,26 +68,27 @@ extension Parser {
         quantity = .value(key: try text("a key, such as x", longest: Operation.longestText))
       default:
         throw mistake(
-          "\(token.shown) cannot be watched", at: token, expected, among: gaugeWords)
+          "\(token.shown) cannot be watched", at: token, expected, among: watchExpressionWords)
       }
     }
-    return Gauge(replica, quantity)
+    return WatchExpression(replica, quantity)
   }
 }
 
 extension Completer {
   /// What may follow where something to watch is to be named.
-  func gauge(_ rest: [String]) -> [Completion] {
+  func watchExpression(_ rest: [String]) -> [Completion] {
     switch (rest.count, rest.last?.lowercased()) {
     case (0, _): replicas
-    case (1, _): gaugeWords.map { Completion($0, Self.explanation(ofGauge: $0)) }
+    case (1, _):
+      watchExpressionWords.map { Completion($0, Self.explanation(ofWatchExpression: $0)) }
     case (2, "phase"): [Completion("1", "a sequence number")]
     case (2, "holds"): [Completion("x", "a key")]
     default: []
     }
   }
 
-  private static func explanation(ofGauge word: String) -> String {
+  private static func explanation(ofWatchExpression word: String) -> String {
     switch word {
     case "view": "its current view, or the view it is changing to"
     case "status": "primary, backup, view change, catches up or crashed"

@@ -1,4 +1,4 @@
-/// A mistake in a text of the language: where it is, what it is, and what would have been right.
+/// An error in a text of the language: its position, the problem, and what was expected.
 package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible {
   /// Counted from one.
   package var line: Int

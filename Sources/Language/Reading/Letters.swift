@@ -1,8 +1,9 @@
-/// The names of digests in order: A, B, …, Z, AA, AB and so on.
+/// The short names of digests, in order: A, B, …, Z, AA, AB and so on.
 ///
-/// Capitals, so that a digest is never taken for what an operation writes (`append x a`). Small letters are
-/// read too; so the words that follow a digest in the language (`at`, `or`, …) are left out of the row.
-package enum Letters {
+/// They are capitals so that a digest is never mistaken for a value that an operation writes
+/// (`append x a`). Lower case is accepted too, so the sequence omits the words that can follow a
+/// digest in the language (`at`, `or`, …).
+package enum DigestLetters {
   /// The words that are no names of digests.
   private static let reserved = [
     "as", "at", "or", "and", "not", "say", "from", "null", "bogus", "empty", "votes",

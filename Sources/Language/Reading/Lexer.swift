@@ -6,7 +6,7 @@ private func isSign(_ scalar: Unicode.Scalar) -> Bool {
   }
 }
 
-/// Cuts one line into tokens.
+/// Splits one line into tokens.
 struct Lexer {
   private let scalars: [Unicode.Scalar]
   private let line: Int
@@ -158,7 +158,7 @@ struct Lexer {
   /// The same mark inside a word is an apostrophe.
   private var closingSingleQuote: Int? {
     guard !isLiteral else { return nil }
-    let end: Int = min(scalars.count, index + 2 * Script.longestText)
+    let end: Int = min(scalars.count, index + 2 * Scenario.longestText)
     return (index + 1..<end).first { scalars[$0] == "’" && endsWord($0) }
   }
 

@@ -11,10 +11,10 @@ extension Parser {
   /// `alice only-to R2`, `alice mute`.
   mutating func clientMisconduct() throws(LanguageError) -> Command {
     let client = try client()
-    let words = ClientMisconduct.words
+    let words = ClientFault.words
     let expected = "a client fault: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)
-    let misconduct: ClientMisconduct
+    let misconduct: ClientFault
     switch token.text.lowercased() {
     case "only-to": misconduct = .onlyTo(try replica())
     case "mute": misconduct = .mute
@@ -32,7 +32,7 @@ extension Parser {
   }
 }
 
-extension ClientMisconduct {
+extension ClientFault {
   /// As the language writes it: `only-to R2`.
   var text: String {
     switch self {

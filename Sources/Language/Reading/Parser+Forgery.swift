@@ -4,7 +4,7 @@ internal import Simulation
 extension ReplicationProtocol {
   /// Whether a forged message takes the one form that VR and Multi-Paxos have for all messages between replicas.
   package func usesGenericForgery(for kind: Message.Kind) -> Bool {
-    isBenign && kind != .request && kind != .reply
+    toleratesOnlyCrashes && kind != .request && kind != .reply
   }
 }
 
@@ -67,7 +67,7 @@ extension Parser {
     let origin = take("of") ? try self.view() : nil
     var digests: [DigestName] = []
     while !isAtEnd { digests.append(try digestName()) }
-    return .told(kind, Forgery.Told(view, sequence, of: origin, digests))
+    return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: origin, digests))
   }
 
   /// `1 R0 R1 R2 R4 from R0 R1 R2`.

@@ -3,19 +3,19 @@ internal import Simulation
 
 extension Parser {
   /// `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
-  mutating func misconduct() throws(LanguageError) -> Misconduct {
-    let words = MisconductKind.allCases.map(\.word)
+  mutating func misconduct() throws(LanguageError) -> FaultSpecification {
+    let words = FaultKind.allCases.map(\.word)
     let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
     let kind = try word(as: "a Byzantine behaviour", expected, among: words) { text in
-      MisconductKind.allCases.first { $0.word == text.lowercased() }
+      FaultKind.allCases.first { $0.word == text.lowercased() }
     }
     let parameter = try parameter(of: kind)
-    return Misconduct(kind, parameter, target: try target())
+    return FaultSpecification(kind, parameter, target: try target())
   }
 
   private mutating func parameter(
-    of kind: MisconductKind
-  ) throws(LanguageError) -> Misconduct.Parameter? {
+    of kind: FaultKind
+  ) throws(LanguageError) -> FaultSpecification.Parameter? {
     switch kind.form {
     case .none: return nil
     case .message:
@@ -27,7 +27,7 @@ extension Parser {
     case .view: return .view(try view())
     case .replica: return .replica(try replica())
     case .count:
-      let counts = MisconductKind.counts
+      let counts = FaultKind.counts
       let expected = "a number from \(counts.lowerBound) to \(counts.upperBound)"
       return .count(try number(as: "a valid count", expected, in: counts))
     case .words(let words):
@@ -41,7 +41,7 @@ extension Parser {
   }
 
   /// `to R1,R2 n 1..3 v 0..2`, each of them or none, in this order.
-  private mutating func target() throws(LanguageError) -> Target {
+  private mutating func target() throws(LanguageError) -> FaultTarget {
     var recipients: [Principal]?
     if take("to") {
       var named = [try principal()]
@@ -58,7 +58,7 @@ extension Parser {
     let numbers = take("n") ? try range("sequence numbers") : nil
     let views = take("v") ? try range("views") : nil
     if !isAtEnd { throw unexpected("`to`, `n` or `v`, in this order") }
-    return Target(
+    return FaultTarget(
       to: recipients,
       numbers: numbers.map { SequenceNumber($0.lowerBound)...SequenceNumber($0.upperBound) },
       views: views.map { View($0.lowerBound)...View($0.upperBound) })

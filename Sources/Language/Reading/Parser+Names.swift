@@ -98,7 +98,7 @@ extension Parser {
     case "null": return .null
     case "bogus": return .bogus
     default:
-      guard let index = Letters.index(of: token.text) else {
+      guard let index = DigestLetters.index(of: token.text) else {
         throw mistake(
           "\(token.shown) is not a digest", at: token, expected, among: ["null", "bogus"])
       }
@@ -149,7 +149,7 @@ extension Parser {
   mutating func duration() throws(LanguageError) -> Duration {
     let expected = "a time such as 500ms, 1.5s or 800us"
     let token = try word(expected)
-    guard let time = Times.microseconds(token.text) else {
+    guard let time = TimeLiteral.microseconds(token.text) else {
       throw LanguageError(
         line: line, column: token.column, problem: "\(token.shown) is not a time",
         expected: expected, nearest: naturalNumber(token.text).map { "\($0)ms" })

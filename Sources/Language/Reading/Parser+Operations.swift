@@ -31,7 +31,7 @@ extension Parser {
   }
 
   /// `0: +R4 -R2`.
-  private mutating func membersChange() throws(LanguageError) -> MembersChange {
+  private mutating func membersChange() throws(LanguageError) -> MembershipChange {
     let expected = "the number of the epoch to reconfigure and a colon, such as 0:"
     let epoch = try word(as: "an epoch number with a colon", expected) {
       $0.hasSuffix(":") ? naturalNumber($0.dropLast()) : nil
@@ -51,7 +51,7 @@ extension Parser {
         throw mistake("\(replica) is named twice", at: place)
       }
     } while !isAtEnd
-    return MembersChange(for: epoch, joining: joining, leaving: leaving)
+    return MembershipChange(for: epoch, joining: joining, leaving: leaving)
   }
 
   /// `-R2`.

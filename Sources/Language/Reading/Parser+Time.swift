@@ -35,8 +35,8 @@ extension Parser {
       if take("off") { return .breakOff(isAtEnd ? nil : try condition()) }
       return .breakAt(try condition())
     case "watch":
-      if take("off") { return .watchOff(isAtEnd ? nil : try gauge()) }
-      return .watch(try gauge())
+      if take("off") { return .watchOff(isAtEnd ? nil : try watchExpression()) }
+      return .watch(try watchExpression())
     case "forget": return .forget(try branchName())
     default:
       throw mistake(
@@ -59,14 +59,15 @@ extension Parser {
 
   private mutating func landmark(
     _ expected: String, _ others: [String] = []
-  ) throws(LanguageError) -> Landmark {
-    let words = Landmark.general.map(\.word) + ["at", "change"]
+  ) throws(LanguageError) -> NavigationTarget {
+    let words = NavigationTarget.general.map(\.word) + ["at", "change"]
     let expected =
       "\(expected): \(words.dropLast(2).joined(separator: ", ")), at R2, change R1 view"
     let token = try word(expected, among: words + others)
     if token.text.lowercased() == "at" { return .at(try replica()) }
-    if token.text.lowercased() == "change" { return .change(try gauge()) }
-    guard let landmark = Landmark.general.first(where: { $0.word == token.text.lowercased() })
+    if token.text.lowercased() == "change" { return .change(try watchExpression()) }
+    guard
+      let landmark = NavigationTarget.general.first(where: { $0.word == token.text.lowercased() })
     else {
       throw mistake(
         "\(token.shown) is not a kind of event", at: token, expected, among: words + others)
@@ -86,7 +87,7 @@ extension Parser {
       step = 0
     } else if isDigits(token.text) {
       step = try stepNumber()
-    } else if let time = Times.microseconds(token.text) {
+    } else if let time = TimeLiteral.microseconds(token.text) {
       skip()
       return .goToTime(Instant(microseconds: time))
     } else {

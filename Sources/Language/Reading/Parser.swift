@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Reads the tokens of one line from left to right.
+/// A recursive-descent parser for the tokens of one line.
 struct Parser {
   var vocabulary: Vocabulary
   let line: Int

@@ -36,8 +36,8 @@ package func quoted(_ text: String) -> String {
   return String(result)
 }
 
-/// Times as the language writes them: `2s`, `1.5s`, `500ms`, `800us`; it reads minutes, `5m`, too.
-package enum Times {
+/// Parses and prints times such as `2s`, `1.5s`, `500ms` and `800us`; it also parses minutes, `5m`.
+package enum TimeLiteral {
   /// The longest time that the language takes.
   static let longest = 1_000_000_000_000
 

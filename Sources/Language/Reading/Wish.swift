@@ -1,5 +1,5 @@
-/// What somebody wants of the program every time: one line of the settings file.
-package enum Wish: Hashable, Sendable {
+/// One line of the settings file: a preference that applies to every run of the program.
+package enum Preference: Hashable, Sendable {
   /// `theme light`.
   case theme(String)
   /// `ascii on`: only plain ASCII characters.
@@ -29,8 +29,10 @@ package enum Wish: Hashable, Sendable {
   static let words = ["theme", "ascii", "motion", "mouse", "pace", "key"]
 }
 
-/// The settings file, read line by line: a mistake in one takes nothing from the others.
-package struct WishList: Sendable {
+/// The parsed settings file.
+///
+/// Each line is parsed by itself, so an error in one does not affect the others.
+package struct PreferenceList: Sendable {
   /// What a line may name; the names are those of the screen.
   package struct Names: Sendable {
     let themes, paces, deeds: [String]
@@ -41,8 +43,8 @@ package struct WishList: Sendable {
     }
   }
 
-  /// What is wished for, each with its line, counted from one.
-  package private(set) var wishes: [(line: Int, wish: Wish)] = []
+  /// The preferences, each with its line number, counted from one.
+  package private(set) var entries: [(line: Int, preference: Preference)] = []
   /// What is wrong in the lines that say nothing, in their order.
   package private(set) var mistakes: [LanguageError] = []
 
@@ -52,15 +54,18 @@ package struct WishList: Sendable {
       do throws(LanguageError) {
         let parser = try Parser(line, in: Vocabulary(), line: index + 1)
         guard !parser.isAtEnd else { continue }
-        let wish = try parser.whole { parser throws(LanguageError) in try parser.wish(among: names)
+        let preference = try parser.whole { parser throws(LanguageError) in
+          try parser.preference(among: names)
         }
-        if let word = wish.word, let first = wishes.first(where: { $0.wish.word == word }) {
+        if let word = preference.word,
+          let first = entries.first(where: { $0.preference.word == word })
+        {
           throw LanguageError(
             line: index + 1, column: 1,
             problem: "\(word) is already set on line \(first.line)",
             expected: "one line per setting")
         }
-        wishes.append((index + 1, wish))
+        entries.append((index + 1, preference))
       } catch {
         mistakes.append(error)
       }
@@ -69,9 +74,11 @@ package struct WishList: Sendable {
 }
 
 extension Parser {
-  fileprivate mutating func wish(among names: WishList.Names) throws(LanguageError) -> Wish {
-    let expected = Wish.words.listed(with: "or")
-    let token = try word(expected, among: Wish.words)
+  fileprivate mutating func preference(among names: PreferenceList.Names) throws(LanguageError)
+    -> Preference
+  {
+    let expected = Preference.words.listed(with: "or")
+    let token = try word(expected, among: Preference.words)
     switch token.text.lowercased() {
     case "theme": return .theme(try name("theme", among: names.themes))
     case "ascii": return .ascii(try onOrOff())
@@ -84,7 +91,7 @@ extension Parser {
       skip()
       return .key(key.text, column: key.column, does: try deed(among: names.deeds))
     default:
-      throw mistake("unknown setting \(token.shown)", at: token, expected, among: Wish.words)
+      throw mistake("unknown setting \(token.shown)", at: token, expected, among: Preference.words)
     }
   }
 

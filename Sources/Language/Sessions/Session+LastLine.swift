@@ -22,7 +22,7 @@ extension Session {
   package static func begins(in text: String) -> Bool {
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
-      if !line.isEmpty, PageReader.isHeading(line) { return lines.hadLineEnding }
+      if !line.isEmpty, ScenarioParser.isHeading(line) { return lines.hadLineEnding }
     }
     return false
   }

@@ -83,7 +83,7 @@ extension Parser {
     if nextIsTime { return .time(try timeCommand()) }
     if let next, next.kind == .word {
       let word = next.text.lowercased()
-      if pageWords.contains(word) {
+      if scenarioWords.contains(word) {
         throw mistake(
           "`\(word)` belongs in the scenario, not in the saved session", at: next,
           "this line before the `session` line")

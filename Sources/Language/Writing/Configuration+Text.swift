@@ -135,7 +135,7 @@ extension Parser {
     throw unexpected(names.joined(separator: ", ") + " or off", among: names + ["off"])
   }
 
-  private mutating func primaries(seed: UInt64) throws(LanguageError) -> Primaries {
+  private mutating func primaries(seed: UInt64) throws(LanguageError) -> PrimaryRotation {
     if take("in-turn") { return .inTurn }
     if take("random") { return .permuted(seed: seed) }
     throw unexpected("in-turn or random", among: ["in-turn", "random"])
@@ -237,8 +237,8 @@ extension Parser {
   private mutating func latency() throws(LanguageError) -> (Duration, Duration) {
     let expected = "times such as 50ms..100ms"
     let token = try word(expected)
-    guard let (least, most) = Self.range(token.text), let least = Times.microseconds(least),
-      let most = Times.microseconds(most)
+    guard let (least, most) = Self.range(token.text), let least = TimeLiteral.microseconds(least),
+      let most = TimeLiteral.microseconds(most)
     else { throw mistake("\(token.shown) is not a time range", at: token, expected) }
     return (Duration(microseconds: least), Duration(microseconds: most))
   }

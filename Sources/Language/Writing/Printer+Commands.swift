@@ -104,7 +104,7 @@ extension Forgery.Content {
   }
 }
 
-extension Forgery.Told {
+extension Forgery.CrashTolerantFields {
   /// As the language writes it: `v1 n1 of v9 alice/1 bob/1`.
   fileprivate var text: String {
     let words =

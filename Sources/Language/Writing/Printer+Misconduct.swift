@@ -1,14 +1,14 @@
 internal import PBFT
 package import Simulation
 
-extension Misconduct {
+extension FaultSpecification {
   /// As the language writes it: `withhold COMMIT to R1,R2 n 1..3 v 0`.
   package var text: String {
     kind.word + (parameter.map { " \($0.text)" } ?? "") + target.text
   }
 }
 
-extension Misconduct.Parameter {
+extension FaultSpecification.Parameter {
   /// As the language writes it.
   package var text: String {
     switch self {
@@ -23,7 +23,7 @@ extension Misconduct.Parameter {
   }
 }
 
-extension Target {
+extension FaultTarget {
   /// As the language writes it, with the blank before it: ` to R1,R2 n 1..3 v 0`; empty for everything.
   package var text: String {
     var text = ""

@@ -3,12 +3,12 @@ package import Simulation
 
 extension Duration {
   /// As the language writes it: `500ms`, `1.5s`.
-  package var text: String { Times.text(microseconds: microseconds) }
+  package var text: String { TimeLiteral.text(microseconds: microseconds) }
 }
 
 extension Instant {
   /// As the language writes it: `3s`.
-  package var text: String { Times.text(microseconds: microseconds) }
+  package var text: String { TimeLiteral.text(microseconds: microseconds) }
 }
 
 extension Operation {
@@ -29,7 +29,7 @@ extension DigestName {
   /// As the language writes it: `a`, `alice/1+bob/1`, `null`, `bogus`.
   package var text: String {
     switch self {
-    case .letter(let index): Letters.name(of: index)
+    case .letter(let index): DigestLetters.name(of: index)
     case .requests(let names): names.map(\.description).joined(separator: "+")
     case .null: "null"
     case .bogus: "bogus"

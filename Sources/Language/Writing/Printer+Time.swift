@@ -15,7 +15,7 @@ extension TimeCommand {
     case .goTo(nil, nil): "goto end"
     // A branch may be called like a time.
     case .goTo(nil, let name?):
-      Times.microseconds(name) == nil ? "goto \(name)" : "goto end of \(name)"
+      TimeLiteral.microseconds(name) == nil ? "goto \(name)" : "goto end of \(name)"
     case .goToTime(let instant): "goto \(instant.text)"
     case .goTo(let step?, nil): "goto \(step)"
     case .goTo(let step?, let name?): "goto \(step) of \(name)"
@@ -24,9 +24,9 @@ extension TimeCommand {
     case .breakAt(let condition): "break \(condition.text)"
     case .breakOff(nil): "break off"
     case .breakOff(let condition?): "break off \(condition.text)"
-    case .watch(let gauge): "watch \(gauge.text)"
+    case .watch(let watchExpression): "watch \(watchExpression.text)"
     case .watchOff(nil): "watch off"
-    case .watchOff(let gauge?): "watch off \(gauge.text)"
+    case .watchOff(let watchExpression?): "watch off \(watchExpression.text)"
     case .forget(let name): "forget \(name)"
     }
   }

@@ -247,7 +247,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 extension Setting {
   /// Why it means nothing in a world of this protocol; nil where it does.
   func needless(in protocol: ReplicationProtocol) -> String? {
-    guard `protocol`.isBenign else {
+    guard `protocol`.toleratesOnlyCrashes else {
       return self == .heartbeat
         ? "use `idle=3s` to make an idle primary propose null requests" : nil
     }

@@ -11,7 +11,7 @@ extension Client {
   }
 
   /// Goes from epoch to epoch by the proofs.
-  mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     let before = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
       let have = proof.signers(among: settings.members, after: epochs)

@@ -22,7 +22,7 @@ extension Client {
   /// A reply to one of those beside the oldest: it is counted for itself.
   mutating func receive(
     _ reply: Reply, at place: Int, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     let isOne = !settings.rulesOff.contains(.oneReply)
     if let finding = others[place].replies.take(reply, oneOfEach: isOne) { return finding }
     let matching = others[place].replies.filter { $0.result == reply.result }
@@ -45,9 +45,9 @@ extension Client {
 
 extension [Reply] {
   /// Takes a reply among those to the same request, one of each replica (§4.1); returns why it does not count, or nil.
-  mutating func take(_ reply: Reply, oneOfEach: Bool) -> Finding? {
+  mutating func take(_ reply: Reply, oneOfEach: Bool) -> RuleResult? {
     if oneOfEach, let held = first(where: { $0.replica == reply.replica }) {
-      return Finding(
+      return RuleResult(
         .oneReply, held.result == reply.result ? .nothingNew : .refused,
         Values(.replica, reply.replica.index))
     }

@@ -90,7 +90,7 @@ public struct Client: Hashable, Sendable {
   ///
   /// Adds what follows to the effects, and returns what it made of the message instead of adding
   /// that too.
-  public mutating func receive(_ message: Message, into effects: inout [Effect]) -> Finding {
+  public mutating func receive(_ message: Message, into effects: inout [Effect]) -> RuleResult {
     switch message {
     case .reply(let reply): receive(reply, &effects)
     case .epoch(let epoch):
@@ -99,7 +99,7 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  private mutating func receive(_ reply: Reply, _ effects: inout [Effect]) -> Finding {
+  private mutating func receive(_ reply: Reply, _ effects: inout [Effect]) -> RuleResult {
     guard reply.replica.index < settings.machineCount else {
       return .refused(.knownSender, Values(.replica, reply.replica.index))
     }
@@ -107,7 +107,7 @@ public struct Client: Hashable, Sendable {
     // Replies of one epoch only are added, and only of its members (added here).
     // Where members never change, a later epoch is only the next round of a ballot.
     guard
-      settings.protocol.isBenign
+      settings.protocol.toleratesOnlyCrashes
         || (reply.view.epoch == view.epoch && settings.members.contains(reply.replica))
         || isOff(.repliesOfEpoch)
     else {
@@ -125,10 +125,10 @@ public struct Client: Hashable, Sendable {
     else {
       // It has its answer to that, or to all it asked for.
       let isLate = reply.client == id && reply.timestamp <= lastTimestamp
-      if isLate, settings.protocol.isBenign {
+      if isLate, settings.protocol.toleratesOnlyCrashes {
         return .nothingNew(.firstReply, Values(.timestamp, reply.timestamp.number))
       }
-      return Finding(
+      return RuleResult(
         .replyCurrent, isLate ? .nothingNew : .refused,
         Values(
           .timestamp, reply.timestamp.number, .lastTimestamp,
@@ -143,7 +143,7 @@ public struct Client: Hashable, Sendable {
       accept(
         areAllAlike ? replies : replies.filter { $0.result == reply.result }, request, &effects)
     }
-    if settings.protocol.isBenign {
+    if settings.protocol.toleratesOnlyCrashes {
       return .accepted(.firstReply, Values(.timestamp, reply.timestamp.number))
     }
     return .accepted(.replyQuorum, Values(.have, matching, .need, settings.needs.replies))

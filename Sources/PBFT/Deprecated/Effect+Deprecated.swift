@@ -3,19 +3,20 @@
 /// These functions make values to compare with; a pattern that binds needs `.observed`.
 extension Effect {
   @available(*, deprecated, message: "use .observed(.judged)")
-  public static func judged(_ finding: Finding) -> Effect { .observed(.judged(finding)) }
+  public static func judged(_ finding: RuleResult) -> Effect { .observed(.judged(finding)) }
 
   @available(*, deprecated, message: "use .observed(.judgedLater)")
-  public static func judgedLater(_ message: Message, _ finding: Finding) -> Effect {
+  public static func judgedLater(_ message: Message, _ finding: RuleResult) -> Effect {
     .observed(.judgedLater(message, finding))
   }
 
   @available(*, deprecated, message: "use .observed(.held)")
-  public static func held(_ finding: Finding) -> Effect { .observed(.held(finding)) }
+  public static func held(_ finding: RuleResult) -> Effect { .observed(.held(finding)) }
 
   @available(*, deprecated, message: "use .observed(.phase)")
   public static func phase(
-    _ phase: Phase, _ view: View, _ sequence: SequenceNumber, _ digest: Digest, _ finding: Finding
+    _ phase: Phase, _ view: View, _ sequence: SequenceNumber, _ digest: Digest,
+    _ finding: RuleResult
   ) -> Effect { .observed(.phase(phase, view, sequence, digest, finding)) }
 
   @available(*, deprecated, message: "use .observed(.executed)")

@@ -38,7 +38,8 @@ extension Settings {
   public init(
     cluster: Cluster = .four, checkpointInterval: Int = 5, logSize: Int = 10, window: Int,
     batchSize: Int = 1, viewChangeTimeout: Duration = .seconds(2),
-    clientTimeout: Duration = .seconds(1), rulesOff: RuleSet = [], primaries: Primaries = .inTurn,
+    clientTimeout: Duration = .seconds(1), rulesOff: RuleSet = [],
+    primaries: PrimaryRotation = .inTurn,
     idleInterval: Duration? = nil
   ) {
     self.init(

@@ -54,7 +54,7 @@ extension NewView: Fingerprintable {
   }
 }
 
-extension Lack: Fingerprintable {
+extension MissingMessages: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, hasPrePrepare, Int(prepares), Int(commits))
   }

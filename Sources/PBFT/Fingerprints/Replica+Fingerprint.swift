@@ -65,12 +65,12 @@ extension Slot: Fingerprintable {
   /// What was received; how many votes match follows from it.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, prePrepare, batches, batchIndex)
-    fingerprint.combine(prepareBallots, commitBallots, certificate)
+    fingerprint.combine(prepareVotes, commitVotes, certificate)
     fingerprint.combine(Int(announced.rawValue), isExecutedEarly)
   }
 }
 
-extension Ballots: Fingerprintable {
+extension VoteSet: Fingerprintable {
   /// As a list of votes, which is what old sessions know.
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
@@ -78,7 +78,7 @@ extension Ballots: Fingerprintable {
   }
 }
 
-extension Ballot: Fingerprintable {
+extension Vote: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, sequence, digest, replica, signature)
   }

@@ -54,7 +54,7 @@ extension Slot {
     bits.combine(
       Int(slots[place].announced.rawValue), slots[place].hasBatch, slots[place].isExecutedEarly)
     bits.combine(
-      slots[place].prepareBallots.situation, slots[place].commitBallots.situation,
+      slots[place].prepareVotes.situation, slots[place].commitVotes.situation,
       slots[place].batches.situation)
     if !slots[place].certificate.isNil, let certificate = slots[place].certificate {
       bits.combine(certificate.situation)
@@ -63,7 +63,7 @@ extension Slot {
   }
 }
 
-extension Ballots {
+extension VoteSet {
   /// The digest that each sender has voted for.
   @inline(__always)
   fileprivate var situation: UInt64 {

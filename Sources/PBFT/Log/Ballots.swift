@@ -1,14 +1,14 @@
-/// The votes of one phase for one number, one of each sender, in order of arrival.
+/// The votes of one phase for one sequence number, one per sender, in order of arrival.
 ///
-/// As long as all say the same, which is nearly always, a vote is a bit and a place in the order, and to copy them
-/// copies no list. Where they differ they are kept one by one.
-struct Ballots: Hashable, Sendable {
+/// While all votes agree, which is nearly always, each is stored as one bit and a position in the
+/// order, so copying the set copies no array. Votes that differ are stored individually.
+struct VoteSet: Hashable, Sendable {
   private enum Content: Hashable, Sendable {
     case none
     /// All say what the first says, each in its own name.
-    case alike(Ballot)
+    case alike(Vote)
     /// They differ, or somebody has voted twice: one by one.
-    case various([Ballot])
+    case various([Vote])
   }
 
   private var content = Content.none
@@ -20,7 +20,7 @@ struct Ballots: Hashable, Sendable {
 
   /// Adds a vote at the end.
   @inline(__always)
-  mutating func append(_ vote: Ballot) {
+  mutating func append(_ vote: Vote) {
     if isRepetition(vote) {
       if count == 0 { content = .alike(vote) }
       order |= UInt64(vote.replica.number) &<< UInt64(4 &* count)
@@ -31,14 +31,14 @@ struct Ballots: Hashable, Sendable {
     count += 1
   }
 
-  private mutating func appendOther(_ vote: Ballot) {
+  private mutating func appendOther(_ vote: Vote) {
     content = .various(self + [vote])
     order = 0
   }
 
   /// Whether it says the same as all others, in a name that is not among theirs.
   @inline(__always)
-  private func isRepetition(_ vote: Ballot) -> Bool {
+  private func isRepetition(_ vote: Vote) -> Bool {
     switch content {
     case .none: vote.isPlain
     case .alike(let first):
@@ -55,7 +55,7 @@ struct Ballots: Hashable, Sendable {
   }
 
   /// What all say, by one of them; nil where they differ, and where there are none.
-  var only: Ballot? { if case .alike(let first) = content { first } else { nil } }
+  var only: Vote? { if case .alike(let first) = content { first } else { nil } }
 
   /// Takes back what a replica has voted.
   mutating func remove(_ replica: ReplicaID) {
@@ -65,28 +65,30 @@ struct Ballots: Hashable, Sendable {
   }
 
   @inline(__always)
-  mutating func removeAll() { if count > 0 { self = Ballots() } }
+  mutating func removeAll() { if count > 0 { self = VoteSet() } }
 }
 
-extension Ballots: RandomAccessCollection {
+extension VoteSet: RandomAccessCollection {
   var startIndex: Int { 0 }
   var endIndex: Int { count }
 
-  subscript(index: Int) -> Ballot {
+  subscript(index: Int) -> Vote {
     switch content {
     case .none: preconditionFailure("nobody has voted")
     case .various(let votes): return votes[index]
     case .alike(let first):
       let replica = ReplicaID(Int(order >> UInt64(4 * index) & 15))
-      return Ballot(
+      return Vote(
         view: first.view, sequence: first.sequence, digest: first.digest, replica: replica,
         signature: Signature(signedBy: .replica(replica)))
     }
   }
 }
 
-/// What a PREPARE says, and a COMMIT: the phase is known from where it lies (§4.2).
-struct Ballot: Hashable, Sendable {
+/// The content of a PREPARE or a COMMIT (§4.2).
+///
+/// It does not store its phase: that follows from the ``VoteSet`` that holds it.
+struct Vote: Hashable, Sendable {
   let view: View
   let sequence: SequenceNumber
   let digest: Digest
@@ -95,5 +97,5 @@ struct Ballot: Hashable, Sendable {
 
   /// Its sender has signed it, and everybody can tell.
   @inline(__always)
-  var isPlain: Bool { signature.isOf(replica) }
+  var isPlain: Bool { signature.isSignedBy(replica) }
 }

@@ -102,8 +102,8 @@ extension Selection {
   /// The rules that made O, row by row: which proof won and which lost, and which numbers are filled with null.
   static func findings(
     on viewChanges: [ViewChange], _ selection: Selection, _ off: RuleSet
-  ) -> [Finding] {
-    var findings: [Finding] = []
+  ) -> [RuleResult] {
+    var findings: [RuleResult] = []
     for row in selection.rows {
       let n = row.sequence
       guard case .proof(let view, _) = row.reason else {

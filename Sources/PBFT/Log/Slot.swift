@@ -11,9 +11,9 @@ public struct Slot: Hashable, Sendable {
   /// The batches known for this number, in order of arrival; normally one.
   public private(set) var batches = Batches()
   /// The PREPAREs of the current view; the own one is among them.
-  private(set) var prepareBallots = Ballots()
+  private(set) var prepareVotes = VoteSet()
   /// The COMMITs of the current view, likewise.
-  private(set) var commitBallots = Ballots()
+  private(set) var commitVotes = VoteSet()
   /// The proof that something prepared here in an earlier view, of the highest such view.
   ///
   /// Kept until the number is below a stable checkpoint, whatever happens in later views (§4.4).
@@ -30,9 +30,9 @@ public struct Slot: Hashable, Sendable {
   private var commitTally = 0
 
   /// The PREPAREs of the current view, one of each sender, in order of arrival; the own one among them.
-  public var prepares: [Prepare] { prepareBallots.map { Prepare($0) } }
+  public var prepares: [Prepare] { prepareVotes.map { Prepare($0) } }
   /// The COMMITs of the current view, likewise.
-  public var commits: [Commit] { commitBallots.map { Commit($0) } }
+  public var commits: [Commit] { commitVotes.map { Commit($0) } }
 
   init(for sequence: SequenceNumber) { self.sequence = sequence }
 
@@ -48,7 +48,7 @@ public struct Slot: Hashable, Sendable {
   /// How many PREPAREs count: from backups, for the accepted digest.
   @inline(__always)
   public func matchingPrepares(in settings: Settings) -> Int {
-    assert(prepareTally == prepareBallots.count { matches(prepare: $0, in: settings) })
+    assert(prepareTally == prepareVotes.count { matches(prepare: $0, in: settings) })
     return prepareTally
   }
 
@@ -60,7 +60,7 @@ public struct Slot: Hashable, Sendable {
 
   /// Whether a PREPARE counts for the accepted PRE-PREPARE.
   @inline(__always)
-  private func matches(prepare: Ballot, in settings: Settings) -> Bool {
+  private func matches(prepare: Vote, in settings: Settings) -> Bool {
     guard let prePrepare, matches(commit: prepare, in: settings) else { return false }
     // The primary's PRE-PREPARE is its vote; a PREPARE in its name would be a second one (§4.2).
     return prepare.replica != settings.primary(of: prePrepare.view)
@@ -69,7 +69,7 @@ public struct Slot: Hashable, Sendable {
 
   /// Whether a COMMIT does.
   @inline(__always)
-  private func matches(commit: Ballot, in settings: Settings) -> Bool {
+  private func matches(commit: Vote, in settings: Settings) -> Bool {
     guard let prePrepare else { return false }
     return commit.digest == prePrepare.digest || settings.rulesOff.contains(.voteForOtherDigest)
   }
@@ -84,14 +84,14 @@ public struct Slot: Hashable, Sendable {
     guard matchingPrepares(in: settings) >= needed else { return .prePrepared }
     // committed-local: prepared, and 2f + 1 COMMITs of different replicas match it (§4.2).
     if settings.rulesOff.contains(.committed) { return .committed }
-    assert(commitTally == commitBallots.count { matches(commit: $0, in: settings) })
+    assert(commitTally == commitVotes.count { matches(commit: $0, in: settings) })
     return matchingCommits() >= settings.needs.quorum ? .committed : .prepared
   }
 
   /// The proof that the accepted PRE-PREPARE prepared here, if it did.
   func proof(in settings: Settings) -> PreparedProof? {
     guard let prePrepare, phase(in: settings) >= .prepared else { return nil }
-    let matching = prepareBallots.filter { matches(prepare: $0, in: settings) }
+    let matching = prepareVotes.filter { matches(prepare: $0, in: settings) }
     return PreparedProof(
       prePrepare: prePrepare, prepares: matching.prefix(settings.needs.prepares).map { Prepare($0) }
     )
@@ -105,7 +105,7 @@ public struct Slot: Hashable, Sendable {
   /// What decided this number, for the disk.
   func committedRecord(in settings: Settings) -> StableRecord? {
     guard let prePrepare, let batch else { return nil }
-    let matching = commitBallots.filter { matches(commit: $0, in: settings) }
+    let matching = commitVotes.filter { matches(commit: $0, in: settings) }
     return .committed(prePrepare, matching.map { Commit($0) }, batch)
   }
 
@@ -120,9 +120,9 @@ public struct Slot: Hashable, Sendable {
   /// Counts the votes once more: what matches has changed.
   mutating func countAgain(in settings: Settings) {
     prepareTally =
-      prepareBallots.isEmpty ? 0 : prepareBallots.count { matches(prepare: $0, in: settings) }
+      prepareVotes.isEmpty ? 0 : prepareVotes.count { matches(prepare: $0, in: settings) }
     commitTally =
-      commitBallots.isEmpty ? 0 : commitBallots.count { matches(commit: $0, in: settings) }
+      commitVotes.isEmpty ? 0 : commitVotes.count { matches(commit: $0, in: settings) }
   }
 
   /// Adds requests, which become those of the accepted PRE-PREPARE if it has their digest, or if nobody
@@ -137,20 +137,20 @@ public struct Slot: Hashable, Sendable {
 
   @inline(__always)
   mutating func add(_ prepare: Prepare, in settings: Settings) {
-    prepareBallots.append(prepare.ballot)
-    if matches(prepare: prepare.ballot, in: settings) { prepareTally += 1 }
+    prepareVotes.append(prepare.vote)
+    if matches(prepare: prepare.vote, in: settings) { prepareTally += 1 }
   }
 
   @inline(__always)
   mutating func add(_ commit: Commit, in settings: Settings) {
-    commitBallots.append(commit.ballot)
-    if matches(commit: commit.ballot, in: settings) { commitTally += 1 }
+    commitVotes.append(commit.vote)
+    if matches(commit: commit.vote, in: settings) { commitTally += 1 }
   }
 
   /// Takes back what a replica has voted, before it accepts another PRE-PREPARE.
   mutating func removeVotes(of replica: ReplicaID) {
-    prepareBallots.remove(replica)
-    commitBallots.remove(replica)
+    prepareVotes.remove(replica)
+    commitVotes.remove(replica)
   }
 
   private mutating func forgetPrePrepare() {
@@ -164,8 +164,8 @@ public struct Slot: Hashable, Sendable {
   /// Leaves the view: its votes go.
   mutating func leaveView() {
     forgetPrePrepare()
-    prepareBallots.removeAll()
-    commitBallots.removeAll()
+    prepareVotes.removeAll()
+    commitVotes.removeAll()
   }
 
   /// Keeps the proof of what prepared, unless one of a higher view is kept already.

@@ -5,7 +5,7 @@ extension Replica {
   /// Views never go back: it is active in no view that it has left, and repeats the votes that the disk backs.
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells = .everything
+    telling tells: ReportingOptions = .everything
   ) {
     self.init(id, settings: settings, signer: signer, telling: tells)
     view = disk.view
@@ -111,7 +111,7 @@ extension Replica {
   private mutating func resumeWaiting() {
     for slot in log.slots where slot.sequence > lastExecuted {
       for request in slot.batch?.requests ?? [] {
-        takeIn(request)
+        enqueue(request)
         if isPrimary, let index = waiting.firstIndex(where: { $0.request == request }) {
           waiting[index].isAssigned = true
         }
@@ -122,8 +122,8 @@ extension Replica {
 
 extension StableStorage {
   /// The promises in a replica's memory at a crash that this disk does not back.
-  public func forgotten(by replica: Replica) -> [Finding] {
-    var findings: [Finding] = []
+  public func forgotten(by replica: Replica) -> [RuleResult] {
+    var findings: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive && !replica.isActive) {
       findings.append(
         .refused(
@@ -150,8 +150,8 @@ extension StableStorage {
     return findings
   }
 
-  private func forgotten(_ slot: Slot, by replica: Replica) -> [Finding] {
-    var findings: [Finding] = []
+  private func forgotten(_ slot: Slot, by replica: Replica) -> [RuleResult] {
+    var findings: [RuleResult] = []
     let entry = self[slot.sequence]
     let values = Values(.n, slot.sequence.number, .view, replica.view.number)
     if let accepted = slot.prePrepare,

@@ -20,7 +20,7 @@ public indirect enum StableRecord: Hashable, Sendable {
   /// The proof of the epoch that it has begun.
   case epoch(EpochProof)
   /// What a replica writes that trusts the others.
-  case benign(BenignRecord)
+  case benign(CrashTolerantRecord)
 
   /// The rule that this write obeys; nil where no message depends on it.
   public var rule: Rule? {
@@ -36,7 +36,7 @@ public indirect enum StableRecord: Hashable, Sendable {
   }
 
   /// The rule with what it is about, as a finding: the write is what makes the rule hold.
-  public var finding: Finding? {
+  public var finding: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
       return .accepted(rule, Values(.n, sequence.number, .view, view.number))
@@ -141,21 +141,21 @@ public struct StableStorage: Hashable, Sendable {
   /// In order of the numbers.
   public private(set) var entries: [Entry] = []
   /// What is on it where replicas trust one another; the rest is empty then.
-  public private(set) var benign: BenignDisk?
+  public private(set) var benign: CrashTolerantDisk?
   /// The highest view in which a request committed; it restores the replica's value of this name.
   private(set) var lastExecutionView: View = View(0)
 
   public init() {}
 
   /// A disk of such a replica.
-  public init(_ benign: BenignDisk) { self.benign = benign }
+  public init(_ benign: CrashTolerantDisk) { self.benign = benign }
 
   /// What is left of this disk after a replica has lost it: at most the view, in a protocol with recovery (VRR 4.3).
   package func erased(under settings: Settings) -> StableStorage {
-    guard settings.protocol.isBenign else { return StableStorage() }
+    guard settings.protocol.toleratesOnlyCrashes else { return StableStorage() }
     let keepsView: Bool =
       settings.protocol.hasRecovery && !settings.rulesOff.contains(.viewSurvives)
-    return StableStorage((benign ?? BenignDisk()).lost(keepingView: keepsView))
+    return StableStorage((benign ?? CrashTolerantDisk()).lost(keepingView: keepsView))
   }
 
   public subscript(n: SequenceNumber) -> Entry? { entries.first { $0.sequence == n } }
@@ -164,7 +164,7 @@ public struct StableStorage: Hashable, Sendable {
   public mutating func write(_ record: StableRecord) {
     switch record {
     case .benign(let record):
-      if benign == nil { benign = BenignDisk() }
+      if benign == nil { benign = CrashTolerantDisk() }
       benign?.write(record)
     case .prePrepared(let prePrepare, let batch): accept(prePrepare, batch)
     case .prepared(let proof, let batch): keep(proof, batch)

@@ -1,5 +1,5 @@
-/// What a replica still lacks for one sequence number, as its STATUS tells it.
-public struct Lack: Hashable, Sendable {
+/// The messages that a replica still lacks for one sequence number, as reported in its STATUS.
+public struct MissingMessages: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// Whether it holds the PRE-PREPARE with its requests.
   public let hasPrePrepare: Bool
@@ -26,7 +26,7 @@ public struct Status: Signed {
   public let lowWatermark: SequenceNumber
   public let lastExecuted: SequenceNumber
   /// What is missing for each sequence number of its window that is not committed here in this view.
-  public let lacks: [Lack]
+  public let lacks: [MissingMessages]
   /// How many periods it has waited in vain since its last progress.
   public let periods: Int
   public let replica: ReplicaID
@@ -34,7 +34,7 @@ public struct Status: Signed {
 
   public init(
     view: View, isActive: Bool, lowWatermark: SequenceNumber, lastExecuted: SequenceNumber,
-    lacks: [Lack], periods: Int, replica: ReplicaID, by signer: Signer
+    lacks: [MissingMessages], periods: Int, replica: ReplicaID, by signer: Signer
   ) {
     self.periods = periods
     self.view = view

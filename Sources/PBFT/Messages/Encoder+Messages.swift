@@ -35,7 +35,7 @@ extension Encoder {
 
   static func status(
     _ view: View, _ isActive: Bool, _ lowWatermark: SequenceNumber, _ lastExecuted: SequenceNumber,
-    _ lacks: [Lack], _ periods: Int, _ replica: ReplicaID
+    _ lacks: [MissingMessages], _ periods: Int, _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "STATUS")
     encoder.append(view.number)

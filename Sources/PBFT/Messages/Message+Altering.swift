@@ -114,15 +114,15 @@ extension ViewChange {
   }
 }
 
-extension BenignMessage {
-  public func altered(_ change: Message.Change?, by key: Signer) -> BenignMessage {
-    BenignMessage(
+extension CrashTolerantMessage {
+  public func altered(_ change: Message.Change?, by key: Signer) -> CrashTolerantMessage {
+    CrashTolerantMessage(
       content.altered(change?.sequence, change?.requests), in: change?.view ?? view,
       from: change?.sender ?? replica, by: key)
   }
 }
 
-extension BenignMessage.Content {
+extension CrashTolerantMessage.Content {
   fileprivate func altered(_ sequence: SequenceNumber?, _ requests: Batch?) -> Self {
     switch self {
     case .prepare(let batch, let n, let committed):

@@ -1,4 +1,4 @@
-extension BenignMessage.Content {
+extension CrashTolerantMessage.Content {
   /// What the message is called in its paper.
   public var kind: Message.Kind {
     switch self {

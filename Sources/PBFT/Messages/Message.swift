@@ -16,7 +16,7 @@ public indirect enum Message: Hashable, Sendable {
   case data(DataMessage)
   case epoch(Epoch)
   /// What replicas say that trust one another.
-  case benign(BenignMessage)
+  case benign(CrashTolerantMessage)
 
   /// The kind of message, by the paper's name.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
@@ -158,7 +158,7 @@ public indirect enum Message: Hashable, Sendable {
     case .fetch(let message): message.isAuthentic(for: receiver)
     case .data(let message): message.isAuthentic(for: receiver)
     case .epoch(let message): message.signature.signedBy == message.sender
-    case .benign(let message): message.signature.isOf(message.replica)
+    case .benign(let message): message.signature.isSignedBy(message.replica)
     }
   }
 

@@ -11,6 +11,6 @@ extension Signed {
 
   /// Whether a receiver can tell that the replica that it names has sent it (§4.1).
   @inlinable public func isAuthentic(for receiver: ReplicaID) -> Bool {
-    signature.isOf(replica, for: receiver)
+    signature.isSignedBy(replica, for: receiver)
   }
 }

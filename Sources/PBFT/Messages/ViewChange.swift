@@ -85,16 +85,16 @@ extension StableProof {
 
 extension PreparedProof {
   fileprivate func append(to encoder: inout Encoder) {
-    let proposal = Ballot(
+    let proposal = Vote(
       view: view, sequence: sequence, digest: digest, replica: prePrepare.replica,
       signature: prePrepare.signature)
     proposal.append(to: &encoder)
     encoder.append(prepares.count)
-    for prepare in prepares { prepare.ballot.append(to: &encoder) }
+    for prepare in prepares { prepare.vote.append(to: &encoder) }
   }
 }
 
-extension Ballot {
+extension Vote {
   fileprivate func append(to encoder: inout Encoder) {
     encoder.append(view.number)
     encoder.append(sequence.number)

@@ -43,15 +43,15 @@ public struct Prepare: Signed {
   }
 
   /// One that was received, as a log keeps it.
-  init(_ ballot: Ballot) {
+  init(_ ballot: Vote) {
     (view, sequence, digest) = (ballot.view, ballot.sequence, ballot.digest)
     (replica, signature) = (ballot.replica, ballot.signature)
   }
 
-  /// What it says, to be kept in a log.
+  /// Its content, as the log stores it.
   @inline(__always)
-  var ballot: Ballot {
-    Ballot(
+  var vote: Vote {
+    Vote(
       view: view, sequence: sequence, digest: digest, replica: replica, signature: signature)
   }
 }
@@ -77,15 +77,15 @@ public struct Commit: Signed {
   }
 
   /// One that was received, as a log keeps it.
-  init(_ ballot: Ballot) {
+  init(_ ballot: Vote) {
     (view, sequence, digest) = (ballot.view, ballot.sequence, ballot.digest)
     (replica, signature) = (ballot.replica, ballot.signature)
   }
 
-  /// What it says, to be kept in a log.
+  /// Its content, as the log stores it.
   @inline(__always)
-  var ballot: Ballot {
-    Ballot(
+  var vote: Vote {
+    Vote(
       view: view, sequence: sequence, digest: digest, replica: replica, signature: signature)
   }
 }

@@ -25,7 +25,7 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   }
 }
 
-/// What can happen to a replica.
+/// An input to a replica or a client.
 public enum Event: Sendable {
   /// A message arrives over the link from `link`, whatever sender it names.
   case receive(Message, link: Principal)
@@ -70,29 +70,30 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   }
 }
 
-/// What a replica reports about itself: the effects that only an observer asks for.
+/// The optional observations that a replica reports: effects that only an observer needs.
 ///
-/// It always reports the rare ones.
-public struct Tells: OptionSet, Hashable, Sendable {
+/// Rare observations are always reported.
+public struct ReportingOptions: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
   /// Each rule that came to hold.
-  public static let details = Tells(rawValue: 1)
+  public static let details = ReportingOptions(rawValue: 1)
   /// Each phase that a number reached, and each batch executed.
-  public static let phases = Tells(rawValue: 2)
+  public static let phases = ReportingOptions(rawValue: 2)
   /// Each request executed, with its result.
-  public static let executions = Tells(rawValue: 4)
+  public static let executions = ReportingOptions(rawValue: 4)
   /// What it writes to its disk before which message.
-  public static let writes = Tells(rawValue: 8)
+  public static let writes = ReportingOptions(rawValue: 8)
 
-  public static let everything: Tells = [.details, .phases, .executions, .writes]
+  public static let everything: ReportingOptions = [.details, .phases, .executions, .writes]
 }
 
-/// What follows from an event, in order: what the world is to carry out, and what is only to be seen.
+/// An output of a replica or a client: an action for the simulation to perform, or an observation.
 ///
-/// The replica itself does nothing but answer. Large payloads are boxed, so that an effect is three words.
+/// The effects of an event are ordered. The replica performs none of them itself. Large payloads
+/// are boxed, so that an effect is three words.
 public enum Effect: Hashable, Sendable {
   case broadcast(Message)
   case send(Message, to: Principal)

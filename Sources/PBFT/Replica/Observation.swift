@@ -1,13 +1,15 @@
-/// What a replica or a client tells of itself: for judges, pages and traces, and no part of the protocol.
+/// What a replica or a client reports about itself, for invariant checkers, scenarios and traces.
+///
+/// Observations are not part of the protocol.
 public enum Observation: Hashable, Sendable {
   /// What it made of the message received: exactly one for each, and the first that follows from it.
-  case judged(Finding)
+  case judged(RuleResult)
   /// What it made, on entering a view, of a message that it had kept for it.
-  case judgedLater(Message, Finding)
+  case judgedLater(Message, RuleResult)
   /// A rule that came to hold: a quorum reached, a timer's reason.
-  case held(Finding)
+  case held(RuleResult)
   /// A sequence number reached a phase. The finding is the tally.
-  case phase(Phase, View, SequenceNumber, Digest, Finding)
+  case phase(Phase, View, SequenceNumber, Digest, RuleResult)
   /// A request of the batch at n was executed, or skipped because it had been before.
   case executed(SequenceNumber, index: Int, Request, result: String, skipped: Bool)
   /// The whole batch at n is done (a null request too).
@@ -17,7 +19,7 @@ public enum Observation: Hashable, Sendable {
   /// It took over the state of the checkpoint at n from others.
   case transferred(SequenceNumber, Digest)
   /// It entered a view (active), or left its own and asks for this one.
-  indirect case view(View, active: Bool, Entrance?)
+  indirect case view(View, active: Bool, ViewEntry?)
   /// It goes by the members of a new epoch from now on, whether it is one of them or not.
   case epoch(Membership)
   /// A client accepted a result from these replicas.
@@ -25,8 +27,9 @@ public enum Observation: Hashable, Sendable {
   /// A client sent a new request.
   case requested(Request)
 
-  /// How a view was entered (§4.4).
-  public struct Entrance: Hashable, Sendable {
+  /// How a replica entered a view: the NEW-VIEW, and the selection that the replica computed from
+  /// it (§4.4).
+  public struct ViewEntry: Hashable, Sendable {
     public let newView: NewView
     /// What follows from V, as the replica has computed it itself.
     public let selection: Selection

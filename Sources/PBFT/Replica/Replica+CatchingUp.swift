@@ -99,10 +99,11 @@ extension Replica {
     fetchMissingBatches(&effects)
   }
 
-  /// A link works again, like a new connection: each end sends its STATUS over it.
+  /// Sends a STATUS over a link that works again, as each end of a new connection would.
   ///
-  /// Added here: what was lost meanwhile nobody may be waiting for, and only so is it ever found missing.
-  mutating func greet(_ other: ReplicaID, isWhole: Bool, _ effects: inout [Effect]) {
+  /// This is not in the paper. Nobody may be waiting for what was lost meanwhile, so the loss would
+  /// otherwise never be detected.
+  mutating func handleReconnection(_ other: ReplicaID, isWhole: Bool, _ effects: inout [Effect]) {
     guard !isOff(.reconnect) else { return }
     let values = Values(.replica, other.index)
     guard isWhole else {
@@ -123,12 +124,12 @@ extension Replica {
 
   /// Where it is and what it lacks.
   var status: Status {
-    var lacks: [Lack] = []
+    var lacks: [MissingMessages] = []
     for slot in log.slots where slot.sequence > low && slot.announced < .committed {
       lacks.append(
-        Lack(
+        MissingMessages(
           sequence: slot.sequence, hasPrePrepare: slot.batch != nil,
-          prepares: slot.prepareBallots.senders, commits: slot.commitBallots.senders))
+          prepares: slot.prepareVotes.senders, commits: slot.commitVotes.senders))
     }
     return Status(
       view: view, isActive: isActive, lowWatermark: low, lastExecuted: lastExecuted,
@@ -136,11 +137,11 @@ extension Replica {
   }
 
   /// Sends the missing messages to a replica that is behind.
-  mutating func receive(_ status: Status, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ status: Status, _ effects: inout [Effect]) -> RuleResult {
     let to = Principal.replica(status.replica)
     guard !isOff(.statusHelps) else { return .kept(.statusHelps) }
     if status.view.epoch != view.epoch {
-      let have = meet(status.view.epoch, of: to, &effects)
+      let have = reconcileEpoch(status.view.epoch, of: to, &effects)
       return .accepted(.statusHelps, Values(.replica, status.replica.index, .have, have))
     }
     let before = effects.count
@@ -190,7 +191,7 @@ extension Replica {
   /// another view; and the PRE-PREPARE of what has been executed here. All of it is signed by its
   /// authors, so it does not matter who sends it.
   private func resendVotes(
-    to status: Status, lacking lacks: [Lack], _ effects: inout [Effect]
+    to status: Status, lacking lacks: [MissingMessages], _ effects: inout [Effect]
   ) {
     let to = Principal.replica(status.replica)
     let asksAgain = status.periods > 1

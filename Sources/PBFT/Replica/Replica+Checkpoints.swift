@@ -23,7 +23,7 @@ extension Replica {
     stabilise(checkpoint.sequence, &effects)
   }
 
-  mutating func receive(_ checkpoint: Checkpoint, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ checkpoint: Checkpoint, _ effects: inout [Effect]) -> RuleResult {
     let n = checkpoint.sequence
     guard checkpoint.epoch <= view.epoch else {
       // Who is in a later epoch has the proof of it.
@@ -47,7 +47,7 @@ extension Replica {
     where held.replica == checkpoint.replica && held.sequence == n && !isOff(.oneVote)
       && !isOff(.checkpointCounts)
     {
-      return Finding(
+      return RuleResult(
         .oneVote, held.digest == checkpoint.digest ? .nothingNew : .refused,
         Values(
           .replica, checkpoint.replica.index, .n, n.number, .held, held.digest.number, .offered,
@@ -109,7 +109,7 @@ extension Replica {
     let need = needs(at: n).stable
     let values = Values(.have, matching.count, .need, need, .n, n.number)
     guard matching.count >= need else {
-      tell(.details, .held(.notYet(.stableCheckpoint, values)), &effects)
+      report(.details, .held(.notYet(.stableCheckpoint, values)), &effects)
       // A quorum says otherwise: the own state is wrong, and is fetched (§4.3).
       if let other = quorumDigest(at: n), other != own.digest {
         repairState(at: n, other, from: nil, &effects)
@@ -129,7 +129,7 @@ extension Replica {
     unreached n: SequenceNumber, _ digest: Digest, _ effects: inout [Effect]
   ) {
     guard isOff(.ownCheckpoint) else {
-      tell(
+      report(
         .details,
         .held(
           .notYet(

@@ -3,17 +3,17 @@ extension Replica {
   /// What a primary puts into its proposal; nil where clocks are not agreed on.
   var clockToPropose: Int? { settings.clockBound == nil ? nil : clock }
 
-  /// Judges the clock in a proposal, once: why it is not believed, or nil.
-  func judgeClock(in batch: Batch, _ effects: inout [Effect]) -> Finding? {
+  /// Checks the clock value in a proposal, once; returns why it is rejected, or nil.
+  func checkClock(in batch: Batch, _ effects: inout [Effect]) -> RuleResult? {
     guard !isOff(.clockNear), let proposed = batch.clock else { return nil }
     if let finding = refusalOfClock(in: batch) { return finding }
-    tell(
+    report(
       .details, .held(.accepted(.clockNear, Values(.clock, proposed, .ownClock, clock))), &effects)
     return nil
   }
 
   /// Why the clock in a proposal is not believed, or nil.
-  func refusalOfClock(in batch: Batch) -> Finding? {
+  func refusalOfClock(in batch: Batch) -> RuleResult? {
     guard let bound = settings.clockBound, let proposed = batch.clock else { return nil }
     let (distance, isFar) = proposed.subtractingReportingOverflow(clock)
     guard isFar || distance.magnitude > bound.microseconds / 1_000 else { return nil }
@@ -35,7 +35,7 @@ extension Replica {
       return false
     }
     if slot.prePrepare?.digest == batch.digest, isTakenOver(slot) { return true }
-    return slot.commitBallots.count { $0.digest == batch.digest } >= needs.quorum
+    return slot.commitVotes.count { $0.digest == batch.digest } >= needs.quorum
   }
 
   /// Whether a slot's proposal was taken over with the view: then its clock has been judged once, and it may be committed.

@@ -5,8 +5,9 @@ extension Replica {
     .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
   }
 
-  /// It has the state that the epoch begins with: from now on others can rely on it.
-  func tellEpoch(_ effects: inout [Effect]) {
+  /// Announces that it holds the initial state of the epoch, so that others can rely on it from now
+  /// on.
+  func announceEpoch(_ effects: inout [Effect]) {
     if canServeEpoch { effects.append(.broadcast(epoch)) }
   }
 
@@ -32,7 +33,7 @@ extension Replica {
     // Once a period, or a Byzantine sender that answers with more such messages could multiply them without end.
     guard !epochState.askedForProofs.contains(sender) else { return }
     epochState.askedForProofs.insert(sender)
-    _ = meet(number, of: message.author, &effects)
+    _ = reconcileEpoch(number, of: message.author, &effects)
   }
 
   /// Notes that it may have missed messages, so that it sends its STATUS in each epoch that it enters.
@@ -40,31 +41,33 @@ extension Replica {
     if settings.isReconfigurable, !settings.followsEarlierRelease { hasAskedForHelp = true }
   }
 
-  /// Somebody is in another epoch: who is behind gets the proofs, who is ahead is asked for them.
+  /// Handles a peer in another epoch: sends the proofs to one that is behind, and asks one that is
+  /// ahead for them.
   ///
-  /// Returns how many messages that takes.
-  mutating func meet(_ number: Int, of other: Principal, _ effects: inout [Effect]) -> Int {
+  /// Returns the number of messages sent.
+  mutating func reconcileEpoch(_ number: Int, of other: Principal, _ effects: inout [Effect]) -> Int
+  {
     guard number > view.epoch || epochProofs.count == view.epoch else { return 0 }
     if number > view.epoch { noteAsking() }
     effects.append(.send(epoch, to: other))
     return 1
   }
 
-  mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     if message.number < view.epoch {
-      let have = meet(message.number, of: message.sender, &effects)
+      let have = reconcileEpoch(message.number, of: message.sender, &effects)
       return .accepted(.statusHelps, Values(.have, have))
     }
     let before = view.epoch
     if let finding = follow(message.proofs, &effects) { return finding }
-    if message.number == view.epoch { succeed(message.sender, &effects) }
+    if message.number == view.epoch { recordSuccessor(message.sender, &effects) }
     let values = Values(.n, settings.members.since.number, .view, view.number)
     return view.epoch > before
       ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
   }
 
   /// Goes from epoch to epoch by these proofs; returns why it stops before the last.
-  mutating func follow(_ proofs: [EpochProof], _ effects: inout [Effect]) -> Finding? {
+  mutating func follow(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
     for proof in proofs where proof.members.epoch == view.epoch + 1 {
       guard let finding = follow(proof, &effects) else { continue }
       if finding.verdict == .kept, !settings.followsEarlierRelease {
@@ -76,7 +79,7 @@ extension Replica {
   }
 
   /// Goes over to the next epoch by its proof alone; returns why it does not.
-  private mutating func follow(_ proof: EpochProof, _ effects: inout [Effect]) -> Finding? {
+  private mutating func follow(_ proof: EpochProof, _ effects: inout [Effect]) -> RuleResult? {
     let earlier = laterMembers.prefix(view.epoch)
     let have = proof.signers(among: settings.members, after: earlier)
     let values = Values(
@@ -91,7 +94,7 @@ extension Replica {
     let stable = proof.stable(after: earlier)
     keep(proof, &effects)
     begin(proof.members, from: stable, &effects)
-    tellEpoch(&effects)
+    announceEpoch(&effects)
     return nil
   }
 }

@@ -13,16 +13,16 @@ extension Replica {
         // On its disk before anything that is said in the new epoch.
         prove(next, &effects)
         begin(next, from: nil, &effects)
-        tellEpoch(&effects)
+        announceEpoch(&effects)
       } else if lastExecuted >= next.since {
-        tell(.details, .held(.notYet(.stableHandOver, values)), &effects)
+        report(.details, .held(.notYet(.stableHandOver, values)), &effects)
       } else {
-        tell(
+        report(
           .details, .held(.notYet(.changeAtCheckpoint, Values(.n, next.since.number))), &effects)
       }
     }
     // Without these rules the proof comes later than the epoch.
-    if epochProofs.count < view.epoch, prove(settings.members, &effects) { tellEpoch(&effects) }
+    if epochProofs.count < view.epoch, prove(settings.members, &effects) { announceEpoch(&effects) }
     if isOff(.stayUntilTakenOver), successors != nil { halt() }
   }
 
@@ -58,7 +58,7 @@ extension Replica {
       adopt(checkpoint, &effects)
     }
     resumeRequests(&effects)
-    judgeFuture(&effects)
+    receiveBufferedMessages(&effects)
     propose(&effects)
     if settings.followsEarlierRelease, let checkpoint { adopt(checkpoint, &effects) }
     // A question from an earlier epoch is answered with the proof alone, so it asks again.
@@ -80,7 +80,7 @@ extension Replica {
     }
     let above: [Slot] = ended.log.slots.filter { $0.sequence > end }
     guard !isOff(.oldVotesVoid), !isOff(.changeAtCheckpoint) else { return log.slots += above }
-    for slot in above { for request in slot.batch?.requests ?? [] { takeIn(request) } }
+    for slot in above { for request in slot.batch?.requests ?? [] { enqueue(request) } }
     effects.observe(.held(.accepted(.oldVotesVoid, Values(.n, end.number, .have, above.count))))
   }
 

@@ -33,7 +33,7 @@ extension Replica {
     for index in batch.requests.indices {
       execute(batch.requests[index], n, index: index, &effects)
     }
-    tell(.phases, .executedBatch(n, batch.digest), &effects)
+    report(.phases, .executedBatch(n, batch.digest), &effects)
   }
 
   /// Without the rule of §4.2 what is committed-local is executed at once, whatever is missing below it.
@@ -52,9 +52,9 @@ extension Replica {
 
   /// A committed-local batch waits while a lower number has not been executed (§4.2); this reports the wait once.
   @inline(__always)
-  func tellGap(below n: SequenceNumber, _ effects: inout [Effect]) {
+  func reportGap(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted, transfer.isNil, !isOff(.executeInOrder) else { return }
-    tell(
+    report(
       .details,
       .held(.notYet(.executeInOrder, Values(.n, n.number, .executed, lastExecuted.number))),
       &effects)
@@ -66,7 +66,7 @@ extension Replica {
     guard let (result, isSkipped) = run(request, at: n, &effects) else {
       return postpone(request)
     }
-    tell(
+    report(
       isSkipped ? .details : .executions,
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
     if !isSkipped { (timeoutsInVain, lastExecutionView) = (0, view) }

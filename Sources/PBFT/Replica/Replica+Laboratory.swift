@@ -10,7 +10,7 @@ extension Replica {
     }
     if isActive || isOff(.active) {
       for n in log.numbers {
-        if let place = log.find(n) { progress(at: place, &effects) }
+        if let place = log.find(n) { advancePhase(at: place, &effects) }
       }
     }
     execute(&effects)

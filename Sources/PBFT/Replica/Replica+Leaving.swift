@@ -5,14 +5,15 @@ extension Replica {
     ownCheckpoints.removeAll()
   }
 
-  /// A member of the new epoch holds the state; with a quorum of them who has left is needed no more.
-  mutating func succeed(_ sender: Principal, _ effects: inout [Effect]) {
+  /// Records that a member of the new epoch holds the state; once a quorum does, a replica that has
+  /// left is no longer needed.
+  mutating func recordSuccessor(_ sender: Principal, _ effects: inout [Effect]) {
     guard case .replica(let replica) = sender, var held = successors else { return }
     if settings.members.contains(replica) { held.insert(replica) }
     successors = held
     let values = Values(.have, held.count, .need, needs.quorum)
     guard settings.members.isQuorum(held) else {
-      tell(.details, .held(.notYet(.stayUntilTakenOver, values)), &effects)
+      report(.details, .held(.notYet(.stayUntilTakenOver, values)), &effects)
       return
     }
     effects.observe(.held(.accepted(.stayUntilTakenOver, values)))
@@ -39,13 +40,13 @@ extension Replica {
   }
 
   /// What a machine that is no member makes of a message; nil where it makes of it what members do.
-  mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> Finding? {
+  mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
     switch message {
     case .epoch, .status, .fetch, .data: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil
     case .request(let request):
       // The client does not know yet who the members are.
-      if view.epoch > 0 { _ = meet(0, of: .client(request.client), &effects) }
+      if view.epoch > 0 { _ = reconcileEpoch(0, of: .client(request.client), &effects) }
     default: break
     }
     return .refused(.sameEpoch, Values(.replica, id.index, .view, view.number))

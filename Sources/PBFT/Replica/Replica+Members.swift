@@ -65,11 +65,11 @@ extension Replica {
   ///
   /// Returns the reply: from which number on there are other members, or why not.
   mutating func change(
-    _ change: MembersChange, by client: ClientID, at n: SequenceNumber, _ effects: inout [Effect]
+    _ change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> String {
     let members = state.epochs.last ?? settings.founders
     if let (finding, reason) = refusal(of: change, by: client, at: n, members) {
-      tell(.details, .held(finding), &effects)
+      report(.details, .held(finding), &effects)
       return "refused: \(reason)"
     }
     // The next checkpoint is the same number everywhere, and never outside the window: K divides no more than L.
@@ -78,22 +78,22 @@ extension Replica {
     let next = members.after(change, since: isOff(.changeAtCheckpoint) ? n : checkpoint)
     state.epochs.append(next)
     followEpoch()
-    tell(
+    report(
       .details,
       .held(.accepted(.changeAtCheckpoint, Values(.n, next.since.number, .interval, interval))),
       &effects)
-    tell(.details, .held(.notYet(.oldKeysErased, Values(.view, view.number))), &effects)
+    report(.details, .held(.notYet(.oldKeysErased, Values(.view, view.number))), &effects)
     if isPrimary {
       let rule = next.since == n ? Rule.fillToCheckpoint : .pendingWaits
-      tell(.details, .held(.notYet(rule, Values(.n, next.since.number))), &effects)
+      report(.details, .held(.notYet(rule, Values(.n, next.since.number))), &effects)
     }
     return "epoch \(next.epoch) after n = \(next.since.number)"
   }
 
   /// What makes a change impossible, as a finding and in words; nil where it is done.
   private func refusal(
-    of change: MembersChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
-  ) -> (Finding, String)? {
+    of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
+  ) -> (RuleResult, String)? {
     let epoch = Values(.have, change.epoch, .need, members.epoch)
     if !client.isAdministrator {
       return (

@@ -33,7 +33,7 @@ extension Replica {
     enter(newView, selection, &effects)
   }
 
-  mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     let w = newView.view
     if w.epoch != view.epoch { return ofOtherEpoch(.newView(newView), w, from: newView.replica) }
     // Somebody sends it its own back.
@@ -49,7 +49,7 @@ extension Replica {
     guard w > view || (w == view && !isActive) || isOff(.newViewCurrent) else {
       // For a view that it has entered or left; and for its own view no second NEW-VIEW with another content.
       let isKnown = w < enteredView || newView == self.newView
-      return Finding(
+      return RuleResult(
         .newViewCurrent, isKnown ? .nothingNew : .refused,
         Values(.view, w.number, .ownView, view.number))
     }
@@ -135,7 +135,7 @@ extension Replica {
     }
     viewChanges.removeAll { $0.view <= newView.view }
     effects.observe(
-      .view(view, active: true, Observation.Entrance(newView: newView, selection: selection)))
+      .view(view, active: true, Observation.ViewEntry(newView: newView, selection: selection)))
     adopt(selection.stable, &effects)
     // That checkpoint may have ended the epoch, and this view with it.
     guard view == newView.view else { return }
@@ -154,7 +154,7 @@ extension Replica {
           continue
         }
         let values = Values(.n, proposal.sequence.number)
-        tell(
+        report(
           .details,
           .held(finding.isNil ? .notYet(.clockOnce, values) : .accepted(.clockOnce, values)),
           &effects)
@@ -163,10 +163,10 @@ extension Replica {
     }
     fetchMissingBatches(&effects)
     for n in log.numbers {
-      if let place = log.find(n) { progress(at: place, &effects) }
+      if let place = log.find(n) { advancePhase(at: place, &effects) }
     }
     resumeRequests(&effects)
-    judgeFuture(&effects)
+    receiveBufferedMessages(&effects)
     propose(&effects)
   }
 
@@ -193,7 +193,7 @@ extension Replica {
   mutating func resumeRequests(_ effects: inout [Effect]) {
     var proposed: [Request] = []
     for slot in log.slots { proposed += slot.batch?.requests ?? [] }
-    for request in proposed { takeIn(request) }
+    for request in proposed { enqueue(request) }
     let pending: [Request] = log.slots.filter { !isUsedUp($0.sequence) }.flatMap {
       $0.batch?.requests ?? []
     }
@@ -204,12 +204,12 @@ extension Replica {
     startTimerIfNeeded(&effects)
   }
 
-  mutating func judgeFuture(_ effects: inout [Effect]) {
+  mutating func receiveBufferedMessages(_ effects: inout [Effect]) {
     let kept = future
     future.removeAll()
     for message in kept {
       guard let messageView = message.view, messageView >= view else { continue }
-      if messageView > view { future.append(message) } else { judgeLater(message, &effects) }
+      if messageView > view { future.append(message) } else { receiveBuffered(message, &effects) }
     }
   }
 }

@@ -2,7 +2,7 @@
 extension Replica {
   mutating func receive(
     _ prePrepare: PrePrepare, _ batch: Batch?, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     let n = prePrepare.sequence
     if let finding = refusal(
       of: .prePrepare(prePrepare, batch), prePrepare.view, n, from: prePrepare.replica)
@@ -33,7 +33,7 @@ extension Replica {
       }
     }
     if let batch, batch.clock != nil, !isClockSettled(of: batch, at: n),
-      let finding = judgeClock(in: batch, &effects)
+      let finding = checkClock(in: batch, &effects)
     {
       return finding
     }
@@ -47,7 +47,7 @@ extension Replica {
       let values = Values(
         .n, n.number, .held, held.digest.number, .offered, prePrepare.digest.number)
       guard isOff(.onePrePrepare), held.digest != prePrepare.digest else {
-        return Finding(
+        return RuleResult(
           .onePrePrepare, held.digest == prePrepare.digest ? .nothingNew : .refused, values)
       }
       log.slots[place].removeVotes(of: id)
@@ -57,7 +57,7 @@ extension Replica {
     if let batch {
       log.slots[place].add(batch, whateverItsDigest: isOff(.digestMatches))
       // A request first seen inside an accepted PRE-PREPARE is a request received.
-      for request in batch.requests { takeIn(request) }
+      for request in batch.requests { enqueue(request) }
     } else if !log.slots[place].hasBatch {
       fetchBatch(at: place, from: [prePrepare.replica], &effects)
     }
@@ -68,11 +68,11 @@ extension Replica {
     let values = Values(
       .n, n.number, .view, view.number, .low, low.number, .high, high.number)
     startTimerIfNeeded(&effects)
-    progress(at: place, &effects)
+    advancePhase(at: place, &effects)
     return .accepted(.onePrePrepare, values)
   }
 
-  mutating func receive(_ prepare: Prepare, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ prepare: Prepare, _ effects: inout [Effect]) -> RuleResult {
     let n = prepare.sequence
     if let finding = refusal(of: .prepare(prepare), prepare.view, n, from: prepare.replica) {
       return finding
@@ -83,8 +83,8 @@ extension Replica {
         .notFromPrimary, Values(.replica, prepare.replica.index, .view, view.number))
     }
     let place = log.place(of: n)
-    if log.slots[place].prepareBallots.contains(prepare.replica),
-      let finding = refusalOfSecond(prepare.ballot, among: log.slots[place].prepareBallots)
+    if log.slots[place].prepareVotes.contains(prepare.replica),
+      let finding = refusalOfSecond(prepare.vote, among: log.slots[place].prepareVotes)
     {
       return finding
     }
@@ -94,7 +94,7 @@ extension Replica {
     log.slots[place].add(prepare, in: settings)
     guard let accepted = log.slots[place].prePrepare else {
       return .kept(
-        .voteBeforeProposal, Values(.n, n.number, .have, log.slots[place].prepareBallots.count))
+        .voteBeforeProposal, Values(.n, n.number, .have, log.slots[place].prepareVotes.count))
     }
     guard accepted.digest == prepare.digest || isOff(.voteForOtherDigest) else {
       return .kept(
@@ -103,19 +103,19 @@ extension Replica {
           .n, n.number, .held, accepted.digest.number, .offered, prepare.digest.number))
     }
     let have = log.slots[place].matchingPrepares(in: settings)
-    progress(at: place, &effects)
+    advancePhase(at: place, &effects)
     return .accepted(
       .prepareCounts, Values(.have, have, .need, needs.prepares, .n, n.number))
   }
 
-  mutating func receive(_ commit: Commit, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ commit: Commit, _ effects: inout [Effect]) -> RuleResult {
     let n = commit.sequence
     if let finding = refusal(of: .commit(commit), commit.view, n, from: commit.replica) {
       return finding
     }
     let place = log.place(of: n)
-    if log.slots[place].commitBallots.contains(commit.replica),
-      let finding = refusalOfSecond(commit.ballot, among: log.slots[place].commitBallots)
+    if log.slots[place].commitVotes.contains(commit.replica),
+      let finding = refusalOfSecond(commit.vote, among: log.slots[place].commitVotes)
     {
       return finding
     }
@@ -125,7 +125,7 @@ extension Replica {
     log.slots[place].add(commit, in: settings)
     guard let accepted = log.slots[place].prePrepare else {
       return .kept(
-        .voteBeforeProposal, Values(.n, n.number, .have, log.slots[place].commitBallots.count))
+        .voteBeforeProposal, Values(.n, n.number, .have, log.slots[place].commitVotes.count))
     }
     guard accepted.digest == commit.digest || isOff(.voteForOtherDigest) else {
       return .kept(
@@ -133,7 +133,7 @@ extension Replica {
         Values(.n, n.number, .held, accepted.digest.number, .offered, commit.digest.number))
     }
     let have = log.slots[place].matchingCommits()
-    progress(at: place, &effects)
+    advancePhase(at: place, &effects)
     return .accepted(.commitCounts, Values(.have, have, .need, needs.quorum, .n, n.number))
   }
 
@@ -142,7 +142,7 @@ extension Replica {
   private mutating func refusal(
     of message: @autoclosure () -> Message, _ view: View, _ n: SequenceNumber,
     from sender: ReplicaID
-  ) -> Finding? {
+  ) -> RuleResult? {
     // Nearly all are of its view and lie within the window.
     if view == self.view, isActive, log.contains(n), n <= epochEnd { return nil }
     return refusal(ofUntimely: message(), view, n, from: sender)
@@ -151,13 +151,13 @@ extension Replica {
   private mutating func refusal(
     ofUntimely message: @autoclosure () -> Message, _ view: View, _ n: SequenceNumber,
     from sender: ReplicaID
-  ) -> Finding? {
+  ) -> RuleResult? {
     if view != self.view || !isActive, !countsOldView(view) {
       let values = Values(.view, view.number, .ownView, self.view.number)
       // Messages of views to come routinely overtake their NEW-VIEW: they are kept, never processed.
       if view > self.view || view == self.view { return keep(message(), from: sender, values) }
       if view.epoch < self.view.epoch {
-        return Finding(.sameEpoch, n <= low ? .nothingNew : .refused, values)
+        return RuleResult(.sameEpoch, n <= low ? .nothingNew : .refused, values)
       }
       // While its view changes it accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
       return isActive ? .refused(.sameView, values) : .refused(.active, values)
@@ -166,7 +166,7 @@ extension Replica {
     guard admits(n) else {
       if n > high { learnAhead(sender) }
       // What is not above h is stable already.
-      return Finding(
+      return RuleResult(
         .withinWatermarks, n > .zero && n <= low ? .nothingNew : .refused,
         Values(.n, n.number, .low, low.number, .high, high.number))
     }
@@ -180,7 +180,7 @@ extension Replica {
   /// What is said in another epoch: who is in an earlier one has no voice, and a later one has yet to begin here.
   mutating func ofOtherEpoch(
     _ message: Message, _ view: View, from sender: ReplicaID
-  ) -> Finding {
+  ) -> RuleResult {
     let values = Values(.view, view.number, .ownView, self.view.number)
     return view > self.view ? keep(message, from: sender, values) : .refused(.sameEpoch, values)
   }
@@ -202,12 +202,12 @@ extension Replica {
   /// Of each sender only the first vote counts (§4.2): what keeps another from counting, or nil.
   ///
   /// Where a backup may accept two PRE-PREPAREs it votes for both, and both count.
-  private func refusalOfSecond(_ vote: Ballot, among ballots: Ballots) -> Finding? {
+  private func refusalOfSecond(_ vote: Vote, among ballots: VoteSet) -> RuleResult? {
     let earlier = ballots.first {
       $0.replica == vote.replica && ($0.digest == vote.digest || !isOff(.onePrePrepare))
     }
     guard let earlier, !isOff(.oneVote) else { return nil }
-    return Finding(
+    return RuleResult(
       .oneVote, earlier.digest == vote.digest ? .nothingNew : .refused,
       Values(
         .replica, vote.replica.index, .n, vote.sequence.number, .held, earlier.digest.number,
@@ -216,7 +216,7 @@ extension Replica {
 
   private mutating func keep(
     _ message: Message, from sender: ReplicaID, _ values: Values
-  ) -> Finding {
+  ) -> RuleResult {
     guard !isOff(.higherViewKept) else { return .refused(.higherViewKept, values) }
     let bound = 4 * settings.logSize
     let held = future.count { $0.author == .replica(sender) }
@@ -234,7 +234,7 @@ extension Replica {
   /// Multicasts the own PREPARE for what was accepted, unless it has voted already.
   mutating func sendPrepare(at place: Int, _ effects: inout [Effect]) {
     guard let accepted = log.slots[place].prePrepare,
-      !log.slots[place].prepareBallots.contains(id)
+      !log.slots[place].prepareVotes.contains(id)
     else { return }
     let prepare = Prepare(
       view: accepted.view, sequence: accepted.sequence, digest: accepted.digest, replica: id,
@@ -245,8 +245,9 @@ extension Replica {
     effects.append(.broadcast(.prepare(prepare)))
   }
 
-  /// Draws the consequences of each phase that a slot has reached, each once.
-  mutating func progress(at place: Int, _ effects: inout [Effect]) {
+  /// Acts once on each phase that a slot has newly reached: sends the COMMIT when prepared, and
+  /// executes when committed.
+  mutating func advancePhase(at place: Int, _ effects: inout [Effect]) {
     // Nothing follows after the last phase.
     guard log.slots[place].announced < .committed else { return }
     let phase = log.slots[place].phase(in: settings)
@@ -256,7 +257,7 @@ extension Replica {
     let n = accepted.sequence
     if log.slots[place].announced < .prePrepared {
       log.slots[place].announced = .prePrepared
-      tell(
+      report(
         .phases,
         .phase(
           .prePrepared, accepted.view, n, accepted.digest,
@@ -267,7 +268,7 @@ extension Replica {
       let tally = Values(
         .have, log.slots[place].matchingPrepares(in: settings), .need, needs.prepares, .n,
         n.number)
-      tell(
+      report(
         .phases, .phase(.prepared, accepted.view, n, accepted.digest, .accepted(.prepared, tally)),
         &effects)
       sendCommit(at: place, accepted, &effects)
@@ -278,12 +279,12 @@ extension Replica {
       log.slots[place].announced = .committed
       let tally = Values(
         .have, log.slots[place].matchingCommits(), .need, needs.quorum, .n, n.number)
-      tell(
+      report(
         .phases,
         .phase(.committed, accepted.view, n, accepted.digest, .accepted(.committed, tally)),
         &effects)
       execute(&effects)
-      tellGap(below: n, &effects)
+      reportGap(below: n, &effects)
     }
   }
 
@@ -291,7 +292,7 @@ extension Replica {
   private mutating func sendCommit(
     at place: Int, _ accepted: PrePrepare, _ effects: inout [Effect]
   ) {
-    guard !log.slots[place].commitBallots.contains(id) else { return }
+    guard !log.slots[place].commitVotes.contains(id) else { return }
     let commit = Commit(
       view: accepted.view, sequence: accepted.sequence, digest: accepted.digest, replica: id,
       by: signer)

@@ -2,7 +2,7 @@
 extension Replica {
   mutating func receive(
     _ request: Request, link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     if state.replies.hasExecuted(request), !isOff(.requestFresh),
       let last = state.replies[request.client]
     {
@@ -16,7 +16,7 @@ extension Replica {
       return .accepted(.requestFresh, values)
     }
     let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
-    if settings.outstanding > 1, let finding = judgeJump(request, after: last, &effects) {
+    if settings.outstanding > 1, let finding = checkTimestampJump(request, after: last, &effects) {
       return finding
     }
     if !isOff(.requestNewest),
@@ -37,11 +37,11 @@ extension Replica {
     guard isActive || !isOff(.requestDuringViewChange) else {
       return .refused(.requestDuringViewChange, Values(.ownView, view.number))
     }
-    takeIn(request, evenIfExecuted: isOff(.requestFresh))
+    enqueue(request, evenIfExecuted: isOff(.requestFresh))
     guard isActive else { return .kept(.requestDuringViewChange, Values(.ownView, view.number)) }
     guard isPrimary else {
       // A backup relays the request to the primary (§4.1); what a replica relayed is not relayed again.
-      var finding = Finding.kept(.relayRequest, Values(.replica, primary.index))
+      var finding = RuleResult.kept(.relayRequest, Values(.replica, primary.index))
       if case .client = link { finding = relay(request, &effects) }
       startTimerIfNeeded(&effects)
       return finding
@@ -50,7 +50,7 @@ extension Replica {
     startTimerIfNeeded(&effects)
     if viewChangeTimer.isNil {
       // Only a backup's timer runs on a request (§4.4).
-      tell(
+      report(
         .details,
         .held(
           .notYet(
@@ -66,7 +66,7 @@ extension Replica {
       return .kept(.changeAtCheckpoint, Values(.n, epochEnd.number))
     }
     return isAssigned || mayAssign(max(lastAssigned, low).next)
-      ? Finding(
+      ? RuleResult(
         .requestAtPrimary, isAssigned ? .accepted : .kept, Values(.n, lastAssigned.number))
       : .kept(
         .flowControl,
@@ -76,8 +76,8 @@ extension Replica {
           .high, high.number))
   }
 
-  /// Puts a request among those that wait, in place of an older one of its client.
-  mutating func takeIn(_ request: Request, evenIfExecuted: Bool = false) {
+  /// Adds a request to the pending ones, replacing an older one of the same client.
+  mutating func enqueue(_ request: Request, evenIfExecuted: Bool = false) {
     if state.replies.hasExecuted(request), !evenIfExecuted { return }
     if isBeforeFirst(request) { return }
     if isOff(.requestNewest) {
@@ -91,7 +91,7 @@ extension Replica {
 
   /// Passes a request on to the primary (§4.1).
   @discardableResult
-  func relay(_ request: Request, _ effects: inout [Effect]) -> Finding {
+  func relay(_ request: Request, _ effects: inout [Effect]) -> RuleResult {
     let values = Values(.replica, primary.index)
     guard !isOff(.relayRequest) else { return .kept(.relayRequest, values) }
     effects.append(.send(.request(request), to: .replica(primary)))
@@ -132,7 +132,7 @@ extension Replica {
       }
       if requests.isEmpty {
         guard isFilling else { return }
-        tell(.details, .held(.accepted(.fillToCheckpoint, Values(.n, n.number))), &effects)
+        report(.details, .held(.accepted(.fillToCheckpoint, Values(.n, n.number))), &effects)
       }
       assign(n, to: requests.isEmpty ? .null : Batch(requests, clock: clockToPropose), &effects)
     }
@@ -160,7 +160,7 @@ extension Replica {
   ) {
     lastAssigned = n
     idleToken = nil
-    tell(
+    report(
       .details,
       .held(
         .accepted(
@@ -178,7 +178,7 @@ extension Replica {
     // Stable storage: on the disk before it leaves, or a restart could propose something else at n.
     write(.durablePrePrepared, .prePrepared(prePrepare, batch), &effects)
     effects.append(.broadcast(.prePrepare(prePrepare, batch)))
-    progress(at: place, &effects)
+    advancePhase(at: place, &effects)
   }
 
   /// Whether an accepted PRE-PREPARE lacks its requests.

@@ -8,10 +8,13 @@ extension Replica {
       && (settings.outstanding == 1 || one.timestamp == other.timestamp)
   }
 
-  /// A client that jumps far ahead blocks itself only: the table keeps no more replies than it may have outstanding.
-  func judgeJump(
+  /// Checks whether a timestamp jumps too far ahead.
+  ///
+  /// Such a client blocks only itself: the table keeps no more replies than the client may have
+  /// outstanding.
+  func checkTimestampJump(
     _ request: Request, after last: Timestamp, _ effects: inout [Effect]
-  ) -> Finding? {
+  ) -> RuleResult? {
     let values = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, last.number, .need,
       settings.outstanding)
@@ -20,7 +23,7 @@ extension Replica {
         .requestFresh, Values(.timestamp, request.timestamp.number, .lastTimestamp, last.number))
     }
     guard isWithinReach(request.timestamp, of: last) else { return .refused(.clientWindow, values) }
-    tell(.details, .held(.accepted(.clientWindow, values)), &effects)
+    report(.details, .held(.accepted(.clientWindow, values)), &effects)
     return nil
   }
 
@@ -39,7 +42,7 @@ extension Replica {
       .client, Int(request.client.number), .timestamp, request.timestamp.number,
       .lastTimestamp, last.number)
     let isNext = request.timestamp == last.next
-    tell(
+    report(
       .details, .held(isNext ? .accepted(.clientOrder, values) : .notYet(.clientOrder, values)),
       &effects)
     return isNext
@@ -100,7 +103,7 @@ extension Replica {
 
   /// Its turn has not come: n does nothing for it, at all replicas alike, and it waits for another number.
   mutating func postpone(_ request: Request) {
-    takeIn(request)
+    enqueue(request)
     for index in waiting.indices where waiting[index].request == request {
       waiting[index].isAssigned = false
     }

@@ -34,7 +34,7 @@ extension Replica {
     if isOutOfReach(checkpoint.sequence), have < needs.vouching {
       let values = Values(
         .have, have, .need, needs.vouching, .n, checkpoint.sequence.number, .high, high.number)
-      tell(.details, .held(.notYet(.checkpointVouched, values)), &effects)
+      report(.details, .held(.notYet(.checkpointVouched, values)), &effects)
     }
     guard let (n, digest) = checkpointAhead, isOutOfReach(n) else { return }
     startTransfer(n, digest, &effects)
@@ -102,7 +102,7 @@ extension Replica {
   ) {
     guard let accepted = log.slots[place].prePrepare else { return }
     // Without m in the log it is not pre-prepared (§4.2).
-    tell(
+    report(
       .details,
       .held(
         .notYet(
@@ -114,7 +114,7 @@ extension Replica {
     }
   }
 
-  mutating func receive(_ fetch: Fetch, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ fetch: Fetch, _ effects: inout [Effect]) -> RuleResult {
     let to = Principal.replica(fetch.replica)
     let values = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
     let content: DataMessage.Content?
@@ -136,7 +136,7 @@ extension Replica {
     return .accepted(.dataHeld, values)
   }
 
-  mutating func receive(_ data: DataMessage, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ data: DataMessage, _ effects: inout [Effect]) -> RuleResult {
     let n = data.item.sequence
     switch (data.item, data.content) {
     case (.batch(_, let digest), .batch(let batch)):
@@ -171,11 +171,11 @@ extension Replica {
   }
 
   /// Only an answer to what was asked for is taken, and of several the first.
-  private func unwanted(_ n: SequenceNumber, isHeld: Bool) -> Finding {
-    Finding(.dataWanted, isHeld ? .nothingNew : .refused, Values(.n, n.number))
+  private func unwanted(_ n: SequenceNumber, isHeld: Bool) -> RuleResult {
+    RuleResult(.dataWanted, isHeld ? .nothingNew : .refused, Values(.n, n.number))
   }
 
-  private func wrongDigest(_ data: DataMessage) -> Finding {
+  private func wrongDigest(_ data: DataMessage) -> RuleResult {
     .refused(
       .dataDigest,
       Values(
@@ -186,11 +186,11 @@ extension Replica {
   /// The requests of an accepted PRE-PREPARE have come after it.
   mutating func installed(
     _ batch: Batch, at place: Int, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     log.slots[place].add(batch, whateverItsDigest: isOff(.dataDigest) || isOff(.digestMatches))
     let n = log.slots[place].sequence
     for request in batch.requests {
-      takeIn(request)
+      enqueue(request)
       if isPrimary, !isUsedUp(n), let index = waiting.firstIndex(where: { $0.request == request }) {
         waiting[index].isAssigned = true
       }
@@ -198,7 +198,7 @@ extension Replica {
     // While its view changes it votes for nothing that was proposed before (§4.4).
     if isActive || isOff(.active) {
       if settings.primary(of: votingView) != id { sendPrepare(at: place, &effects) }
-      progress(at: place, &effects)
+      advancePhase(at: place, &effects)
     }
     startTimerIfNeeded(&effects)
     propose(&effects)
@@ -220,7 +220,7 @@ extension Replica {
     let checkpoint = Checkpoint(
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: signer)
     record(checkpoint, snapshot, &effects)
-    if !epochProofs.isEmpty { tellEpoch(&effects) }
+    if !epochProofs.isEmpty { announceEpoch(&effects) }
     // The checkpoint that ends the epoch was stable before its state arrived.
     if epochEnd <= low { handOver(&effects) }
     execute(&effects)

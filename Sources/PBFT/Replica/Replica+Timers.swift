@@ -40,12 +40,12 @@ extension Replica {
   }
 
   mutating func startTimer(
-    _ purpose: RunningTimer.Purpose, after duration: Duration, _ reason: Finding,
+    _ purpose: RunningTimer.Purpose, after duration: Duration, _ reason: RuleResult,
     _ effects: inout [Effect]
   ) {
     let token = nextToken()
     viewChangeTimer = RunningTimer(token: token, purpose: purpose)
-    tell(.details, .held(reason), &effects)
+    report(.details, .held(reason), &effects)
     effects.append(.setTimer(.viewChange, token: token, after: duration))
   }
 
@@ -61,7 +61,7 @@ extension Replica {
     if case .request(let request) = viewChangeTimer?.purpose, !isOff(.timerStops) {
       let isDone = !waiting.contains { $0.request == request }
       let values = Values(.client, Int(request.client.number), .timestamp, request.timestamp.number)
-      tell(
+      report(
         .details, .held(isDone ? .accepted(.timerStops, values) : .notYet(.timerStops, values)),
         &effects)
       if isDone { stopTimer(&effects) }

@@ -11,7 +11,7 @@ extension Replica {
     let prepared = isOff(.proofsInViewChange) ? [] : certificates
     if !isOff(.proofsInViewChange) {
       let values = Values(.have, prepared.count, .n, stable.sequence.number, .view, w.number)
-      tell(
+      report(
         .details,
         .held(
           prepared.isEmpty
@@ -39,7 +39,7 @@ extension Replica {
     settings.isWindowOpen || n.number - low.number <= settings.logSize
   }
 
-  mutating func receive(_ viewChange: ViewChange, _ effects: inout [Effect]) -> Finding {
+  mutating func receive(_ viewChange: ViewChange, _ effects: inout [Effect]) -> RuleResult {
     if viewChange.view.epoch != view.epoch {
       return ofOtherEpoch(.viewChange(viewChange), viewChange.view, from: viewChange.replica)
     }
@@ -47,14 +47,14 @@ extension Replica {
       viewChange.view > view || (viewChange.view == view && !isActive) || isOff(.viewChangeCurrent)
     else {
       // The view has begun: nobody needs to be asked for it any more.
-      return Finding(
+      return RuleResult(
         .viewChangeCurrent, viewChange.view <= enteredView ? .nothingNew : .refused,
         Values(.view, viewChange.view.number, .ownView, view.number))
     }
     if let held = viewChanges.first(where: { $0.replica == viewChange.replica }),
       held.view >= viewChange.view, !isOff(.viewChangeOnce)
     {
-      return Finding(
+      return RuleResult(
         .viewChangeOnce,
         held.view > viewChange.view || held == viewChange ? .nothingNew : .refused,
         Values(
@@ -75,7 +75,7 @@ extension Replica {
   }
 
   /// What makes a VIEW-CHANGE invalid, or nil.
-  func refusal(of viewChange: ViewChange) -> Finding? {
+  func refusal(of viewChange: ViewChange) -> RuleResult? {
     // Where messages are signed, a claim without a proof counts for nothing, whichever rule is off.
     guard case .proofs(let stable, _) = viewChange.evidence else {
       return .refused(.stableProof, Values(.have, 0, .need, needs.stable, .n, 0))
@@ -169,7 +169,7 @@ extension Replica {
     let values = Values(
       .have, reached, .need, needs.quorum, .view, view.number, .duration, timeout.microseconds)
     if rest != nil {
-      tell(.details, .held(.notYet(.newViewTimer, values)), &effects)
+      report(.details, .held(.notYet(.newViewTimer, values)), &effects)
     } else if viewChangeTimer?.purpose != .newView {
       startTimer(.newView, after: timeout, .accepted(.newViewTimer, values), &effects)
     }

@@ -1,7 +1,8 @@
-/// One replica: a value that answers.
+/// A PBFT replica, as a deterministic state machine.
 ///
-/// An event goes in, and everything that follows from it comes out; nothing else happens. It knows no
-/// clock, no network and no chance, and does not know who is faulty.
+/// It takes an ``Event`` and returns every ``Effect`` that follows from it; it has no side effects.
+/// It has no access to a timer, a network or randomness, and does not know which replicas are
+/// faulty.
 public struct Replica: Hashable, Sendable {
   public let id: ReplicaID
   /// What all agree on; the laboratory may take rules away at any moment.
@@ -9,7 +10,7 @@ public struct Replica: Hashable, Sendable {
   /// Its private key.
   public internal(set) var signer: Signer
   /// What it reports about itself, beside its actions.
-  public let tells: Tells
+  public let tells: ReportingOptions
 
   /// The view, the log and all votes: replaced whole when an epoch begins.
   var epochState: EpochState
@@ -118,7 +119,8 @@ public struct Replica: Hashable, Sendable {
   public static let forcedToken = -1
 
   public init(
-    _ id: ReplicaID, settings: Settings, signer: Signer, telling tells: Tells = .everything
+    _ id: ReplicaID, settings: Settings, signer: Signer,
+    telling tells: ReportingOptions = .everything
   ) {
     precondition(
       id.index < settings.machineCount, "\(id) is not one of \(settings.machineCount) machines")
@@ -169,7 +171,7 @@ public struct Replica: Hashable, Sendable {
     case .timer(.idle, let token): idleTimerFired(token, &effects)
     case .timer(.retry, _): break
     case .restart: restart(&effects)
-    case .reconnected(let other, let isWhole): greet(other, isWhole: isWhole, &effects)
+    case .reconnected(let other, let isWhole): handleReconnection(other, isWhole: isWhole, &effects)
     }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
@@ -179,7 +181,7 @@ public struct Replica: Hashable, Sendable {
   /// effects, and returns what it made of the message instead of adding that too.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     let finding = receive(message, link: link, &effects)
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
@@ -197,7 +199,7 @@ public struct Replica: Hashable, Sendable {
   @inline(__always)
   private mutating func receive(
     _ message: Message, link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     if !isPlainVote(message) || !isMember, let finding = screen(message, &effects) {
       return finding
     }
@@ -230,22 +232,22 @@ public struct Replica: Hashable, Sendable {
     case .commit(let vote): (sender, signature) = (vote.replica, vote.signature)
     default: return false
     }
-    return signature.isOf(sender) && settings.members.contains(sender) && hasOnlyFounders
+    return signature.isSignedBy(sender) && settings.members.contains(sender) && hasOnlyFounders
   }
 
   /// Deals with a message that no handler may see, because of its sender or because this replica is no member.
   ///
   /// Returns nil for any other message.
   @inline(never)
-  private mutating func screen(_ message: Message, _ effects: inout [Effect]) -> Finding? {
-    let refusal: Finding? = refusal(of: message)
+  private mutating func screen(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
+    let refusal: RuleResult? = refusal(of: message)
     if refusal.isNil, isMember { return nil }
     askIfOfLaterEpoch(message, &effects)
     return refusal ?? receiveOutside(message, &effects)
   }
 
   /// What keeps a message from being looked at, whatever it says, or nil.
-  private func refusal(of message: Message) -> Finding? {
+  private func refusal(of message: Message) -> RuleResult? {
     if case .replica(let sender) = message.author, !mayBeSent(message, by: sender) {
       return stranger(sender)
     }
@@ -269,14 +271,14 @@ public struct Replica: Hashable, Sendable {
     }
   }
 
-  private func stranger(_ sender: ReplicaID) -> Finding {
+  private func stranger(_ sender: ReplicaID) -> RuleResult {
     sender.index < settings.machineCount
       ? .refused(.sameEpoch, Values(.replica, sender.index))
       : .refused(.knownSender, Values(.replica, sender.index))
   }
 
-  /// Judges a message that was kept for the view just entered.
-  mutating func judgeLater(_ message: Message, _ effects: inout [Effect]) {
+  /// Processes a message that was buffered for the view just entered.
+  mutating func receiveBuffered(_ message: Message, _ effects: inout [Effect]) {
     let place = effects.count
     effects.observe(.judgedLater(message, .refused(.authentic)))
     let finding = receive(message, link: message.author, &effects)
@@ -287,10 +289,11 @@ public struct Replica: Hashable, Sendable {
   @inline(__always)
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
-  /// Adds what is only to be seen, if somebody looks.
+  /// Adds an observation to the effects, if the reporting options ask for its kind.
   @inline(__always)
-  func tell(
-    _ kind: Tells, _ observation: @autoclosure () -> Observation, _ effects: inout [Effect]
+  func report(
+    _ kind: ReportingOptions, _ observation: @autoclosure () -> Observation,
+    _ effects: inout [Effect]
   ) {
     if tells.contains(kind) { effects.observe(observation()) }
   }

@@ -18,7 +18,7 @@ public struct Settings: Hashable, Sendable {
   /// The rules of the paper that this laboratory has switched off.
   public var rulesOff: RuleSet { didSet { updateThresholds() } }
   /// Which replica leads which view (§4).
-  public var primaries: Primaries { didSet { recount() } }
+  public var primaries: PrimaryRotation { didSet { recount() } }
   /// How long a primary proposes nothing before it proposes the null request; nil: it never does.
   ///
   /// Where nobody lies it is the ``heartbeat``.
@@ -44,7 +44,8 @@ public struct Settings: Hashable, Sendable {
   public init(
     cluster: Cluster = .four, checkpointInterval: Int = 5, logSize: Int = 10, assignAhead: Int = 5,
     batchSize: Int = 1, viewChangeTimeout: Duration = .seconds(2),
-    clientTimeout: Duration = .seconds(1), rulesOff: RuleSet = [], primaries: Primaries = .inTurn,
+    clientTimeout: Duration = .seconds(1), rulesOff: RuleSet = [],
+    primaries: PrimaryRotation = .inTurn,
     idleInterval: Duration? = nil, spare: Int = 0
   ) {
     self.cluster = cluster
@@ -69,25 +70,25 @@ public struct Settings: Hashable, Sendable {
   public init(of protocol: ReplicationProtocol, cluster: Cluster? = nil) {
     self.init(
       cluster: cluster ?? `protocol`.smallestCluster,
-      rulesOff: `protocol`.isBenign ? [.authentic] : [])
+      rulesOff: `protocol`.toleratesOnlyCrashes ? [.authentic] : [])
     self.protocol = `protocol`
   }
 
   /// The rules that somebody has switched off: `authentic` is off by itself where nothing is signed.
   public var takenAway: [Rule] {
-    rulesOff.rules.filter { $0 != .authentic || !`protocol`.isBenign }
+    rulesOff.rules.filter { $0 != .authentic || !`protocol`.toleratesOnlyCrashes }
   }
 
   /// The smallest cluster of another protocol, with the patience of these settings.
   public init(of protocol: ReplicationProtocol, like other: Settings) {
     self.init(of: `protocol`)
     (viewChangeTimeout, clientTimeout) = (other.viewChangeTimeout, other.clientTimeout)
-    if `protocol`.isBenign { idleInterval = other.heartbeat }
+    if `protocol`.toleratesOnlyCrashes { idleInterval = other.heartbeat }
   }
 
   /// How long a leader may be silent before it says that it is there, in protocols for replicas that never lie; nil:
   /// followers wait for it only while there is something to wait for.
-  public var heartbeat: Duration? { `protocol`.isBenign ? idleInterval : nil }
+  public var heartbeat: Duration? { `protocol`.toleratesOnlyCrashes ? idleInterval : nil }
 
   private mutating func recount() { members = founders }
 
@@ -135,14 +136,14 @@ public struct Settings: Hashable, Sendable {
   public var resendPeriod: Duration { Duration(microseconds: viewChangeTimeout.microseconds / 2) }
 
   /// Whether there are at least 3f + 1 replicas (§3).
-  public var size: Finding {
+  public var size: RuleResult {
     let values = Values(.have, cluster.replicaCount, .need, cluster.leastCount)
     return cluster.hasRightSize ? .accepted(.clusterSize, values) : .refused(.clusterSize, values)
   }
 
   /// What makes no sense in these settings, or nil.
   public var problem: String? {
-    if `protocol`.isBenign { return benignProblem }
+    if `protocol`.toleratesOnlyCrashes { return benignProblem }
     if size.verdict == .refused, !rulesOff.contains(.clusterSize) {
       return "n = \(cluster.replicaCount): PBFT needs 4 to 16 replicas to tolerate a fault "
         + "(add `without=cluster-size` to allow 3)"

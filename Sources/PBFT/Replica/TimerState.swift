@@ -3,10 +3,10 @@
 /// A replica knows no clock: when the timer runs out, its world knows.
 public enum TimerState: Hashable, Sendable {
   case runs(Replica.RunningTimer.Purpose)
-  case rests(Rest)
+  case rests(InactiveReason)
 
-  /// Why the timer does not run.
-  public enum Rest: Hashable, Sendable {
+  /// The reason why the view-change timer is not running.
+  public enum InactiveReason: Hashable, Sendable {
     /// It leads its view, and fewer than f others have asked for a higher one.
     case leads
     /// No request waits here.
@@ -16,7 +16,7 @@ public enum TimerState: Hashable, Sendable {
     /// It fetches the state of a checkpoint.
     case transfers
     /// It holds only `have` VIEW-CHANGEs for the view that it is changing to, or for higher ones.
-    case fewViewChanges(have: Int, need: Need)
+    case fewViewChanges(have: Int, need: VoteRequirement)
     /// Nothing has set it since a rule was switched, or since it ran out while the rule `timeout` was off.
     case unset
     /// Each waiting request follows one of its client that has not arrived.
@@ -38,7 +38,7 @@ extension Replica {
 
   /// What keeps the view-change timer from being set, or nil: whatever sets it asks this first.
   @inline(__always)
-  var rest: TimerState.Rest? {
+  var rest: TimerState.InactiveReason? {
     guard isActive else {
       // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
       let have = viewChanges.count { $0.view >= view }

@@ -22,7 +22,7 @@ public struct Coverage: Hashable, Sendable {
   /// The rules that a message has passed before the one that decided have accepted it. A rule that is off
   /// lets everything pass and counts as neither.
   public mutating func count(
-    _ finding: Finding, of kind: Message.Kind? = nil, without off: RuleSet = []
+    _ finding: RuleResult, of kind: Message.Kind? = nil, without off: RuleSet = []
   ) {
     if let kind {
       for rule in finding.passed(Rule.path(for: kind), by: kind) { add(rule, true, off) }
@@ -51,7 +51,7 @@ public struct Coverage: Hashable, Sendable {
   }
 }
 
-extension Finding {
+extension RuleResult {
   /// The rules of its path that a message of this kind had passed when this was decided about it.
   func passed(_ path: [Rule], by kind: Message.Kind) -> ArraySlice<Rule> {
     let end: Int?

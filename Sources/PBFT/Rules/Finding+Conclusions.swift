@@ -1,17 +1,17 @@
 /// What a finding says about the rules that it rests on.
-extension Finding {
+extension RuleResult {
   /// Tells everything that was decided with it, itself first, each with the same values.
   ///
   /// The second COMMIT of three counts: so the number is not committed-local yet, and there is no quorum. A vote, a
   /// reply or an answer that is not enough yet is reported as the conclusion that it delays.
-  public func conclusions(of kind: Message.Kind? = nil, _ tell: (Finding) -> Void) {
+  public func conclusions(of kind: Message.Kind? = nil, _ tell: (RuleResult) -> Void) {
     let holds = verdict == .accepted
     let have = values[.have] ?? 0
     let isEnough = have >= values[.need] ?? 0
     // What is turned away, or known, is so by all of them; what counts or is kept does not suffice yet.
     let lack = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func follows(_ rule: Rule, _ holds: Bool) {
-      tell(Finding(rule, holds ? .accepted : lack, values))
+      tell(RuleResult(rule, holds ? .accepted : lack, values))
     }
     switch rule {
     // One of f + 1 replies is no result yet; who lacks nothing is sent nothing.

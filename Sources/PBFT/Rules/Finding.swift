@@ -132,8 +132,9 @@ extension Values: CustomStringConvertible {
   }
 }
 
-/// A rule, what it decided, and the numbers it decided on.
-public struct Finding: Hashable, Sendable {
+/// The result of applying a protocol rule: the rule, its verdict, and the values that it was
+/// decided on.
+public struct RuleResult: Hashable, Sendable {
   public let rule: Rule
   public let verdict: Verdict
   public let values: Values
@@ -144,19 +145,19 @@ public struct Finding: Hashable, Sendable {
     self.values = values
   }
 
-  public static func accepted(_ rule: Rule, _ values: Values = .none) -> Finding {
-    Finding(rule, .accepted, values)
+  public static func accepted(_ rule: Rule, _ values: Values = .none) -> RuleResult {
+    RuleResult(rule, .accepted, values)
   }
-  public static func kept(_ rule: Rule, _ values: Values = .none) -> Finding {
-    Finding(rule, .kept, values)
+  public static func kept(_ rule: Rule, _ values: Values = .none) -> RuleResult {
+    RuleResult(rule, .kept, values)
   }
-  public static func refused(_ rule: Rule, _ values: Values = .none) -> Finding {
-    Finding(rule, .refused, values)
+  public static func refused(_ rule: Rule, _ values: Values = .none) -> RuleResult {
+    RuleResult(rule, .refused, values)
   }
-  public static func notYet(_ rule: Rule, _ values: Values = .none) -> Finding {
-    Finding(rule, .notYet, values)
+  public static func notYet(_ rule: Rule, _ values: Values = .none) -> RuleResult {
+    RuleResult(rule, .notYet, values)
   }
-  public static func nothingNew(_ rule: Rule, _ values: Values = .none) -> Finding {
-    Finding(rule, .nothingNew, values)
+  public static func nothingNew(_ rule: Rule, _ values: Values = .none) -> RuleResult {
+    RuleResult(rule, .nothingNew, values)
   }
 }

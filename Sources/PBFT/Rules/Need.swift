@@ -1,8 +1,9 @@
-/// How many votes a step takes: the paper's formula, its number in this cluster, and the number that holds now.
+/// The number of votes that a protocol step needs: the paper's formula, its value in this cluster,
+/// and the value now in force.
 ///
-/// Whatever tells how many votes are needed tells this, so that a formula never stands beside the number that a
-/// rule that is off has made of it.
-public struct Need: Hashable, Sendable {
+/// All text that states a required number of votes uses this type, so that a formula is never shown
+/// as equal to a number that a disabled rule has changed.
+public struct VoteRequirement: Hashable, Sendable {
   /// The steps that take votes, one for each number of ``Thresholds``.
   public enum Step: Hashable, Sendable, CaseIterable {
     /// PREPAREs for *prepared*, and those in a proof of it (§4.2).
@@ -83,7 +84,7 @@ public struct Need: Hashable, Sendable {
   }
 }
 
-extension Need: CustomStringConvertible {
+extension VoteRequirement: CustomStringConvertible {
   /// `2f + 1 = 3`; where n is not 3f + 1, `4 of 5`; where a rule is off, `2 instead of 2f + 1 = 3`.
   public var description: String {
     senders.map { isOfPaper ? "\(paper) of \($0)" : threshold } ?? threshold
@@ -91,7 +92,7 @@ extension Need: CustomStringConvertible {
 }
 
 extension Thresholds {
-  public subscript(step: Need.Step) -> Int {
+  public subscript(step: VoteRequirement.Step) -> Int {
     switch step {
     case .prepares: prepares
     case .quorum: quorum
@@ -106,8 +107,8 @@ extension Thresholds {
 
 extension Settings {
   /// What a step takes in this cluster, with the rules that are off.
-  public func need(_ step: Need.Step) -> Need {
-    Need(step, in: members.cluster, now: needs[step])
+  public func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+    VoteRequirement(step, in: members.cluster, now: needs[step])
   }
 }
 

@@ -33,7 +33,7 @@ extension Rule {
       .oldVotesVoid, .fillToCheckpoint, .pendingWaits, .stableHandOver, .sameEpoch, .epochProof,
       .stayUntilTakenOver, .oldKeysErased, .repliesOfEpoch:
       "membership"
-    default: benign.source
+    default: crashTolerantEntry.source
     }
   }
 
@@ -61,7 +61,7 @@ extension Rule {
       .garbageCollection, .dataWanted, .clientWindow:
       .resources
     case .checkpointNew, .timerCurrent, .viewChangeCurrent, .durableExecuted: .nothing
-    default: benign.protects
+    default: crashTolerantEntry.protects
     }
   }
 
@@ -164,7 +164,7 @@ extension Rule {
     case .clientWindow: "Outstanding request limit"
     case .clockNear: "Check the primary's clock"
     case .clockOnce: "Check the clock only once"
-    default: benign.title
+    default: crashTolerantEntry.title
     }
   }
 }

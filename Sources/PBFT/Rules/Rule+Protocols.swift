@@ -50,7 +50,7 @@ extension Rule {
       return "\(`protocol`.name) has no such rule (`rules` lists the rules that it has)"
     }
     if let cannotBeOff { return cannotBeOff }
-    guard `protocol`.isBenign, isOf(.pbft) else { return nil }
+    guard `protocol`.toleratesOnlyCrashes, isOf(.pbft) else { return nil }
     return [.authentic, .rebroadcast, .timeout, .backOff, .resend].contains(self)
       ? nil : "the simulator can disable it only for PBFT"
   }

@@ -1,7 +1,7 @@
 extension Rule {
   /// The numbers that its findings rest on, in the order in which they carry them; some carry only a part of them.
   ///
-  /// A rule that is only ever reported with another one has none of its own: see ``Finding/conclusions(of:_:)``.
+  /// A rule that is only ever reported with another one has none of its own: see ``RuleResult/conclusions(of:_:)``.
   public var quantities: [Quantity] {
     switch self {
     case .authentic, .quorum, .logSlack, .primaryVotes, .garbageCollection, .joinWeak: []
@@ -81,7 +81,7 @@ extension Rule {
     case .clientWindow: [.timestamp, .lastTimestamp, .need]
     case .clockNear: [.clock, .ownClock]
     case .clockOnce: [.n]
-    default: benign.quantities
+    default: crashTolerantEntry.quantities
     }
   }
 }

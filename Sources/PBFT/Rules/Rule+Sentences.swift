@@ -177,7 +177,7 @@ extension Rule {
       "A replica does not recheck the clock reading of a batch that a new view re-proposes or that has 2f + 1 COMMITs."
     case .repliesOfEpoch:
       "A client counts replies together only if they come from the same epoch and from members of that epoch."
-    default: benign.sentence
+    default: crashTolerantEntry.sentence
     }
   }
 }

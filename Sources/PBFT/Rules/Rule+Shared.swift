@@ -2,7 +2,7 @@
 extension Rule {
   /// The section that it is from in a world of this protocol.
   public func section(in protocol: ReplicationProtocol) -> String {
-    guard `protocol`.isBenign, isOf(.pbft) else { return section }
+    guard `protocol`.toleratesOnlyCrashes, isOf(.pbft) else { return section }
     let isViewstamped = `protocol` == .vr
     switch self {
     case .requestFresh, .exactlyOnce, .rebroadcast: return isViewstamped ? "VRR 4.1" : "extension"
@@ -15,7 +15,7 @@ extension Rule {
 
   /// What it says there.
   public func sentence(in protocol: ReplicationProtocol) -> String {
-    guard `protocol`.isBenign, isOf(.pbft) else { return sentence }
+    guard `protocol`.toleratesOnlyCrashes, isOf(.pbft) else { return sentence }
     let isViewstamped = `protocol` == .vr
     switch self {
     case .requestAtPrimary:

@@ -1,7 +1,9 @@
-/// One write to the disk of a replica that trusts the others: what must not be forgotten before it has spoken of it.
-public enum BenignRecord: Hashable, Sendable {
+/// One write to the disk of a VR or Multi-Paxos replica.
+///
+/// It holds state that must be durable before the replica sends a message that depends on it.
+public enum CrashTolerantRecord: Hashable, Sendable {
   /// It holds this at n, by a view or in a ballot.
-  case entry(Accepted)
+  case entry(AcceptedEntry)
   /// Its log ends here: what followed is gone.
   case end(SequenceNumber)
   /// It has gone to this view, or promised this ballot; the log is as new as `lastNormal` says (VRR 4.2).
@@ -39,16 +41,17 @@ public enum BenignRecord: Hashable, Sendable {
   }
 }
 
-/// The disk of such a replica: the fold of what was written to it.
-public struct BenignDisk: Hashable, Sendable {
+/// The stable storage of a VR or Multi-Paxos replica: the result of applying every
+/// ``CrashTolerantRecord`` written to it.
+public struct CrashTolerantDisk: Hashable, Sendable {
   public private(set) var view = View(0)
   public private(set) var isNormal = true
   public private(set) var lastNormal = View(0)
   public private(set) var executed = SequenceNumber.zero
   /// In order of the numbers.
-  package private(set) var log: SharedList<Accepted> = SharedList()
+  package private(set) var log: SharedList<AcceptedEntry> = SharedList()
   /// A copy of the whole log.
-  public var entries: [Accepted] { Array(log) }
+  public var entries: [AcceptedEntry] { Array(log) }
   /// How often it has begun to recover: this number survives the loss of the rest.
   public private(set) var nonce = 0
   /// Everything else is lost.
@@ -56,7 +59,7 @@ public struct BenignDisk: Hashable, Sendable {
 
   public init() {}
 
-  public mutating func write(_ record: BenignRecord) {
+  public mutating func write(_ record: CrashTolerantRecord) {
     switch record {
     case .entry(let entry):
       log.put(entry)
@@ -71,8 +74,8 @@ public struct BenignDisk: Hashable, Sendable {
 
   /// What is left of it when it is lost: two numbers of eight bytes, the highest view that its replica has ever entered
   /// and how often it has recovered (VRR 4.3 keeps the second, the paper of 1988 the first).
-  public func lost(keepingView: Bool) -> BenignDisk {
-    var rest = BenignDisk()
+  public func lost(keepingView: Bool) -> CrashTolerantDisk {
+    var rest = CrashTolerantDisk()
     rest.isEmpty = true
     rest.nonce = nonce
     if keepingView { rest.view = view }

@@ -1,8 +1,9 @@
-/// What replicas say that trust one another: those of Viewstamped Replication (VRR) and of Multi-Paxos.
+/// A message of Viewstamped Replication (VRR) or Multi-Paxos, whose replicas trust one another.
 ///
-/// Neither paper signs anything. The signature only says whose key was at hand, and the rule `authentic`, which is off in
-/// such a world unless somebody asks for it, is alone in looking at it.
-public struct BenignMessage: Hashable, Sendable {
+/// Neither paper signs messages. The signature only records whose key the sender held. Only the
+/// rule `authentic` reads it, and that rule is off under these protocols unless the user turns it
+/// on.
+public struct CrashTolerantMessage: Hashable, Sendable {
   /// *i*, the sender that it names.
   public let replica: ReplicaID
   /// *v*; in Multi-Paxos the ballot *b*, whose round stands where a view has its epoch: `1.2` is the second round of R2.
@@ -42,7 +43,7 @@ public struct BenignMessage: Hashable, Sendable {
     /// PREPARE(b), phase 1a: for all numbers from this one on.
     case ask(from: SequenceNumber)
     /// PROMISE(b), phase 1b: what it has accepted, each with its ballot.
-    case promise([Accepted])
+    case promise([AcceptedEntry])
     /// ACCEPT(b, n, m), phase 2a; the leader has executed up to k.
     case accept(Batch, SequenceNumber, committed: SequenceNumber)
     /// ACCEPTED(b, n), phase 2b.
@@ -52,7 +53,7 @@ public struct BenignMessage: Hashable, Sendable {
     /// CATCH-UP(n): what is chosen from n on?
     case catchUp(from: SequenceNumber)
     /// LEARN: these are chosen.
-    case learn([Accepted])
+    case learn([AcceptedEntry])
 
     // Both
     /// COMMIT(v, k): the leader has executed up to k.
@@ -78,8 +79,9 @@ public struct ViewLog: Hashable, Sendable {
   public var end: SequenceNumber { start + batches.count }
 }
 
-/// What an acceptor holds at a number.
-public struct Accepted: Hashable, Sendable {
+/// The log entry that an acceptor holds at one sequence number: a batch and the ballot in which it
+/// was accepted.
+public struct AcceptedEntry: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// The ballot in which it was accepted.
   public let ballot: View
@@ -95,7 +97,7 @@ public struct Accepted: Hashable, Sendable {
   }
 }
 
-extension BenignMessage {
+extension CrashTolerantMessage {
   /// The number that it is about, where it is about one.
   public var sequence: SequenceNumber? {
     switch content {

@@ -72,7 +72,7 @@ extension SharedList: Fingerprintable where Element: Fingerprintable {
   }
 }
 
-extension SharedList<Accepted> {
+extension SharedList<AcceptedEntry> {
   /// The index of the first entry at or above n, in a log that is in order and may have gaps.
   package func firstIndex(from n: SequenceNumber) -> Int {
     // No entry has a sequence number below its position, so the search can start there.
@@ -81,13 +81,13 @@ extension SharedList<Accepted> {
   }
 
   /// The entry at n, if there is one.
-  package func entry(at n: SequenceNumber) -> Accepted? {
+  package func entry(at n: SequenceNumber) -> AcceptedEntry? {
     let index: Int = firstIndex(from: n)
     return index < count && self[index].sequence == n ? self[index] : nil
   }
 
   /// Adds an entry, or replaces the one with the same sequence number.
-  package mutating func put(_ entry: Accepted) {
+  package mutating func put(_ entry: AcceptedEntry) {
     let index: Int = firstIndex(from: entry.sequence)
     if index < count, self[index].sequence == entry.sequence {
       self[index] = entry

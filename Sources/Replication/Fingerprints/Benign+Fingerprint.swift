@@ -1,10 +1,10 @@
-extension BenignMessage: Fingerprintable {
+extension CrashTolerantMessage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(replica, view, content, signature)
   }
 }
 
-extension BenignMessage.Content: Fingerprintable {
+extension CrashTolerantMessage.Content: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .prepare(let batch, let n, let committed): fingerprint.combine(0, batch, n, committed)
@@ -34,13 +34,13 @@ extension ViewLog: Fingerprintable {
   }
 }
 
-extension Accepted: Fingerprintable {
+extension AcceptedEntry: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, ballot, batch, isChosen)
   }
 }
 
-extension BenignDisk: Fingerprintable {
+extension CrashTolerantDisk: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isNormal, lastNormal, executed, log, nonce, isEmpty)
   }

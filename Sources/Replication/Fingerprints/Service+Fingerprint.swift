@@ -36,7 +36,7 @@ extension Cluster: Fingerprintable {
   }
 }
 
-extension Primaries: Fingerprintable {
+extension PrimaryRotation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .inTurn: fingerprint.combine(false)

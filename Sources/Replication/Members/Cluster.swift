@@ -20,7 +20,7 @@ public struct Cluster: Hashable, Sendable {
   /// A cluster of another protocol, or nil where it has none of this size.
   public init?(replicaCount: Int, of protocol: ReplicationProtocol) {
     guard `protocol`.sizes.contains(replicaCount) else { return nil }
-    if `protocol`.isBenign {
+    if `protocol`.toleratesOnlyCrashes {
       self.init(checked: replicaCount, faults: (replicaCount - 1) / 2, liars: 0)
     } else {
       self.init(memberCount: replicaCount)

@@ -1,5 +1,6 @@
-/// Other members for a cluster, as its administrator asks for them (added here).
-public struct MembersChange: Hashable, Sendable, CustomStringConvertible {
+/// A reconfiguration that the administrator requests: the replicas that join and those that leave
+/// (not in the PBFT paper).
+public struct MembershipChange: Hashable, Sendable, CustomStringConvertible {
   /// The epoch that it is made for: in another one there are other members.
   public let epoch: Int
   /// In the order in which they will lead.
@@ -23,7 +24,7 @@ extension Membership {
   /// The members after a change: who stays keeps the order, and who joins leads last.
   ///
   /// Up to the number `since` those of now decide.
-  package func after(_ change: MembersChange, since: SequenceNumber) -> Membership {
+  package func after(_ change: MembershipChange, since: SequenceNumber) -> Membership {
     Membership(
       epoch: epoch + 1, since: since,
       leading: leaders.filter { !change.leaving.contains($0) } + change.joining)

@@ -36,7 +36,7 @@ public struct Membership: Hashable, Sendable {
   @usableFromInline let order: UInt64
 
   /// The founders: all replicas of a cluster.
-  package init(_ cluster: Cluster, leading primaries: Primaries) {
+  package init(_ cluster: Cluster, leading primaries: PrimaryRotation) {
     (epoch, since) = (0, .zero)
     self.cluster = cluster
     members = ReplicaSet(cluster.replicas)

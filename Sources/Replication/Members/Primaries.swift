@@ -1,5 +1,5 @@
-/// Which replica leads which view.
-public enum Primaries: Hashable, Sendable {
+/// The policy that assigns a primary to each view.
+public enum PrimaryRotation: Hashable, Sendable {
   /// *p = v mod |R|* (§4).
   case inTurn
   /// In turn along a permutation that all know, drawn from a seed: nobody chooses it, and nobody can

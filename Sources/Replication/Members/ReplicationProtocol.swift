@@ -16,11 +16,14 @@ public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether only crashes do it no harm: then replicas trust one another.
-  public var isBenign: Bool { self != .pbft }
+  /// Whether the protocol tolerates crashes but no Byzantine faults, so that its replicas trust one
+  /// another.
+  public var toleratesOnlyCrashes: Bool { self != .pbft }
 
   /// The smallest cluster for so many faults: 3f + 1, or 2f + 1 where nobody lies.
-  public func replicas(tolerating faults: Int) -> Int { (isBenign ? 2 : 3) * faults + 1 }
+  public func replicas(tolerating faults: Int) -> Int {
+    (toleratesOnlyCrashes ? 2 : 3) * faults + 1
+  }
 
   /// How many replicas a cluster of this protocol can have.
   public var sizes: ClosedRange<Int> { replicas(tolerating: 1)...16 }

@@ -13,7 +13,7 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   /// Asks for other members.
   ///
   /// Who they are is no part of the store: the replica sees to it.
-  case members(MembersChange)
+  case members(MembershipChange)
 
   public var key: String {
     switch self {

@@ -50,11 +50,11 @@ public struct Signature: Hashable, Sendable {
   public var signedBy: Principal? { verdict == -1 ? nil : Principal(word: Int(word & 0xFFFF)) }
 
   /// Whether this replica's key has made it, and everybody can tell.
-  @inlinable public func isOf(_ replica: ReplicaID) -> Bool { word == Int32(replica.number) }
+  @inlinable public func isSignedBy(_ replica: ReplicaID) -> Bool { word == Int32(replica.number) }
 
   /// Whether this replica's key has made it, and that one can tell.
-  @inlinable public func isOf(_ replica: ReplicaID, for receiver: ReplicaID) -> Bool {
-    isOf(replica) || (word & 0xFFFF == Int32(replica.number) && canTell(receiver))
+  @inlinable public func isSignedBy(_ replica: ReplicaID, for receiver: ReplicaID) -> Bool {
+    isSignedBy(replica) || (word & 0xFFFF == Int32(replica.number) && canTell(receiver))
   }
 
   /// Whether it is good for a replica, whoever has made it.

@@ -2,7 +2,7 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// What a page hands over: free play, or a task whose goals are judged.
+/// The part of a lesson in which the student takes control: free play, or a task with graded goals.
 package struct Assignment: Hashable, Sendable {
   package let text: String
   /// Its goals give points.
@@ -57,7 +57,7 @@ extension Command {
   }
 }
 
-extension Script {
+extension Scenario {
   /// What a line hands over, with the lines that belong to it.
   package func assignment(at index: Int) -> Assignment? {
     var assignment: Assignment

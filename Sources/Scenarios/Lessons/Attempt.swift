@@ -2,9 +2,9 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// How far somebody has come with an assignment, on the present line of a history.
+/// A student's progress with an assignment, on the current branch of a history.
 ///
-/// The same judge looks at what is done on the screen, at a submission and at the solution of the page.
+/// The same checks apply to interactive play, to a submission and to the scenario's own solution.
 package struct Attempt: Sendable {
   package let assignment: Assignment
   /// The step at which it was handed over.
@@ -20,7 +20,7 @@ package struct Attempt: Sendable {
   /// Whether every `goal` is reached, after which nothing changes the points.
   private var hasReachedGoals: Bool = false
   private var lastCommand: Instant
-  private var trail = Trail()
+  private var trail = HistoryCursor()
   /// How far it has looked.
   private var seen: Int
 
@@ -58,8 +58,8 @@ package struct Attempt: Sendable {
     }
   }
 
-  /// Looks at the one step that has been gone since, or at none; for those who go on and never back.
-  package mutating func goOn(with history: History) {
+  /// Checks the one step taken since the last call, if any; for callers that never go back in time.
+  package mutating func advance(with history: History) {
     guard history.step > seen else { return }
     look(at: history.world, after: history.deed(after: history.step - 1))
     seen = history.step
@@ -79,7 +79,7 @@ package struct Attempt: Sendable {
     seen = history.step
   }
 
-  private mutating func look(at world: World, after deed: Deed?) {
+  private mutating func look(at world: World, after deed: RecordedAction?) {
     if case .command(let command)? = deed, command.counts { take(command, world) }
     // A faulty spare starts to count when it joins, which is some steps after the command.
     if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
@@ -152,7 +152,7 @@ extension Attempt {
     let last = history.step + Swift.min(steps, 1 << 40)
     while !isSettled, history.step < last, let due = history.world.next?.due, due <= end {
       guard (try? history.perform(.step)) != nil else { return }
-      goOn(with: history)
+      advance(with: history)
     }
   }
 

@@ -7,9 +7,9 @@ package struct ExerciseIdentity: Hashable, Sendable {
   private let goals: [Condition]
 
   /// Nil for a scenario without a task.
-  package init?(_ script: Script) {
-    guard let (task, assignment) = script.exercise else { return nil }
-    setup = script.lines[..<task].compactMap {
+  package init?(_ scenario: Scenario) {
+    guard let (task, assignment) = scenario.exercise else { return nil }
+    setup = scenario.lines[..<task].compactMap {
       if case .command(let command) = $0.statement { command } else { nil }
     }
     goals = assignment.goals.map(\.condition)

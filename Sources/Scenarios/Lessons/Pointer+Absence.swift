@@ -3,9 +3,9 @@ package import Language
 internal import PBFT
 package import Simulation
 
-extension Pointer {
-  /// Why there is nothing to point at; nil where it is there.
-  package func absence(in world: World) -> String? {
+extension HighlightTarget {
+  /// Why the target does not exist; nil if it does.
+  package func whyMissing(in world: World) -> String? {
     switch self {
     case .replica, .rule: return nil
     case .cell(let replica, _, let n):
@@ -15,13 +15,13 @@ extension Pointer {
         return "\(n.label) is outside the watermarks of \(replica)"
       }
       let isInUse =
-        world.pbftReplicas.contains { world.facts(of: n, at: $0).isInUse }
+        world.pbftReplicas.contains { world.slotSummary(of: n, at: $0).isInUse }
         || world.machines.contains { world.logRow(at: n, of: $0) != nil }
       return isInUse ? nil : "no replica has a log entry for \(n.label) at this step"
     case .timer(let owner, let timer):
       return world.holds(.timer(owner, timer)) ? nil : "this timer is not running"
     case .message(let message):
-      do throws(Refusal) {
+      do throws(CommandError) {
         _ = try world.envelope(message)
         return nil
       } catch { return error.description }

@@ -54,7 +54,7 @@ extension Question {
     case .number: character.isNumber || "nv".contains(character)
     case .replica, .replicas: character.isNumber || "Rrn{".contains(character)
     case .digest:
-      character == "n" || Letters.index(of: String(character)).map { $0 < letters } == true
+      character == "n" || DigestLetters.index(of: String(character)).map { $0 < letters } == true
     case .proposals: character.isNumber || "{One".contains(character)
     case .rule, .word: character.isNumber || character.isLowercase
     }
@@ -66,11 +66,11 @@ extension Question {
   ///
   /// - Throws: `LanguageError` for an answer of another kind; it says what was expected.
   package func guess(parsing text: String, in vocabulary: Vocabulary, acceptsPlace: Bool = false)
-    throws(LanguageError) -> Guess
+    throws(LanguageError) -> StudentAnswer
   {
     let text: String = Typography.tidied(text).trimmed
     if let kind {
-      return .fact(try Fact(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
+      return .fact(try AnswerValue(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
     }
     if hasLabels || acceptsPlace && !numbers.contains(text), let label = naturalNumber(text),
       choices.indices.contains(label - 1)
@@ -95,7 +95,7 @@ extension Question {
   }
 
   /// Rewrites the notation of the lessons, such as `O = {1: A, 2: null}`, in that of ``Fact``.
-  private static func normalised(_ text: String, _ kind: Fact.Kind) -> String {
+  private static func normalised(_ text: String, _ kind: AnswerValue.Kind) -> String {
     let words: [String] = text.split { " ,;:={}()".contains($0) }.map(String.init)
     switch kind {
     case .number: return number(in: text) ?? text

@@ -6,9 +6,9 @@ package struct Question: Hashable, Sendable {
   /// What can be chosen; nothing where the answer is typed.
   package let choices: [String]
   /// What is to be typed, where something is.
-  package let kind: Fact.Kind?
+  package let kind: AnswerValue.Kind?
 
-  package init(_ text: String, choices: [String] = [], kind: Fact.Kind? = nil) {
+  package init(_ text: String, choices: [String] = [], kind: AnswerValue.Kind? = nil) {
     (self.text, self.choices, self.kind) = (text, choices, kind)
   }
 }
@@ -18,28 +18,29 @@ package struct Solution: Hashable, Sendable {
   /// The places of the right choices, counted from zero.
   package let right: [Int]
   /// What the cluster answers, where it was asked.
-  package let fact: Fact?
+  package let fact: AnswerValue?
   /// What is to be said of each choice.
   package let remarks: [String?]
   package let reasons: [String]
 
   package init(
-    right: [Int] = [], fact: Fact? = nil, remarks: [String?] = [], because reasons: [String] = []
+    right: [Int] = [], fact: AnswerValue? = nil, remarks: [String?] = [],
+    because reasons: [String] = []
   ) {
     (self.right, self.fact, self.remarks, self.reasons) = (right, fact, remarks, reasons)
   }
 }
 
-/// What somebody answers.
-package enum Guess: Hashable, Sendable {
+/// A student's answer to a question: one of its choices, or a typed value.
+package enum StudentAnswer: Hashable, Sendable {
   /// The place of a choice, counted from zero.
   case choice(Int)
-  case fact(Fact)
+  case fact(AnswerValue)
 }
 
 extension Question {
   /// How an answer is told.
-  package func text(of guess: Guess) -> String {
+  package func text(of guess: StudentAnswer) -> String {
     switch guess {
     case .choice(let place): choices.indices.contains(place) ? choices[place] : "?"
     case .fact(let fact): fact.text
@@ -54,7 +55,7 @@ extension Question {
 }
 
 extension Solution {
-  package func isRight(_ guess: Guess) -> Bool {
+  package func isRight(_ guess: StudentAnswer) -> Bool {
     switch guess {
     case .choice(let place): right.contains(place)
     // Words are right however they are written.
@@ -63,7 +64,7 @@ extension Solution {
   }
 
   /// What is to be said of an answer alone.
-  package func remark(on guess: Guess) -> String? {
+  package func remark(on guess: StudentAnswer) -> String? {
     guard case .choice(let place) = guess, remarks.indices.contains(place) else { return nil }
     return remarks[place]
   }

@@ -2,9 +2,9 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// A lesson as its teacher reads it: stop by stop, with what is asked and what is right.
-package struct Outline: Sendable {
-  package let script: Script
+/// A lesson plan for the teacher: each stop, with its question and the right answer.
+package struct LessonOutline: Sendable {
+  package let scenario: Scenario
   package let stops: [Stop]
 
   package struct Stop: Sendable {
@@ -22,27 +22,27 @@ package struct Outline: Sendable {
   /// Plays the lesson to find out every answer.
   ///
   /// - Throws: `LanguageError` for a command that makes no sense at its moment.
-  package init(_ script: Script) throws(LanguageError) {
-    self.script = script
-    var player = Player(script)
+  package init(_ scenario: Scenario) throws(LanguageError) {
+    self.scenario = scenario
+    var player = ScenarioPlayer(scenario)
     try player.play()
     var stops: [Stop] = []
     var (said, notes) = ([String](), [String]())
-    for (index, line) in script.lines.enumerated() {
+    for (index, line) in scenario.lines.enumerated() {
       switch line.statement {
       case .say(let text): said.append(text)
-      case .lesson(.speaker(let text)): notes.append(text)
+      case .lesson(.presenterNote(let text)): notes.append(text)
       case .stop(let text): said.append(text ?? "")
       case .lesson(let line) where line.isStop: said.append(line.caption ?? "")
       default: break
       }
       guard line.statement.isStop else { continue }
-      let asked = script.question(askedAt: index) ?? script.question(revealedAt: index)
+      let asked = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
       stops.append(
         Stop(
           text: said.filter { !$0.isEmpty }.joined(separator: " "), notes: notes,
           question: asked?.question, solution: player.solutions[index],
-          assignment: script.assignment(at: index)))
+          assignment: scenario.assignment(at: index)))
       (said, notes) = ([], [])
     }
     if !said.isEmpty || !notes.isEmpty {

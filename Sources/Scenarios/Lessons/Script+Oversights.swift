@@ -1,9 +1,10 @@
 package import Language
 
 /// What is wrong with a lesson that can be seen without playing it.
-extension Script {
-  /// Each with its line, in order: lines that mean nothing where they stand.
-  package var oversights: [LanguageError] {
+extension Scenario {
+  /// The errors that can be found without playing the lesson, in order: lines that have no meaning
+  /// in their position.
+  package var lessonErrors: [LanguageError] {
     var found: [LanguageError] = []
     func note(_ index: Int, _ problem: String, _ expected: String? = nil) {
       found.append(
@@ -44,7 +45,7 @@ extension Script {
               index, "this line is not part of free play or a task",
               "a `free` or `task` line before it")
           }
-        case .show, .focus, .big, .point, .speaker: break
+        case .show, .focus, .big, .point, .presenterNote: break
         }
       }
       if !line.statement.isPart, handed != index { handed = nil }

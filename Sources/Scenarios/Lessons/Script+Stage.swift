@@ -1,17 +1,17 @@
 package import Language
 package import PBFT
 
-/// What a lesson turns to at a stop.
-package struct Stage: Hashable, Sendable {
-  package private(set) var sight: Sight?
+/// What a lesson shows at a stop: the tab, the selected replica, the text size and the highlights.
+package struct LessonDisplay: Hashable, Sendable {
+  package private(set) var tabSelection: TabSelection?
   package private(set) var replica: ReplicaID?
   package private(set) var isBig: Bool?
   /// What is pointed at there, and not any more at the next stop.
-  package private(set) var pointers: [Pointer] = []
+  package private(set) var pointers: [HighlightTarget] = []
 
-  fileprivate mutating func take(_ statement: Script.Statement) {
+  fileprivate mutating func take(_ statement: Scenario.Statement) {
     switch statement {
-    case .lesson(.show(let sight)): self.sight = sight
+    case .lesson(.show(let tabSelection)): self.tabSelection = tabSelection
     case .lesson(.focus(let replica)): self.replica = replica
     case .lesson(.big(let isOn)): isBig = isOn
     case .lesson(.point(let pointer?)): pointers.append(pointer)
@@ -21,13 +21,14 @@ package struct Stage: Hashable, Sendable {
   }
 }
 
-extension Script {
+extension Scenario {
   /// The places of the lines at which a lesson waits.
   package var stops: [Int] { lines.indices.filter { lines[$0].statement.isStop } }
 
-  /// What the lesson has turned to when it waits at a line; at the end of the page, behind the last.
-  package func stage(at stop: Int) -> Stage {
-    var stage = Stage()
+  /// What the lesson shows when it stops at a line, or after the last line at the end of the
+  /// scenario.
+  package func display(at stop: Int) -> LessonDisplay {
+    var stage = LessonDisplay()
     for (place, line) in lines.enumerated().prefix(stop + 1) {
       if place > 0, lines[place - 1].statement.isStop { stage.take(.lesson(.point(nil))) }
       stage.take(line.statement)

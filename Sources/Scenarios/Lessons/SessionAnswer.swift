@@ -2,11 +2,11 @@ package import Language
 package import Simulation
 
 /// What a student did in a saved session of an exercise, from the start of its task.
-package struct SessionAnswer: Sendable {
+package struct SubmittedSession: Sendable {
   /// One line of the session that made steps.
   package struct Move: Sendable {
     package let line: Int
-    package let action: Deed
+    package let action: RecordedAction
     /// The step that it leads to.
     package let end: Int
 
@@ -19,7 +19,7 @@ package struct SessionAnswer: Sendable {
   }
 
   /// The scenario as the file has it, which is never run because the student may have edited it.
-  package let scenario: Script
+  package let scenario: Scenario
   /// The moves to the end of the branch on which the session was saved.
   package private(set) var moves: [Move] = []
   /// The step at which it was saved, which may be before the end of that branch.
@@ -38,7 +38,7 @@ package struct SessionAnswer: Sendable {
     var lines: TextLines = TextLines(text)
     var head: String = ""
     while lines.number < heading, let line = lines.next() { head += line + "\n" }
-    scenario = try Script(parsing: head)
+    scenario = try Scenario(parsing: head)
     guard let format = scenario.session?.heading else { return nil }
     var tree: SessionTree = SessionTree(clientCount: configuration.clientCount)
     let vocabulary: Vocabulary = Vocabulary(configuration)

@@ -11,7 +11,7 @@ struct SessionTree {
     let parent: Int?
     let fork: Int
     var name: String?
-    var moves: [SessionAnswer.Move] = []
+    var moves: [SubmittedSession.Move] = []
 
     var end: Int { moves.last?.end ?? fork }
   }
@@ -29,7 +29,8 @@ struct SessionTree {
   mutating func take(_ entry: Session.Entry, line: Int) throws(LanguageError) {
     switch entry {
     case .command(.step): append(.steps(1), line: line)
-    case .command(let command): append(.command(command.meant(clients: clientCount)), line: line)
+    case .command(let command):
+      append(.command(command.decodedFromSession(clients: clientCount)), line: line)
     case .skipped(let command): append(.skipped(command), line: line)
     case .reached(0): stops = [:]
     case .reached(let stop): stops[stop] = position
@@ -72,7 +73,7 @@ struct SessionTree {
     return true
   }
 
-  private mutating func append(_ action: Deed, line: Int) {
+  private mutating func append(_ action: RecordedAction, line: Int) {
     var branch: Int = position.branch
     if position.step < branches[branch].end {
       branches.append(Branch(parent: branch, fork: position.step))
@@ -81,15 +82,15 @@ struct SessionTree {
     let count: Int = if case .steps(let count) = action { count } else { 1 }
     position = Moment(branch: branch, step: position.step + count)
     branches[branch].moves.append(
-      SessionAnswer.Move(line: line, action: action, end: position.step))
+      SubmittedSession.Move(line: line, action: action, end: position.step))
   }
 
   /// The moves from a moment to the end of the present branch; nil if it does not lead through that moment.
-  func moves(after start: Moment) -> [SessionAnswer.Move]? {
+  func moves(after start: Moment) -> [SubmittedSession.Move]? {
     guard start.step <= branches[position.branch].end,
       owner(of: start) == owner(of: Moment(branch: position.branch, step: start.step))
     else { return nil }
-    var stretches: [[SessionAnswer.Move]] = []
+    var stretches: [[SubmittedSession.Move]] = []
     var (next, last): (Int?, Int) = (position.branch, .max)
     while let index = next {
       stretches.append(

@@ -4,18 +4,19 @@ internal import PBFT
 internal import Simulation
 
 /// What a lesson says is held against the cluster while it is played.
-extension Player {
-  /// Checks a line that teaches: what it points at, what it says is right, and that its tasks can be done.
-  mutating func teach(_ index: Int) {
-    guard case .lesson(let lesson) = script.lines[index].statement else { return }
+extension ScenarioPlayer {
+  /// Checks a lesson line: that what it highlights exists, that its answer is right, and that its
+  /// task can be solved.
+  mutating func checkLessonLine(_ index: Int) {
+    guard case .lesson(let lesson) = scenario.lines[index].statement else { return }
     switch lesson {
     // What it points at must be there when it waits.
     case .point(_?), .show(.message(_?)): pointed.append(index)
     case .point(nil): pointed = []
     case .reveal:
-      // That a question is missing, or never answered, is seen without playing: `oversights`.
-      guard let asked = script.question(revealedAt: index) else { return }
-      do throws(Refusal) {
+      // That a question is missing, or never answered, is seen without playing: `lessonErrors`.
+      guard let asked = scenario.question(revealedAt: index) else { return }
+      do throws(CommandError) {
         solutions[index] = try asked.solution(in: history.world)
         conclude(index, nil)
       } catch { conclude(index, error.description) }
@@ -27,10 +28,10 @@ extension Player {
   /// At a stop: whether all is there that is pointed at.
   mutating func checkPointers() {
     for index in pointed {
-      switch script.lines[index].statement {
-      case .lesson(.point(let pointer?)): conclude(index, pointer.absence(in: history.world))
+      switch scenario.lines[index].statement {
+      case .lesson(.point(let pointer?)): conclude(index, pointer.whyMissing(in: history.world))
       case .lesson(.show(.message(let message?))):
-        conclude(index, Pointer.message(message).absence(in: history.world))
+        conclude(index, HighlightTarget.message(message).whyMissing(in: history.world))
       default: break
       }
     }
@@ -38,7 +39,7 @@ extension Player {
   }
 
   private mutating func conclude(_ index: Int, _ failure: String?, because reasons: [String] = []) {
-    let line = script.lines[index]
+    let line = scenario.lines[index]
     outcomes.append(
       Outcome(
         line: line.number, text: line.statement.text, failure: failure, because: reasons))
@@ -46,7 +47,7 @@ extension Player {
 
   /// Does what the page knows as the shortest way, on a history of its own; the lesson goes on from here.
   private mutating func attempt(_ index: Int) {
-    guard let assignment = script.assignment(at: index), !assignment.goals.isEmpty else { return }
+    guard let assignment = scenario.assignment(at: index), !assignment.goals.isEmpty else { return }
     var trial = history
     var attempt = Attempt(assignment, from: trial)
     if let known = assignment.goals.indices.first(where: {
@@ -56,7 +57,7 @@ extension Player {
       return conclude(index, "`\(goal)` is already true at the start")
     }
     for command in assignment.solution {
-      do throws(Refusal) {
+      do throws(CommandError) {
         try trial.perform(command)
       } catch {
         return conclude(index, "the solution fails at `\(command.text)`: \(error.description)")
@@ -77,6 +78,6 @@ extension Player {
       : "the solution does not make `\(condition.text)` true"
     conclude(
       index, told,
-      because: trial.world.speaker.whyNot(condition, in: trial.world))
+      because: trial.world.formatter.whyNot(condition, in: trial.world))
   }
 }

@@ -3,12 +3,12 @@ internal import PBFT
 internal import Simulation
 
 /// Sessions, and whatever else goes through a history both ways.
-extension Player {
+extension ScenarioPlayer {
   /// Replays a session; each of its checks counts as an expectation.
   mutating func play(
-    _ session: Session, _ tell: (Script.Line, [Happening]) -> Void
+    _ session: Session, _ tell: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
-    var played: Script = script
+    var played: Scenario = scenario
     played.configuration = history.world.configuration
     if withRules {
       // In the control everything may come out differently.
@@ -25,18 +25,18 @@ extension Player {
   }
 
   private mutating func playNextLine(
-    of replay: inout SessionReplay, _ tell: (Script.Line, [Happening]) -> Void
+    of replay: inout SessionReplay, _ tell: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
     let before: Int = replay.history.stepCount
     var steps: Int = .max
     var failure: SessionReplay.Failure?
     do throws(SessionReplay.Failure) { try replay.advance(for: &steps) } catch { failure = error }
     let saved: Session.Line = replay.line
-    let line: Script.Line
+    let line: Scenario.Line
     switch saved.entry {
     case .command(let command), .skipped(let command):
-      line = Script.Line(saved.number, .command(command))
-    case .time(let command): line = Script.Line(saved.number, .time(command))
+      line = Scenario.Line(saved.number, .command(command))
+    case .time(let command): line = Scenario.Line(saved.number, .time(command))
     case .state, .check:
       let problem: String = failure?.text(in: replay) ?? "the replay differs from the saved run"
       outcomes.append(
@@ -56,11 +56,11 @@ extension Player {
   ///
   /// Steps that are played a second time have been reported before.
   mutating func play(
-    _ command: TimeCommand, _ line: Script.Line, _ tell: (Script.Line, [Happening]) -> Void
+    _ command: TimeCommand, _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
     tell(line, [])
-    var refusal: Refusal?
-    do throws(Refusal) {
+    var refusal: CommandError?
+    do throws(CommandError) {
       if case .forward(let count) = command {
         for _ in 0..<count { try advance(line, tell) }
       } else {
@@ -75,18 +75,18 @@ extension Player {
   }
 
   private mutating func advance(
-    _ line: Script.Line, _ tell: (Script.Line, [Happening]) -> Void
-  ) throws(Refusal) {
+    _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
+  ) throws(CommandError) {
     let before = history.stepCount
-    let happenings = try history.advance()
-    if history.stepCount > before || !history.keepsPast { tell(line, happenings) }
+    let traceEvents = try history.advance()
+    if history.stepCount > before || !history.keepsPast { tell(line, traceEvents) }
   }
 
   /// What makes no sense is a mistake in the page; in the control it is left out.
   ///
   /// Behind a `run until` that was not met nobody can know what still makes sense: there it is one thing more that
   /// did not come true.
-  mutating func refuse(_ refusal: Refusal, _ line: Script.Line) throws(LanguageError) {
+  mutating func refuse(_ refusal: CommandError, _ line: Scenario.Line) throws(LanguageError) {
     let text = line.statement.text
     guard withRules else {
       if hasMissed {
@@ -102,7 +102,7 @@ extension Player {
 
 extension History {
   /// Visits the steps added since all branches had `count`; they are the last of the present branch.
-  fileprivate func visitSteps(addedSince count: Int, _ body: ([Happening]) -> Void) {
+  fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
     let added: Int = stepCount - count
     if added > 0 { visit((end - added + 1)...end, body) }
   }

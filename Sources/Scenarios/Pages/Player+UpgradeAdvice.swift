@@ -2,14 +2,14 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-extension Player {
+extension ScenarioPlayer {
   /// What to write in a scenario that failed only because it relies on an earlier release.
   ///
   /// Release 4009fe6 had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
   /// first group. Each edit is tried, and suggested only if the scenario then passes.
   package func upgradeAdvice() -> [String] {
-    guard script.session == nil else { return [] }
-    let original: Edit = Edit(script: script)
+    guard scenario.session == nil else { return [] }
+    let original: Edit = Edit(scenario: scenario)
     let partitioned: Edit? = original.namingClients
     let forFirstRelease: [Edit?] = [
       original.withoutReconnect, partitioned, partitioned?.withoutReconnect,
@@ -18,11 +18,11 @@ extension Player {
     ]
     let edits: [Edit?] =
       [original.following(.second)]
-      + (script.configuration.settings.existedInFirstRelease ? forFirstRelease : [])
+      + (scenario.configuration.settings.existedInFirstRelease ? forFirstRelease : [])
     for case let edit? in edits {
-      var player: Player = Player(
-        edit.script, withRules: withRules, limit: history.limit, keepingPast: false)
-      if (try? player.play()) != nil, player.held {
+      var player: ScenarioPlayer = ScenarioPlayer(
+        edit.scenario, withRules: withRules, limit: history.limit, keepingPast: false)
+      if (try? player.play()) != nil, player.passed {
         return [
           "the scenario may have been written for an earlier release; it passes with this change:"
         ]
@@ -35,16 +35,16 @@ extension Player {
 
 /// An edited scenario, and how its author can make the same edits.
 private struct Edit {
-  var script: Script
+  var scenario: Scenario
   var instructions: [String] = []
 
   var withoutReconnect: Edit? {
-    guard script.commands.contains(where: \.canRestoreLink),
-      !script.configuration.settings.rulesOff.contains(.reconnect)
+    guard scenario.commands.contains(where: \.canRestoreLink),
+      !scenario.configuration.settings.rulesOff.contains(.reconnect)
     else { return nil }
     var edit: Edit = self
-    edit.script.configuration.settings.rulesOff.insert(.reconnect)
-    let names: [String] = edit.script.configuration.settings.takenAway.map(\.name)
+    edit.scenario.configuration.settings.rulesOff.insert(.reconnect)
+    let names: [String] = edit.scenario.configuration.settings.takenAway.map(\.name)
     edit.instructions.append(
       "in the `world` line, write `without=\(names.joined(separator: ","))`")
     return edit
@@ -52,21 +52,22 @@ private struct Edit {
 
   func following(_ release: Release) -> Edit? {
     var edit: Edit = self
-    edit.script.configuration.settings.compatibility = release
+    edit.scenario.configuration.settings.compatibility = release
     edit.instructions.append("in the `world` line, add `compat=\(release.rawValue)`")
-    return edit.script.configuration.problem == nil ? edit : nil
+    return edit.scenario.configuration.problem == nil ? edit : nil
   }
 
   var namingClients: Edit? {
     var edit: Edit = self
-    for (index, line) in script.lines.enumerated() {
+    for (index, line) in scenario.lines.enumerated() {
       guard case .command(let command) = line.statement else { continue }
-      let explicit: Command = command.meant(clients: script.configuration.clientCount)
+      let explicit: Command = command.decodedFromSession(
+        clients: scenario.configuration.clientCount)
       if explicit == command { continue }
-      edit.script.lines[index] = Script.Line(line.number, .command(explicit))
+      edit.scenario.lines[index] = Scenario.Line(line.number, .command(explicit))
       edit.instructions.append("in line \(line.number), write `\(explicit.text)`")
     }
-    return edit.script == script ? nil : edit
+    return edit.scenario == scenario ? nil : edit
   }
 }
 

@@ -3,12 +3,14 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// Plays a script from its first line to its last on a history of its own.
-package struct Player: Sendable {
-  package let script: Script
+/// Plays a scenario from its first line to its last on its own history, and checks its
+/// expectations.
+package struct ScenarioPlayer: Sendable {
+  package let scenario: Scenario
   package internal(set) var history: History
-  /// The worlds that get the same commands; they follow whenever something is asked of them.
-  package internal(set) var companions: [Companion] = []
+  /// The simulations of other protocols that receive the same commands; they catch up when they are
+  /// queried.
+  package internal(set) var mirrors: [MirroredSimulation] = []
   /// What has been expected, and whether it was so.
   package internal(set) var outcomes: [Outcome] = []
   /// What is right, by the place of the line that reveals it.
@@ -41,7 +43,7 @@ package struct Player: Sendable {
       (self.line, self.text, self.failure, self.reasons) = (line, text, failure, reasons)
     }
 
-    package var held: Bool { failure == nil }
+    package var passed: Bool { failure == nil }
   }
 
   /// A player of this script, or of its control.
@@ -51,30 +53,30 @@ package struct Player: Sendable {
   ///
   /// Without the past, which a page that goes back in time needs, memory stays flat and no limit is set.
   package init(
-    _ script: Script, withRules: Bool = false, limit: Int = History.ordinaryLimit,
+    _ scenario: Scenario, withRules: Bool = false, limit: Int = History.ordinaryLimit,
     keepingPast keepsPast: Bool = true
   ) {
-    self.script = script
+    self.scenario = scenario
     self.withRules = withRules
-    var configuration = script.configuration
+    var configuration = scenario.configuration
     if withRules {
       configuration.settings.rulesOff = Settings(of: configuration.settings.protocol).rulesOff
       if !configuration.settings.cluster.hasRightSize { configuration.settings.cluster = .four }
     }
-    plan = withRules ? SessionReplay.Plan() : SessionLoader.plan(for: script, limit: limit)
+    plan = withRules ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
     plan.apply(to: &configuration.settings)
-    companions = script.beside.map { Companion(of: $0, beside: configuration) }
-    if keepsPast || script.needsPast {
+    mirrors = scenario.otherProtocols.map { MirroredSimulation(of: $0, beside: configuration) }
+    if keepsPast || scenario.needsHistory {
       history = History(configuration, limit: limit)
     } else {
       history = History(
         withoutPast: configuration,
-        observing: script.needsMemory ? .everything : .everything.subtracting(.memory))
+        observing: scenario.needsMemory ? .everything : .everything.subtracting(.memory))
     }
   }
 
-  /// Whether every expectation so far came true.
-  package var held: Bool { outcomes.allSatisfy(\.held) && report.matches }
+  /// Whether every expectation so far was met.
+  package var passed: Bool { outcomes.allSatisfy(\.passed) && report.matches }
 
   /// Plays the whole script, and hands on what happens as it comes, step by step.
   ///
@@ -82,15 +84,15 @@ package struct Player: Sendable {
   /// - Throws: `LanguageError`, with the line, for a command that makes no sense at its moment. An expectation
   ///   that does not come true is no error but an outcome.
   package mutating func play(
-    tell: (Script.Line, [Happening]) -> Void = { _, _ in }
+    tell: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
   ) throws(LanguageError) {
-    if let session = script.session { return try play(session, tell) }
-    for (index, line) in script.lines.enumerated() {
+    if let session = scenario.session { return try play(session, tell) }
+    for (index, line) in scenario.lines.enumerated() {
       if line.statement.isStop, !withRules { checkPointers() }
       switch line.statement {
       case .say, .stop: tell(line, [])
       case .lesson:
-        if !withRules { teach(index) }
+        if !withRules { checkLessonLine(index) }
         tell(line, [])
       case .expect(let condition):
         check(condition, line, unless: withRules)
@@ -102,7 +104,7 @@ package struct Player: Sendable {
       case .command(.rule) where withRules: tell(line, [])
       case .command(let command) where withRules: playControl(command, line, tell)
       case .command(.runUntil(let condition, let limit)):
-        do throws(Refusal) {
+        do throws(CommandError) {
           try history.perform(.runUntil(condition, within: limit)) { tell(line, $0) }
           outcomes.append(Outcome(line: line.number, text: line.statement.text, failure: nil))
         } catch {
@@ -113,7 +115,7 @@ package struct Player: Sendable {
           hasMissed = true
         }
       case .command(let command):
-        do throws(Refusal) {
+        do throws(CommandError) {
           try history.perform(command) { tell(line, $0) }
         } catch {
           try refuse(error, line)
@@ -123,14 +125,14 @@ package struct Player: Sendable {
   }
 
   func whyNot(_ condition: Condition) -> [String] {
-    history.world.speaker.whyNot(condition, in: history.world)
+    history.world.formatter.whyNot(condition, in: history.world)
   }
 
   /// A command of the control: what it would have waited for, or acted on, may never come.
   private mutating func playControl(
-    _ command: Command, _ line: Script.Line, _ tell: (Script.Line, [Happening]) -> Void
+    _ command: Command, _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
   ) {
-    do throws(Refusal) {
+    do throws(CommandError) {
       try history.perform(command) { tell(line, $0) }
     } catch {
       skipped.append(
@@ -140,19 +142,20 @@ package struct Player: Sendable {
 
   /// What is not checked must make sense all the same, except in the control.
   private mutating func check(
-    _ condition: Condition, _ line: Script.Line, unless isIdle: Bool
+    _ condition: Condition, _ line: Scenario.Line, unless isIdle: Bool
   ) {
     if isIdle, withRules { return }
-    do throws(Refusal) {
+    do throws(CommandError) {
       try history.world.resolve(condition)
       if isIdle { return }
       outcomes.append(
         Outcome(
           line: line.number, text: line.statement.text,
           failure: history.world.meets(expectation: condition)
-            ? nil : "not true at step \(history.step), \(Speaker.seconds(history.world.now))",
+            ? nil
+            : "not true at step \(history.step), \(EventFormatter.seconds(history.world.now))",
           because: whyNot(condition)))
-      for index in companions.indices { check(condition, line, in: index) }
+      for index in mirrors.indices { check(condition, line, in: index) }
     } catch {
       outcomes.append(
         Outcome(line: line.number, text: line.statement.text, failure: error.description))
@@ -160,16 +163,16 @@ package struct Player: Sendable {
   }
 
   /// The same of a world beside; what it does not have is not expected of it.
-  private mutating func check(_ condition: Condition, _ line: Script.Line, in index: Int) {
-    companions[index].follow(history)
-    let world = companions[index].world
+  private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
+    mirrors[index].follow(history)
+    let world = mirrors[index].world
     guard (try? world.resolve(condition)) != nil, !world.meets(expectation: condition) else {
       return
     }
     outcomes.append(
       Outcome(
         line: line.number, text: line.statement.text,
-        failure: "not true in the \(companions[index].protocol.name) cluster at "
-          + "\(Speaker.seconds(world.now))"))
+        failure: "not true in the \(mirrors[index].protocol.name) cluster at "
+          + "\(EventFormatter.seconds(world.now))"))
   }
 }

@@ -3,10 +3,10 @@ internal import PBFT
 internal import Simulation
 
 /// What must be kept while a page is played.
-extension Script {
+extension Scenario {
   /// Whether something in it goes back in time, as a session does; worlds beside this one follow its history.
-  package var needsPast: Bool {
-    session != nil || !beside.isEmpty
+  package var needsHistory: Bool {
+    session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
         case .time(let command): command.needsPast
@@ -41,7 +41,7 @@ extension LessonLine {
   fileprivate var needsMemory: Bool {
     switch self {
     case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .free, .task: true
-    case .show, .focus, .big, .speaker, .ask, .reveal, .allow, .limit, .hint: false
+    case .show, .focus, .big, .presenterNote, .ask, .reveal, .allow, .limit, .hint: false
     }
   }
 }

@@ -6,15 +6,15 @@ internal import Simulation
 /// In the first sessions a client that was not named joined the first group. So in a session it still does, and one that
 /// reaches everybody is named in every group.
 extension Command {
-  /// The command as a session tells it, in a world of so many clients.
-  func told(clients count: Int) -> Command {
+  /// The command as a session stores it, in a cluster with this many clients.
+  func encodedForSession(clients count: Int) -> Command {
     guard case .partition(let groups) = self else { return self }
     let free = Self.clients(count).filter { client in !groups.contains { $0.contains(client) } }
     return .partition(groups.map { $0 + free })
   }
 
-  /// What a session means by the command.
-  func meant(clients count: Int) -> Command {
+  /// The command that this line of a session stands for.
+  func decodedFromSession(clients count: Int) -> Command {
     guard case .partition(var groups) = self, groups.count > 1 else { return self }
     for client in Self.clients(count) {
       if !groups.contains(where: { $0.contains(client) }) {

@@ -15,7 +15,7 @@ package struct SessionReader: Sendable {
   /// A page, and what was done on it.
   package struct Loaded: Sendable {
     /// The page, with those lines of its session that were played.
-    package internal(set) var script: Script
+    package internal(set) var scenario: Scenario
     package internal(set) var history: History
     package internal(set) var reached: [ReachedStop] = []
     /// How many lines of the session were played.
@@ -35,7 +35,7 @@ package struct SessionReader: Sendable {
   private let guest: (any Node.Type)?
   /// The line before which it stops.
   private let end: Int
-  private var page = PageReader()
+  private var page = ScenarioParser()
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
   /// What is wrong; it is thrown when the lines before it have been replayed.
@@ -68,7 +68,7 @@ package struct SessionReader: Sendable {
 
   /// What has been replayed so far.
   package var history: History {
-    loader?.replay.history ?? History(page.script.configuration, limit: limit, playedBy: guest)
+    loader?.replay.history ?? History(page.scenario.configuration, limit: limit, playedBy: guest)
   }
 
   /// The line that is being parsed or replayed.
@@ -80,14 +80,14 @@ package struct SessionReader: Sendable {
   /// The result, once ``proceed(for:)`` has returned true.
   package var loaded: Loaded {
     var loaded: Loaded = Loaded(
-      script: page.script, history: history, hasComments: page.hasComments)
+      scenario: page.scenario, history: history, hasComments: page.hasComments)
     guard let loader else { return loaded }
-    loaded.script = loader.script
-    loaded.script.configuration = loaded.history.world.configuration
+    loaded.scenario = loader.scenario
+    loaded.scenario.configuration = loaded.history.world.configuration
     loaded.reached = loader.replay.reached
     loaded.linesPlayed = loader.replay.position
     loaded.report = loader.report
-    if let ignored = loader.script.session?.ignoredLine {
+    if let ignored = loader.scenario.session?.ignoredLine {
       loaded.report.lines.insert(ignored.warning, at: 0)
     }
     return loaded
@@ -101,16 +101,16 @@ package struct SessionReader: Sendable {
     if loader == nil {
       guard try parse(for: &steps) else { return false }
       let isPartial: Bool = problem != nil || isCutShort
-      loader = SessionLoader(page.script, limit: limit, isPartial: isPartial, playedBy: guest)
+      loader = SessionLoader(page.scenario, limit: limit, isPartial: isPartial, playedBy: guest)
     }
     do throws(SessionProblem) {
       if try loader?.proceed(for: &steps) == false { return false }
     } catch {
       // The lines before it are replayed again, because the failed one may have run in part.
       problem = error
-      var script: Script = page.script
-      script.session?.lines.removeAll { $0.number >= error.upTo }
-      loader = SessionLoader(script, limit: limit, isPartial: true, playedBy: guest)
+      var scenario: Scenario = page.scenario
+      scenario.session?.lines.removeAll { $0.number >= error.upTo }
+      loader = SessionLoader(scenario, limit: limit, isPartial: true, playedBy: guest)
       return false
     }
     guard var problem else { return true }
@@ -131,7 +131,7 @@ package struct SessionReader: Sendable {
       if isCutShort { break }
       do throws(LanguageError) {
         guard let line else {
-          _ = try page.whole()
+          _ = try page.finish()
           break
         }
         try page.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
@@ -147,6 +147,6 @@ package struct SessionReader: Sendable {
   }
 
   private func isInSession(_ line: String) -> Bool {
-    page.script.session != nil || PageReader.isHeading(line)
+    page.scenario.session != nil || ScenarioParser.isHeading(line)
   }
 }

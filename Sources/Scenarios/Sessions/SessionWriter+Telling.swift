@@ -6,7 +6,7 @@ internal import Simulation
 extension SessionWriter {
   private mutating func tell(_ command: TimeCommand) { lines.append(command.text) }
 
-  mutating func go(to target: Place) {
+  mutating func go(to target: Cursor) {
     guard target != place else { return }
     let name = branches.first { $0.id == target.branch }?.name
     tell(.goTo(step: target.step, branch: target.branch == place.branch ? nil : name))
@@ -15,8 +15,8 @@ extension SessionWriter {
 
   // MARK: Branches
 
-  /// Branches that are there no more; the reader forgets with each what parted from it.
-  mutating func tellForgotten(_ history: History) {
+  /// Writes the deletion of branches; the reader deletes the descendants of each with it.
+  mutating func writeDeletedBranches(_ history: History) {
     let isSame = branches.indices.allSatisfy {
       history.branches.indices.contains($0) && history.branches[$0].id == branches[$0].id
     }
@@ -24,7 +24,7 @@ extension SessionWriter {
     let kept = Set(history.branches.map(\.id))
     let gone = branches.filter { !kept.contains($0.id) }
     if gone.isEmpty { return }
-    if !kept.contains(place.branch) { go(to: Place(branch: 0, step: 0)) }
+    if !kept.contains(place.branch) { go(to: Cursor(branch: 0, step: 0)) }
     for branch in gone {
       if let parent = branch.parent, kept.contains(parent) { tell(.forget(branch.name)) }
     }
@@ -32,8 +32,8 @@ extension SessionWriter {
     stops.removeAll { !kept.contains($0.place.branch) }
   }
 
-  /// New names of branches that the reader knows.
-  mutating func tellNames(_ history: History) {
+  /// Writes the new names of branches that were written earlier.
+  mutating func writeBranchNames(_ history: History) {
     var waiting = branches.indices.filter { branches[$0].name != history.branches[$0].name }
     while let first = waiting.first {
       if let free = waiting.firstIndex(where: { isFree(history.branches[$0].name, for: $0) }) {
@@ -59,7 +59,7 @@ extension SessionWriter {
 
   private mutating func rename(_ index: Int, to name: String) {
     if place.branch != branches[index].id {
-      go(to: Place(branch: branches[index].id, step: branches[index].end))
+      go(to: Cursor(branch: branches[index].id, step: branches[index].end))
     }
     tell(.name(name))
     branches[index].name = name
@@ -67,56 +67,60 @@ extension SessionWriter {
 
   // MARK: Deeds
 
-  /// What the reader does not know of a branch.
-  mutating func tellDeeds(of index: Int, _ history: History) {
+  /// Writes the actions of a branch that have not been written yet.
+  mutating func writeActions(of index: Int, _ history: History) {
     let isNew = index == branches.count
     guard isNew || branches[index].end < history.branches[index].end else { return }
     if isNew { open(index, history) }
     let branch = history.branches[index]
     var told = branches[index].end
     var checked: Int = isNew ? branch.fork : told
-    go(to: Place(branch: branch.id, step: told))
+    go(to: Cursor(branch: branch.id, step: told))
     let first = (told / Self.interval + 1) * Self.interval
     for step in Array(stride(from: first, to: branch.end, by: Self.interval)) + [branch.end] {
-      lines += history.deeds(of: index, after: told, upTo: step).map { $0.text(in: history) }
+      lines += history.recordedActions(of: index, after: told, upTo: step).map {
+        $0.text(in: history)
+      }
       lines.append(
         Session.Entry.check(EventCheck((checked + 1)...step, of: index, in: history)).text)
       (told, checked) = (step, step)
     }
     branches[index].end = branch.end
-    place = Place(branch: branch.id, step: branch.end)
+    place = Cursor(branch: branch.id, step: branch.end)
   }
 
   /// Its first deed opens a branch where it parts; then it gets its name.
   private mutating func open(_ index: Int, _ history: History) {
     let branch = history.branches[index]
     guard let parent = branch.parent.map({ history.branches[$0] }) else { return }
-    go(to: Place(branch: parent.id, step: branch.fork))
+    go(to: Cursor(branch: parent.id, step: branch.fork))
     let first = branch.fork + 1
-    lines += history.deeds(of: index, after: branch.fork, upTo: first).map { $0.text(in: history) }
+    lines += history.recordedActions(of: index, after: branch.fork, upTo: first).map {
+      $0.text(in: history)
+    }
     tell(.name(branch.name))
-    branches.append(Told(id: branch.id, parent: parent.id, name: branch.name, end: first))
-    place = Place(branch: branch.id, step: first)
+    branches.append(WrittenBranch(id: branch.id, parent: parent.id, name: branch.name, end: first))
+    place = Cursor(branch: branch.id, step: first)
   }
 
   // MARK: What is kept with a history
 
-  mutating func tellNotes(of index: Int, _ history: History) {
+  mutating func writeNotes(of index: Int, _ history: History) {
     let (old, new) = (branches[index].notes, history.branches[index].notes)
     if old == new { return }
     let id = branches[index].id
     for note in old where !new.contains(where: { $0.step == note.step }) {
-      go(to: Place(branch: id, step: note.step))
+      go(to: Cursor(branch: id, step: note.step))
       tell(.note(""))
     }
     for note in new where !old.contains(note) {
-      go(to: Place(branch: id, step: note.step))
+      go(to: Cursor(branch: id, step: note.step))
       tell(.note(note.text))
     }
     branches[index].notes = new
   }
 
-  mutating func tellStops(_ new: [Stop]) {
+  mutating func writeStops(_ new: [Stop]) {
     var told = stops.count
     if !new.starts(with: stops) {
       lines.append(Session.Entry.reached(0).text)
@@ -129,8 +133,9 @@ extension SessionWriter {
     stops = new
   }
 
-  /// Breakpoints or watched values: what is kept in a list, to which one line adds and from which another takes away.
-  mutating func tellKept<Kept: Equatable>(
+  /// Writes the changes to the breakpoints or watch expressions: a list with one command to add and
+  /// one to remove.
+  mutating func writeListChanges<Kept: Equatable>(
     _ list: WritableKeyPath<Self, [Kept]>, now new: [Kept], _ add: (Kept) -> TimeCommand,
     _ takeAway: (Kept?) -> TimeCommand
   ) {
@@ -145,7 +150,7 @@ extension SessionWriter {
   }
 }
 
-extension Deed {
+extension RecordedAction {
   /// The line of the language that does this again.
   ///
   /// A single event is a command: where a branch parts, `step 1` would go along what is known.
@@ -155,7 +160,7 @@ extension Deed {
     case .steps(let count): TimeCommand.forward(count).text
     case .wait(let time): Command.run(time).text
     case .command(let command):
-      command.told(clients: history.world.configuration.clientCount).text
+      command.encodedForSession(clients: history.world.configuration.clientCount).text
     case .skipped(let command): Session.Entry.skipped(command).text
     }
   }

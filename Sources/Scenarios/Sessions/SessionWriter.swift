@@ -14,16 +14,16 @@ package struct ReachedStop: Hashable, Sendable {
   }
 }
 
-/// Tells a history line by line, so that a ``SessionReader`` gives it back.
+/// Writes a history as the lines of a session file, from which a ``SessionReader`` rebuilds it.
 ///
-/// A writer remembers how much it has told; the next time it tells only what is new. What a new writer tells
-/// the first time is the whole session.
+/// A writer remembers what it has written, and each later call writes only what is new. The first
+/// call writes the whole session.
 package struct SessionWriter: Sendable {
   /// There is a `check` line at every step that is a multiple of this, and after each part of a branch.
   package static let interval: Int = 1_024
 
-  /// What the reader knows of a branch.
-  struct Told: Sendable {
+  /// What has been written of a branch so far.
+  struct WrittenBranch: Sendable {
     let id: Int
     let parent: Int?
     var name: String
@@ -31,23 +31,23 @@ package struct SessionWriter: Sendable {
     var notes: [Note] = []
   }
 
-  /// A moment; its branch is named by what lasts.
-  struct Place: Hashable, Sendable {
+  /// A step on a branch, which is identified by its stable ID rather than its index.
+  struct Cursor: Hashable, Sendable {
     let branch: Int
     let step: Int
   }
 
   struct Stop: Hashable, Sendable {
     let number: Int
-    let place: Place
+    let place: Cursor
   }
 
   /// Those of the history that the reader knows: the first ones, in the same order.
-  var branches = [Told(id: 0, parent: nil, name: "main", end: 0)]
+  var branches = [WrittenBranch(id: 0, parent: nil, name: "main", end: 0)]
   /// Where the reader stands.
-  var place = Place(branch: 0, step: 0)
+  var place = Cursor(branch: 0, step: 0)
   var breakpoints: [Condition] = []
-  var watched: [Gauge] = []
+  var watched: [WatchExpression] = []
   var stops: [Stop] = []
   /// What is being told.
   var lines: [String] = []
@@ -67,7 +67,7 @@ package struct SessionWriter: Sendable {
       pendingHeading = Session.Heading(program: program, protocol: session.heading.protocol)
     }
     branches = history.branches.map { branch in
-      Told(
+      WrittenBranch(
         id: branch.id, parent: branch.parent.map { history.branches[$0].id }, name: branch.name,
         end: branch.end, notes: branch.notes)
     }
@@ -80,13 +80,14 @@ package struct SessionWriter: Sendable {
   /// The lines that bring a reader from what was told to what is now.
   package mutating func lines(_ history: History, reached: [ReachedStop] = []) -> [String] {
     lines = []
-    tellForgotten(history)
-    tellNames(history)
-    for index in history.branches.indices { tellDeeds(of: index, history) }
-    for index in history.branches.indices { tellNotes(of: index, history) }
-    tellStops(Self.stops(reached, history))
-    tellKept(\.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
-    tellKept(\.watched, now: history.watched, TimeCommand.watch, TimeCommand.watchOff)
+    writeDeletedBranches(history)
+    writeBranchNames(history)
+    for index in history.branches.indices { writeActions(of: index, history) }
+    for index in history.branches.indices { writeNotes(of: index, history) }
+    writeStops(Self.stops(reached, history))
+    writeListChanges(
+      \.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
+    writeListChanges(\.watched, now: history.watched, TimeCommand.watch, TimeCommand.watchOff)
     go(to: Self.present(history))
     if lines.isEmpty { return [] }
     if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
@@ -101,7 +102,7 @@ package struct SessionWriter: Sendable {
 
   /// The whole file of a session: the page that was played, or nothing but its world, and all that was done.
   package static func file(
-    _ page: Script, _ history: History, reached: [ReachedStop] = [], program: String
+    _ page: Scenario, _ history: History, reached: [ReachedStop] = [], program: String
   ) -> String {
     var writer = SessionWriter()
     let beginning: String = writer.beginning(page, program: program)
@@ -109,7 +110,7 @@ package struct SessionWriter: Sendable {
   }
 
   /// The start of a new file: the scenario, the `session` line and their checksum.
-  package mutating func beginning(_ page: Script, program: String) -> String {
+  package mutating func beginning(_ page: Scenario, program: String) -> String {
     var page = page
     let heading: Session.Heading = Session.Heading(
       program: program, protocol: page.configuration.settings.protocol)
@@ -117,8 +118,8 @@ package struct SessionWriter: Sendable {
     return withChecksum(Array(TextLines(page.text))).map { $0 + "\n" }.joined()
   }
 
-  static func present(_ history: History) -> Place {
-    Place(branch: history.branches[history.branch].id, step: history.step)
+  static func present(_ history: History) -> Cursor {
+    Cursor(branch: history.branches[history.branch].id, step: history.step)
   }
 
   /// The stops that lie on a branch that there still is.
@@ -130,7 +131,7 @@ package struct SessionWriter: Sendable {
       else { return nil }
       return Stop(
         number: stop.number,
-        place: Place(branch: history.branches[moment.branch].id, step: moment.step))
+        place: Cursor(branch: history.branches[moment.branch].id, step: moment.step))
     }
   }
 }

@@ -2,7 +2,7 @@ internal import Language
 
 /// `help COMMAND`, for commands, their aliases and the actions of keys.
 extension Model {
-  mutating func showHelp(on topic: String) -> Response {
+  mutating func showHelp(on topic: String) -> UpdateEffect {
     if topic.isEmpty || topic.lowercased() == "keys" {
       notice = Notice("type :help commands to list the commands, or :help crash for one of them")
       return performTyped(.help)
@@ -22,17 +22,17 @@ extension Model {
     let first: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: first)
     // At the prompt, the name of a key's action comes before an alias.
-    if guide?.name != topic, !isSpoken || guide == nil, let entry = keyEntry(named: topic),
+    if guide?.name != topic, !isPlainMode || guide == nil, let entry = keyEntry(named: topic),
       entry.command == nil || guide == nil
     {
       let example: String = command(of: entry) ?? topic
       return ["\(topic): \(entry.effect)"]
-        + (isSpoken && entry.command == nil
+        + (isPlainMode && entry.command == nil
           ? ["this works only in the full-screen display"]
           : ["syntax: \(example)", "example: \(example)"]) + keyLines([entry])
     }
     guard let guide else { return nil }
-    let entries: [KeyEntry] = keys.table.filter {
+    let entries: [KeyBinding] = keys.table.filter {
       $0.group.page == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
     }
     return (guide.name == first ? [] : ["`\(topic)` is done with `\(guide.name)`"])
@@ -44,17 +44,17 @@ extension Model {
   }
 
   /// The line of the key table on this tab that has this hint, or this name in the settings file.
-  func keyEntry(named words: String) -> KeyEntry? {
+  func keyEntry(named words: String) -> KeyBinding? {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")
     return keys.table.first { entry in
-      entry.action != .palette && (entry.group.page ?? page) == page
-        && (entry.name == name || Page.typed(entry.hint) == name)
+      entry.action != .palette && (entry.group.page ?? tab) == tab
+        && (entry.name == name || Tab.typed(entry.hint) == name)
     }
   }
 
-  private func keyLines(_ entries: some Sequence<KeyEntry>) -> [String] {
-    isSpoken ? [] : entries.filter { !$0.keys.isEmpty }.map { "key: \($0.label)" }
+  private func keyLines(_ entries: some Sequence<KeyBinding>) -> [String] {
+    isPlainMode ? [] : entries.filter { !$0.keys.isEmpty }.map { "key: \($0.label)" }
   }
 
   private static var commandList: [String] {

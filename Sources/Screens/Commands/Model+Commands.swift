@@ -4,9 +4,9 @@ internal import Simulation
 
 /// Carries out the line that is entered at the prompt.
 extension Model {
-  mutating func carryOut(line: String) -> Response {
+  mutating func execute(line: String) -> UpdateEffect {
     do throws(LanguageError) {
-      return carryOut(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
+      return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
       // Space also advances the tour and lessons, but the word `run` only runs.
       if let entry = wordlessEntry(line), entry.hint != "run" { return perform(entry, typed: line) }
@@ -15,8 +15,8 @@ extension Model {
   }
 
   /// Does what a key does, and says what to type if its name could mean something else.
-  private mutating func perform(_ entry: KeyEntry, typed line: String) -> Response {
-    let response: Response = performTyped(entry.action)
+  private mutating func perform(_ entry: KeyBinding, typed line: String) -> UpdateEffect {
+    let response: UpdateEffect = performTyped(entry.action)
     if let other = Self.otherMeanings[line.lowercased().filter(\.isLetter)] {
       notice = Notice(other + (notice.map { "; " + $0.text } ?? ""))
     }
@@ -28,13 +28,14 @@ extension Model {
     "viewchange": "`force view change` starts a view change",
   ]
 
-  private mutating func interpret(_ line: String, rejectedWith rejection: LanguageError) -> Response
+  private mutating func interpret(_ line: String, rejectedWith rejection: LanguageError)
+    -> UpdateEffect
   {
-    if isBareAnswer(line) { return carryOut(line: "answer \(line)") }
+    if isBareAnswer(line) { return execute(line: "answer \(line)") }
     do throws(LanguageError) {
       let commands: [PromptCommand] = try PromptCommand.interpreting(
         line, rejectedWith: rejection, in: promptContext)
-      let response: Response = carryOut(commands)
+      let response: UpdateEffect = execute(commands)
       echo(commands)
       return response
     } catch {
@@ -50,11 +51,11 @@ extension Model {
   }
 
   /// Carries out all the commands of one line or, if one of them is refused, none.
-  mutating func carryOut(_ commands: [PromptCommand]) -> Response {
-    guard commands.count > 1 else { return carryOut(commands[0]) }
+  mutating func execute(_ commands: [PromptCommand]) -> UpdateEffect {
+    guard commands.count > 1 else { return execute(commands[0]) }
     var changed: Model = self
     for command in commands {
-      _ = changed.carryOut(command)
+      _ = changed.execute(command)
       if let refusal = changed.prompt.refusal {
         prompt.refusal = refusal
         return .none
@@ -67,20 +68,20 @@ extension Model {
     return .none
   }
 
-  private mutating func carryOut(_ command: PromptCommand) -> Response {
+  private mutating func execute(_ command: PromptCommand) -> UpdateEffect {
     switch command {
-    case .statement(let statement): return carryOut(statement)
+    case .statement(let statement): return execute(statement)
     case .query(let query): ask(query)
-    case .file(let command): return carryOut(command)
-    case .screen(let command): return carryOut(command)
+    case .file(let command): return execute(command)
+    case .screen(let command): return execute(command)
     case .classroom(let command, _):
       do throws(LanguageError) {
-        let response: Response = try carryOut(command)
+        let response: UpdateEffect = try execute(command)
         overlay = nil
         // Outside an exercise there is only the run to reset.
-        guard command == .reset, notice?.isRefusal == true, page != .start else { return response }
+        guard command == .reset, notice?.isRefusal == true, tab != .start else { return response }
         notice = nil
-        return carryOut(FileCommand.openAgain)
+        return execute(FileCommand.openAgain)
       } catch {
         prompt.error = error
       }
@@ -99,10 +100,10 @@ extension Model {
   }
 
   /// A line as in a file: a command is carried out, an expectation answered.
-  private mutating func carryOut(_ statement: Script.Statement) -> Response {
+  private mutating func execute(_ statement: Scenario.Statement) -> UpdateEffect {
     switch statement {
     case .command(let command):
-      begin(typed: Work(command, in: history))
+      begin(typed: PendingWork(command, in: history))
     case .expect(let condition), .control(let condition):
       overlay = nil
       notice =
@@ -110,11 +111,11 @@ extension Model {
         ? Notice("\(hint(.yes)): \(condition.text)")
         : Notice(refusal: "\(hint(.no)): \(condition.text)")
     case .time(let command):
-      begin(typed: Work(command, in: history))
-    case .stop(nil): return carryOut(ScreenCommand.word(.pause))
+      begin(typed: PendingWork(command, in: history))
+    case .stop(nil): return execute(ScreenCommand.word(.pause))
     case .say, .stop:
       prompt.refusal = "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
-    case .lesson(.show(let sight)): turn(to: sight)
+    case .lesson(.show(let tabSelection)): turn(to: tabSelection)
     case .lesson(.focus(let replica)):
       select(replica)
       notice = Notice("\(replica) is selected")
@@ -126,7 +127,7 @@ extension Model {
   }
 
   /// Closes the prompt, and does what a key does.
-  mutating func performTyped(_ action: Action) -> Response {
+  mutating func performTyped(_ action: Action) -> UpdateEffect {
     overlay = nil
     return perform(action)
   }
@@ -137,7 +138,7 @@ extension Model {
     var context: PromptContext = PromptContext(world)
     context.undoSteps = undoLog.stepsBack(in: history)
     context.redoSteps = undoLog.stepsForward(in: history)
-    context.tab = page.typedTitle
+    context.tab = tab.typedTitle
     return context
   }
 

@@ -6,16 +6,16 @@ internal import Simulation
 
 /// Typed commands for the display and the program.
 extension Model {
-  mutating func carryOut(_ command: ScreenCommand) -> Response {
+  mutating func execute(_ command: ScreenCommand) -> UpdateEffect {
     switch command {
     case .help(let topic): return showHelp(on: topic)
-    case .word(let word): return carryOut(word)
+    case .word(let word): return execute(word)
     case .state(let replica):
       select(replica)
       return perform(.state)
     case .log(let replica):
       select(replica)
-      (page, isZoomed) = (.cluster, false)
+      (tab, isZoomed) = (.cluster, false)
       return perform(.zoom)
     case .theme(let name): (theme, followsTerminal) = (Themes.named(name) ?? theme, false)
     case .pace(let word): speed = Speed.allCases.first { $0.word == word } ?? speed
@@ -28,16 +28,16 @@ extension Model {
     return .none
   }
 
-  private mutating func carryOut(_ word: ScreenCommand.Word) -> Response {
+  private mutating func execute(_ word: ScreenCommand.Word) -> UpdateEffect {
     switch word {
     case .play where run == .forwards: overlay = nil
     case .play: return performTyped(.runOrPause)
     case .pause: (overlay, notice, isRunning) = (nil, Notice("paused"), false)
     case .whereAmI:
       // The next event and what is awaited could give away the answer to a question.
-      let hidden: Int = posed?.isRevealed == false ? 2 : 0
+      let hidden: Int = activeQuestion?.isRevealed == false ? 2 : 0
       overlay = .text(title: "where", Scene(self).whereLines.dropLast(hidden), scroll: 0)
-    case .saveAndQuit where !isKept:
+    case .saveAndQuit where !isAutosaved:
       prompt.refusal = "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
     case .quit, .saveAndQuit: return performTyped(.quit)
     case .replay: return performTyped(.runFromStart)
@@ -62,20 +62,22 @@ extension Model {
   }
 
   /// Closes the prompt and switches to a tab, unless it has nothing to show.
-  mutating func turn(to sight: Sight) {
-    if case .message(let reference?) = sight,
-      let absence = Pointer.message(reference).absence(in: world)
+  mutating func turn(to tabSelection: TabSelection) {
+    if case .message(let reference?) = tabSelection,
+      let absence = HighlightTarget.message(reference).whyMissing(in: world)
     {
       prompt.refusal = absence
       return
     }
     overlay = nil
-    guard let page = Page(sight), !refuseForGuests(.page(page)) else { return }
-    if page != self.page { page.entry.open(&self) }
-    if sight.text != page.word { show(sight) }
+    guard let page = Tab(tabSelection), !refuseIfPBFTOnly(.page(page)) else { return }
+    if page != self.tab { page.definition.open(&self) }
+    if tabSelection.text != page.word { show(tabSelection) }
   }
 }
 
-extension Page {
-  init?(_ sight: Sight) { self.init(word: String(sight.text.prefix { $0 != " " })) }
+extension Tab {
+  init?(_ tabSelection: TabSelection) {
+    self.init(word: String(tabSelection.text.prefix { $0 != " " }))
+  }
 }

@@ -7,7 +7,7 @@ internal import Simulation
 /// Pages for replicas that trust one another: tables, with what is to be said of them.
 extension Scene {
   /// Draws them one below the other, as far as there is room, from the row that the page is scrolled to.
-  func drawTabulations(_ buffer: inout CellBuffer, _ region: Region, _ all: [Tabulation]) {
+  func drawTabulations(_ buffer: inout CellBuffer, _ region: Region, _ all: [TextTable]) {
     let place = region.inset(horizontally: 2)
     let lines = all.flatMap { tabulationLines($0, width: place.columns) + [[]] }.dropLast()
     let first = max(0, min(model.tabulationRow, lines.count - place.rows))
@@ -19,19 +19,20 @@ extension Scene {
   }
 
   /// How many rows of these tables do not fit on the screen.
-  fileprivate func hiddenRows(of all: [Tabulation]) -> Int {
-    let place: Region = strip(Layout(model.size.isEmpty ? leastSize : model.size).body).above.inset(
-      horizontally: 2)
+  fileprivate func hiddenRows(of all: [TextTable]) -> Int {
+    let place: Region = bodyLayout(ScreenLayout(model.size.isEmpty ? leastSize : model.size).body)
+      .above.inset(
+        horizontally: 2)
     return max(
       0, all.reduce(-1) { $0 + tabulationLines($1, width: place.columns).count + 1 } - place.rows)
   }
 
-  private func tabulationLines(_ told: Tabulation, width: Int) -> [[Span]] {
+  private func tabulationLines(_ told: TextTable, width: Int) -> [[Span]] {
     [[Span(told.title, Style(.plain, .bold))]] + tableLines(told, width: width)
       + told.remarks.flatMap { [Span($0, .label)].wrapped(width: width) }
   }
 
-  private func tableLines(_ told: Tabulation, width: Int) -> [[Span]] {
+  private func tableLines(_ told: TextTable, width: Int) -> [[Span]] {
     guard !told.rows.isEmpty else { return [] }
     let columns = told.headings.indices.map { index in
       Table.Column(
@@ -39,7 +40,7 @@ extension Scene {
         spare: index == 0 ? 0 : index)
     }
     let table = Table(columns, width: width)
-    let recent: [Digest] = speaker.digests.suffix(32)
+    let recent: [Digest] = formatter.digests.suffix(32)
     return [table.heading]
       + told.rows.indices.map { table.row($0).flatMap { colouring(recent, in: $0) } }
   }
@@ -47,14 +48,14 @@ extension Scene {
 
 extension Model {
   /// What the page Quorums shows of replicas that trust one another.
-  var tallies: [Tabulation] {
-    let speaker = Speaker(world, rounds: true)
+  var tallies: [TextTable] {
+    let formatter = EventFormatter(world, rounds: true)
     let n = quorums.sequence ?? world.sequenceInProgress
-    return speaker.tallies(of: n, in: world)
+    return formatter.tallies(of: n, in: world)
   }
 
   /// And the page View change.
-  var succession: [Tabulation] { Speaker(world, rounds: true).succession(in: world) }
+  var succession: [TextTable] { EventFormatter(world, rounds: true).leaderChangeTables(in: world) }
 
   /// To the next number that anybody holds something at; behind the last one it follows the number in progress.
   mutating func moveTallies(by distance: Int) {

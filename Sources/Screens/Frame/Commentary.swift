@@ -8,18 +8,18 @@ extension Scene {
   /// The room for a label at the left of its text.
   private static let indent: Int = 6
 
-  func commentaryParts(_ strip: Strip, of shown: Scene) -> [PicturePart] {
+  func commentaryParts(_ bodyLayout: BodyLayout, of shown: Scene) -> [ScreenPart] {
     [
-      PicturePart("lesson", strip.lesson) { drawLesson(&$0, strip.lesson) },
-      PicturePart("next", strip.next) {
-        guard strip.next.rows > 0 else { return }
+      ScreenPart("lesson", bodyLayout.lesson) { drawLesson(&$0, bodyLayout.lesson) },
+      ScreenPart("next", bodyLayout.next) {
+        guard bodyLayout.next.rows > 0 else { return }
         drawNamed(
-          &$0, strip.next, "next",
-          [Span(fitting(strip.next.columns - Self.indent - 2, shown.nextEvent), .quiet)])
+          &$0, bodyLayout.next, "next",
+          [Span(fitting(bodyLayout.next.columns - Self.indent - 2, shown.nextEvent), .quiet)])
       },
-      PicturePart("watched", strip.watched) { drawWatched(&$0, strip.watched) },
-      PicturePart("commentary", strip.commentary) {
-        let region: Region = strip.commentary.inset(horizontally: 1)
+      ScreenPart("watched", bodyLayout.watched) { drawWatched(&$0, bodyLayout.watched) },
+      ScreenPart("commentary", bodyLayout.commentary) {
+        let region: Region = bodyLayout.commentary.inset(horizontally: 1)
         let lines: [[Span]] = shown.commentary(region.size)
         put(&$0, lines, in: region.split(bottom: lines.count).bottom)
       },
@@ -39,7 +39,7 @@ extension Scene {
     // However long these are, a row is left for the last event.
     let remarks: [[Span]] = take(violation, leaving: 1) + take(note, leaving: 1)
     // What is awaited could give away the answer to a question.
-    let showsAwaited: Bool = model.posed?.isRevealed != false
+    let showsAwaited: Bool = model.activeQuestion?.isRevealed != false
     let rows: Int = max(free - (showsAwaited ? 1 : 0), 1)
     let sentences: [[Span]] = lastEvent.map { [Span($0, .plain.bold)] }
     let suffix: [Span] = model.skipped == 0 ? [] : [Span(" (\(model.skipped) skipped)", .quiet)]
@@ -73,7 +73,7 @@ extension Scene {
   }
 
   private var violation: [Span] {
-    world.gravestViolation.map { [Span(speaker.sentence($0), .fault)] } ?? []
+    world.gravestViolation.map { [Span(formatter.sentence($0), .fault)] } ?? []
   }
 
   /// How many rows the violation and the note of this moment need.

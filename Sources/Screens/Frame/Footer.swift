@@ -36,13 +36,13 @@ extension Scene {
   }
 
   /// What answers the question on the screen, or asks the next one.
-  private func hint(_ posed: Posed) -> [Span] {
-    if posed.isRevealed {
-      return model.quizzing == nil
+  private func hint(_ activeQuestion: ActiveQuestion) -> [Span] {
+    if activeQuestion.isRevealed {
+      return model.quizSession == nil
         ? [] : [Span(firstKey(.ask) + " ", Style(.key)), Span("next question")]
     }
-    let count = posed.question.choices.count
-    let keys: String = !posed.question.hasLabels ? "type" : count == 1 ? "1" : "1-\(count)"
+    let count = activeQuestion.question.choices.count
+    let keys: String = !activeQuestion.question.hasLabels ? "type" : count == 1 ? "1" : "1-\(count)"
     return [Span(keys + " ", Style(.key)), Span("answer")]
   }
 
@@ -52,15 +52,15 @@ extension Scene {
 
   /// The hints that want a place, the most important first; `order` is their place from the left.
   private var hints: [(order: Int, action: Action, spans: [Span])] {
-    let answering: [Span] = model.posed.map(hint) ?? []
+    let answering: [Span] = model.activeQuestion.map(hint) ?? []
     let isLed: Bool = (model.lesson != nil || model.tour != nil) && !model.isSolving
     var found: [(priority: Int, order: Int, action: Action, spans: [Span])] =
       answering.isEmpty ? [] : [(-50, -1, .ask, answering)]
     for entry in model.keys.table {
       // What a key means elsewhere is not offered where it means something else.
-      guard let rank = entry.rank, (entry.group.page ?? model.page) == model.page,
+      guard let rank = entry.rank, (entry.group.page ?? model.tab) == model.tab,
         let key = entry.keys.first,
-        world.knows(entry.action), model.keys.action(for: key, on: model.page) == entry.action
+        world.knows(entry.action), model.keys.action(for: key, on: model.tab) == entry.action
       else { continue }
       var (priority, order, word): (Int, Int, String) = (rank, 10 * rank, entry.hint)
       switch entry.action {

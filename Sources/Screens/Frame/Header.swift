@@ -87,7 +87,7 @@ extension Scene {
   private func health(_ columns: Int) -> [Span] {
     let place = 19
     let variants = [0, 1, 2, 3].map(health(shortness:))
-    let words = net.told
+    let words = net.labels
     guard let least = words.last else {
       return variants.first { $0.columns + place <= columns } ?? variants[3]
     }

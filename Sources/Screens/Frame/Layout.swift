@@ -1,24 +1,24 @@
 internal import Cells
 internal import PBFT
 
-/// Where the parts of a screen are: for drawing and for clicking alike, so that they cannot disagree.
-struct Layout {
-  /// The names of the pages; without rows where there is no room for them.
-  let pages: Region
+/// The regions of the screen, shared by drawing and hit testing so that the two cannot disagree.
+struct ScreenLayout {
+  /// The tab bar; it has no rows where there is no room for it.
+  let tabBar: Region
   let header, body, timeline, footer: Region
 
   init(_ size: Size) {
     let (top, underHeader) = Region(size: size).split(top: 1)
     let (names, below) = underHeader.split(top: size.rows >= 22 ? 1 : 0)
-    pages = names
+    tabBar = names
     let (bottom, middle) = below.split(bottom: 1)
     let (line, rest) = middle.split(bottom: 1)
     (header, body, timeline, footer) = (top, rest, line, bottom)
   }
 }
 
-/// What can be clicked.
-enum Target: Hashable, Sendable {
+/// Something on the screen that can be clicked.
+enum ClickTarget: Hashable, Sendable {
   case replica(ReplicaID)
   /// The number of a message on its way.
   case message(Int)
@@ -33,25 +33,25 @@ enum Target: Hashable, Sendable {
 
 extension Scene {
   /// What stands around every page.
-  func frameParts(_ layout: Layout, of shown: Scene) -> [PicturePart] {
+  func frameParts(_ layout: ScreenLayout, of shown: Scene) -> [ScreenPart] {
     [
-      PicturePart("header", layout.header) { shown.drawHeader(&$0, layout.header) },
-      PicturePart(
-        "pages", layout.pages,
+      ScreenPart("header", layout.header) { shown.drawHeader(&$0, layout.header) },
+      ScreenPart(
+        "pages", layout.tabBar,
         click: { scene, position in
-          scene.pageNamePlaces(layout.pages).first { $0.region.contains(position) }
+          scene.tabTitleRegions(layout.tabBar).first { $0.region.contains(position) }
             .map { .action(.page($0.page)) }
         }
-      ) { drawPageBar(&$0, layout.pages) },
-      PicturePart(
+      ) { drawTabBar(&$0, layout.tabBar) },
+      ScreenPart(
         "timeline", layout.timeline,
         click: { scene, position in
-          let bar = scene.timelinePlaces(layout.timeline).bar
+          let bar = scene.timelineRowLayout(layout.timeline).bar
           return bar.contains(position)
             ? .moment(scene.timelineBar(bar).step(at: position.x - bar.x)) : nil
         }
       ) { drawTimeline(&$0, layout.timeline) },
-      PicturePart(
+      ScreenPart(
         "footer", layout.footer,
         click: { scene, position in
           scene.hintPlaces(layout.footer).first { $0.region.contains(position) }

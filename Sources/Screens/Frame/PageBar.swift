@@ -3,33 +3,33 @@ internal import Cells
 /// The row of tabs: the present one stands out, and the key of each is marked.
 extension Scene {
   /// The tabs that give way when the bar is too narrow, in that order.
-  private static let dispensable: [Page] = [
-    .rules, .message, .ladder, .timeline, .start, .viewChange, .quorums, .diagram, .beside,
+  private static let dispensable: [Tab] = [
+    .rules, .message, .ladder, .timeline, .start, .viewChange, .quorums, .diagram, .compare,
   ]
 
-  func drawPageBar(_ buffer: inout CellBuffer, _ region: Region) {
-    for name in pageNamePlaces(region) { buffer.put(name.spans, at: name.region.origin) }
+  func drawTabBar(_ buffer: inout CellBuffer, _ region: Region) {
+    for name in tabTitleRegions(region) { buffer.put(name.spans, at: name.region.origin) }
   }
 
-  /// Each name with its place; `more` stands for the next tab that has no room.
-  func pageNamePlaces(_ region: Region) -> [(page: Page, spans: [Span], region: Region)] {
+  /// Each tab's title with its region; `more` stands for the next tab that has no room.
+  func tabTitleRegions(_ region: Region) -> [(page: Tab, spans: [Span], region: Region)] {
     guard region.rows > 0 else { return [] }
     // The comparison is listed only for scenarios that ask for it; its key always works.
-    let all: [Page] = Page.allCases.filter {
-      $0 != .beside || model.page == .beside || model.namesWorldsBeside
+    let all: [Tab] = Tab.allCases.filter {
+      $0 != .compare || model.tab == .compare || model.comparesProtocols
     }
     let more: Span = Span(" more" + text(glyphs.ellipsis), .quiet)
     var width: Int = all.reduce(0) { $0 + name(of: $1).columns }
-    var hidden: [Page] = []
-    for page in Self.dispensable where all.contains(page) && page != model.page {
+    var hidden: [Tab] = []
+    for page in Self.dispensable where all.contains(page) && page != model.tab {
       guard width + (hidden.isEmpty ? 0 : more.columns) > region.columns else { break }
       hidden.append(page)
       width -= name(of: page).columns
     }
-    var names: [(page: Page, spans: [Span])] = all.filter { !hidden.contains($0) }.map {
+    var names: [(page: Tab, spans: [Span])] = all.filter { !hidden.contains($0) }.map {
       ($0, name(of: $0))
     }
-    if let next = (all.drop { $0 != model.page } + all).first(where: hidden.contains) {
+    if let next = (all.drop { $0 != model.tab } + all).first(where: hidden.contains) {
       names.append((next, [more]))
     }
     var x: Int = region.x
@@ -39,8 +39,8 @@ extension Scene {
     }
   }
 
-  private func name(of page: Page) -> [Span] {
-    guard page != model.page else {
+  private func name(of page: Tab) -> [Span] {
+    guard page != model.tab else {
       return [Span(" \(page.title) ", Style(.plain, [.reverse, .bold]))]
     }
     // The user may have given its letter another meaning.

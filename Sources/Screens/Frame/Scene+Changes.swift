@@ -10,7 +10,7 @@ extension Scene {
   }
 
   /// Whether it happened at the last step.
-  func isNew(_ happening: Happening) -> Bool { happening.step == world.step }
+  func isNew(_ traceEvent: TraceEvent) -> Bool { traceEvent.step == world.step }
 
   /// A chosen row: in reverse, with an arrow before it, on every page and in every window.
   func markChosen(_ buffer: inout CellBuffer, _ row: Region) {

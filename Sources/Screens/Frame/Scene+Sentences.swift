@@ -15,7 +15,7 @@ extension Scene {
     guard step > 0 else {
       return [hinting("Nothing has happened yet; ", .begin), "Nothing has happened yet."]
     }
-    return Narrator(world).sentences(model.history.happenings(of: step))
+    return Narrator(world).sentences(model.history.traceEvents(of: step))
   }
 
   /// Found by letting the next event happen in a copy of the simulation.
@@ -44,11 +44,13 @@ extension Scene {
     return model.lesson == nil ? [hinting(idle + "; ", .request), idle] : [idle]
   }
 
-  private var idleHint: Hint { model.lesson?.isOver == false ? .nextStop : .requestOrCommand }
+  private var idleHint: NextStepHint {
+    model.lesson?.isOver == false ? .nextStop : .requestOrCommand
+  }
 
   /// A sentence with a hint, which names the user's own keys.
-  private func hinting(_ text: String, _ hint: Hint) -> String {
+  private func hinting(_ text: String, _ hint: NextStepHint) -> String {
     let whole: String = text + ascii(model.hint(hint))
-    return model.isSpoken ? whole : model.keys.translated(whole)
+    return model.isPlainMode ? whole : model.keys.translated(whole)
   }
 }

@@ -10,14 +10,14 @@ extension Scene {
     let history = model.history
     let name = history.branches[history.branch].name
     var lines = [
-      "step \(history.step) of \(history.end) on branch \(name), \(Speaker.seconds(world.now))"
+      "step \(history.step) of \(history.end) on branch \(name), \(EventFormatter.seconds(world.now))"
     ]
     lines.append("\(cluster.replicaCount) replicas, \(views.spoken)")
-    lines.append(speaker.sentence(world.guarantee))
+    lines.append(formatter.sentence(world.guarantee))
     let off = settings.takenAway
     if !off.isEmpty { lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))") }
     lines.append(
-      world.gravestViolation.map { "VIOLATED: \(speaker.sentence($0))" }
+      world.gravestViolation.map { "VIOLATED: \(formatter.sentence($0))" }
         ?? "safe: no invariant is violated")
     if let note = history.note(at: history.step) { lines.append("note: \(note)") }
     lines += watchedLines

@@ -4,19 +4,20 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// What every part of a picture looks at.
+/// The drawing context of one frame: the model, and values derived from it that all parts of the
+/// screen read.
 struct Scene {
   let model: Model
   let world: World
   /// The world one step before; at the beginning the same, so that nothing is new.
   let before: World
   let glyphs: Glyphs
-  var speaker: Speaker
+  var formatter: EventFormatter
   let inFlight: [Envelope]
-  let alarms: [Alarm]
-  let alarmsBefore: [Alarm]
+  let alarms: [PendingTimer]
+  let alarmsBefore: [PendingTimer]
   /// The faults of the network.
-  let net: Net
+  let net: NetworkSummary
   let linkConditions: [LinkCondition]
   /// The instant on the screen, which lies between two events while something moves.
   let now: Instant
@@ -26,11 +27,11 @@ struct Scene {
     world = model.world
     before = model.before ?? model.world
     glyphs = model.glyphs
-    speaker = Speaker(world, rounds: true)
+    formatter = EventFormatter(world, rounds: true)
     inFlight = world.inFlight
-    alarms = world.alarms
-    alarmsBefore = before.alarms
-    (net, linkConditions) = (Net(world), world.linkConditions)
+    alarms = world.pendingTimers
+    alarmsBefore = before.pendingTimers
+    (net, linkConditions) = (NetworkSummary(world), world.linkConditions)
     now = model.shownInstant ?? world.now
   }
 
@@ -43,22 +44,22 @@ struct Scene {
   func text(_ glyph: Unicode.Scalar) -> String { String(Character(glyph)) }
 
   /// The name of a digest: its letter, or `null`.
-  func letter(_ digest: Digest) -> String { speaker.name(of: digest) }
+  func letter(_ digest: Digest) -> String { formatter.name(of: digest) }
 
   /// The same where only a letter has room: `-` stands for null there.
   func sign(_ digest: Digest) -> String {
-    digest == Batch.null.digest ? "-" : speaker.name(of: digest)
+    digest == Batch.null.digest ? "-" : formatter.name(of: digest)
   }
 
   /// Who leads, and where.
-  var views: ViewWords { world.viewWords(arrow: text(glyphs.arrowRight)) }
+  var views: ViewLabels { world.viewLabels(arrow: text(glyphs.arrowRight)) }
 
   /// `3C`, or what names the message otherwise; without blanks between them.
   func subject(_ message: Message) -> String {
     switch message {
     case .request(let request): return request.description
     case .benign(let message):
-      guard let n = message.sequence else { return speaker.short(message.view) }
+      guard let n = message.sequence else { return formatter.short(message.view) }
       return "\(n.number)" + (message.digest.map(sign) ?? "")
     case .reply(let reply): return "\(reply.client)/\(reply.timestamp.number)"
     case .prePrepare, .prepare, .commit:
@@ -100,7 +101,7 @@ struct Scene {
   }
 
   /// The mark of what was made of a message: it counts, it is kept, it was not needed, it is refused.
-  func mark(_ finding: Finding) -> Span {
+  func mark(_ finding: RuleResult) -> Span {
     let mark = text(glyph(of: finding.mark))
     return switch finding.mark {
     case .counts: Span(mark, .done)
@@ -112,7 +113,7 @@ struct Scene {
   func style(_ message: Message) -> Style { Style(Role(message.kind)) }
 
   /// A replica's view-change timer, if it is running.
-  func viewChangeTimer(of id: ReplicaID) -> Alarm? {
+  func viewChangeTimer(of id: ReplicaID) -> PendingTimer? {
     alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }
   }
 }

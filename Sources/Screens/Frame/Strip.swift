@@ -1,8 +1,8 @@
 internal import Cells
 internal import Simulation
 
-/// How the rows between the tab bar and the timeline are divided; a part that is not shown has no rows.
-struct Strip {
+/// The regions between the tab bar and the timeline; a part that is not shown has no rows.
+struct BodyLayout {
   /// From the bottom up.
   let lesson, next, commentary, watched: Region
   /// What is left for the tab, and what a window may cover.
@@ -15,9 +15,11 @@ struct Strip {
 
 extension Scene {
   /// The division of the screen at its current size, or at the smallest size if that is not known yet.
-  var currentStrip: Strip { strip(Layout(model.size.isEmpty ? leastSize : model.size).body) }
+  var currentBodyLayout: BodyLayout {
+    bodyLayout(ScreenLayout(model.size.isEmpty ? leastSize : model.size).body)
+  }
 
-  func strip(_ region: Region) -> Strip {
+  func bodyLayout(_ region: Region) -> BodyLayout {
     var rest: Region = region
     func take(_ rows: Int) -> Region {
       let (bottom, others): (Region, Region) = rest.split(bottom: rows)
@@ -25,7 +27,7 @@ extension Scene {
       return bottom
     }
     let (isTall, isShort): (Bool, Bool) = (region.rows >= 25, region.rows < 19)
-    let isAsking: Bool = model.posed?.isRevealed == false
+    let isAsking: Bool = model.activeQuestion?.isRevealed == false
     let isReduced: Bool = model.isBig || model.isZoomed
     let lesson: Region = take(
       lessonRows(
@@ -40,11 +42,11 @@ extension Scene {
       min(model.history.watched.count, isShort || isReduced ? 1 : isTall ? .max : 2))
     let above: Region = rest
     let listsMessages: Bool =
-      model.showsDetails || model.page == .ladder
-      || model.page != .network && (model.focus == .messages || !pointedMessages.isEmpty)
+      model.showsDetails || model.tab == .ladder
+      || model.tab != .network && (model.focus == .messages || !pointedMessages.isEmpty)
     let inFlight: Region = take(
       !listsMessages || isReduced ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1)
-    return Strip(
+    return BodyLayout(
       lesson: lesson, next: next, commentary: commentary, watched: watched, above: above,
       inFlight: inFlight, rest: rest)
   }

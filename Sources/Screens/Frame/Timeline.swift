@@ -5,7 +5,7 @@ internal import Simulation
 /// The row that is always there: the branch, the step, the whole line of time; given room, the state hash and the seed.
 extension Scene {
   /// Where its parts are, for drawing and for clicking alike.
-  func timelinePlaces(_ region: Region) -> (left: [Span], bar: Region, right: [Span]) {
+  func timelineRowLayout(_ region: Region) -> (left: [Span], bar: Region, right: [Span]) {
     let history = model.history
     // The bar stays where it is while one moves along it.
     let end = "\(history.end)"
@@ -41,7 +41,7 @@ extension Scene {
   }
 
   func drawTimeline(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = timelinePlaces(region)
+    let places = timelineRowLayout(region)
     buffer.put(places.left, at: region.origin)
     buffer.put(places.right, endingAt: region.endX, y: region.y)
     let history = model.history

@@ -52,7 +52,7 @@ enum TimelineMark: Hashable {
 /// What is painted on a line of time.
 struct TimelinePainter {
   let history: History
-  let line: [Stretch]
+  let line: [BranchSegment]
   private let notes: [Int]
   private let forks: [Int]
 

@@ -9,11 +9,11 @@ extension Scene {
   /// The room at the left of the list of what is on its way.
   private static let listIndent = 14
 
-  func trafficParts(_ strip: Strip) -> [PicturePart] {
-    let region = strip.inFlight
+  func inFlightListParts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
+    let region = bodyLayout.inFlight
     return [
 
-      PicturePart(
+      ScreenPart(
         "in flight", region,
         click: { scene, position in
           scene.messagePlaces(region).first {

@@ -8,7 +8,7 @@ extension Scene {
     _ buffer: inout CellBuffer, _ region: Region, _ title: String, _ lines: [[Span]], _ scroll: Int,
     keys: String = ""
   ) {
-    let (area, wrapped, most) = windowPlaces(region, lines)
+    let (area, wrapped, most) = windowLayout(region, lines)
     let first = min(scroll, most)
     let more = first < most ? "\(text(glyphs.arrowDown)) more  " : ""
     let inside = drawFrame(&buffer, area, title, keys: "\(more)\(keys)Esc: close")
@@ -16,7 +16,7 @@ extension Scene {
   }
 
   /// Where a window is, its lines broken to its width, and how far they can be scrolled.
-  func windowPlaces(
+  func windowLayout(
     _ region: Region, _ lines: [[Span]]
   ) -> (area: Region, wrapped: [[Span]], most: Int) {
     let inner = min(max(lines.map(\.columns).max() ?? 0, 40), region.columns - 6)

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// What a key can do.
+/// An action that a key or a click can trigger.
 package enum Action: Hashable, Sendable {
   // Time
   /// One event.
@@ -12,7 +12,7 @@ package enum Action: Hashable, Sendable {
   /// To the lesson's next stop, or with -1 to the one before; without a lesson one event forward or back.
   case turn(Int)
   /// On to such a moment, or back to it.
-  case next(Landmark), previous(Landmark)
+  case next(NavigationTarget), previous(NavigationTarget)
   /// So many cells of the bar forward, or back.
   case scrub(Int)
   /// Leads to the lesson's next stop; without a lesson runs or pauses.
@@ -26,7 +26,7 @@ package enum Action: Hashable, Sendable {
   /// The window of all that must never happen.
   case invariants
   /// The window of all that can be watched of the focused replica.
-  case gauges
+  case watchExpressions
   /// A question about this moment, or the line for the answer to the one that is asked.
   case ask
   /// The list of exercises.
@@ -39,7 +39,7 @@ package enum Action: Hashable, Sendable {
   // Where one looks
   case focus(Int)
   case nextPane, previousPane, up, down
-  case page(Page)
+  case page(Tab)
   case inspect, state
   /// The last event and the phases of the focused replica, with their reasons.
   case why
@@ -54,7 +54,7 @@ package enum Action: Hashable, Sendable {
   // The selected message
   case drop, deliver, hold
   /// What only one page does; its folder says how.
-  case own(OwnAction)
+  case own(AnyTabAction)
   // How it looks
   /// One pane instead of all, and back.
   case zoom
@@ -77,8 +77,8 @@ package enum Action: Hashable, Sendable {
   case palette, help, close, redraw, quit
 }
 
-/// What the loop has to do after an input, beyond drawing again.
-package enum Response: Hashable, Sendable {
+/// What the event loop must do after an input, besides drawing the next frame.
+package enum UpdateEffect: Hashable, Sendable {
   case none
   /// Draw every cell again, whatever the terminal is thought to show.
   case redraw

@@ -1,5 +1,5 @@
-/// What leads on from where one is: a key on the screen, a word in the linear mode.
-package enum Hint {
+/// A hint about what to do next, worded as a key on the screen and as a command in plain mode.
+package enum NextStepHint {
   case request, requestOrCommand, goOn, begin
   case nextStop, stop, setOutAgain, afterLesson
   case demos, otherBranches, openAgain
@@ -55,5 +55,5 @@ package enum Hint {
 
 extension Model {
   /// What leads on, for whoever listens.
-  package func hint(_ hint: Hint) -> String { isSpoken ? hint.words : hint.keys }
+  package func hint(_ hint: NextStepHint) -> String { isPlainMode ? hint.words : hint.keys }
 }

@@ -36,7 +36,7 @@ extension KeyMap {
   private var renamed: [String: String] {
     guard !isStandard else { return [:] }
     var renamed: [String: String] = [:]
-    for (standard, own) in zip(Keys.table, table) where standard.group.page == nil {
+    for (standard, own) in zip(KeyTable.table, table) where standard.group.page == nil {
       guard let key = standard.keys.first, !own.keys.contains(key), !own.keys.isEmpty,
         // That is a word, too.
         standard.firstLabel != "a"

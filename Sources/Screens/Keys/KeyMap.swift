@@ -1,18 +1,18 @@
 package import Cells
 
-/// The key table as somebody has it: as it is, or with keys of their own.
+/// The key bindings in effect: the key table with the user's own bindings applied.
 package struct KeyMap: Sendable {
   /// Every key as the manual has it.
-  package static let standard = KeyMap(Keys.table)
+  package static let standard = KeyMap(KeyTable.table)
 
   /// What each key does, in the order in which the help tells it.
-  package private(set) var table: [KeyEntry]
+  package private(set) var table: [KeyBinding]
   private var actions: [Key: Action] = [:]
-  private var pageActions: [Page: [Key: Action]] = [:]
+  private var pageActions: [Tab: [Key: Action]] = [:]
   /// Somebody's own keys, and the key of the table that each of them stands for.
   private var standing: [Key: Key] = [:]
 
-  init(_ table: [KeyEntry]) {
+  init(_ table: [KeyBinding]) {
     self.table = table
     settle()
   }
@@ -31,7 +31,7 @@ package struct KeyMap: Sendable {
   }
 
   /// What a key does on a page.
-  package func action(for key: Key, on page: Page = .cluster) -> Action? {
+  package func action(for key: Key, on page: Tab = .cluster) -> Action? {
     if case .character(let digit) = key, digit.isASCII, let number = digit.wholeNumberValue {
       return .focus(number)
     }
@@ -39,7 +39,7 @@ package struct KeyMap: Sendable {
   }
 
   /// The entry that tells of an action.
-  func entry(_ action: Action) -> KeyEntry? { table.first { $0.action == action } }
+  func entry(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
 
   /// The key of the table that somebody's own key stands for, since windows know no others; else the key itself.
   func standard(_ key: Key) -> Key { standing[key] ?? key }
@@ -51,18 +51,19 @@ package struct KeyMap: Sendable {
 // MARK: - Keys of one's own
 
 extension KeyMap {
-  /// What keys can be given to, by name, in the order of the table.
-  static let deeds = Keys.table.compactMap(\.name)
+  /// The actions that keys can be bound to, by name, in the order of the table.
+  static let bindableActions = KeyTable.table.compactMap(\.name)
 
   /// Has a key do, from now on, what the first key of an entry does, wherever that does something.
   ///
   /// What only one page knows stays on that page.
-  mutating func give(_ key: Key, to name: String) {
-    guard let entry = Keys.table.first(where: { $0.name == name }), let model = entry.keys.first,
+  mutating func bind(_ key: Key, to name: String) {
+    guard let entry = KeyTable.table.first(where: { $0.name == name }),
+      let model = entry.keys.first,
       model != key
     else { return }
     let page = entry.group.page
-    for (index, standard) in Keys.table.enumerated()
+    for (index, standard) in KeyTable.table.enumerated()
     where page == nil || standard.group.page == page {
       if standard.keys.contains(model) {
         table[index].add(key)
@@ -76,8 +77,8 @@ extension KeyMap {
   }
 
   /// What had only this key, and has none now, as it stands in the table.
-  func orphans(of key: Key) -> [KeyEntry] {
-    zip(Keys.table, table).filter { !$0.isOptional && $0.keys.contains(key) && $1.keys.isEmpty }
+  func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
+    zip(KeyTable.table, table).filter { !$0.isOptional && $0.keys.contains(key) && $1.keys.isEmpty }
       .map(\.0)
   }
 
@@ -92,7 +93,7 @@ extension KeyMap {
   }
 }
 
-extension KeyEntry {
+extension KeyBinding {
   /// What the settings file calls it: the words of its hint, behind the page that alone knows it.
   ///
   /// The digits have no name, nor has what a page does with the keys of its list: those go with the keys they are.

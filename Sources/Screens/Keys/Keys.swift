@@ -1,18 +1,19 @@
 package import Cells
 internal import Language
 
-/// One line of the key table: the footer, the help, the palette and the keyboard all come from it.
-package struct KeyEntry: Hashable, Sendable {
+/// One entry of the key table; the footer, the help, the command palette and key handling are all
+/// derived from it.
+package struct KeyBinding: Hashable, Sendable {
   /// The chapters of the help.
   package enum Group: Hashable, Sendable, CaseIterable {
     case time, replica, message, look
     /// The keys that mean this on one page alone.
-    case page(Page)
+    case page(Tab)
     case program
 
     /// All of them, in order.
     package static let allCases: [Group] =
-      [.time, .replica, .message, .look] + Page.allCases.map(Group.page) + [.program]
+      [.time, .replica, .message, .look] + Tab.allCases.map(Group.page) + [.program]
 
     /// The heading.
     package var title: String {
@@ -27,7 +28,7 @@ package struct KeyEntry: Hashable, Sendable {
     }
 
     /// The page on which the keys of the chapter mean this; nil for those that mean it everywhere.
-    var page: Page? { if case .page(let page) = self { page } else { nil } }
+    var page: Tab? { if case .page(let page) = self { page } else { nil } }
   }
 
   package internal(set) var keys: [Key]
@@ -51,14 +52,14 @@ package struct KeyEntry: Hashable, Sendable {
   /// The name in the settings file, where a release has used one that does not follow from the hint.
   private(set) var releasedName: String?
 
-  func named(_ name: String) -> KeyEntry {
-    var entry: KeyEntry = self
+  func named(_ name: String) -> KeyBinding {
+    var entry: KeyBinding = self
     entry.releasedName = name
     return entry
   }
 
-  var optional: KeyEntry {
-    var entry: KeyEntry = self
+  var optional: KeyBinding {
+    var entry: KeyBinding = self
     entry.isOptional = true
     return entry
   }
@@ -84,53 +85,53 @@ package struct KeyEntry: Hashable, Sendable {
   }
 }
 
-/// The key table; a ``KeyMap`` is what somebody has made of it.
-package enum Keys {
-  package static let table: [KeyEntry] =
-    time + replica + message + look + Page.allCases.flatMap { $0.entry.keys } + program
+/// The default key bindings; a ``KeyMap`` is this table with the user's changes.
+package enum KeyTable {
+  package static let table: [KeyBinding] =
+    time + replica + message + look + Tab.allCases.flatMap { $0.definition.keys } + program
 
   private static let replica = [
-    KeyEntry(
+    KeyBinding(
       [.character("b")], "b", .faults, "faults",
       "open the menu of all faults", in: .replica,
       rank: 6),
-    KeyEntry(
+    KeyBinding(
       (0...9).map { .character(Character(String($0))) }, "0-9", .focus(0), "focus",
       "select replica R0 to R9", "use Tab for higher numbers", in: .replica),
-    KeyEntry(
+    KeyBinding(
       [.character("c")], "c", .crash, "crash", "crash the replica", "press again to restart it",
       in: .replica, command: "crash R0", rank: 2),
-    KeyEntry(
+    KeyBinding(
       [.character("r")], "r", .restart, "restart", "restart the replica from its disk",
       in: .replica, command: "restart R0"),
-    KeyEntry(
+    KeyBinding(
       [.character("d")], "d", .delay, "delay",
       "delay the replica's outgoing messages by 500 ms", "press again to restore its links",
       in: .replica,
       command: "delay R0>* 500ms", rank: 2),
-    KeyEntry(
+    KeyBinding(
       [.character("e")], "e", .equivocate, "equivocate",
       "make the replica send conflicting messages to two halves of the cluster",
       "press again to stop; for a primary, this also sends two client requests",
       in: .replica, command: "equivocate R0", rank: 2),
-    KeyEntry(
+    KeyBinding(
       [.character("u")], "u", .silence, "silence",
       "silence the replica, so that it receives but never sends", "press again to stop",
       in: .replica,
       command: "silence R0", rank: 11),
-    KeyEntry(
+    KeyBinding(
       [.character("f")], "f", .fire, "fire timer",
       "make the replica's view-change timer expire now",
       in: .replica, command: "fire R0 view-change"),
-    KeyEntry(
+    KeyBinding(
       [.character("&")], "&", .members, "members",
       "request a reconfiguration that adds or removes the replica", in: .replica,
       command: "request admin members 0: +R0"),
-    KeyEntry(
+    KeyBinding(
       [.character("y")], "y", .why, "why",
       "explain the last event, and what the selected replica is waiting for", in: .replica, rank: 3
     ),
-    KeyEntry(
+    KeyBinding(
       [.character("k")], "k", .state, "state",
       "show the replica's key-value store, disk, last replies and pending requests",
       in: .replica,
@@ -138,113 +139,113 @@ package enum Keys {
   ]
 
   private static let message = [
-    KeyEntry(
+    KeyBinding(
       [.up], "↑", .up, "select", "select the previous message in flight", in: .message),
-    KeyEntry(
+    KeyBinding(
       [.down, .character("j")], "↓ j", .down, "select",
       "select the next message in flight", in: .message, rank: 14),
-    KeyEntry(
+    KeyBinding(
       [.enter], "Enter", .inspect, "inspect",
       "show the message's fields, signature and delivery status",
       in: .message, rank: 9),
-    KeyEntry(
+    KeyBinding(
       [.character("g")], "g", .deliver, "deliver", "deliver the message now", in: .message,
       command: "deliver #1", rank: 13),
-    KeyEntry(
+    KeyBinding(
       [.character("x")], "x", .drop, "drop", "drop the message", in: .message, command: "drop #1",
       rank: 8),
-    KeyEntry(
+    KeyBinding(
       [.character("w")], "w", .hold, "hold", "hold back the message", "press again to release it",
       in: .message, command: "hold #1"),
   ]
 
   private static let look =
-    Page.allCases.map { page -> KeyEntry in
-      let entry = KeyEntry(
+    Tab.allCases.map { page -> KeyBinding in
+      let entry = KeyBinding(
         [.character(page.letter)], String(page.letter), .page(page),
-        page.title, "open the \(page.title) tab: \(page.entry.purpose)", in: .look,
+        page.title, "open the \(page.title) tab: \(page.definition.purpose)", in: .look,
         rank: page == .ladder ? 17 : nil)
       return page == .network || page == .diagram ? entry.optional : entry
     } + [
-      KeyEntry(
+      KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
         "select the next pane: each replica, then the messages in flight",
         in: .look),
-      KeyEntry([.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .look),
-      KeyEntry(
+      KeyBinding([.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .look),
+      KeyBinding(
         [.character("z")], "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back",
         in: .look, rank: 16),
-      KeyEntry(
+      KeyBinding(
         [.character("+"), .character("=")], "+", .bigger, "bigger",
         "switch to the large display, for projectors", in: .look, rank: 21),
-      KeyEntry(
+      KeyBinding(
         [.character("-")], "-", .smaller, "smaller", "switch back to the normal display", in: .look),
-      KeyEntry(
+      KeyBinding(
         [.character("!")], "!", .invariants, "invariants",
         "list the invariants, and when and where any was violated", in: .look,
         rank: 23),
-      KeyEntry(
+      KeyBinding(
         [.character(";")], ";", .foldStatus, "STATUS",
         "collapse or expand status reports (STATUS messages) and their answers in logs and on the Ladder tab",
         in: .look),
-      KeyEntry(
+      KeyBinding(
         [.character("#")], "#", .details, "details",
         "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
         in: .look, rank: 10
       ).optional,
-      KeyEntry(
+      KeyBinding(
         [.character("t")], "t", .theme, "theme",
         "switch theme: dark, light, high contrast or no colour",
         in: .look, rank: 18),
-      KeyEntry(
+      KeyBinding(
         [.character("i")], "i", .glyphs, "ASCII",
         "toggle between ASCII and line-drawing characters",
         in: .look),
-      KeyEntry(
+      KeyBinding(
         [.character("m")], "m", .mouse, "mouse",
         "toggle mouse support", "turn it off to select text in the terminal", in: .look),
-      KeyEntry(
+      KeyBinding(
         [.character("s")], "s", .picture, "picture",
         "save a screenshot as SVG and as text", in: .look),
-      KeyEntry(
+      KeyBinding(
         [.control("l")], "Ctrl-L", .redraw, "redraw", "redraw the screen", in: .look),
     ]
 
   private static let program = [
-    KeyEntry(
+    KeyBinding(
       [.character("n")], "n", .request, "request", "send a new client request", in: .program,
       command: "request alice append x a", rank: 4),
-    KeyEntry(
+    KeyBinding(
       [.character("a")], "a", .load, "auto",
       "send requests at regular intervals", "press again to stop",
       in: .program, command: "load 300ms", rank: 19),
-    KeyEntry(
+    KeyBinding(
       [.character(":")], ":", .palette, "cmd", "open the command prompt",
       in: .program, rank: 6),
-    KeyEntry(
+    KeyBinding(
       [.character("A")], "A", .ask, "ask",
       "get a quiz question about the current step, or answer the open question", in: .program,
       rank: 9),
-    KeyEntry(
+    KeyBinding(
       [.character("E")], "E", .exercises, "exercises",
       "list the exercises and select the next unsolved one", in: .program),
-    KeyEntry(
+    KeyBinding(
       [.character("H")], "H", .hands, "hands",
       "record how many students chose each answer", in: .program),
-    KeyEntry(
+    KeyBinding(
       [.character("?"), .function(1)], "? F1", .help, "help", "show this help", in: .program),
-    KeyEntry(
+    KeyBinding(
       [.function(3)], "F3", .legend, "legend", "show the legend of symbols and abbreviations",
       in: .program),
-    KeyEntry(
+    KeyBinding(
       [.function(2)], "F2", .tour, "tour", "start the five-step tour",
       "press again or Esc to leave it",
       in: .program),
-    KeyEntry(
+    KeyBinding(
       [.escape], "Esc", .close, "close",
       "close the open window, or go back to the Cluster tab", "never quits",
       in: .program),
-    KeyEntry(
+    KeyBinding(
       [.character("q"), .control("c")], "q", .quit, "quit", "quit", "closes the open window first",
       in: .program),
   ]

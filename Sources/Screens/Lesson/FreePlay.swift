@@ -8,7 +8,7 @@ internal import Simulation
 /// What a lesson has handed over, and how far one has come with it.
 extension Model {
   /// After every input: what the present stop tells and judges is known.
-  mutating func settleLesson() {
+  mutating func refreshLesson() {
     guard let lesson, let stop = lesson.lastPassed(in: history) else {
       self.lesson?.attempt = nil
       return
@@ -19,21 +19,21 @@ extension Model {
 
   /// What is right is found out where the lesson tells it, wherever one is by now.
   private mutating func settleSolution(_ lesson: Lesson, _ stop: Int) {
-    guard let line = lesson.line(of: stop), let asked = lesson.script.question(revealedAt: line),
+    guard let line = lesson.line(of: stop), let asked = lesson.scenario.question(revealedAt: line),
       lesson.answers[asked.ask]?.solution == nil
     else { return }
     var there = history
     there.seek(lesson.reached[stop].step)
-    do throws(Refusal) {
+    do throws(CommandError) {
       let solution = try asked.solution(in: there.world)
-      self.lesson?.answers[asked.ask, default: Answered()].solution = solution
+      self.lesson?.answers[asked.ask, default: QuestionResponse()].solution = solution
     } catch {
-      notice = Notice(refusal: "line \(lesson.script.lines[line].number): \(error.description)")
+      notice = Notice(refusal: "line \(lesson.scenario.lines[line].number): \(error.description)")
     }
   }
 
   private mutating func settleAttempt(_ lesson: Lesson, _ stop: Int) {
-    guard let line = lesson.line(of: stop), let assignment = lesson.script.assignment(at: line)
+    guard let line = lesson.line(of: stop), let assignment = lesson.scenario.assignment(at: line)
     else {
       self.lesson?.attempt = nil
       return
@@ -54,7 +54,7 @@ extension Model {
     self.lesson?.attempt = (stop, attempt)
     if attempt.isSolved, !wasSolved {
       isRunning = false
-      celebrate(attempt)
+      recordSolvedTask(attempt)
     }
   }
 
@@ -121,12 +121,12 @@ extension Scene {
   /// Why what is still to come does not come by itself, and the way back where it was missed.
   private func obstacle(to conditions: [Condition]) -> String? {
     for condition in conditions {
-      if let reason = speaker.whyPassed(condition, in: world) {
+      if let reason = formatter.whyPassed(condition, in: world) {
         return "`\(condition.text)` was missed (\(reason)); \(model.hint(.lastGood))"
       }
     }
     guard let missed = conditions.first else { return nil }
-    let brief = speaker.briefly(whyNot: missed, in: world)
+    let brief = formatter.briefly(whyNot: missed, in: world)
     let reason = brief.isEmpty ? "" : " (\(brief))"
     if world.next == nil { return "nothing more will happen until you act\(reason)" }
     let down = world.members.replicas.filter(world.isCrashed)
@@ -142,6 +142,6 @@ extension Scene {
 
   /// A sentence that may name keys, as the user has them.
   private func hinted(_ text: String) -> String {
-    model.isSpoken ? text : ascii(model.keys.translated(text))
+    model.isPlainMode ? text : ascii(model.keys.translated(text))
   }
 }

@@ -2,9 +2,9 @@ package import Language
 internal import Scenarios
 package import Simulation
 
-/// A page of the language that leads from stop to stop.
+/// A scenario that is played from stop to stop, with the progress made in it.
 package struct Lesson: Sendable {
-  package let script: Script
+  package let scenario: Scenario
   /// Where a stop was reached, and what was said on the way to it.
   struct Stop: Hashable, Sendable {
     let step: Int
@@ -23,23 +23,23 @@ package struct Lesson: Sendable {
   var position = 0
 
   /// A lesson whose first stops have been reached already, at these moments; without them, a new one.
-  package init(_ script: Script, reached: [Moment] = []) {
-    self.script = script
-    narrations = Self.narrations(script)
-    stops = script.stops
+  package init(_ scenario: Scenario, reached: [Moment] = []) {
+    self.scenario = scenario
+    narrations = Self.narrations(scenario)
+    stops = scenario.stops
     let known = reached.prefix(narrations.count)
     self.reached = zip(known, narrations).map { moment, narration in
       Stop(step: moment.step, branch: moment.branch, narration: narration)
     }
     position =
       known.isEmpty
-      ? 0 : known.count <= stops.count ? stops[known.count - 1] + 1 : script.lines.count
+      ? 0 : known.count <= stops.count ? stops[known.count - 1] + 1 : scenario.lines.count
     skipParts()
   }
 
   /// What belongs to the stop before it leads nowhere: behind the last one the lesson is over.
   private mutating func skipParts() {
-    while position > 0, position < script.lines.count, script.lines[position].statement.isPart {
+    while position > 0, position < scenario.lines.count, scenario.lines[position].statement.isPart {
       position += 1
     }
   }
@@ -67,12 +67,12 @@ package struct Lesson: Sendable {
   }
 
   /// How many stops there are; the end of the page is one.
-  package var total: Int { script.stopCount }
+  package var total: Int { scenario.stopCount }
 
   /// The places in the script of the lines that say stop.
   let stops: [Int]
   /// What has been answered, by the place of the line that asks.
-  var answers: [Int: Answered] = [:]
+  var answers: [Int: QuestionResponse] = [:]
   /// How far one has come with what the present stop has handed over.
   var attempt: (stop: Int, attempt: Attempt)?
   /// The stop that one is on the way to, beyond the next one.
@@ -85,9 +85,9 @@ package struct Lesson: Sendable {
   /// What is said at each stop.
   let narrations: [String]
 
-  private static func narrations(_ script: Script) -> [String] {
+  private static func narrations(_ scenario: Scenario) -> [String] {
     var narrations = [""]
-    for line in script.lines {
+    for line in scenario.lines {
       switch line.statement {
       case .say(let text): narrations[narrations.count - 1] += text + " "
       case .stop(let caption):
@@ -104,7 +104,7 @@ package struct Lesson: Sendable {
 
   /// The breakpoints that the lines before a position set.
   func breakpoints(upTo position: Int) -> [Condition] {
-    script.lines.prefix(position).reduce(into: []) { breakpoints, line in
+    scenario.lines.prefix(position).reduce(into: []) { breakpoints, line in
       switch line.statement {
       case .time(.breakAt(let condition)): breakpoints.append(condition)
       case .time(.breakOff(let condition)):
@@ -114,7 +114,7 @@ package struct Lesson: Sendable {
     }
   }
 
-  var isOver: Bool { position >= script.lines.count }
+  var isOver: Bool { position >= scenario.lines.count }
 
   /// The place of the last stop that was reached on the way to the present moment, counted from zero; nil before the
   /// first.
@@ -150,7 +150,7 @@ extension Model {
   /// To the next stop: one that was reached before, or on through the page.
   mutating func nextStop() {
     isRunning = false
-    quizzing = nil
+    quizSession = nil
     guard let lesson else { return }
     let next = lesson.lastPassed(in: history).map { $0 + 1 } ?? 0
     if next < lesson.reached.count {
@@ -189,7 +189,7 @@ extension Model {
   /// Back to the stop before.
   mutating func previousStop() {
     isRunning = false
-    quizzing = nil
+    quizSession = nil
     guard let lesson else {
       notice = Notice(refusal: "no lesson is open; \(hint(.demos))")
       return
@@ -208,7 +208,7 @@ extension Model {
   }
 
   /// Where the user has gone on from a stop by hand, the lesson continues on a branch beside it.
-  mutating func tellOfBranch() {
+  mutating func reportLessonBranch() {
     guard notice == nil, let stop = lesson?.reached.dropLast().last, let branch = stop.branch,
       let end = stop.end, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
@@ -230,6 +230,6 @@ extension Model {
     } else {
       history.go(to: branch, step: stop.step)
     }
-    turnToStage()
+    showLessonTab()
   }
 }

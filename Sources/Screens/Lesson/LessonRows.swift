@@ -15,17 +15,17 @@ struct Narration {
 
 extension Scene {
   private var narration: Narration? {
-    if let quizzing = model.quizzing {
-      let text = quizzing.posed.question.text
+    if let quizSession = model.quizSession {
+      let text = quizSession.activeQuestion.question.text
       return Narration(
-        text: text, place: "\(quizzing.right)/\(quizzing.asked)", all: [text],
+        text: text, place: "\(quizSession.right)/\(quizSession.asked)", all: [text],
         more: linesOfStop)
     }
     if let lesson = model.lesson {
       let passed = lesson.lastPassed(in: model.history)
       let text =
         passed.map { told(at: $0, of: lesson) }
-        ?? "\(Self.sentence(lesson.script.title ?? "A lesson")) \(model.keys.translated("Press space to begin."))"
+        ?? "\(Self.sentence(lesson.scenario.title ?? "A lesson")) \(model.keys.translated("Press space to begin."))"
       let number = passed.map { min($0 + 1, lesson.total) } ?? 0
       return Narration(
         text: text, place: "\(number)/\(lesson.total)", all: lesson.narrations,
@@ -40,20 +40,20 @@ extension Scene {
   /// What is said at a stop; where an answer is told without a word, the question.
   private func told(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reached[stop].narration
-    let told = narration.isEmpty ? model.posed?.question.text ?? "" : narration
+    let told = narration.isEmpty ? model.activeQuestion?.question.text ?? "" : narration
     return glyphs.isASCII ? told + pointersTold : told
   }
 
   /// What the present stop asks or hands over.
   func linesOfStop(width: Int) -> [[Span]] {
-    if let posed = model.posed { return lines(posed, width: width) }
+    if let activeQuestion = model.activeQuestion { return lines(activeQuestion, width: width) }
     return model.lesson?.attempt.map { lines($0.attempt, width: width) } ?? []
   }
 
   /// How many rows of what the lesson says have no room.
   var cutRows: Int {
     guard let narration else { return 0 }
-    let region = strip(Layout(model.size).body).lesson
+    let region = bodyLayout(ScreenLayout(model.size).body).lesson
     let width = region.columns - 2 - narration.place.columns - 2
     let lines = [Span(narration.text)].wrapped(width: width).count + narration.more(width).count
     return max(lines - region.rows, 0)

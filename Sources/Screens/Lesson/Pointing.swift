@@ -5,7 +5,7 @@ internal import Simulation
 
 /// What a lesson points at, marked where it is to be seen.
 extension Scene {
-  func drawPointers(_ buffer: inout CellBuffer, _ parts: [PicturePart]) {
+  func drawPointers(_ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let pointers = model.pointers
     guard !pointers.isEmpty, model.overlay == nil else { return }
     for pointer in pointers {
@@ -14,7 +14,7 @@ extension Scene {
         for part in parts where part.name == replica.description {
           markSequence(&buffer, part, n)
         }
-        if model.page == .quorums, model.shownNumber == n {
+        if model.tab == .quorums, model.shownNumber == n {
           markTally(&buffer, parts, replica, milestone)
         }
       case .message(let reference):
@@ -43,7 +43,7 @@ extension Scene {
 
   /// Where a page shows a copy: at the end of its arrow, or in the column of its recipient.
   private func placeOnPage(ofCopy id: Int, _ region: Region) -> Region? {
-    switch model.page {
+    switch model.tab {
     case .network:
       networkPicture(region).labels.first { $0.messages.contains { $0.id == id } }?.region
     case .ladder: ladderPlace(ofCopy: id, region)
@@ -53,7 +53,7 @@ extension Scene {
   }
 
   /// Marks how far a number has come, in the pane of a replica.
-  private func markSequence(_ buffer: inout CellBuffer, _ part: PicturePart, _ n: SequenceNumber) {
+  private func markSequence(_ buffer: inout CellBuffer, _ part: ScreenPart, _ n: SequenceNumber) {
     let row = (part.region.y..<part.region.endY).first { y in
       let target = part.target(at: Position(x: part.region.endX - 3, y: y), self)
       return if case .why(_, let cell) = target { cell.sequence == n } else { false }
@@ -67,7 +67,7 @@ extension Scene {
 
   /// Marks how many votes a replica has, on the page Quorums.
   private func markTally(
-    _ buffer: inout CellBuffer, _ parts: [PicturePart], _ id: ReplicaID, _ milestone: Milestone
+    _ buffer: inout CellBuffer, _ parts: [ScreenPart], _ id: ReplicaID, _ milestone: Milestone
   ) {
     let kinds: [Milestone: Message.Kind] = [
       .prePrepared: .prePrepare, .prepared: .prepare, .committed: .commit,
@@ -75,7 +75,7 @@ extension Scene {
     guard let page = parts.first(where: { $0.name == "page" }), let kind = kinds[milestone] else {
       return
     }
-    let places = quorumsPlaces(page.region, quorumsContent)
+    let places = quorumsLayout(page.region, quorumsContent)
     let row = (places.list.y..<places.list.endY).first { y in
       let start = place(of: kind.rawValue, in: buffer.row(y).map(\.glyph), places.list)
       return start.map { $0 <= places.list.x + 1 } == true
@@ -88,8 +88,8 @@ extension Scene {
 
   /// Marks every cell on which a click would choose what is meant.
   private func mark(
-    _ buffer: inout CellBuffer, _ part: PicturePart, rows: Range<Int>,
-    _ isMeant: (Target) -> Bool
+    _ buffer: inout CellBuffer, _ part: ScreenPart, rows: Range<Int>,
+    _ isMeant: (ClickTarget) -> Bool
   ) {
     for y in rows {
       for x in part.region.x..<part.region.endX
@@ -100,7 +100,7 @@ extension Scene {
   }
 
   /// Marks a name where it first stands on the page; that of a replica in its own pane, where it has one.
-  private func markName(_ name: String, _ buffer: inout CellBuffer, _ parts: [PicturePart]) {
+  private func markName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let pages = parts.filter { !Self.frame.contains($0.name) }
     let own = pages.filter { $0.name == name }
     for part in own.isEmpty ? pages : own {

@@ -4,19 +4,19 @@ internal import PBFT
 package import Scenarios
 internal import Simulation
 
-/// What somebody has answered to a question, and what is right once that is told.
-package struct Answered: Hashable, Sendable {
-  package internal(set) var guess: Guess?
+/// The user's response to a question, and the solution once it is revealed.
+package struct QuestionResponse: Hashable, Sendable {
+  package internal(set) var guess: StudentAnswer?
   /// How many hands have gone up for each choice.
   var hands: [Int] = []
   /// What is right; nil until it is revealed.
   package internal(set) var solution: Solution?
 }
 
-/// The question that stands on the screen.
-package struct Posed: Hashable, Sendable {
+/// The question that is on the screen, with the user's response so far.
+package struct ActiveQuestion: Hashable, Sendable {
   package let question: Question
-  package let answered: Answered
+  package let answered: QuestionResponse
 
   package var isRevealed: Bool { answered.solution != nil }
 }
@@ -26,55 +26,55 @@ extension Lesson {
   func line(of stop: Int) -> Int? { stops.indices.contains(stop) ? stops[stop] : nil }
 
   /// The question that a stop asks, or whose answer it tells.
-  func asked(at stop: Int) -> Script.Asked? {
-    line(of: stop).flatMap { script.question(askedAt: $0) ?? script.question(revealedAt: $0) }
+  func asked(at stop: Int) -> Scenario.QuestionBlock? {
+    line(of: stop).flatMap { scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0) }
   }
 
-  fileprivate func posed(at stop: Int) -> Posed? {
+  fileprivate func activeQuestion(at stop: Int) -> ActiveQuestion? {
     guard let asked = asked(at: stop) else { return nil }
-    var answered = answers[asked.ask] ?? Answered()
+    var answered = answers[asked.ask] ?? QuestionResponse()
     // One who has turned back does not see again what is right.
     if line(of: stop) == asked.ask { answered.solution = nil }
-    return Posed(question: asked.question, answered: answered)
+    return ActiveQuestion(question: asked.question, answered: answered)
   }
 }
 
 extension Model {
   /// The question on the screen, if there is one.
-  package var posed: Posed? {
-    if let quizzing { return quizzing.posed }
+  package var activeQuestion: ActiveQuestion? {
+    if let quizSession { return quizSession.activeQuestion }
     guard let lesson, let stop = lesson.lastPassed(in: history) else { return nil }
-    return lesson.posed(at: stop)
+    return lesson.activeQuestion(at: stop)
   }
 
   /// Takes an answer, and goes on to reveal what is right.
-  mutating func answer(_ guess: Guess) {
-    if quizzing != nil {
-      quizzing?.take(guess)
+  mutating func answer(_ guess: StudentAnswer) {
+    if quizSession != nil {
+      quizSession?.take(guess)
       return
     }
-    guard let posed, let lesson, let stop = lesson.lastPassed(in: history),
+    guard let activeQuestion, let lesson, let stop = lesson.lastPassed(in: history),
       let asked = lesson.asked(at: stop)
     else {
       notice = Notice(refusal: "there is no question to answer here")
       return
     }
-    guard !posed.isRevealed else {
+    guard !activeQuestion.isRevealed else {
       notice = Notice(refusal: "the answer has already been shown; \(hint(.nextStop))")
       return
     }
-    self.lesson?.answers[asked.ask, default: Answered()].guess = guess
+    self.lesson?.answers[asked.ask, default: QuestionResponse()].guess = guess
     nextStop()
   }
 
   /// Takes a key that picks a choice or starts a typed answer; false if it has its usual meaning.
   mutating func beginAnswer(with key: Key) -> Bool {
-    guard case .character(let character) = key, let posed, !posed.isRevealed,
-      keys.action(for: key, on: page) != .quit
+    guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed,
+      keys.action(for: key, on: tab) != .quit
     else { return false }
-    if let choice = posed.question.choice(for: character) {
+    if let choice = activeQuestion.question.choice(for: character) {
       answer(.choice(choice))
-    } else if posed.question.canBegin(with: character, letters: world.letters.count) {
+    } else if activeQuestion.question.canBegin(with: character, letters: world.letters.count) {
       open("answer \(character)")
     } else {
       return false
@@ -82,18 +82,18 @@ extension Model {
     return true
   }
 
-  mutating func carryOut(_ command: ClassCommand) throws(LanguageError) -> Response {
+  mutating func execute(_ command: ClassroomCommand) throws(LanguageError) -> UpdateEffect {
     switch command {
     case .ask: askOrAnswer()
     case .answer(let text):
-      guard let posed else {
+      guard let activeQuestion else {
         notice = Notice(refusal: "there is no question to answer here")
         return .none
       }
-      answer(try posed.question.guess(parsing: text, in: Vocabulary(world.configuration)))
+      answer(try activeQuestion.question.guess(parsing: text, in: Vocabulary(world.configuration)))
     case .hands(let hands): raise(hands)
     case .hint: giveHint()
-    case .solution: tellSolution()
+    case .solution: showSolution()
     case .reset: return resetExercise()
     case .goOn: return perform(.advance)
     }
@@ -101,16 +101,17 @@ extension Model {
   }
 
   private mutating func raise(_ hands: [Int]) {
-    guard let posed, !posed.question.choices.isEmpty, let lesson,
+    guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
       let stop = lesson.lastPassed(in: history), let asked = lesson.asked(at: stop)
     else {
       notice = Notice(refusal: "there is no multiple-choice question here")
       return
     }
-    guard hands.count <= posed.question.choices.count else {
-      notice = Notice(refusal: "the question has only \(posed.question.choices.count) choices")
+    guard hands.count <= activeQuestion.question.choices.count else {
+      notice = Notice(
+        refusal: "the question has only \(activeQuestion.question.choices.count) choices")
       return
     }
-    self.lesson?.answers[asked.ask, default: Answered()].hands = hands
+    self.lesson?.answers[asked.ask, default: QuestionResponse()].hands = hands
   }
 }

@@ -5,40 +5,43 @@ internal import Scenarios
 /// A question as the lesson shows it.
 extension Scene {
   /// What stands below the question: the choices or what is to be typed; then what is right, and why.
-  func lines(_ posed: Posed, width: Int) -> [[Span]] {
-    let answered = posed.answered
+  func lines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
+    let answered = activeQuestion.answered
     guard let solution = answered.solution else {
-      return posed.question.choices.isEmpty
-        ? [typing(posed)] : choices(posed, width: width)
+      return activeQuestion.question.choices.isEmpty
+        ? [typing(activeQuestion)] : choices(activeQuestion, width: width)
     }
-    var lines = answered.hands.isEmpty ? [] : choices(posed, width: width)
+    var lines = answered.hands.isEmpty ? [] : choices(activeQuestion, width: width)
     var told = [
-      Span("\(text(glyphs.done)) Answer: \(posed.question.answer(solution))", Style(.done, .bold))
+      Span(
+        "\(text(glyphs.done)) Answer: \(activeQuestion.question.answer(solution))",
+        Style(.done, .bold))
     ]
     if let guess = answered.guess, !solution.isRight(guess) {
       let remark = solution.remark(on: guess).map { ": \($0)" } ?? ""
       told.append(
-        Span("  \(text(glyphs.refused)) \(posed.question.text(of: guess))\(remark)", .fault))
+        Span(
+          "  \(text(glyphs.refused)) \(activeQuestion.question.text(of: guess))\(remark)", .fault))
     }
     lines += told.wrapped(width: width)
     lines += [Span(solution.reasons.joined(separator: "; "))].wrapped(width: width)
     return lines
   }
 
-  private func typing(_ posed: Posed) -> [Span] {
-    let kind = posed.question.kind ?? .word
-    if model.isSpoken, posed.answered.guess == nil {
+  private func typing(_ activeQuestion: ActiveQuestion) -> [Span] {
+    let kind = activeQuestion.question.kind ?? .word
+    if model.isPlainMode, activeQuestion.answered.guess == nil {
       return [Span("type `answer` followed by \(kind.expected)")]
     }
-    guard let guess = posed.answered.guess else {
+    guard let guess = activeQuestion.answered.guess else {
       return [Span("type \(kind.expected)", .label)]
     }
-    return [Span("your answer: ", .label), Span(posed.question.text(of: guess))]
+    return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
   }
 
   /// The choices in one row where they have room, else a row each; with hands, a bar each.
-  private func choices(_ posed: Posed, width: Int) -> [[Span]] {
-    let (question, answered) = (posed.question, posed.answered)
+  private func choices(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
+    let (question, answered) = (activeQuestion.question, activeQuestion.answered)
     let spans = question.choices.enumerated().map { place, choice in
       let isTaken = answered.guess == .choice(place)
       let isRight = answered.solution?.right.contains(place) == true

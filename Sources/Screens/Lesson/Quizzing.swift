@@ -2,11 +2,11 @@ internal import Scenarios
 internal import Simulation
 internal import Teaching
 
-/// Questions about the moments that are looked at, one after the other.
-struct Quizzing: Sendable {
+/// A series of questions about the moments that the user visits, with the score.
+struct QuizSession: Sendable {
   private var quiz: Quiz
   private var item: QuizItem
-  private var guess: Guess?
+  private var guess: StudentAnswer?
   private(set) var right = 0
   private(set) var asked = 0
 
@@ -24,25 +24,25 @@ struct Quizzing: Sendable {
     return true
   }
 
-  mutating func take(_ guess: Guess) {
+  mutating func take(_ guess: StudentAnswer) {
     guard self.guess == nil else { return }
     self.guess = guess
     asked += 1
     if item.solution.isRight(guess) { right += 1 }
   }
 
-  var posed: Posed {
-    Posed(
+  var activeQuestion: ActiveQuestion {
+    ActiveQuestion(
       question: item.question,
-      answered: Answered(guess: guess, solution: guess == nil ? nil : item.solution))
+      answered: QuestionResponse(guess: guess, solution: guess == nil ? nil : item.solution))
   }
 }
 
 extension Model {
   /// The line for an answer, where a question is asked; else a question about this moment.
   mutating func askOrAnswer() {
-    if let posed, !posed.isRevealed {
-      if !isSpoken { open("answer ") }
+    if let activeQuestion, !activeQuestion.isRevealed {
+      if !isPlainMode { open("answer ") }
       return
     }
     if let obstacle = Quiz.obstacle(in: world) {
@@ -50,9 +50,9 @@ extension Model {
       return
     }
     // The same moment asks the same questions.
-    var next = quizzing ?? Quizzing(seed: UInt64(history.step), about: world)
-    let isFound = quizzing == nil ? next != nil : next?.goOn(about: world) == true
-    quizzing = next
+    var next = quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
+    let isFound = quizSession == nil ? next != nil : next?.goOn(about: world) == true
+    quizSession = next
     if !isFound {
       notice = Notice(refusal: "there are no quiz questions about this step; \(hint(.goOn))")
     }

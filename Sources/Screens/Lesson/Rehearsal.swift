@@ -5,23 +5,23 @@ internal import Simulation
 /// A lesson that is led through before anybody sees it.
 extension Model {
   /// Goes from stop to stop by the great key, and tells where that does not work, and what cannot be read.
-  package mutating func rehearse() -> [(line: Int, text: String)] {
+  package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var troubles: [(line: Int, text: String)] = []
     let total = lesson?.total ?? 0
     for stop in 0..<total {
       _ = update(.key(.character(" ")))
       guard let lesson, lesson.reached.count == stop + 1 else {
-        let line = lesson?.line(of: stop).map { lesson?.script.lines[$0].number ?? 1 } ?? 1
+        let line = lesson?.line(of: stop).map { lesson?.scenario.lines[$0].number ?? 1 } ?? 1
         let reason = notice.map { ": \($0.text)" } ?? ""
         troubles.append((line, "pressing space does not reach this stop\(reason)"))
         break
       }
-      let number = lesson.line(of: stop).map { lesson.script.lines[$0].number }
+      let number = lesson.line(of: stop).map { lesson.scenario.lines[$0].number }
       let rows = Scene(self).cutRows
       if rows > 0 {
         troubles.append(
           (
-            number ?? lesson.script.lines.last?.number ?? 1,
+            number ?? lesson.scenario.lines.last?.number ?? 1,
             "the text of this stop is cut off at 80x24; it needs \(pluralised(rows, "more row"))"
           ))
       }

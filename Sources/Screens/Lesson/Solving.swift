@@ -2,8 +2,8 @@ internal import Language
 internal import Scenarios
 internal import Simulation
 
-/// Which exercises somebody has solved, and with how many commands at best.
-package struct Solved: Hashable, Sendable {
+/// The exercises that the user has solved, each with the fewest commands used.
+package struct SolvedExercises: Hashable, Sendable {
   /// By the name of the exercise.
   package private(set) var fewest: [String: Int] = [:]
 
@@ -18,9 +18,9 @@ package struct Solved: Hashable, Sendable {
 
 extension Model {
   /// The exercises that have been solved.
-  package var solved: Solved {
-    get { opening.solved }
-    set { opening.solved = newValue }
+  package var solved: SolvedExercises {
+    get { startTab.solved }
+    set { startTab.solved = newValue }
   }
 
   /// The task on the screen is solved, and nothing more is to be done here.
@@ -29,7 +29,7 @@ extension Model {
   }
 
   /// An exercise waits for its solution, so Space runs and pauses; in plain mode nothing runs by itself.
-  var isSolving: Bool { !isSpoken && hasOpenTask }
+  var isSolving: Bool { !isPlainMode && hasOpenTask }
 
   /// A task is on the screen and is not solved yet, so no hint may suggest a command.
   var hasOpenTask: Bool {
@@ -41,14 +41,14 @@ extension Model {
   /// The exercise that is open, from its own file or from a saved session.
   private var openExercise: DemoFile? {
     if let file = exercises.first(where: { $0.path == openFile }) { return file }
-    guard let identity = lesson.flatMap({ ExerciseIdentity($0.script) }) else { return nil }
+    guard let identity = lesson.flatMap({ ExerciseIdentity($0.scenario) }) else { return nil }
     return exercises.first { $0.exercise == identity }
   }
 
   /// The exercise that is chosen in the list.
   private var chosenExercise: DemoFile? {
-    guard startRows.indices.contains(opening.choice),
-      case .demo(let place) = startRows[opening.choice],
+    guard startRows.indices.contains(startTab.choice),
+      case .demo(let place) = startRows[startTab.choice],
       demos[place].kind == .exercise
     else { return nil }
     return demos[place]
@@ -62,9 +62,11 @@ extension Model {
   }
 
   /// A task has just been solved: it is noted, and praised with the shortest known way.
-  mutating func celebrate(_ attempt: Attempt) {
+  mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isTask else { return }
-    if let openExercise { opening.solved.note(openExercise.name, commands: attempt.commands.count) }
+    if let openExercise {
+      startTab.solved.note(openExercise.name, commands: attempt.commands.count)
+    }
     notice = Notice(
       "solved with \(pluralised(attempt.commands.count, "command")) (\(shortest(attempt.assignment)))"
         + overallProgress)
@@ -86,7 +88,7 @@ extension Model {
   }
 
   /// Tells the solution of what is on the screen, but only to those who have found one.
-  mutating func tellSolution() {
+  mutating func showSolution() {
     guard let attempt = lesson?.attempt?.attempt, !attempt.assignment.solution.isEmpty else {
       notice = Notice(refusal: "there is nothing to solve here")
       return
@@ -98,14 +100,14 @@ extension Model {
   }
 
   /// Restarts the exercise, as if it had never been solved.
-  mutating func resetExercise() -> Response {
-    guard let exercise = page == .start ? chosenExercise : openExercise else {
+  mutating func resetExercise() -> UpdateEffect {
+    guard let exercise = tab == .start ? chosenExercise : openExercise else {
       notice = Notice(refusal: "no exercise is open; \(hint(.demos))")
       return .none
     }
-    opening.solved.forget(exercise.name)
+    startTab.solved.forget(exercise.name)
     // In the list it stays closed.
-    if page == .start {
+    if tab == .start {
       notice = Notice("\(exercise.name) is now marked as unsolved")
       return .none
     }
@@ -114,13 +116,13 @@ extension Model {
 
   /// To the list of exercises, at the first that is not solved.
   mutating func showExercises() {
-    page = .start
+    tab = .start
     let exercise: DemoFile? = nextExercise ?? exercises.first
     let place: Int? = exercise.flatMap(demos.firstIndex(of:)).flatMap(startRow(ofDemo:))
     guard let place else {
       notice = Notice(refusal: "no exercises were found with the demos")
       return
     }
-    opening.choice = place
+    startTab.choice = place
   }
 }

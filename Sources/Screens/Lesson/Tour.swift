@@ -7,12 +7,12 @@ package struct Tour: Hashable, Sendable {
   /// The step that is shown, from 0.
   package internal(set) var step = 0
   /// How things were when it was first shown.
-  var start = Standing()
+  var start = Counters()
   /// Its effect was there already when the user turned back to it, so the user passes it by hand.
   var isPassed = false
 
-  /// What the steps of the tour are about.
-  struct Standing: Hashable, Sendable {
+  /// The step and request counts by which the tour detects that the user has done what it asked.
+  struct Counters: Hashable, Sendable {
     var step = 0
 
     var requests = 0
@@ -41,7 +41,7 @@ extension Model {
       )
       return
     }
-    (tour, page, overlay) = (Tour(start: standing), .cluster, nil)
+    (tour, tab, overlay) = (Tour(start: standing), .cluster, nil)
   }
 
   mutating func leaveTour() {
@@ -71,8 +71,8 @@ extension Model {
       "end of the tour; press S for demos, b for more faults, y for explanations, ? for help")
   }
 
-  private var standing: Tour.Standing {
-    Tour.Standing(
+  private var standing: Tour.Counters {
+    Tour.Counters(
       step: history.step,
       requests: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
   }
@@ -81,8 +81,8 @@ extension Model {
     guard let tour else { return false }
     return switch tour.step {
     case 0: history.step > tour.start.step
-    case 1: page == .network && history.step > tour.start.step
-    case 2: page == .diagram && history.step > tour.start.step
+    case 1: tab == .network && history.step > tour.start.step
+    case 2: tab == .diagram && history.step > tour.start.step
     case 3:
       standing.requests > tour.start.requests && cluster.replicas.contains(where: world.isCrashed)
 
@@ -91,7 +91,7 @@ extension Model {
   }
 
   /// After every input: whether what the step asks for is there.
-  mutating func settleTour() {
+  mutating func refreshTour() {
     // What was refused has to be read first; space goes on without it.
     guard tour != nil, notice?.isRefusal != true, !isWorking else { return }
     guard isTourStepDone else {

@@ -4,11 +4,12 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// The lines of a page that lead to the lesson's next stop, while they are played.
+/// The lines of a scenario up to the lesson's next stop, while they are being played.
 ///
-/// A breakpoint of one's own must not cut the page's runs short: its next lines would come too early.
-/// So the page is played to its stop, and one is led to where the breakpoint became true.
-struct WayToStop: Sendable {
+/// A breakpoint set by the user must not cut the scenario's runs short, because the following lines
+/// would come too early. So the scenario is played to its stop, and the user is then taken to the
+/// step where the breakpoint became true.
+struct LessonSegment: Sendable {
   /// Where it began; and the lasting number of the branch that one was on.
   fileprivate let start: Moment
   fileprivate let branch: Int?
@@ -33,7 +34,7 @@ extension Model {
     guard let lesson else { return }
     let breakpoints = lesson.breakpoints(upTo: lesson.position)
     playOn(
-      WayToStop(
+      LessonSegment(
         start: moment(history.step), branch: history.branches[history.branch].id,
         own: history.breakpoints.filter { !breakpoints.contains($0) },
         breakpoints: history.breakpoints,
@@ -43,13 +44,13 @@ extension Model {
   }
 
   /// Plays lines until one may take long, or says stop.
-  mutating func playOn(_ way: WayToStop) {
+  mutating func playOn(_ way: LessonSegment) {
     guard let lesson else { return }
     var way = way
-    while way.position < lesson.script.lines.count {
-      let statement = lesson.script.lines[way.position].statement
+    while way.position < lesson.scenario.lines.count {
+      let statement = lesson.scenario.lines[way.position].statement
       way.position += 1
-      let undertaking: Undertaking
+      let undertaking: ResumableOperation
       switch statement {
       case .say(let text):
         way.said.append(text)
@@ -67,20 +68,20 @@ extension Model {
         if !world.meets(expectation: condition) { note("expected \(condition.text)", on: &way) }
         continue
       case .command(let command):
-        undertaking = Undertaking(
+        undertaking = ResumableOperation(
           command, ignoring: own(on: way), onOwnWay: way.isBesideUser)
-      case .time(let command): undertaking = Undertaking(command, ignoring: own(on: way))
+      case .time(let command): undertaking = ResumableOperation(command, ignoring: own(on: way))
       }
-      work = Work(.lesson(way), undertaking, in: history)
+      work = PendingWork(.lesson(way), undertaking, in: history)
       return
     }
     arrive(way)
   }
 
   /// The end of the way reports the first thing that went wrong on it.
-  mutating func note(_ text: String, on way: inout WayToStop) {
+  mutating func note(_ text: String, on way: inout LessonSegment) {
     guard way.trouble == nil, let lesson else { return }
-    way.trouble = "line \(lesson.script.lines[way.position - 1].number): \(text)"
+    way.trouble = "line \(lesson.scenario.lines[way.position - 1].number): \(text)"
   }
 
   /// Where the lesson itself has got to on this branch.
@@ -93,31 +94,31 @@ extension Model {
   }
 
   /// Why what the page waited for has not come true, and how to get back to where all was well.
-  func whyMissed(_ way: WayToStop) -> String {
+  func whyMissed(_ way: LessonSegment) -> String {
     guard let lesson,
-      case .command(.runUntil(let condition, _)) = lesson.script.lines[way.position - 1].statement
+      case .command(.runUntil(let condition, _)) = lesson.scenario.lines[way.position - 1].statement
     else { return "" }
-    let speaker = Scene(self).speaker
+    let formatter = Scene(self).formatter
     let reason =
-      speaker.whyPassed(condition, in: world) ?? speaker.briefly(whyNot: condition, in: world)
+      formatter.whyPassed(condition, in: world) ?? formatter.briefly(whyNot: condition, in: world)
     return (reason.isEmpty ? "" : " (\(reason))") + "; \(hint(.lastGood)) to the previous stop"
   }
 
   /// The breakpoints that the page does not know of.
-  private func own(on way: WayToStop) -> [Condition] {
+  private func own(on way: LessonSegment) -> [Condition] {
     let known = lesson?.breakpoints(upTo: way.position) ?? []
     return way.own.filter { !known.contains($0) }
   }
 
   /// The stop is reached.
-  private mutating func arrive(_ way: WayToStop) {
+  private mutating func arrive(_ way: LessonSegment) {
     if let trouble = way.trouble { notice = Notice(refusal: trouble) }
     let end = endOfLesson
     lesson?.reach(
       Lesson.Stop(
         step: history.step, branch: history.branch, end: end,
         narration: way.said.joined(separator: " ")), before: way.position)
-    turnToStage()
+    showLessonTab()
     // The page may have taken them away with its own.
     for condition in way.own { _ = try? history.perform(.breakAt(condition)) }
     if let wanted = lesson?.wanted {
@@ -137,15 +138,15 @@ extension Model {
     // The report belongs to the place where it went wrong.
     guard !way.own.isEmpty, notice == nil, stop > way.start.step,
       moment(way.start.step) == way.start
-    else { return tellOfBranch() }
+    else { return reportLessonBranch() }
     history.seek(way.start.step)
-    let along = Undertaking(
+    let along = ResumableOperation(
       from: history, forward: stop - way.start.step, untilOneOf: way.own)
-    work = Work(.ownBreakpoint, along, in: history)
+    work = PendingWork(.ownBreakpoint, along, in: history)
   }
 
   /// Gives it up: one is where it began, with the breakpoints of then; what is known stays known.
-  mutating func leave(_ way: WayToStop) {
+  mutating func leave(_ way: LessonSegment) {
     lesson?.wanted = nil
     _ = try? history.perform(.breakOff(nil))
     for condition in way.breakpoints { _ = try? history.perform(.breakAt(condition)) }

@@ -2,10 +2,11 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// A word of the linear mode for what keys do on the screen.
+/// A plain-mode command that does what a key does on the screen.
 ///
-/// Others ask for what a page shows; all else that is typed is a line of the language.
-enum LinearWord: String, CaseIterable {
+/// Other commands print what a tab shows (`TabQuery`); any other line is parsed as the scenario
+/// language.
+enum PlainModeCommand: String, CaseIterable {
   case next
   case previous
   case forward
@@ -80,7 +81,7 @@ enum LinearWord: String, CaseIterable {
     self = word
   }
 
-  private static let named: [String: LinearWord] = [
+  private static let named: [String: PlainModeCommand] = [
     "?": .help, "page": .page, "exit": .quit, "q": .quit,
   ]
 }

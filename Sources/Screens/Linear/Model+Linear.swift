@@ -11,12 +11,13 @@ internal import Simulation
 /// modes can do the same, and neither knows more. The answer to a line is a sentence for each step forwards, or after
 /// `full` a line for each happening; after a way back it is the new place.
 extension Model {
-  /// Takes a line and tells what comes of it, without escape codes or control characters.
+  /// Handles one line of plain-mode input and prints the result, without escape codes or control
+  /// characters.
   ///
-  /// What is left to be done with files is the response, as for a key.
-  package mutating func hear(_ line: String, tell: (String) -> Void) -> Response {
+  /// As for a key, any file operation that remains to be done is returned as the effect.
+  package mutating func handleLine(_ line: String, tell: (String) -> Void) -> UpdateEffect {
     func say(_ text: String) { tell(text.visible) }
-    (overlay, notice, isSpoken) = (nil, nil, true)
+    (overlay, notice, isPlainMode) = (nil, nil, true)
     guard line.utf8.count <= Self.longestLine else {
       tell("the line has \(line.utf8.count) bytes, but the limit is \(Self.longestLine)")
       return .none
@@ -25,31 +26,31 @@ extension Model {
     guard !TextLines.isBlank(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = Typography.tidied(line).replacing("\t", with: " ").visible.trimmed
     if isBareAnswer(line) { line = "answer \(line)" }
-    let response: Response = respond(to: line, say)
+    let response: UpdateEffect = respond(to: line, say)
     overlay = nil
-    tellNotice(tell)
+    printNotice(tell)
     return response
   }
 
   /// Does what a line says: a word of plain mode, or else a command of the prompt.
-  mutating func respond(to line: String, _ say: (String) -> Void) -> Response {
+  mutating func respond(to line: String, _ say: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let rest: [String] = line.split(separator: " ").dropFirst().map(String.init)
     // `tab 2` and `tab next` name no tab.
-    if LinearWord(words) == .page, let name = rest.first, Page(word: name) == nil,
+    if PlainModeCommand(words) == .page, let name = rest.first, Tab(word: name) == nil,
       let commands = interpretation(of: line)
     {
-      return speak(interpreted: commands, say)
+      return executeAndPrint(interpreted: commands, say)
     }
-    guard let word = PageWord(words) else {
-      return LinearWord(words).map { perform($0, rest, say) } ?? speak(line, say)
+    guard let word = TabQuery(words) else {
+      return PlainModeCommand(words).map { perform($0, rest, say) } ?? executeAndPrint(line, say)
     }
     if !world.knows(word) {
       say(world.refusalForGuests)
     } else if let lines = word.answer(&self, rest) {
       lines.forEach(say)
     } else if !rest.isEmpty, let commands = interpretation(of: line) {
-      return speak(interpreted: commands, say)
+      return executeAndPrint(interpreted: commands, say)
     } else {
       say("expected \(word.pattern)" + (word.pattern.contains("R1") ? "; \(validNames)" : ""))
     }
@@ -63,18 +64,19 @@ extension Model {
 
   /// Whether a line answers the open question without the word `answer`; a free word could be a command.
   func isBareAnswer(_ line: String) -> Bool {
-    guard let posed, !posed.isRevealed, !line.isEmpty else { return false }
+    guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
-    return posed.question.kind != .word && posed.question.kind != .digest
-      && LinearWord([line]) == nil
-      && (try? posed.question.guess(parsing: line, in: Vocabulary(world.configuration))) != nil
+    return activeQuestion.question.kind != .word && activeQuestion.question.kind != .digest
+      && PlainModeCommand([line]) == nil
+      && (try? activeQuestion.question.guess(parsing: line, in: Vocabulary(world.configuration)))
+        != nil
   }
 
   /// Twice what the longest name of a file takes, in bytes of UTF-8.
   static let longestLine = 10_000
 
-  /// Tells what the program has answered since, if anything.
-  package mutating func tellNotice(_ tell: (String) -> Void) {
+  /// Prints the pending notice, if there is one.
+  package mutating func printNotice(_ tell: (String) -> Void) {
     if let notice { tell(notice.text.visible) }
     notice = nil
     guard case .replayReport(let lines, _) = overlay else { return }
@@ -83,8 +85,8 @@ extension Model {
   }
 
   /// The first lines, before any input.
-  package func greet(_ tell: (String) -> Void) {
-    if let title = lesson?.script.title { tell(title.visible) }
+  package func printGreeting(_ tell: (String) -> Void) {
+    if let title = lesson?.scenario.title { tell(title.visible) }
     if let lesson {
       tell(
         "this lesson has \(pluralised(lesson.total, "stop")); press Enter for the next stop"
@@ -97,28 +99,28 @@ extension Model {
   }
 
   /// `step 12 main> `: stands before what is typed on a terminal.
-  package var linearPrompt: String {
+  package var plainModePrompt: String {
     "step \(history.step) \(history.branches[history.branch].name)> "
   }
 
   /// Every line does without signs that a screen reader cannot speak.
   var plain: Model {
     var model = self
-    (model.glyphs, model.isSpoken) = (.ascii, true)
+    (model.glyphs, model.isPlainMode) = (.ascii, true)
     return model
   }
 
-  var plainSpeaker: Speaker { Speaker(world) }
+  var plainFormatter: EventFormatter { EventFormatter(world) }
 
   /// Of replicas that trust one another only what has happened tells how a number has come so far.
   func answer(_ query: Query) -> [String] {
-    let lines = plainSpeaker.answer(query, in: world)
+    let lines = plainFormatter.answer(query, in: world)
     guard !world.supports(.certificates), case .cell(let replica, let milestone, let n) = query,
       replica.index < world.machines.count, world.hasReached(milestone, n, at: replica)
     else { return lines }
     var model = plain
     model.replica = replica
-    let reasons = Scene(model).workOut(WhyCell(n, milestone)).lines
+    let reasons = Scene(model).computeAnswer(WhyCell(n, milestone)).lines
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
   }
 
@@ -126,8 +128,8 @@ extension Model {
 
   /// Does something, and tells what happened on the way.
   mutating func follow(
-    _ say: (String) -> Void, _ body: (inout Model) -> Response
-  ) -> Response {
+    _ say: (String) -> Void, _ body: (inout Model) -> UpdateEffect
+  ) -> UpdateEffect {
     let (start, count) = (moment(history.step), history.branches.count)
     let response = body(&self)
     guard history.branches.count >= count else {
@@ -148,7 +150,7 @@ extension Model {
 
   /// Reports what happened at some steps, until the user stops it.
   private func tellSteps(_ steps: ClosedRange<Int>, _ say: (String) -> Void) {
-    let (speaker, scene) = (plainSpeaker, Scene(plain))
+    let (formatter, scene) = (plainFormatter, Scene(plain))
     var next = steps.lowerBound
     while next <= steps.upperBound {
       if isStopped() {
@@ -158,8 +160,8 @@ extension Model {
       // As far as the next world that the history has kept, so that nothing is done again twice.
       let last = min(steps.upperBound, (next / History.stride + 1) * History.stride)
       history.visit(next...last) { those in
-        if !tellsBriefly {
-          for happening in those { say(speaker.plain(happening)) }
+        if !printsBriefly {
+          for traceEvent in those { say(formatter.plain(traceEvent)) }
         } else if let first = those.first {
           say(
             "step \(first.step), \(scene.time(first.time)) s: \(Narrator(world).sentences(those)[0])"
@@ -171,7 +173,7 @@ extension Model {
   }
 
   /// Goes somewhere, and tells only where that is.
-  mutating func jump(_ line: String, _ say: (String) -> Void) -> Response {
+  mutating func jump(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
     let response = enter(line, say)
     if notice?.isRefusal != true { say(place) }
     return response

@@ -6,18 +6,18 @@ internal import Simulation
 /// Commands of the prompt in plain mode.
 extension Model {
   /// Carries out a command, answers a condition, or says what to type instead.
-  mutating func speak(_ line: String, _ say: (String) -> Void) -> Response {
+  mutating func executeAndPrint(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
     let vocabulary: Vocabulary = Vocabulary(world.configuration)
     let rejection: LanguageError
     do throws(LanguageError) {
-      return speak(try PromptCommand(parsing: line, in: vocabulary), say)
+      return executeAndPrint(try PromptCommand(parsing: line, in: vocabulary), say)
     } catch { rejection = error }
     if let condition = try? Condition(parsing: line, in: vocabulary) {
       answer(condition, say)
       return .none
     }
     do throws(LanguageError) {
-      return speak(
+      return executeAndPrint(
         interpreted: try PromptCommand.interpreting(
           line, rejectedWith: rejection, in: promptContext),
         say)
@@ -34,45 +34,50 @@ extension Model {
   }
 
   /// Prints the canonical form of commands, and carries them out.
-  mutating func speak(interpreted commands: [PromptCommand], _ say: (String) -> Void) -> Response {
+  mutating func executeAndPrint(interpreted commands: [PromptCommand], _ say: (String) -> Void)
+    -> UpdateEffect
+  {
     say("read as: \(Self.canonicalText(of: commands))")
-    guard commands.count > 1 else { return speak(commands[0], say) }
-    let response: Response = follow(say) { $0.performAndSettle(commands) }
+    guard commands.count > 1 else { return executeAndPrint(commands[0], say) }
+    let response: UpdateEffect = follow(say) { $0.performAndSettle(commands) }
     if let refusal = prompt.refusal { notice = Notice(refusal: refusal) }
     prompt.replace(with: "")
     return response
   }
 
-  private mutating func performAndSettle(_ commands: [PromptCommand]) -> Response {
+  private mutating func performAndSettle(_ commands: [PromptCommand]) -> UpdateEffect {
     let start: (moment: Moment, world: World) = start
-    defer { settle(start) }
-    return carryOut(commands)
+    defer { refreshDerivedState(start) }
+    return execute(commands)
   }
 
-  private mutating func speak(_ command: PromptCommand, _ say: (String) -> Void) -> Response {
+  private mutating func executeAndPrint(_ command: PromptCommand, _ say: (String) -> Void)
+    -> UpdateEffect
+  {
     let line: String = command.text
     switch command {
     case .query(let query):
       answer(query).forEach(say)
       return .none
     case .file: return enter(line, say)
-    case .screen(let command): return speak(command, say)
-    case .classroom(.goOn, _) where lesson == nil: return speak(ScreenCommand.word(.play), say)
+    case .screen(let command): return executeAndPrint(command, say)
+    case .classroom(.goOn, _) where lesson == nil:
+      return executeAndPrint(ScreenCommand.word(.play), say)
     case .classroom:
       let passed: Int? = lesson?.lastPassed(in: history)
-      let response: Response = follow(say) { $0.enter(line, say) }
+      let response: UpdateEffect = follow(say) { $0.enter(line, say) }
       if response == .none, notice == nil || lesson?.lastPassed(in: history) != passed {
-        sayAsked(say)
+        printQuestion(say)
       }
       return response
     case .statement(.time(.goTo)): return jump(line, say)
-    case .statement(.lesson(.show(let sight))):
-      let response: Response = enter(line, say)
-      guard notice?.isRefusal != true, let page = Page(sight) else { return response }
+    case .statement(.lesson(.show(let tabSelection))):
+      let response: UpdateEffect = enter(line, say)
+      guard notice?.isRefusal != true, let page = Tab(tabSelection) else { return response }
       return perform(.page, [page.word], say)
     case .statement:
       let outlook: String = Scene(plain).outlookOfStop
-      let response: Response = follow(say) { $0.enter(line, say) }
+      let response: UpdateEffect = follow(say) { $0.enter(line, say) }
       // The events are the answer to a command that worked.
       if notice?.text == line { notice = nil }
       let next: String = Scene(plain).outlookOfStop
@@ -81,14 +86,16 @@ extension Model {
     }
   }
 
-  private mutating func speak(_ command: ScreenCommand, _ say: (String) -> Void) -> Response {
+  private mutating func executeAndPrint(_ command: ScreenCommand, _ say: (String) -> Void)
+    -> UpdateEffect
+  {
     switch command {
     // Plain mode has words of its own for these.
     case .help, .state, .log, .word(.whereAmI), .word(.faults), .word(.invariants):
       return respond(to: command.text, say)
     case .word(.play):
       say("plain mode does not run by itself; running `run 1s`")
-      return speak("run 1s", say)
+      return executeAndPrint("run 1s", say)
     case .word(.demos), .word(.exercises):
       let kind: DemoFile.Kind = command == .word(.demos) ? .lesson : .exercise
       for demo in demos where demo.kind == kind { say("open \(demo.name)  # \(demo.title)") }
@@ -103,10 +110,10 @@ extension Model {
   }
 
   /// The line in the palette, and Enter.
-  mutating func enter(_ line: String, _ say: (String) -> Void) -> Response {
+  mutating func enter(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
     overlay = .palette
     prompt.replace(with: line)
-    let response: Response = update(.key(.enter))
+    let response: UpdateEffect = update(.key(.enter))
     if let error = prompt.error { tell(error, in: line, say) }
     if let refusal = prompt.refusal { notice = Notice(refusal: refusal) }
     prompt.replace(with: "")
@@ -114,7 +121,7 @@ extension Model {
   }
 
   private func answer(_ condition: Condition, _ say: (String) -> Void) {
-    do throws(Refusal) {
+    do throws(CommandError) {
       try world.resolve(condition)
       say("\(world.holds(condition) ? "yes" : "no"): \(condition.text)")
     } catch {

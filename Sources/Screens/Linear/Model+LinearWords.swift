@@ -8,8 +8,8 @@ internal import Simulation
 /// What the words of the linear mode do.
 extension Model {
   mutating func perform(
-    _ word: LinearWord, _ rest: [String], _ say: (String) -> Void
-  ) -> Response {
+    _ word: PlainModeCommand, _ rest: [String], _ say: (String) -> Void
+  ) -> UpdateEffect {
     switch word {
     case .next: return advanceInLines(say)
     case .previous:
@@ -38,9 +38,9 @@ extension Model {
       }
       return .open(rest.joined(separator: " "))
     case .brief, .full:
-      tellsBriefly = word == .brief
+      printsBriefly = word == .brief
       say(
-        tellsBriefly
+        printsBriefly
           ? "printing one sentence per step" : "printing a line for every event within a step")
     case .help: help(rest).forEach(say)
     case .quit: return .quit
@@ -48,14 +48,14 @@ extension Model {
     return .none
   }
 
-  private mutating func performAndSettle(_ action: Action) -> Response {
+  private mutating func performAndSettle(_ action: Action) -> UpdateEffect {
     let start = start
-    defer { settle(start) }
+    defer { refreshDerivedState(start) }
     return perform(action)
   }
 
   /// To the lesson's next stop, or one event on.
-  private mutating func advanceInLines(_ say: (String) -> Void) -> Response {
+  private mutating func advanceInLines(_ say: (String) -> Void) -> UpdateEffect {
     guard lesson != nil else { return follow(say) { $0.performAndSettle(.forward) } }
     let known = lesson?.reached.count
     let response = follow(say) { $0.update(.key(.character(" "))) }
@@ -68,20 +68,23 @@ extension Model {
     guard let lesson, let stop = lesson.lastPassed(in: history) else { return }
     let told = lesson.reached[stop].narration + Scene(plain).pointersTold
     say(
-      "# stop \(stop + 1) of \(lesson.total): \(told.isEmpty ? posed?.question.text ?? "" : told)")
-    sayAsked(say)
+      "# stop \(stop + 1) of \(lesson.total): \(told.isEmpty ? activeQuestion?.question.text ?? "" : told)"
+    )
+    printQuestion(say)
   }
 
   /// What is asked or handed over here: the choices, what is right, the goals.
-  func sayAsked(_ say: (String) -> Void) {
-    if let quizzing, !quizzing.posed.isRevealed { say("# " + quizzing.posed.question.text) }
+  func printQuestion(_ say: (String) -> Void) {
+    if let quizSession, !quizSession.activeQuestion.isRevealed {
+      say("# " + quizSession.activeQuestion.question.text)
+    }
     // Wide enough that nothing is broken: who listens needs no rows.
     for line in Scene(plain).linesOfStop(width: 2_000) { say("# " + line.text) }
   }
 
   private func sayPage(_ rest: [String], _ say: (String) -> Void) {
-    guard let name = rest.first, let page = Page(word: name) else {
-      say("expected \(LinearWord.page.pattern); the tabs are \(Page.words)")
+    guard let name = rest.first, let page = Tab(word: name) else {
+      say("expected \(PlainModeCommand.page.pattern); the tabs are \(Tab.words)")
       return
     }
     let sides = rest.dropFirst().first?.lowercased().split(separator: "x").compactMap { Int($0) }
@@ -109,9 +112,9 @@ extension Model {
 
   /// Every word that is not of the language, in the order in which help lists them.
   private var linearWords: [(name: String, pattern: String, explanation: String)] {
-    let own = LinearWord.allCases.map { ($0.rawValue, $0.pattern, $0.explanation) }
-    let ofPages = PageWord.all.map { ($0.name, $0.pattern, $0.explanation) }
-    let place = LinearWord.allCases.firstIndex(of: .page) ?? 0
+    let own = PlainModeCommand.allCases.map { ($0.rawValue, $0.pattern, $0.explanation) }
+    let ofPages = TabQuery.all.map { ($0.name, $0.pattern, $0.explanation) }
+    let place = PlainModeCommand.allCases.firstIndex(of: .page) ?? 0
     return own[..<place] + ofPages + own[place...]
   }
 
@@ -134,7 +137,7 @@ extension Model {
     }
     let line = words.joined(separator: " ")
     let first: String = words[0].lowercased()
-    let name: String = LinearWord([first])?.rawValue ?? first
+    let name: String = PlainModeCommand([first])?.rawValue ?? first
     let own = linearWords.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
     // These words mean something else here than at the prompt of the full-screen display.

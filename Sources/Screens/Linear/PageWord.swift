@@ -1,12 +1,12 @@
-/// A word of the linear mode that asks for what a page shows.
-struct PageWord: Sendable {
+/// A plain-mode command that prints what a tab shows.
+struct TabQuery: Sendable {
   let name: String
   /// How it is typed.
   let pattern: String
   /// What it tells.
   let explanation: String
-  /// Whether it tells of what is known of PBFT alone.
-  let isOfPBFT: Bool
+  /// Whether it reports something that only PBFT has.
+  let requiresPBFT: Bool
   /// How many words follow it; with another number of them the line is one of the language.
   let count: Int?
   /// What it tells about the words that follow, a line each; nil where it expects others.
@@ -21,12 +21,12 @@ struct PageWord: Sendable {
     self.pattern = pattern ?? name
     self.explanation = explanation
     self.count = count
-    self.isOfPBFT = isOfPBFT
+    self.requiresPBFT = isOfPBFT
     self.answer = answer
   }
 
   /// Those of all pages.
-  static let all = Page.allCases.flatMap { $0.entry.words }
+  static let all = Tab.allCases.flatMap { $0.definition.queries }
 
   /// The word that a line begins with; nil where there is none, or the line is one of the language.
   init?(_ words: [String]) {

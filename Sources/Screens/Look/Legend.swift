@@ -10,7 +10,7 @@ struct LegendChapter {
 /// Every mark and every letter that the pages use: first those that a page has brought in, then those of all.
 extension Scene {
   var legend: [LegendChapter] {
-    Page.allCases.flatMap { $0.entry.legend(self) } + [
+    Tab.allCases.flatMap { $0.definition.legend(self) } + [
       LegendChapter(title: "Symbols in lists and bars", lines: listMarks),
       LegendChapter(title: "Symbols on the timeline bar", lines: timeMarks),
       LegendChapter(title: "Letters for message types", lines: kindLetters),

@@ -11,7 +11,7 @@ extension Scene {
   /// The colour of a request; a digest without a letter is coloured by its place in `others`, if it has one.
   func role(of digest: Digest?, among others: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
-      let index = speaker.digests.firstIndex(of: digest) ?? others.firstIndex(of: digest)
+      let index = formatter.digests.firstIndex(of: digest) ?? others.firstIndex(of: digest)
     else { return .plain }
     return Self.requestRoles[index % Self.requestRoles.count]
   }

@@ -53,8 +53,8 @@ package enum Themes {
 
   /// No colour at all, whatever the screen has.
   package static let mono = Theme(
-    name: "mono", indexed256: monochrome.map { Ink(emphasis: $0) },
-    sixteen: monochrome.map { Ink(emphasis: $0) }, monochrome: monochrome)
+    name: "mono", indexed256: monochrome.map { TextAttributes(emphasis: $0) },
+    sixteen: monochrome.map { TextAttributes(emphasis: $0) }, monochrome: monochrome)
 
   /// Places in the palette of 256, all from 16 up, which are the same everywhere.
   private struct Colours {
@@ -66,14 +66,14 @@ package enum Themes {
   }
 
   /// The inks in the order of the roles.
-  private static func table(paper: UInt8, _ colours: Colours) -> [Ink] {
-    func ink(_ colour: UInt8, _ emphasis: Emphasis = []) -> Ink {
-      Ink(.index(colour), on: .index(paper), emphasis: emphasis)
+  private static func table(paper: UInt8, _ colours: Colours) -> [TextAttributes] {
+    func ink(_ colour: UInt8, _ emphasis: Emphasis = []) -> TextAttributes {
+      TextAttributes(.index(colour), on: .index(paper), emphasis: emphasis)
     }
     return [
       ink(colours.plain), ink(colours.quiet),
-      Ink(.index(colours.headerText), on: .index(colours.headerPaper), emphasis: .bold),
-      Ink(.index(paper), on: .index(colours.fault), emphasis: .bold),
+      TextAttributes(.index(colours.headerText), on: .index(colours.headerPaper), emphasis: .bold),
+      TextAttributes(.index(paper), on: .index(colours.fault), emphasis: .bold),
       ink(colours.frame), ink(colours.focus, .bold),
       ink(colours.prePrepare), ink(colours.prepare), ink(colours.commit),
       ink(colours.viewChange), ink(colours.fault, .bold), ink(colours.client),
@@ -84,16 +84,20 @@ package enum Themes {
   }
 
   /// For eight or sixteen colours: the background stays the user's.
-  private static let sixteen: [Ink] = [
-    Ink(), Ink(), Ink(emphasis: [.reverse, .bold]), Ink(.index(1), emphasis: [.reverse, .bold]),
-    Ink(), Ink(emphasis: .bold),
-    Ink(.index(6), emphasis: .bold), Ink(.index(3)), Ink(.index(2)),
-    Ink(.index(5), emphasis: .bold),
-    Ink(.index(1), emphasis: .bold), Ink(), Ink(.index(4)), Ink(.index(2)),
-    Ink(.index(3), emphasis: .bold), Ink(.index(6)), Ink(emphasis: .bold), Ink(emphasis: .bold),
-    Ink(.index(3)),
-    Ink(.index(6), emphasis: .bold), Ink(.index(3), emphasis: .bold),
-    Ink(.index(5), emphasis: .bold), Ink(.index(2), emphasis: .bold),
+  private static let sixteen: [TextAttributes] = [
+    TextAttributes(), TextAttributes(), TextAttributes(emphasis: [.reverse, .bold]),
+    TextAttributes(.index(1), emphasis: [.reverse, .bold]),
+    TextAttributes(), TextAttributes(emphasis: .bold),
+    TextAttributes(.index(6), emphasis: .bold), TextAttributes(.index(3)),
+    TextAttributes(.index(2)),
+    TextAttributes(.index(5), emphasis: .bold),
+    TextAttributes(.index(1), emphasis: .bold), TextAttributes(), TextAttributes(.index(4)),
+    TextAttributes(.index(2)),
+    TextAttributes(.index(3), emphasis: .bold), TextAttributes(.index(6)),
+    TextAttributes(emphasis: .bold), TextAttributes(emphasis: .bold),
+    TextAttributes(.index(3)),
+    TextAttributes(.index(6), emphasis: .bold), TextAttributes(.index(3), emphasis: .bold),
+    TextAttributes(.index(5), emphasis: .bold), TextAttributes(.index(2), emphasis: .bold),
   ]
 
   /// Without colour: phases are told apart by letters and shapes.

@@ -1,8 +1,9 @@
 package import Cells
 package import Language
 
-/// The user's settings for the screen; nil leaves the choice to the program.
-package struct Wishes: Sendable {
+/// The user's preferences for the screen, the mouse and the keys; nil leaves a choice to the
+/// program.
+package struct DisplayPreferences: Sendable {
   /// The colours; without a wish they are as light as the terminal.
   package var theme: Theme?
   /// Only plain ASCII characters.
@@ -20,13 +21,14 @@ package struct Wishes: Sendable {
 
   /// Reads a settings file; a line with a mistake takes nothing from the others.
   package init(parsing text: String) {
-    let names = WishList.Names(
-      themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.word), deeds: KeyMap.deeds)
-    let list = WishList(parsing: text, among: names)
+    let names = PreferenceList.Names(
+      themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.word),
+      deeds: KeyMap.bindableActions)
+    let list = PreferenceList(parsing: text, among: names)
     mistakes = list.mistakes
     var given: [(key: Key, line: Int, column: Int)] = []
-    for (line, wish) in list.wishes {
-      switch wish {
+    for (line, preference) in list.entries {
+      switch preference {
       case .theme(let name): theme = Themes.named(name)
       case .ascii(let isOn): ascii = isOn
       case .motion(let isOn): motion = isOn
@@ -41,7 +43,7 @@ package struct Wishes: Sendable {
               problem: "\(key.label) is already bound on line \(before.line)",
               expected: "another key")
           }
-          keys.give(key, to: deed)
+          keys.bind(key, to: deed)
           given.append((key, line, column))
         } catch {
           mistakes.append(error)
@@ -70,7 +72,7 @@ package struct Wishes: Sendable {
 
   /// Reports every action that has lost its only key, with a line that gives it another.
   private mutating func tellOrphans(of key: Key, _ line: Int, _ column: Int) {
-    let names = keys.orphans(of: key).compactMap(\.name)
+    let names = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = names.first else { return }
     let remedy = keys.freeKey(like: key).map { "a line such as `key \($0.label) \(first)`" }
     mistakes.append(
@@ -82,8 +84,8 @@ package struct Wishes: Sendable {
 }
 
 extension Model {
-  /// Has the screen look and listen as somebody wants it.
-  package mutating func follow(_ wishes: Wishes) {
+  /// Applies the user's display and input preferences.
+  package mutating func applyPreferences(_ wishes: DisplayPreferences) {
     if let theme = wishes.theme { self.theme = theme }
     followsTerminal = wishes.theme == nil
     hasMotion = wishes.motion ?? true

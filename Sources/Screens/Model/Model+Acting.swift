@@ -11,11 +11,11 @@ extension Model {
   /// Its answer is the notice.
   @discardableResult
   mutating func act(_ command: Command, explaining explanation: String? = nil) -> Bool {
-    finish(Work(command, explaining: explanation, in: history))
+    finish(PendingWork(command, explaining: explanation, in: history))
   }
 
   /// Reports a command, and its branch in the tree.
-  mutating func tell(_ command: Command, _ explanation: String?, _ work: Work) {
+  mutating func reportCommand(_ command: Command, _ explanation: String?, _ work: PendingWork) {
     var said = command.text
     if history.branches.count > work.branches {
       said += " (on a new branch, keeping the old one; \(hint(.otherBranches)))"
@@ -23,7 +23,7 @@ extension Model {
       said += " (already on branch \(history.branches[history.branch].name))"
     }
     notice = Notice(said + (explanation.map { ": \($0)" } ?? ""))
-    tellStop()
+    reportBreakpoint()
   }
 
   mutating func actOnReplica(_ action: Action) {

@@ -7,11 +7,11 @@ internal import Simulation
 extension Model {
   /// Opens the window of what can be made of the copy that is shown; before it is sent, goes to where it is.
   mutating func beginAltering() {
-    if inspected.sending == nil, let later = inspected.later {
+    if messageTab.sending == nil, let later = messageTab.later {
       act(.goTo(step: later, branch: nil))
       return
     }
-    guard let id = inspected.id, let envelope = world.inFlight.first(where: { $0.id == id }) else {
+    guard let id = messageTab.id, let envelope = world.inFlight.first(where: { $0.id == id }) else {
       let reason = inspectedObstacle ?? "no message has been sent; \(hint(.request))"
       notice = Notice(refusal: reason)
       return
@@ -28,14 +28,14 @@ extension Model {
   }
 
   /// Whether the key meant the window; others do what they always do.
-  mutating func takeInAlterations(_ key: Key, _ id: Int, _ choice: Int) -> Bool {
+  mutating func handleAlterationKey(_ key: Key, _ id: Int, _ choice: Int) -> Bool {
     let items = alterations(of: id)
     if let place = key.place(from: choice, of: items.count) {
       overlay = .alterations(message: id, choice: place)
       return true
     }
     switch key {
-    case .enter: carryOutAlteration(id, choice)
+    case .enter: applyAlteration(id, choice)
     case .character(":"), .tab:
       guard items.indices.contains(choice) else { return true }
       edit(items[choice].command)
@@ -45,7 +45,7 @@ extension Model {
   }
 
   /// Does what a line of the window says; its reason stays where it cannot be done.
-  mutating func carryOutAlteration(_ id: Int, _ choice: Int) {
+  mutating func applyAlteration(_ id: Int, _ choice: Int) {
     let items = alterations(of: id)
     guard items.indices.contains(choice) else { return }
     if act(items[choice].command) { overlay = nil }

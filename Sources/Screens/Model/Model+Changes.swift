@@ -12,7 +12,7 @@ extension Model {
   ///
   /// After a step forward that is where it began. From anywhere else it is found by doing again what led there,
   /// once, however far the update has gone.
-  mutating func keepBefore(_ start: (moment: Moment, world: World)) {
+  mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
     // Another history altogether has another configuration, or has come to another time.
     let isSame = start.world.configuration == world.configuration

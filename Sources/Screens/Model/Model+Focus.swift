@@ -26,7 +26,7 @@ extension Model {
   private mutating func tellFocus(isSame: Bool) {
     if isSame {
       notice = Notice(refusal: "\(replica) is already selected")
-    } else if ![.cluster, .network, .diagram].contains(page) {
+    } else if ![.cluster, .network, .diagram].contains(tab) {
       let name = focus == .messages ? "the message list" : "\(replica)"
       notice = Notice(
         "\(name) is selected; the \(focus == .messages ? "message" : "replica") keys now apply to it"

@@ -3,8 +3,9 @@ internal import Simulation
 
 /// What cannot be shown of replicas that follow another protocol than PBFT.
 extension Model {
-  /// Says so where an action asks for it; returns whether it did.
-  mutating func refuseForGuests(_ action: Action) -> Bool {
+  /// Shows an error if the action needs PBFT and another protocol is running; returns whether it
+  /// did.
+  mutating func refuseIfPBFTOnly(_ action: Action) -> Bool {
     guard !world.knows(action) else { return false }
     notice = Notice(refusal: world.refusalForGuests)
     return true
@@ -17,15 +18,15 @@ extension World {
     switch action {
     case .page(let page): knows(page)
     case .tour: supports(.generatedLessons)
-    case .gauges, .compare, .why, .state, .zoom, .bigger: supports(.inspection)
+    case .watchExpressions, .compare, .why, .state, .zoom, .bigger: supports(.inspection)
     case .faults, .equivocate, .silence: supports(.faultInjection)
     default: true
     }
   }
 
   /// Whether what a word of the linear mode asks for is known of the replicas of this world.
-  func knows(_ word: PageWord) -> Bool { supports(.inspection) || !word.isOfPBFT }
+  func knows(_ word: TabQuery) -> Bool { supports(.inspection) || !word.requiresPBFT }
 
   /// Whether a page can show the replicas of this world.
-  func knows(_ page: Page) -> Bool { supports(.inspection) || !page.entry.isOfPBFT }
+  func knows(_ page: Tab) -> Bool { supports(.inspection) || !page.definition.requiresPBFT }
 }

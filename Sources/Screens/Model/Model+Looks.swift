@@ -11,15 +11,15 @@ extension Model {
       notice = Notice(refusal: "a window is open; press Esc to close it, then z to zoom")
       return
     }
-    guard page != .start else {
+    guard tab != .start else {
       notice = Notice(refusal: "the Start tab cannot be zoomed")
       return
     }
     isZoomed.toggle()
     guard isZoomed else { return }
     let shown =
-      page != .cluster
-      ? "the \(page.title) tab"
+      tab != .cluster
+      ? "the \(tab.title) tab"
       : focus == .messages ? "the messages" : "\(replica)"
     notice = Notice("zoomed in on \(shown); press z or Esc to go back")
   }

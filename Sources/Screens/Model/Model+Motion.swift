@@ -63,7 +63,7 @@ extension Model {
   }
 
   private var isAnimated: Bool {
-    hasMotion && [.cluster, .network, .diagram, .ladder].contains(page)
+    hasMotion && [.cluster, .network, .diagram, .ladder].contains(tab)
   }
 
   /// The real time until the next tick of a run.
@@ -85,7 +85,7 @@ extension Model {
   }
 
   /// After every input: drops a motion that is out of date, and plans the next one of a run.
-  mutating func settleMotion() {
+  mutating func refreshMotion() {
     if motion?.reached != moment(history.step) || run == .backwards || speed.stepsPerTick > 1 {
       motion = nil
     }
@@ -101,8 +101,8 @@ extension Model {
 
   mutating func animate(_ animation: StepAnimation) {
     let showsMessages: Bool =
-      page == .network || page == .diagram || page == .cluster && hasRoomForPictures
-    guard hasMotion, showsMessages, !isSpoken, animation.start != world.now else { return }
+      tab == .network || tab == .diagram || tab == .cluster && hasRoomForPictures
+    guard hasMotion, showsMessages, !isPlainMode, animation.start != world.now else { return }
     stepAnimation = animation
   }
 

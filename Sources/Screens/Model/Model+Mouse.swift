@@ -3,7 +3,7 @@ internal import Simulation
 
 /// What the mouse does.
 extension Model {
-  mutating func take(_ mouse: Mouse) -> Response {
+  mutating func handle(_ mouse: Mouse) -> UpdateEffect {
     if mouse.action == .press { skipped = 0 }
     // The terminal may never report a release; whatever was held before counts as released.
     if mouse.button == .left, mouse.action != .drag { isScrubbing = false }
@@ -11,15 +11,15 @@ extension Model {
     switch (mouse.button, mouse.action) {
     case (.left, .press): return click(mouse.position)
     case (.left, .drag) where isScrubbing: scrub(to: mouse.position)
-    case (.wheelUp, .press): turnWheel(.up, at: mouse.position)
-    case (.wheelDown, .press): turnWheel(.down, at: mouse.position)
+    case (.wheelUp, .press): handleWheel(.up, at: mouse.position)
+    case (.wheelDown, .press): handleWheel(.down, at: mouse.position)
     default: break
     }
     return .none
   }
 
   /// A press of the left button somewhere.
-  mutating func click(_ position: Position) -> Response {
+  mutating func click(_ position: Position) -> UpdateEffect {
     notice = nil
     let part = parts(of: self, size).last { $0.region.contains(position) }
     switch part?.target(at: position, Scene(self)) {

@@ -2,8 +2,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A run by itself, in either direction.
-package enum Run: Hashable, Sendable {
+/// The direction in which the simulation plays by itself.
+package enum PlaybackDirection: Hashable, Sendable {
   case forwards
   /// Down to the start, or to where a breakpoint became true or something was violated, whichever comes first.
   case backwards
@@ -59,7 +59,7 @@ extension Model {
       keepNote(leaving: step, for: history.step)
       if history.stoppedAt != nil {
         (run, motion) = (nil, nil)
-        tellStop()
+        reportBreakpoint()
       }
       // What must never happen is looked at before anything else does.
       if history.marks(of: history.step).contains(.violation) {

@@ -2,8 +2,8 @@ package import Simulation
 
 /// What the program does with files while the screen is open.
 extension Model {
-  /// Says what was done with a file; gone with the next key.
-  package mutating func tell(_ text: String) {
+  /// Shows a notice, such as the result of a file operation, until the next key.
+  package mutating func showNotice(_ text: String) {
     overlay = nil
     notice = Notice(text)
   }
@@ -45,10 +45,10 @@ extension Model {
     (model.wantsDetails, model.prefersDiagram) = (wantsDetails, prefersDiagram)
     model.demos = demos
     model.solved = solved
-    model.isKept = isKept
-    model.isSpoken = isSpoken
-    model.tellsBriefly = tellsBriefly
-    model.worksInPieces = worksInPieces
+    model.isAutosaved = isAutosaved
+    model.isPlainMode = isPlainMode
+    model.printsBriefly = printsBriefly
+    model.runsWorkInSlices = runsWorkInSlices
     model.isStopped = isStopped
     (model.pasted, model.effort) = (pasted, effort)
     self = model

@@ -6,7 +6,7 @@ internal import Simulation
 /// What is looked at where nobody presses keys: for pictures that are made without a screen.
 extension Model {
   /// Shows a page at a size, with nothing over it and nothing answered.
-  package mutating func show(_ page: Page, at size: Size) {
+  package mutating func show(_ page: Tab, at size: Size) {
     (overlay, hasMotion) = (nil, false)
     _ = perform(.page(page))
     notice = nil
@@ -14,8 +14,8 @@ extension Model {
   }
 
   /// Starts on a tab, unless the protocol has none of that kind.
-  package mutating func start(on page: Page) {
-    if page != self.page { _ = perform(.page(page)) }
+  package mutating func start(on page: Tab) {
+    if page != self.tab { _ = perform(.page(page)) }
   }
 
   /// Plays the lesson to one of its stops, or to its end (nil).
@@ -38,12 +38,12 @@ extension Model {
   package mutating func goTo(step: Int) {
     let start = start
     act(.goTo(step: step, branch: nil))
-    keepBefore(start)
+    updatePreviousWorld(start)
   }
 
   /// The title of a picture of the screen, for readers who cannot see it.
   package var pictureTitle: String {
-    "PBFTScope: the \(page.title) tab, step \(history.step) of branch "
+    "PBFTScope: the \(tab.title) tab, step \(history.step) of branch "
       + "\(history.branches[history.branch].name)"
   }
 
@@ -55,6 +55,6 @@ extension Model {
 
   /// What the files of a picture are called, without their endings: `pbftscope-main-57-ladder`.
   package var pictureName: String {
-    "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(page.typedTitle)"
+    "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(tab.typedTitle)"
   }
 }

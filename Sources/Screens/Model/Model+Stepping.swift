@@ -14,7 +14,7 @@ extension Model {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
     guard advance() else { return }
-    tellStop()
+    reportBreakpoint()
     animate(animation)
   }
 
@@ -22,7 +22,7 @@ extension Model {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
     skipped = max(advanceOverHousekeeping().count - 1, 0)
-    if notice == nil { tellStop() }
+    if notice == nil { reportBreakpoint() }
     animate(animation)
   }
 

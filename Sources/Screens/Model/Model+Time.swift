@@ -10,11 +10,11 @@ extension Model {
   /// False, with the reason as the notice, if it cannot be done.
   @discardableResult
   mutating func act(_ command: TimeCommand) -> Bool {
-    finish(Work(command, in: history))
+    finish(PendingWork(command, in: history))
   }
 
-  /// Reports a command, and keeps the page Timeline on its branch.
-  mutating func settle(_ command: TimeCommand, _ work: Work) {
+  /// Reports a time command, and keeps the selection of the Timeline tab on its branch.
+  mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
     if case .forget = command {
       lesson?.renumber(work.names, as: history)
       branchChoice = history.index(named: work.names[branchChoice]) ?? history.branch
@@ -24,7 +24,7 @@ extension Model {
     } else if let told = confirmation(command) {
       notice = Notice(told)
     }
-    tellStop()
+    reportBreakpoint()
   }
 
   /// The answer to a command whose effect is not on the screen; nil for the others.
@@ -35,16 +35,16 @@ extension Model {
     case .breakAt(let condition): "breakpoint set: \(condition.text)"
     case .breakOff(let condition):
       condition.map { "breakpoint removed: \($0.text)" } ?? "all breakpoints removed"
-    case .watch(let gauge): "watching \(gauge.text)"
-    case .watchOff(let gauge):
-      "stopped watching \(gauge?.text ?? "all values")"
+    case .watch(let watchExpression): "watching \(watchExpression.text)"
+    case .watchOff(let watchExpression):
+      "stopped watching \(watchExpression?.text ?? "all values")"
     case .forget(let name): "deleted branch \(name) and all branches that started from it"
     case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: nil
     }
   }
 
-  /// Tells which breakpoint was reached, if one was.
-  mutating func tellStop() {
+  /// Reports the breakpoint that was reached, if any.
+  mutating func reportBreakpoint() {
     if let condition = history.stoppedAt {
       notice = Notice("stopped at a breakpoint: \(condition.text)")
     }
@@ -151,7 +151,7 @@ extension Model {
   mutating func scrub(to position: Position) {
     guard hasRoom(in: size) else { return }
     let scene = Scene(self)
-    let place = scene.timelinePlaces(Layout(size).timeline).bar
+    let place = scene.timelineRowLayout(ScreenLayout(size).timeline).bar
     let step = scene.timelineBar(place).step(at: position.x - place.x)
     if step != history.step { act(.goTo(step: step, branch: nil)) }
   }
@@ -160,6 +160,6 @@ extension Model {
   private var bar: TimelineBar {
     let size = size.isEmpty ? Size(columns: 80, rows: 24) : size
     let scene = Scene(self)
-    return scene.timelineBar(scene.timelinePlaces(Layout(size).timeline).bar)
+    return scene.timelineBar(scene.timelineRowLayout(ScreenLayout(size).timeline).bar)
   }
 }

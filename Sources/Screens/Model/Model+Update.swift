@@ -6,12 +6,12 @@ extension Model {
   /// Takes one input.
   ///
   /// What is drawn afterwards follows from the model alone.
-  package mutating func update(_ input: Input) -> Response {
+  package mutating func update(_ input: Input) -> UpdateEffect {
     let start = start
-    defer { settle(start) }
+    defer { refreshDerivedState(start) }
     // A movement never delays a key.
     if input != .tick { stepAnimation = nil }
-    if isWorking, let response = takeWhileWorking(input) { return response }
+    if isWorking, let response = handleWhileWorking(input) { return response }
     switch input {
     case .tick:
       tick()
@@ -24,7 +24,7 @@ extension Model {
       return .none
     case .quit: return .quit
     case .mouse(let mouse):
-      return take(mouse)
+      return handle(mouse)
     case .paste(let text):
       // Pasted text is never taken for keys.
       return overlay == .palette ? paste(text) : .none
@@ -33,37 +33,38 @@ extension Model {
       if key == .control("l") { return .redraw }
       if overlay == .palette {
         notice = nil
-        return takeInPalette(key)
+        return handlePaletteKey(key)
       }
-      return take(key)
+      return handle(key)
     }
   }
 
-  /// After every input: what the screen shows exists, and its history is looked up.
-  mutating func settle(_ start: (moment: Moment, world: World)) {
-    keepBefore(start)
-    settleComparison()
+  /// Called after every input: validates the selections, and looks up the history that the screen
+  /// shows.
+  mutating func refreshDerivedState(_ start: (moment: Moment, world: World)) {
+    updatePreviousWorld(start)
+    refreshBranchComparison()
     lookedUp = nil
-    settleMotion()
-    for page in Page.allCases { page.entry.settle(&self) }
-    settleWhy()
-    settleTour()
-    settleLesson()
-    settleCourses()
+    refreshMotion()
+    for page in Tab.allCases { page.definition.refresh(&self) }
+    refreshWhyAnswer()
+    refreshTour()
+    refreshLesson()
+    refreshWatchHistories()
   }
 
-  private mutating func take(_ key: Key) -> Response {
+  private mutating func handle(_ key: Key) -> UpdateEffect {
     (notice, skipped) = (nil, 0)
     if key != .function(5) { lesson?.asksToBegin = false }
-    if takeInWindow(isTyping ? key : keys.standard(key)) { return .none }
+    if handleWindowKey(isTyping ? key : keys.standard(key)) { return .none }
     if overlay == nil, beginAnswer(with: key) { return .none }
-    guard let action = keys.action(for: key, on: page) else {
+    guard let action = keys.action(for: key, on: tab) else {
       if case .character(let character) = key {
         notice = Notice(refusal: "\"\(character)\" does nothing here; press ? for help")
       }
       return .none
     }
-    if let overlay, !overlay.lets(action) {
+    if let overlay, !overlay.allows(action) {
       notice = Notice(
         refusal: "this key does not work while a window is open; press Esc to close it")
       return .none
@@ -79,19 +80,19 @@ extension Model {
   /// What is pressed is a part of a value, in the window for it.
   private var isTyping: Bool { if case .setting = overlay { true } else { false } }
 
-  /// Whether the key meant what lies over the page.
-  mutating func takeInWindow(_ key: Key) -> Bool {
+  /// Offers a key to the open window; returns whether the window handled it.
+  mutating func handleWindowKey(_ key: Key) -> Bool {
     switch overlay {
-    case .faults(let choice): takeInFaults(key, choice)
-    case .compare(let view): takeInCompare(key, view)
-    case .places(let choice): takeInPlaces(key, choice)
-    case .invariants(let choice): takeInInvariants(key, choice)
-    case .gauges(let choice): takeInGauges(key, choice)
-    case .setting(let window): takeInSetting(key, window)
-    case .why(let cell): takeInWhy(key, cell)
-    case .alterations(let message, let choice): takeInAlterations(key, message, choice)
-    case .help(let scroll): scrollOverlay(key) || takeInHelp(key, scroll)
-    case .ladderFilter(let choice): takeInLadderFilter(key, choice)
+    case .faults(let choice): handleFaultMenuKey(key, choice)
+    case .compare(let view): handleBranchComparisonKey(key, view)
+    case .places(let choice): handleJumpKey(key, choice)
+    case .invariants(let choice): handleInvariantsKey(key, choice)
+    case .watchExpressions(let choice): handleWatchKey(key, choice)
+    case .setting(let window): handleSettingKey(key, window)
+    case .why(let cell): handleWhyKey(key, cell)
+    case .alterations(let message, let choice): handleAlterationKey(key, message, choice)
+    case .help(let scroll): scrollOverlay(key) || handleHelpKey(key, scroll)
+    case .ladderFilter(let choice): handleLadderFilterKey(key, choice)
     default: scrollOverlay(key)
     }
   }
@@ -123,7 +124,7 @@ extension Model {
   }
 
   /// Whether the key turned to another chapter.
-  private mutating func takeInHelp(_ key: Key, _ scroll: Int) -> Bool {
+  private mutating func handleHelpKey(_ key: Key, _ scroll: Int) -> Bool {
     if key == .tab || key == .backTab {
       turnHelp(from: scroll, forward: key == .tab)
       return true
@@ -138,8 +139,8 @@ extension Model {
   }
 
   /// Does what a key stands for.
-  mutating func perform(_ action: Action) -> Response {
-    if refuseForGuests(action) || refuseWhileWatching(action) || actOnLink(action) { return .none }
+  mutating func perform(_ action: Action) -> UpdateEffect {
+    if refuseIfPBFTOnly(action) || refuseIfMirrored(action) || actOnLink(action) { return .none }
     switch action {
     case .forward: forward()
     case .back: act(.back(1))
@@ -148,7 +149,7 @@ extension Model {
     case .turn(let distance) where lesson != nil:
       if distance > 0 { nextStop() } else { previousStop() }
     case .turn(let distance): if distance > 0 { forward() } else { act(.back(1)) }
-    case .next(let landmark): begin(Work(.next(landmark), in: history))
+    case .next(let landmark): begin(PendingWork(.next(landmark), in: history))
     case .previous(let landmark): act(.previous(landmark))
     case .scrub(let distance): moveOnBar(by: distance)
     case .first: goHome()
@@ -162,10 +163,10 @@ extension Model {
     // Whichever way it runs, the great key pauses.
     case .advance: if isRunning { isRunning = false } else { runOrPause() }
     case .retreat: previousStop()
-    case .compare: compare()
+    case .compare: toggleBranchComparison()
     case .places: toggle(.places(choice: 0))
     case .invariants: toggle(.invariants(choice: 0))
-    case .gauges: toggle(.gauges(choice: askedGauge))
+    case .watchExpressions: toggle(.watchExpressions(choice: askedWatchExpression))
     case .foldStatus:
       foldsStatus.toggle()
       notice = Notice(
@@ -194,9 +195,9 @@ extension Model {
     case .previousPane: movePane(by: -1)
     case .up: select(by: -1)
     case .down: select(by: 1)
-    case .page(let page) where page == self.page:
+    case .page(let page) where page == self.tab:
       notice = Notice(refusal: "already on the \(page.title) tab")
-    case .page(let page): page.entry.open(&self)
+    case .page(let page): page.definition.open(&self)
     case .own(let own): return own.action.perform(on: &self)
     case .inspect: inspect()
     case .zoom: zoom()
@@ -236,15 +237,15 @@ extension Model {
   private mutating func close() {
     if overlay != nil {
       overlay = nil
-    } else if let quizzing {
-      self.quizzing = nil
-      notice = Notice("\(quizzing.right) of \(quizzing.asked) answers were correct")
+    } else if let quizSession {
+      self.quizSession = nil
+      notice = Notice("\(quizSession.right) of \(quizSession.asked) answers were correct")
     } else if isZoomed {
       isZoomed = false
     } else if tour != nil {
       leaveTour()
-    } else if !page.entry.leave(&self) {
-      page = .cluster
+    } else if !tab.definition.handleEscape(&self) {
+      tab = .cluster
     }
   }
 

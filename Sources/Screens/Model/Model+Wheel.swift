@@ -4,24 +4,24 @@ internal import Simulation
 
 /// The wheel of the mouse scrolls what is under the pointer.
 extension Model {
-  mutating func turnWheel(_ key: Key, at position: Position) {
+  mutating func handleWheel(_ key: Key, at position: Position) {
     notice = nil
     if overlay != nil {
       var key = key
       // Where the arrows choose something else, the wheel still scrolls.
       if case .compare = overlay { key = key == .up ? .pageUp : .pageDown }
-      _ = takeInWindow(key)
+      _ = handleWindowKey(key)
       return
     }
     guard hasRoom(in: size) else { return }
     let distance = key == .up ? -1 : 1
-    let layout = Layout(size)
-    let strip = Scene(self).strip(layout.body)
+    let layout = ScreenLayout(size)
+    let bodyLayout = Scene(self).bodyLayout(layout.body)
     if layout.timeline.contains(position) {
       moveOnBar(by: distance)
-    } else if strip.above.contains(position),
-      !page.entry.turnWheel(&self, by: distance, at: position, strip),
-      let action = keys.action(for: key, on: page)
+    } else if bodyLayout.above.contains(position),
+      !tab.definition.handleWheel(&self, by: distance, at: position, bodyLayout),
+      let action = keys.action(for: key, on: tab)
     {
       _ = perform(action)
     }

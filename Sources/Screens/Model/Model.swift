@@ -3,7 +3,9 @@ internal import Evidence
 package import PBFT
 package import Simulation
 
-/// Everything that the screen shows: a value; the same model gives the same picture.
+/// The whole state of the user interface, including the history of the simulation.
+///
+/// It is a value: the same model always draws the same screen.
 package struct Model: Sendable {
   /// What happened and what could have.
   package internal(set) var history: History
@@ -14,26 +16,27 @@ package struct Model: Sendable {
   /// The page with its words, if one is open.
   package internal(set) var lesson: Lesson?
 
-  package internal(set) var page = Page.cluster
+  /// The tab that is shown.
+  package internal(set) var tab = Tab.cluster
   package internal(set) var overlay: Overlay?
   package internal(set) var focus = Focus.replicas
   /// The focused replica.
   package internal(set) var replica = ReplicaID(0)
   /// The number of the selected message; the next to arrive when it is gone.
   package internal(set) var message: Int?
-  /// Where the page Message was opened from; Esc leads back there.
-  var pageBefore = Page.cluster
-  package internal(set) var ladder = LadderView()
-  package internal(set) var quorums = QuorumsView()
-  package internal(set) var viewChange = ViewChangeView()
-  package internal(set) var inspected = MessageView()
+  /// The tab from which the Message tab was opened; Esc returns to it.
+  var previousTab = Tab.cluster
+  package internal(set) var ladder = LadderTabState()
+  package internal(set) var quorums = QuorumsTabState()
+  package internal(set) var viewChange = ViewChangeTabState()
+  package internal(set) var messageTab = MessageTabState()
   /// How far the background look-up for the page has come; nil when nothing is pending.
   var lookedUp: Int?
   /// A log that the wheel has moved; nil where every log begins with the present.
   var logScroll: LogScroll?
-  package internal(set) var opening = StartView()
+  package internal(set) var startTab = StartTabState()
   /// Questions about this moment, while they are asked.
-  var quizzing: Quizzing?
+  var quizSession: QuizSession?
   /// The tour for new users.
   package internal(set) var tour: Tour?
   /// Only the pane that has the focus is shown.
@@ -41,7 +44,7 @@ package struct Model: Sendable {
   /// The user wants fewer things, larger; see ``isBig`` for screens that have room for nothing else.
   package internal(set) var isLarge = false
   /// The last question of the window of reasons, while it is open, and its answer.
-  var answered: (question: WhyQuestion, answer: Answer)?
+  var answered: (question: WhyQuestion, answer: WhyAnswer)?
   /// STATUS messages and what answers them are one line wherever they follow one another.
   package internal(set) var foldsStatus = true
   /// Messages and timer bars move between events.
@@ -56,16 +59,16 @@ package struct Model: Sendable {
   var wantsDetails: Bool?
   /// The link that is selected on the Network tab.
   var link: NodePair?
-  var diagram: DiagramView = DiagramView()
+  var diagram: DiagramTabState = DiagramTabState()
   /// A large Cluster tab with room for one picture shows the diagram instead of the network.
   var prefersDiagram: Bool = false
   /// The mouse is ours; the terminal selects no text.
   package var hasMouse = true
-  /// Whether the linear mode answers a step with one sentence.
-  var tellsBriefly = true
+  /// Whether plain mode prints one sentence for each step.
+  var printsBriefly = true
   /// The selected rule of the page Rules, by its place in the catalogue.
   package internal(set) var rule = 0
-  var beside = BesideView()
+  var compareTab = CompareTabState()
   /// The first row of a page of tables that is shown.
   var tabulationRow = 0
   /// The chosen branch of the page Timeline.
@@ -73,22 +76,22 @@ package struct Model: Sendable {
   /// The lasting number of the branch that was present when that was chosen.
   var followedBranch = 0
   /// The summary of each branch, for the branches shown so far.
-  var summaries: [KnownSummary?] = []
+  var summaries: [CachedBranchSummary?] = []
   /// What the watched values have been, and those of the window of values while it is open.
-  var watched = Course()
-  var gauged = Course()
+  var watched = WatchHistory()
+  var gauged = WatchHistory()
   /// What has been violated, while the window of invariants is open.
-  var violations = Recollection(of: .violations)
+  var violations = EventArchive(of: .violations)
   /// What the window of comparison shows.
   var compared: Comparison?
 
   /// Which way time moves by itself; nil while it is paused.
-  package internal(set) var run: Run?
+  package internal(set) var run: PlaybackDirection?
   package internal(set) var speed = Speed.normal
   package internal(set) var prompt = Prompt()
   var undoLog: UndoLog = UndoLog()
   /// What is done piece by piece, while it lasts.
-  var work: Work?
+  var work: PendingWork?
   /// The lines that were pasted, until all are done.
   var pasted: PastedLines?
   /// How many steps have been gone since something began that lasts.
@@ -96,14 +99,14 @@ package struct Model: Sendable {
   /// How far that is; it stands where answers do.
   package internal(set) var progress: Notice?
   /// What may take long goes on only with ``proceed(until:clock:)``; else every update does all of it.
-  package var worksInPieces = false
+  package var runsWorkInSlices = false
   /// Whether the user wants to stop; work that is not done in pieces asks this now and then.
   package var isStopped: @Sendable () -> Bool = { false }
   /// What the program answered last; gone with the next key.
   package internal(set) var notice: Notice?
 
-  /// The user types lines and hears the answers: hints name words instead of keys.
-  package var isSpoken = false
+  /// Whether the program runs in plain mode, where hints name commands instead of keys.
+  package var isPlainMode = false
 
   package internal(set) var theme: Theme
   /// The theme follows the background of the terminal until the user chooses one.
@@ -127,7 +130,7 @@ package struct Model: Sendable {
     self.theme = theme
     self.glyphs = glyphs
     // Who names several worlds wants to see them together.
-    if namesWorldsBeside { page = .beside }
+    if comparesProtocols { tab = .compare }
   }
 
   package var world: World { history.world }
@@ -145,7 +148,7 @@ package struct Model: Sendable {
   }
 
   /// What the page is to show has not all been found in the history yet: that goes on little by little.
-  package var isLookingUp: Bool { lookedUp != nil || (page == .ladder && ladder.isLookingUp) }
+  package var isLookingUp: Bool { lookedUp != nil || (tab == .ladder && ladder.isLookingUp) }
 
   /// The message that keys act on: the selected one, or the next to arrive.
   var selected: Envelope? {
@@ -154,7 +157,7 @@ package struct Model: Sendable {
   }
 }
 
-/// An answer of the program to a key or a command.
+/// A message from the program in response to a key or a command.
 package struct Notice: Hashable, Sendable {
   package let text: String
   /// It says why something could not be done.

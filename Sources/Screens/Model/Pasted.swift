@@ -20,7 +20,7 @@ extension Model {
   /// Pasted text: one line goes into the line that is typed, several are done one by one.
   ///
   /// Within quotation marks it is a text, whatever it says.
-  mutating func paste(_ text: String) -> Response {
+  mutating func paste(_ text: String) -> UpdateEffect {
     // The terminal has cut off the rest, perhaps in the middle of a command.
     guard text.utf8.count < Input.longestPaste else {
       prompt.refusal = "the pasted text is too long; paste less than 1 MB, or open it as a file"
@@ -33,11 +33,11 @@ extension Model {
     let lines = PastedLines(prompt.text + text)
     guard lines.count > 0 else { return .none }
     (pasted, effort, notice) = (lines, 0, nil)
-    return worksInPieces ? .none : enterPasted()
+    return runsWorkInSlices ? .none : enterPasted()
   }
 
   /// Enters lines until one takes longer, cannot be done, or leaves something to the program.
-  mutating func enterPasted() -> Response {
+  mutating func enterPasted() -> UpdateEffect {
     while work == nil, var lines = pasted {
       if lines.done > 0, let trouble = trouble {
         tell(trouble, at: lines)
@@ -62,7 +62,7 @@ extension Model {
       }
       let response = enter()
       if response == .quit { pasted = nil }
-      if response != .none || worksInPieces { return response }
+      if response != .none || runsWorkInSlices { return response }
     }
     return .none
   }

@@ -3,18 +3,18 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One kind of place on the line of time that can be gone to.
-enum Place: Hashable {
+/// One item of the jump window: a kind of moment on the timeline that the user can go to.
+enum JumpWindowItem: Hashable {
   /// A stop of the lesson, counted from zero.
   case stop(Int)
-  case landmark(Landmark)
+  case landmark(NavigationTarget)
   /// Where a breakpoint becomes true.
   case breakpoint(Condition)
 }
 
 /// The window of places: on to the next and back to the previous of each kind.
 extension Scene {
-  func placesChooser(_ choice: Int) -> Chooser {
+  func jumpChooser(_ choice: Int) -> Chooser {
     let places = model.places
     let stopCount = model.lesson?.total ?? 0
     let chosen = min(max(choice, 0), places.count - 1)
@@ -57,7 +57,7 @@ extension Scene {
       ? Span(text(glyphs.empty).right(width), .quiet) : Span("\(number)".right(width))
   }
 
-  private func title(_ place: Place) -> String {
+  private func title(_ place: JumpWindowItem) -> String {
     switch place {
     case .stop(let stop): "stop \(stop + 1)"
     case .landmark(let landmark): landmark.text
@@ -65,7 +65,7 @@ extension Scene {
     }
   }
 
-  private func detail(_ place: Place) -> [[Span]] {
+  private func detail(_ place: JumpWindowItem) -> [[Span]] {
     let command: String
     switch place {
     case .stop(let stop):
@@ -79,7 +79,7 @@ extension Scene {
     return [[Span(command, .label)], [Span(sentence(place))]]
   }
 
-  private func sentence(_ place: Place) -> String {
+  private func sentence(_ place: JumpWindowItem) -> String {
     guard case .landmark(let landmark) = place else {
       return "The condition becomes true. Runs also stop there, in either direction."
     }
@@ -103,14 +103,15 @@ extension Scene {
 
 extension Model {
   /// All that can be gone to: what is kept, at the focused replica too, and the breakpoints.
-  var places: [Place] {
-    let landmarks = Landmark.general + [.at(replica)]
-    let stops = (0..<(lesson?.total ?? 0)).map(Place.stop)
-    return stops + landmarks.map(Place.landmark) + history.breakpoints.map(Place.breakpoint)
+  var places: [JumpWindowItem] {
+    let landmarks = NavigationTarget.general + [.at(replica)]
+    let stops = (0..<(lesson?.total ?? 0)).map(JumpWindowItem.stop)
+    return stops + landmarks.map(JumpWindowItem.landmark)
+      + history.breakpoints.map(JumpWindowItem.breakpoint)
   }
 
   /// Whether the key meant the window of places; others do what they always do.
-  mutating func takeInPlaces(_ key: Key, _ choice: Int) -> Bool {
+  mutating func handleJumpKey(_ key: Key, _ choice: Int) -> Bool {
     let places = places
     let choice = min(choice, places.count - 1)
     if let place = key.place(from: choice, of: places.count) {
@@ -125,23 +126,23 @@ extension Model {
     return true
   }
 
-  private mutating func goOn(to place: Place) {
+  private mutating func goOn(to place: JumpWindowItem) {
     switch place {
     case .stop(let stop):
       overlay = nil
       goTo(stop: stop)
-    case .landmark(let landmark): begin(Work(.next(landmark), in: history))
+    case .landmark(let landmark): begin(PendingWork(.next(landmark), in: history))
     case .breakpoint:
-      let way = Undertaking(from: history, toOneOf: history.breakpoints)
-      begin(Work(.breakpoint, way, in: history))
+      let way = ResumableOperation(from: history, toOneOf: history.breakpoints)
+      begin(PendingWork(.breakpoint, way, in: history))
     }
   }
 
-  private mutating func goBack(to place: Place) {
+  private mutating func goBack(to place: JumpWindowItem) {
     switch place {
     case .stop: previousStop()
     case .landmark(let landmark): act(.previous(landmark))
-    case .breakpoint(let condition): begin(Work(.backUntil(condition), in: history))
+    case .breakpoint(let condition): begin(PendingWork(.backUntil(condition), in: history))
     }
   }
 }

@@ -3,21 +3,22 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// Something that may take long, and what it was asked for by.
-struct Work: Sendable {
-  enum Order: Sendable {
+/// A command that may take long and runs in slices, with the state from before it began.
+struct PendingWork: Sendable {
+  /// The command, breakpoint search or lesson line that started the work.
+  enum Origin: Sendable {
     case command(Command, explanation: String?)
     case time(TimeCommand)
     /// On to where a breakpoint becomes true.
     case breakpoint
     /// A line of the page on the way to the lesson's next stop.
-    case lesson(WayToStop)
+    case lesson(LessonSegment)
     /// Along the way to a stop, to where a breakpoint of one's own became true.
     case ownBreakpoint
   }
 
-  let order: Order
-  var undertaking: Undertaking
+  let order: Origin
+  var undertaking: ResumableOperation
   /// Typed after `:`; a mistake is shown there.
   var isTyped = false
   /// What there was before.
@@ -26,7 +27,7 @@ struct Work: Sendable {
   let names: [String]
   let note: String?
 
-  init(_ order: Order, _ undertaking: Undertaking, in history: History) {
+  init(_ order: Origin, _ undertaking: ResumableOperation, in history: History) {
     self.order = order
     self.undertaking = undertaking
     (branches, steps) = (history.branches.count, history.stepCount)
@@ -37,11 +38,11 @@ struct Work: Sendable {
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
-    self.init(.command(command, explanation: explanation), Undertaking(command), in: history)
+    self.init(.command(command, explanation: explanation), ResumableOperation(command), in: history)
   }
 
   init(_ command: TimeCommand, in history: History) {
-    self.init(.time(command), Undertaking(command), in: history)
+    self.init(.time(command), ResumableOperation(command), in: history)
   }
 }
 
@@ -60,7 +61,7 @@ extension Model {
 
   /// Begins something; false if it is known already that it cannot be done.
   @discardableResult
-  mutating func begin(_ work: Work) -> Bool {
+  mutating func begin(_ work: PendingWork) -> Bool {
     self.work = work
     return beginWork()
   }
@@ -72,21 +73,21 @@ extension Model {
     if pasted == nil { effort = 0 }
     repeat {
       if !carryOn(for: Self.stepsAtFirst) { return false }
-      if worksInPieces { return true }
+      if runsWorkInSlices { return true }
       if work != nil, isStopped() { stopWorking() }
     } while work != nil
     return true
   }
 
   /// Begins a command typed after `:`; a mistake is shown there.
-  mutating func begin(typed work: Work) {
+  mutating func begin(typed work: PendingWork) {
     var work = work
     work.isTyped = true
     begin(work)
   }
 
   /// Does something that takes no longer than a jump to one moment; false if it cannot be done.
-  mutating func finish(_ work: Work) -> Bool {
+  mutating func finish(_ work: PendingWork) -> Bool {
     isRunning = false
     self.work = work
     return carryOn(for: .max)
@@ -99,7 +100,7 @@ extension Model {
       // Nothing else holds what it has found out, so that nothing is copied.
       self.work = nil
       let before = left
-      do throws(Refusal) {
+      do throws(CommandError) {
         let isDone = try work.undertaking.proceed(in: &history, for: &left)
         effort += before - left
         guard isDone else {
@@ -116,27 +117,27 @@ extension Model {
   }
 
   /// What follows from something that is done.
-  private mutating func conclude(_ work: Work) {
+  private mutating func conclude(_ work: PendingWork) {
     switch work.order {
     case .command, .time(.forward), .time(.next): undoLog.record(from: work.startStep, in: history)
     default: break
     }
     switch work.order {
-    case .command(let command, let explanation): tell(command, explanation, work)
-    case .time(let command): settle(command, work)
-    case .breakpoint: tellStop()
+    case .command(let command, let explanation): reportCommand(command, explanation, work)
+    case .time(let command): reportTimeCommand(command, work)
+    case .breakpoint: reportBreakpoint()
     case .lesson(let way):
       if history.branches.count < work.branches { lesson?.renumber(work.names, as: history) }
       playOn(way)
     case .ownBreakpoint:
-      tellStop()
-      tellOfBranch()
+      reportBreakpoint()
+      reportLessonBranch()
     }
     if work.isTyped { overlay = nil }
   }
 
   /// Says why something cannot be done; true if it goes on all the same.
-  private mutating func takesRefusal(_ refusal: Refusal, of work: Work) -> Bool {
+  private mutating func takesRefusal(_ refusal: CommandError, of work: PendingWork) -> Bool {
     if case .lesson(var way) = work.order {
       note(refusal.description + whyMissed(way), on: &way)
       playOn(way)
@@ -156,10 +157,10 @@ extension Model {
   ///
   /// The clock is the program's: it shows how long this has been under way. What is returned is to be done before it
   /// goes on.
-  package mutating func proceed(until limit: Duration, clock: () -> Duration) -> Response {
+  package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var start = start
-    var response = Response.none
+    var response = UpdateEffect.none
     repeat {
       response = work == nil ? enterPasted() : .none
       if response == .none { _ = carryOn(for: Self.stepsAtOnce) }
@@ -172,21 +173,21 @@ extension Model {
     progress = isWorking && response == .none ? Notice(progress(after: clock())) : nil
     // What is wrong with a pasted line stays in its place until the next one would be entered.
     if progress != nil, work != nil { overlay = nil }
-    settle(start)
+    refreshDerivedState(start)
     return response
   }
 
   /// What comes while something is under way: it can be stopped, and all else waits for nobody.
   ///
   /// Nil for what concerns the screen and not the story.
-  mutating func takeWhileWorking(_ input: Input) -> Response? {
+  mutating func handleWhileWorking(_ input: Input) -> UpdateEffect? {
     switch input {
     // A terminal makes a signal of Ctrl-C.
     case .key(.escape), .key(.control("c")), .quit(.interrupt): stopWorking()
     case .resize, .background, .quit, .key(.control("l")): return nil
     case .key, .mouse, .paste, .tick: break
     }
-    return Response.none
+    return UpdateEffect.none
   }
 
   private mutating func stopWorking() {
@@ -199,7 +200,7 @@ extension Model {
   }
 
   /// Ends something where it is, and tells where that is.
-  private mutating func stop(_ work: Work) -> String {
+  private mutating func stop(_ work: PendingWork) -> String {
     switch work.order {
     case .lesson(let way):
       leave(way)
@@ -216,7 +217,7 @@ extension Model {
   }
 
   /// What to type to get as far as was asked for.
-  private func rest(of work: Work) -> String {
+  private func rest(of work: PendingWork) -> String {
     switch (work.order, work.undertaking.goal) {
     case (.command(.run, _), .time(let end)):
       return Command.run(Duration(microseconds: end.microseconds - world.now.microseconds)).text

@@ -1,45 +1,45 @@
 /// Every page, in the order of the page bar.
 ///
 /// A new one is a folder beside this file, and a line here.
-private let entries: [any PageEntry.Type] = [
-  ClusterEntry.self,
-  NetworkEntry.self,
-  DiagramEntry.self,
-  LadderEntry.self,
-  QuorumsEntry.self,
-  ViewChangeEntry.self,
-  MessageEntry.self,
-  RulesEntry.self,
-  TimelineEntry.self,
-  BesideEntry.self,
-  StartEntry.self,
+private let entries: [any TabDefinition.Type] = [
+  ClusterTab.self,
+  NetworkTab.self,
+  DiagramTab.self,
+  LadderTab.self,
+  QuorumsTab.self,
+  ViewChangeTab.self,
+  MessageTab.self,
+  RulesTab.self,
+  TimelineTab.self,
+  CompareTab.self,
+  StartTab.self,
 ]
 
-/// A page of the laboratory: all about it is read from its entry.
-package struct Page: Sendable, CaseIterable {
-  package static let allCases: [Page] = entries.map(Page.init)
+/// Identifies one tab of the screen; all its properties come from its `TabDefinition`.
+package struct Tab: Sendable, CaseIterable {
+  package static let allCases: [Tab] = entries.map(Tab.init)
 
-  let entry: any PageEntry.Type
+  let definition: any TabDefinition.Type
 
-  init(_ entry: any PageEntry.Type) { self.entry = entry }
+  init(_ entry: any TabDefinition.Type) { self.definition = entry }
 
   /// The name in the tab bar.
-  package var title: String { entry.title }
+  package var title: String { definition.title }
 
   /// The key that shows it.
   package var letter: Character { word.uppercased().first ?? "?" }
 }
 
-extension Page: Hashable {
-  package static func == (one: Page, other: Page) -> Bool { one.entry == other.entry }
+extension Tab: Hashable {
+  package static func == (one: Tab, other: Tab) -> Bool { one.definition == other.definition }
 
-  package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(entry)) }
+  package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(definition)) }
 }
 
 /// The names of pages in words that are typed: on the command line, in the linear mode, in the name of a file.
-extension Page: CustomStringConvertible {
+extension Tab: CustomStringConvertible {
   /// The name that stays the same between releases: `view-change`, `beside`.
-  package var word: String { entry.word }
+  package var word: String { definition.word }
 
   /// The title as it is typed: `view-change`, `compare`.
   package var typedTitle: String { Self.typed(title) }
@@ -53,9 +53,9 @@ extension Page: CustomStringConvertible {
   /// Names come before titles, so `c` is Cluster and `co` is Compare.
   package init?(word: String) {
     let word = word.lowercased()
-    let named: [Page] = Page.allCases.filter { $0.word.hasPrefix(word) }
-    let pages: [Page] =
-      named.isEmpty ? Page.allCases.filter { $0.typedTitle.hasPrefix(word) } : named
+    let named: [Tab] = Tab.allCases.filter { $0.word.hasPrefix(word) }
+    let pages: [Tab] =
+      named.isEmpty ? Tab.allCases.filter { $0.typedTitle.hasPrefix(word) } : named
     guard let page = pages.first, pages.count == 1 else { return nil }
     self = page
   }

@@ -1,16 +1,16 @@
-/// What a key or a click does on one page alone.
-protocol PageAction: Hashable, Sendable {
+/// An action that a key or a click performs on one tab only.
+protocol TabAction: Hashable, Sendable {
   /// Does it.
-  func perform(on model: inout Model) -> Response
+  func perform(on model: inout Model) -> UpdateEffect
 }
 
-/// The action of some page, among those of the whole program.
-package struct OwnAction: Sendable {
-  let action: any PageAction
+/// A type-erased `TabAction`, so that `Action` can hold the action of any tab.
+package struct AnyTabAction: Sendable {
+  let action: any TabAction
 }
 
-extension OwnAction: Hashable {
-  package static func == (one: OwnAction, other: OwnAction) -> Bool {
+extension AnyTabAction: Hashable {
+  package static func == (one: AnyTabAction, other: AnyTabAction) -> Bool {
     AnyHashable(one.action) == AnyHashable(other.action)
   }
 
@@ -18,6 +18,6 @@ extension OwnAction: Hashable {
 }
 
 extension Action {
-  /// What only one page does.
-  static func onPage(_ action: some PageAction) -> Action { .own(OwnAction(action: action)) }
+  /// Wraps an action that belongs to one tab.
+  static func onTab(_ action: some TabAction) -> Action { .own(AnyTabAction(action: action)) }
 }

@@ -1,9 +1,9 @@
 internal import Cells
 
-/// What the program asks of a page: how it is called, drawn, clicked and read aloud, and what its keys do.
+/// Defines a tab: its name, its keys, and how it is drawn, clicked and printed in plain mode.
 ///
-/// A page need not answer what is answered below for all.
-protocol PageEntry: Sendable {
+/// Requirements that most tabs don't need have default implementations.
+protocol TabDefinition: Sendable {
   /// The name in the tab bar.
   static var title: String { get }
 
@@ -15,19 +15,19 @@ protocol PageEntry: Sendable {
   /// What is found there, in a few words.
   static var purpose: String { get }
 
-  /// Whether it tells of what only PBFT has.
-  static var isOfPBFT: Bool { get }
+  /// Whether the tab shows something that only PBFT has.
+  static var requiresPBFT: Bool { get }
 
   /// The keys that mean something of their own there.
-  static var keys: [KeyEntry] { get }
+  static var keys: [KeyBinding] { get }
 
   /// The pieces of its picture, each with what can be clicked on it.
   ///
   /// They fill what the rows below every page leave free: `strip.above`.
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
-  /// The words of the linear mode that ask for what it shows.
-  static var words: [PageWord] { get }
+  /// The plain-mode commands that print what the tab shows.
+  static var queries: [TabQuery] { get }
 
   /// The marks that it has brought in.
   static func legend(_ scene: Scene) -> [LegendChapter]
@@ -35,44 +35,44 @@ protocol PageEntry: Sendable {
   /// Shows it.
   static func open(_ model: inout Model)
 
-  /// Does what Esc does there; false where that is to leave the page.
-  static func leave(_ model: inout Model) -> Bool
+  /// Handles Esc; returns false if Esc should leave the tab.
+  static func handleEscape(_ model: inout Model) -> Bool
 
-  /// Scrolls what is at a place of it; false where the wheel does what the arrows do.
-  static func turnWheel(
-    _ model: inout Model, by distance: Int, at position: Position, _ strip: Strip
+  /// Scrolls what is under the pointer; returns false if the wheel should act like the arrow keys.
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
   ) -> Bool
 
-  /// After every input, whichever page is shown: what this one is to show is known.
-  static func settle(_ model: inout Model)
+  /// Brings the state of this tab up to date; called after every input, whichever tab is shown.
+  static func refresh(_ model: inout Model)
 }
 
-extension PageEntry {
-  static var word: String { Page.typed(title) }
+extension TabDefinition {
+  static var word: String { Tab.typed(title) }
 
-  static var isOfPBFT: Bool { false }
+  static var requiresPBFT: Bool { false }
 
-  static var keys: [KeyEntry] { [] }
+  static var keys: [KeyBinding] { [] }
 
   static func legend(_ scene: Scene) -> [LegendChapter] { [] }
 
-  static func open(_ model: inout Model) { model.page = Page(self) }
+  static func open(_ model: inout Model) { model.tab = Tab(self) }
 
-  static func leave(_ model: inout Model) -> Bool { false }
+  static func handleEscape(_ model: inout Model) -> Bool { false }
 
-  static func turnWheel(
-    _ model: inout Model, by distance: Int, at position: Position, _ strip: Strip
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
   ) -> Bool { false }
 
-  static func settle(_ model: inout Model) {}
+  static func refresh(_ model: inout Model) {}
 
   /// A line of the key table for what a key does on this page alone.
   static func key(
-    _ keys: [Key], _ label: String, _ action: some PageAction, _ hint: String, _ help: String,
+    _ keys: [Key], _ label: String, _ action: some TabAction, _ hint: String, _ help: String,
     command: String? = nil, rank: Int? = nil
-  ) -> KeyEntry {
-    KeyEntry(
-      keys, label, .onPage(action), hint, help, in: .page(Page(self)), command: command,
+  ) -> KeyBinding {
+    KeyBinding(
+      keys, label, .onTab(action), hint, help, in: .page(Tab(self)), command: command,
       rank: rank)
   }
 }

@@ -19,9 +19,9 @@ extension Scene {
   }
 
   private var eventSequence: SequenceNumber? {
-    for happening in model.history.recent.last ?? [] {
-      if case .drop = happening.kind { continue }
-      guard let message = happening.kind.copy?.message, let n = message.sequence,
+    for traceEvent in model.history.recent.last ?? [] {
+      if case .drop = traceEvent.kind { continue }
+      guard let message = traceEvent.kind.copy?.message, let n = message.sequence,
         [.propose, .vote].contains(message.kind.role(in: settings.protocol))
       else { continue }
       return n > .zero && n <= world.lastSequence ? n : nil
@@ -31,7 +31,7 @@ extension Scene {
 
   /// The phase as a word, in the colour of success only once the request is decided.
   func phaseLabel(_ progress: SequenceProgress) -> Span {
-    let word: String = speaker.phaseWord(progress)
+    let word: String = formatter.phaseWord(progress)
     return switch (progress.phase, progress.remark) {
     case (_, .withheld), (_, .replacedBy): Span(word, .fault)
     case (.executed, _): Span("\(word) \(text(glyphs.done))", .done)
@@ -75,7 +75,7 @@ extension Scene {
   /// The phase in an equivocating primary's own log; nil for any other replica.
   func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocation(at: n, by: id).isEmpty else { return nil }
-    let word: String = speaker.phaseWord(world.progress(of: n, at: id))
+    let word: String = formatter.phaseWord(world.progress(of: n, at: id))
     return Span(fitting(width, ["own log: \(word)", "log: \(word)", word, ""]), .quiet)
   }
 
@@ -92,7 +92,7 @@ extension Scene {
   /// The votes towards the next phase, or else a remark.
   func detailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
     progress.votes.map { voteLabel($0, width: width) }
-      ?? speaker.remark(progress).map { Span($0, .quiet) }
+      ?? formatter.remark(progress).map { Span($0, .quiet) }
   }
 
   /// The votes for its next checkpoint (§4.3).

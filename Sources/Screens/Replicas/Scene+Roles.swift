@@ -53,7 +53,7 @@ extension Scene {
   private func conditionWords(_ id: ReplicaID) -> [String] {
     if world.isCrashed(id) { return ["CRASHED"] }
     let acts: [String] =
-      world.misbehaviours(of: id).map { $0.word == MisconductKind.byHand.word ? "faulty" : $0.word }
+      world.activeFaults(of: id).map { $0.word == FaultKind.byHand.word ? "faulty" : $0.word }
       + (world.hasTwin(id) ? ["two copies"] : [])
     if let first = acts.first {
       let short: String = acts.count > 1 ? "\(first) +\(acts.count - 1)" : first
@@ -86,11 +86,11 @@ extension Scene {
 
   /// `view 0`, `changing to view 1`.
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
-    guard let stand = world.stand(of: id) else { return Span("") }
-    let view: String = "\(speaker.terms.view) \(stand.view.name)"
+    guard let stand = world.viewStatus(of: id) else { return Span("") }
+    let view: String = "\(formatter.terms.view) \(stand.view.name)"
     // The title of a faulty primary names the fault instead of the role.
     let roles: [String] =
-      world.isFaulty(id) && world.leads(id) ? ["\(view), \(speaker.terms.primary)"] : []
+      world.isFaulty(id) && world.leads(id) ? ["\(view), \(formatter.terms.primary)"] : []
     if stand.isActive || world.summary(of: id).role == "recovering" {
       return Span(fitting(width, roles + [view]))
     }

@@ -10,7 +10,7 @@ struct AlterationItem {
   /// What would come of it.
   let sentence: String
   /// Why it cannot be done.
-  let obstacle: Refusal?
+  let obstacle: CommandError?
 }
 
 /// What can be made of a message on its way, found out by asking the world.

@@ -4,8 +4,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Why something is so, in lines, and what would change it.
-struct Answer: Hashable {
+/// The explanation in the Why window: the reasons as lines, and the commands that would change the
+/// outcome.
+struct WhyAnswer: Hashable {
   var lines: [String]
   var remedies: [Command] = []
   /// The first of them is enough by itself.
@@ -15,36 +16,36 @@ struct Answer: Hashable {
 /// Why things are as they are.
 extension Scene {
   /// Why a number has reached a milestone at the focused replica, or has not.
-  func answer(_ cell: WhyCell) -> Answer {
+  func answer(_ cell: WhyCell) -> WhyAnswer {
     if let known = model.answered, known.question == model.question(cell) { return known.answer }
-    return workOut(cell)
+    return computeAnswer(cell)
   }
 
   /// The same, worked out: what is enough is found by trying it, which takes its time.
-  func workOut(_ cell: WhyCell) -> Answer {
+  func computeAnswer(_ cell: WhyCell) -> WhyAnswer {
     if world.hasReached(cell.milestone, cell.sequence, at: model.replica) { return reached(cell) }
     guard let reason = world.whyNot(cell.milestone, cell.sequence, at: model.replica) else {
-      return Answer(lines: ["no explanation is available"])
+      return WhyAnswer(lines: ["no explanation is available"])
     }
     let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: model.replica)
-    return Answer(
-      lines: speaker.lines(reason, remedies), remedies: Self.worthDoing(remedies.acts),
+    return WhyAnswer(
+      lines: formatter.lines(reason, remedies), remedies: Self.worthDoing(remedies.acts),
       isEnough: remedies.isEnough)
   }
 
   /// The happening that brought a number to its milestone, with the rule that decided.
-  private func reached(_ cell: WhyCell) -> Answer {
-    for happening in model.history.recent.reversed().joined().reversed()
-    where brings(happening.kind, model.replica, cell) {
-      let lines = ["\(time(happening.time)) s  \(speaker.sentence(happening))"]
-      return Answer(lines: lines + rules(of: happening))
+  private func reached(_ cell: WhyCell) -> WhyAnswer {
+    for traceEvent in model.history.recent.reversed().joined().reversed()
+    where brings(traceEvent.kind, model.replica, cell) {
+      let lines = ["\(time(traceEvent.time)) s  \(formatter.sentence(traceEvent))"]
+      return WhyAnswer(lines: lines + rules(of: traceEvent))
     }
     // Longer ago than the happenings that are kept.
-    return Answer(
-      lines: speaker.answer(.cell(model.replica, cell.milestone, cell.sequence), in: world))
+    return WhyAnswer(
+      lines: formatter.answer(.cell(model.replica, cell.milestone, cell.sequence), in: world))
   }
 
-  private func brings(_ kind: Happening.Kind, _ id: ReplicaID, _ cell: WhyCell) -> Bool {
+  private func brings(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: WhyCell) -> Bool {
     switch (kind, cell.milestone) {
     case (.observed(.replica(id), .phase(.prePrepared, _, cell.sequence, _, _)), .prePrepared),
       (.observed(.replica(id), .phase(.prepared, _, cell.sequence, _, _)), .prepared),
@@ -75,8 +76,8 @@ extension Scene {
   }
 
   /// The rule by which something happened, with what it protects and the values; not the event itself.
-  private func rules(of happening: Happening, among step: [Happening] = []) -> [String] {
-    speaker.why(happening, among: step).dropFirst().filter { !$0.hasPrefix("because ") }
+  private func rules(of traceEvent: TraceEvent, among step: [TraceEvent] = []) -> [String] {
+    formatter.why(traceEvent, among: step).dropFirst().filter { !$0.hasPrefix("because ") }
       .map { line in
         let rule = Rule.allCases.first { line.hasPrefix("rule \($0.name) (") }
         return rule.map { "\(line) \($0.protects.sentence)" } ?? line

@@ -19,8 +19,8 @@ struct Chooser {
   var selectedLine: Int? { lines.firstIndex { $0.choice == chosen } }
 }
 
-/// Where the parts of a chooser are, for drawing and for clicking alike.
-struct ChooserPlaces {
+/// The regions of a `Chooser`, shared by drawing and hit testing.
+struct ChooserLayout {
   let area, detail: Region
   let list: ListViewport
 
@@ -42,7 +42,7 @@ struct ChooserPlaces {
 
 extension Scene {
   func drawChooser(_ buffer: inout CellBuffer, _ region: Region, _ chooser: Chooser) {
-    let places = ChooserPlaces(chooser, in: region)
+    let places = ChooserLayout(chooser, in: region)
     let inside = drawFrame(&buffer, places.area, chooser.title, keys: chooser.keys)
     drawList(&buffer, places.list, selected: chooser.selectedLine) { chooser.lines[$0].spans }
     if places.detail.rows > 0 {

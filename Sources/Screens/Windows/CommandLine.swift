@@ -34,7 +34,7 @@ extension Scene {
 
   /// One column of choices, scrolled so that the chosen one is seen.
   private func drawChoices(
-    _ buffer: inout CellBuffer, _ region: Region, _ choices: ArraySlice<Choice>, hasRoom: Bool
+    _ buffer: inout CellBuffer, _ region: Region, _ choices: ArraySlice<PaletteItem>, hasRoom: Bool
   ) {
     let chosen = model.prompt.choice.flatMap { choices.indices.contains($0) ? $0 : nil }
     let least = chosen.map { $0 - region.rows + 1 } ?? choices.startIndex
@@ -54,14 +54,14 @@ extension Scene {
     }
   }
 
-  private func name(_ choice: Choice) -> String {
+  private func name(_ choice: PaletteItem) -> String {
     switch choice {
     case .key(let entry): entry.hint
     case .word(let word): word.text
     }
   }
 
-  private func line(_ choice: Choice, _ width: Int, hasRoom: Bool) -> [Span] {
+  private func line(_ choice: PaletteItem, _ width: Int, hasRoom: Bool) -> [Span] {
     let name = Span(name(choice).left(width), Style(.key))
     switch choice {
     case .word(let word): return [name, Span("  " + ascii(word.explanation))]

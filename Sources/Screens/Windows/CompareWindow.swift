@@ -21,7 +21,9 @@ struct ComparedFact {
 
 /// The window of two branches side by side: replica by replica, with what differs marked.
 extension Scene {
-  func drawCompare(_ buffer: inout CellBuffer, _ region: Region, _ view: CompareView) {
+  func drawBranchComparison(
+    _ buffer: inout CellBuffer, _ region: Region, _ view: BranchComparisonState
+  ) {
     let comparison = model.comparison(view)
     let names = (
       model.history.branches[comparison.left.branch].name,
@@ -90,7 +92,7 @@ extension Scene {
   }
 
   private func highestView(_ summary: BranchSummary) -> String {
-    summary.view.map { "\(speaker.terms.view) \($0.name)" } ?? "no views"
+    summary.view.map { "\(formatter.terms.view) \($0.name)" } ?? "no views"
   }
 
   private func verdict(_ summary: BranchSummary) -> String {
@@ -127,9 +129,9 @@ extension Scene {
       if facts.isCrashed { return Span("\(text(glyphs.crashed)) crashed", .fault) }
       if facts.isFaulty { return Span("\(text(glyphs.faulty)) faulty", .fault) }
       if facts.leads {
-        return Span("\(text(glyphs.primary)) \(speaker.terms.primary)", Style(.leader))
+        return Span("\(text(glyphs.primary)) \(formatter.terms.primary)", Style(.leader))
       }
-      return Span(speaker.terms.backup)
+      return Span(formatter.terms.backup)
     }
     func view(_ facts: ReplicaFacts) -> String {
       (facts.isActive ? "" : "to ") + "v\(facts.view.name)"
@@ -192,7 +194,7 @@ extension Scene {
     _ n: SequenceNumber, _ number: ReplicaFacts.Number?, _ letters: DigestList
   ) -> String {
     guard let number else { return "\(n.number) -" }
-    var there = speaker
+    var there = formatter
     there.digests = letters
     let name = number.digest == Batch.null.digest ? "-" : there.name(of: number.digest)
     guard world.supports(.certificates) else {

@@ -4,12 +4,12 @@ internal import Simulation
 /// What clients can do to others, and mostly to themselves; it does not count against f.
 extension FaultMenu {
   /// The lines for one client.
-  static func kinds(for client: ClientID, in world: World) -> [FaultKind] {
+  static func kinds(for client: ClientID, in world: World) -> [FaultMenuTemplate] {
     let group = "Client \(client)"
     let backup =
       world.summaries.last { world.settings(of: $0.view).primary(of: $0.view) != $0.id }?.id
       ?? ReplicaID(0)
-    let misconducts: [(ClientMisconduct, title: String, sentence: String)] = [
+    let misconducts: [(ClientFault, title: String, sentence: String)] = [
       (
         .onlyTo(backup), "sends to one backup only",
         "The client sends its requests only to this backup, which forwards them to the primary."
@@ -38,13 +38,13 @@ extension FaultMenu {
       (.unsigned, "uses invalid signatures", "No replica can verify the client's requests."),
     ]
     return misconducts.map { misconduct in
-      FaultKind(
+      FaultMenuTemplate(
         group: group, word: misconduct.0.word, title: misconduct.title,
         sentence: misconduct.sentence,
         command: { _, _ in .misbehaveClient(client, misconduct.0) },
         isOn: { $1.misconduct(of: client)?.word == misconduct.0.word })
     } + [
-      FaultKind(
+      FaultMenuTemplate(
         group: group, word: "honest", title: "stops misbehaving",
         sentence: "The client follows the protocol again.",
         command: { _, _ in .honestClient(client) })

@@ -4,7 +4,7 @@ internal import Simulation
 /// Telling one backup this and another that.
 extension FaultMenu {
   static let equivocating = [
-    FaultKind(
+    FaultMenuTemplate(
       group: "Outgoing messages", word: "equivocate", title: "sends conflicting messages",
       sentence:
         "As primary, the replica proposes one request to half of the backups and another to the rest, "
@@ -15,7 +15,7 @@ extension FaultMenu {
           if case .equivocation(let plan) = $0 { plan.shares.isEmpty } else { false }
         }
       }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Outgoing messages", word: "equivocate to one", title: "deceives one backup",
       sentence:
         "The last backup gets a different request for the same sequence number, and the primary then "

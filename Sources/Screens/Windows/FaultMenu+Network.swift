@@ -11,7 +11,7 @@ extension FaultMenu {
     partition("partition 2", "splits into two different halves") { others in
       Array(others.dropFirst((others.count - 1) / 2).prefix((others.count - 1) / 2))
     },
-    FaultKind(
+    FaultMenuTemplate(
       group: "Whole network", word: "heal", title: "restores every link",
       sentence: "Every link works normally again, and messages that were held back are released.",
       command: { _, _ in .heal(nil) }),
@@ -20,7 +20,7 @@ extension FaultMenu {
   /// The focused replica with some of the others on one side; each client stays with one half of them.
   private static func partition(
     _ word: String, _ title: String, _ friends: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
-  ) -> FaultKind {
+  ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
       let ids = world.machines
       // Counted on from the focused one, so that each has neighbours of its own.
@@ -33,13 +33,13 @@ extension FaultMenu {
         ids.filter { !near.contains($0) }.map(Principal.replica) + clients.dropFirst(half),
       ]
     }
-    return FaultKind(
+    return FaultMenuTemplate(
       group: "Whole network", word: word, title: title,
       sentence:
         "No messages pass between the two sides until the links are healed. Each side still works internally.",
       command: { .partition(groups($0, $1)) },
       isOn: { replica, world in
-        Set(Net(world).groups.map { Set($0.map(\.name)) })
+        Set(NetworkSummary(world).groups.map { Set($0.map(\.name)) })
           == Set(groups(replica, world).map { Set($0) })
       })
   }

@@ -4,13 +4,13 @@ internal import Simulation
 /// The lines about the view-change timers of all replicas together: the races that are worth seeing.
 extension FaultMenu {
   static let timers = [
-    FaultKind(
+    FaultMenuTemplate(
       group: "Running view-change timers", word: "tie", title: "all expire together",
       sentence:
         "All running timers expire when the last one is due, so their replicas send VIEW-CHANGE at the same time.",
       command: { _, _ in .spreadTimers(by: .seconds(0)) },
       isOn: { $1.areTimersSpread(by: .seconds(0)) }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Running view-change timers", word: "spread",
       title: "expire one after another",
       sentence:

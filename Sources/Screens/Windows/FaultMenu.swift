@@ -2,8 +2,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One line of the fault menu: something bad that can be done to a replica, or its end.
-struct FaultItem {
+/// One item of the fault menu: a fault to inject into a replica, or the end of one.
+struct FaultMenuItem {
   /// Where it stands in the menu.
   let group: String
   let word: String
@@ -14,15 +14,15 @@ struct FaultItem {
   /// What Enter carries out.
   let command: Command
   /// Why it cannot be done now.
-  let obstacle: Refusal?
+  let obstacle: CommandError?
   /// Why it will begin only later.
   let delay: String?
   /// Whether it is being done already.
   let isOn: Bool
 }
 
-/// How a line of the menu comes about for a replica at a moment.
-struct FaultKind: Sendable {
+/// Builds one item of the fault menu for a given replica and state of the simulation.
+struct FaultMenuTemplate: Sendable {
   let group: String
   let word: String
   let title: String
@@ -37,19 +37,19 @@ struct FaultKind: Sendable {
 
 /// Everything bad that can be done, in the order of the menu.
 enum FaultMenu {
-  static let kinds: [FaultKind] = running + links + network + sending + timers + misconduct
+  static let kinds: [FaultMenuTemplate] = running + links + network + sending + timers + misconduct
 
   /// The lines of every replica, then those of the first clients.
-  static func kinds(in world: World) -> [FaultKind] {
+  static func kinds(in world: World) -> [FaultMenuTemplate] {
     kinds.filter { $0.isOf(world.settings.protocol) } + memberKinds(in: world)
       + world.clients.prefix(3).flatMap { kinds(for: $0.id, in: world) }
   }
 
   /// The lines for one replica at this moment.
-  static func items(for replica: ReplicaID, in world: World) -> [FaultItem] {
+  static func items(for replica: ReplicaID, in world: World) -> [FaultMenuItem] {
     kinds(in: world).map { kind in
       let command = kind.command(replica, world)
-      return FaultItem(
+      return FaultMenuItem(
         group: kind.group, word: kind.word, title: kind.title, sentence: kind.sentence,
         command: command, obstacle: world.obstacle(to: command),
         delay: kind.delay(replica, world), isOn: kind.isOn(replica, world))
@@ -57,31 +57,31 @@ enum FaultMenu {
   }
 
   private static let running = [
-    FaultKind(
+    FaultMenuTemplate(
       group: "Crashes and local faults", word: "crash", title: "stops running",
       sentence: "The replica sends and receives nothing until it is restarted.",
       command: { replica, _ in .crash(replica) }, isOn: { $1.isCrashed($0) }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Crashes and local faults", word: "restart", title: "restarts from its disk",
       sentence:
         "The replica restarts from its disk and asks the other replicas for the messages it missed.",
       command: { replica, _ in .restart(replica) }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Crashes and local faults", word: "amnesia", title: "restarts with an empty disk",
       sentence:
         "The replica forgets its earlier votes and may contradict them, so it counts as faulty from now on.",
       command: { replica, _ in .restartEmpty(replica) }, isOf: { !$0.hasRecovery }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Crashes and local faults", word: "amnesia", title: "restarts with an empty disk",
       sentence:
         "The replica loses its state and does not vote until it has recovered the state from the other replicas.",
       command: { replica, _ in .restartEmpty(replica) }, isOf: { $0.hasRecovery }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Crashes and local faults", word: "corrupt", title: "has a stored value corrupted",
       sentence:
         "The replica's state is wrong until a checkpoint reveals the difference. It counts as faulty from now on.",
       command: { replica, _ in .corruptState(replica) }, isOf: { $0.hasCheckpoints }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Crashes and local faults", word: "fire", title: "times out now",
       sentence:
         "The view-change timer expires now, as if the clock ran fast, and the replica starts a view change.",
@@ -90,13 +90,13 @@ enum FaultMenu {
 
   private static let sending =
     [
-      FaultKind(
+      FaultMenuTemplate(
         group: "Outgoing messages", word: "silence", title: "sends nothing",
         sentence: "The replica still receives messages but sends none.",
         command: { replica, _ in .silence(replica) },
         isOn: { misbehaves($0, $1) { $0 == .silence } })
     ] + equivocating + [
-      FaultKind(
+      FaultMenuTemplate(
         group: "Outgoing messages", word: "twin", title: "runs as two copies",
         sentence:
           "Two correct copies share one key, and each talks to half of the other replicas. Together they can equivocate.",
@@ -105,20 +105,20 @@ enum FaultMenu {
           let half = others.prefix(others.count / 2), rest = others.dropFirst(others.count / 2)
           return .twin(replica, [half.map(Principal.replica), rest.map(Principal.replica)])
         }, isOn: { $1.hasTwin($0) }),
-      FaultKind(
+      FaultMenuTemplate(
         group: "Outgoing messages", word: "forge", title: "forges one message",
         sentence:
           "The replica invents a message for one recipient and signs it with its own key. Press Tab to edit the message.",
         command: { replica, world in
           let other = world.machines.first { $0 != replica } ?? replica
-          let view: View = world.stand(of: replica)?.view ?? View(0)
+          let view: View = world.viewStatus(of: replica)?.view ?? View(0)
           let n: SequenceNumber = world.lastExecuted(of: replica).next
           let content: Forgery.Content =
             world.settings.protocol.usesGenericForgery(for: .commit)
-            ? .told(.commit, Forgery.Told(view, n)) : .commit(view, n, .bogus)
+            ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
           return .forge(Forgery(from: replica, to: .replica(other), content: content))
         }),
-      FaultKind(
+      FaultMenuTemplate(
         group: "Outgoing messages", word: "honest", title: "stops misbehaving",
         sentence:
           "The replica follows the protocol again. It still counts as faulty, because its earlier messages remain.",
@@ -126,31 +126,31 @@ enum FaultMenu {
     ]
 
   private static let links = [
-    FaultKind(
+    FaultMenuTemplate(
       group: "Links of this replica", word: "delay", title: "delays messages by 500 ms",
       sentence: "Every message from the replica arrives 500 ms later than usual.",
       command: { replica, _ in
         .delay(LinkPattern(from: .replica(replica), to: nil), by: .milliseconds(500))
       }, isOn: { linkState($0, $1) { $0.delay > .seconds(0) } }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Links of this replica", word: "lose", title: "loses a third of the messages",
       sentence:
         "The links lose 33% of the replica's outgoing messages. The replica later resends those that are still needed.",
       command: { replica, _ in
         .lose(LinkPattern(from: .replica(replica), to: nil), percent: 33)
       }, isOn: { linkState($0, $1) { $0.lossPercent > 0 } }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Links of this replica", word: "hold", title: "holds back messages",
       sentence: "The replica's outgoing messages are held back until the links are healed.",
       command: { replica, _ in .holdLink(LinkPattern(from: .replica(replica), to: nil)) },
       isOn: { linkState($0, $1) { $0.isHeld } }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Links of this replica", word: "cut", title: "disconnects the replica",
       sentence: "The links lose every message to and from the replica.",
       command: { replica, _ in
         .cut(LinkPattern(from: .replica(replica), to: nil, bothWays: true))
       }, isOn: { linkState($0, $1) { $0.isCut } }),
-    FaultKind(
+    FaultMenuTemplate(
       group: "Links of this replica", word: "heal", title: "restores the links",
       sentence:
         "The replica's links work normally again, and messages that were held back are released.",
@@ -160,9 +160,9 @@ enum FaultMenu {
   ]
 
   /// Every kind of misconduct, with the parameters that suit the moment.
-  private static let misconduct = MisconductKind.Role.allCases.flatMap { role in
-    MisconductKind.allCases.filter { $0.role == role }.map { kind in
-      FaultKind(
+  private static let misconduct = FaultKind.Role.allCases.flatMap { role in
+    FaultKind.allCases.filter { $0.role == role }.map { kind in
+      FaultMenuTemplate(
         group: "Byzantine behaviour \(role.rawValue)", word: kind.word, title: kind.title,
         sentence: "The replica \(kind.sentence).",
         command: { kind.suggestion(for: $0, in: $1) },
@@ -173,9 +173,9 @@ enum FaultMenu {
 
   /// Whether a replica has been ordered to do this.
   static func misbehaves(
-    _ replica: ReplicaID, _ world: World, _ isThis: (Misbehaviour.Order) -> Bool
+    _ replica: ReplicaID, _ world: World, _ isThis: (ActiveFault.Behaviour) -> Bool
   ) -> Bool {
-    world.misbehaviours(of: replica).contains { isThis($0.order) }
+    world.activeFaults(of: replica).contains { isThis($0.order) }
   }
 
   /// Whether a link from this replica is in such a state.
@@ -186,9 +186,9 @@ enum FaultMenu {
   }
 }
 
-extension Misbehaviour.Order {
+extension ActiveFault.Behaviour {
   /// The kind of misconduct that was ordered, if it is one.
-  fileprivate var kind: MisconductKind? {
+  fileprivate var kind: FaultKind? {
     if case .misconduct(let misconduct) = self { misconduct.kind } else { nil }
   }
 }

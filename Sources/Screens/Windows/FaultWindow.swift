@@ -24,7 +24,7 @@ extension Scene {
       keys: "Enter: apply  Tab: edit  0-9: replica  Esc: close")
   }
 
-  private func line(_ item: FaultItem, _ wordWidth: Int) -> [Span] {
+  private func line(_ item: FaultMenuItem, _ wordWidth: Int) -> [Span] {
     let word = item.word.left(wordWidth)
     if item.isOn {
       let mark = Span("\(text(glyphs.received)) ", .fault)
@@ -45,7 +45,7 @@ extension Scene {
     ]
   }
 
-  private func detail(_ item: FaultItem) -> [[Span]] {
+  private func detail(_ item: FaultMenuItem) -> [[Span]] {
     var lines = [[Span(": ", .label), Span(item.command.text, Style(.key))]]
     if let obstacle = item.obstacle, !item.isOn {
       lines.append([Span(model.keys.translated("unavailable: \(obstacle.description)"), .fault)])
@@ -60,10 +60,10 @@ extension Scene {
 
 extension Model {
   /// What the fault menu offers for the focused replica now.
-  var faultItems: [FaultItem] { FaultMenu.items(for: replica, in: world) }
+  var faultItems: [FaultMenuItem] { FaultMenu.items(for: replica, in: world) }
 
   /// Whether the key meant the fault menu; others do what they always do.
-  mutating func takeInFaults(_ key: Key, _ choice: Int) -> Bool {
+  mutating func handleFaultMenuKey(_ key: Key, _ choice: Int) -> Bool {
     if let place = key.place(from: choice, of: FaultMenu.kinds(in: world).count) {
       overlay = .faults(choice: place)
       return true

@@ -30,8 +30,8 @@ extension Scene {
   private func helpChapters(width: Int) -> [[[Span]]] {
     let labels = model.keys.table.map { ascii($0.label).columns }
     let keyWidth = (labels.max() ?? 0) + 2
-    let here = KeyEntry.Group.allCases.filter { $0.page == model.page }
-    let groups = here + KeyEntry.Group.allCases.filter { $0.page != model.page }
+    let here = KeyBinding.Group.allCases.filter { $0.page == model.tab }
+    let groups = here + KeyBinding.Group.allCases.filter { $0.page != model.tab }
     var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth) }
     let columns: [Span] = [Span("Key".left(keyWidth) + "Action", .quiet)]
     chapters[0].insert(
@@ -50,7 +50,7 @@ extension Scene {
     return chapters
   }
 
-  private func keyChapter(_ group: KeyEntry.Group, width: Int, _ keyWidth: Int) -> [[Span]]? {
+  private func keyChapter(_ group: KeyBinding.Group, width: Int, _ keyWidth: Int) -> [[Span]]? {
     let entries = model.keys.table.filter { $0.group == group }
     guard !entries.isEmpty else { return nil }
     return [Self.heading(group.title)]

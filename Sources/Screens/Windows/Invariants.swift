@@ -25,7 +25,7 @@ extension Scene {
       title: "Invariants", lines: lines,
       chosen: min(max(choice, 0), all.count - 1),
       detail: [[Span(cluster.counted(chosen.sentence))]]
-        + (first(chosen).map { [[Span(speaker.sentence($0.violation), .fault)]] } ?? []),
+        + (first(chosen).map { [[Span(formatter.sentence($0.violation), .fault)]] } ?? []),
       keys: "←: go to the first violation  Esc: close")
   }
 
@@ -44,10 +44,10 @@ extension Scene {
 
   /// Where it was violated first, as far as the look-up has come.
   func first(_ invariant: Invariant) -> (step: Int, violation: Violation)? {
-    for happening in model.violations.past(of: model.history) {
-      if case .violation(let violation) = happening.kind.ofEither, violation.invariant == invariant
+    for traceEvent in model.violations.past(of: model.history) {
+      if case .violation(let violation) = traceEvent.kind.ofEither, violation.invariant == invariant
       {
-        return (happening.step, violation)
+        return (traceEvent.step, violation)
       }
     }
     return nil
@@ -61,7 +61,7 @@ extension Scene {
 
 extension Model {
   /// Whether the key meant the window of invariants; others do what they always do.
-  mutating func takeInInvariants(_ key: Key, _ choice: Int) -> Bool {
+  mutating func handleInvariantsKey(_ key: Key, _ choice: Int) -> Bool {
     let all = world.invariants
     if let place = key.place(from: choice, of: all.count) {
       overlay = .invariants(choice: place)

@@ -1,8 +1,8 @@
 internal import Cells
 internal import Simulation
 
-/// What the window of comparison looks at.
-package struct CompareView: Hashable, Sendable {
+/// The state of the window that compares two branches.
+package struct BranchComparisonState: Hashable, Sendable {
   /// The branch on the right; the present one is on the left.
   package internal(set) var other: Int
   /// So many steps after the two parted; nil is at their ends.
@@ -12,7 +12,7 @@ package struct CompareView: Hashable, Sendable {
 
 /// What the keys do in the window of comparison.
 extension Model {
-  mutating func compare() {
+  mutating func toggleBranchComparison() {
     if case .compare = overlay {
       overlay = nil
       return
@@ -25,16 +25,16 @@ extension Model {
     }
     isRunning = false
     // On the page of the tree what is chosen; else where the present branch comes from.
-    let isChosen = page == .timeline && branchChoice != history.branch
+    let isChosen = tab == .timeline && branchChoice != history.branch
     let other =
       isChosen
       ? branchChoice
       : history.branches[history.branch].parent ?? history.branches.count - 1
-    overlay = .compare(CompareView(other: other))
+    overlay = .compare(BranchComparisonState(other: other))
   }
 
   /// Whether the key meant the window; others do what they always do.
-  mutating func takeInCompare(_ key: Key, _ view: CompareView) -> Bool {
+  mutating func handleBranchComparisonKey(_ key: Key, _ view: BranchComparisonState) -> Bool {
     var view = view
     let shown = comparison(view)
     let ends = [shown.left, shown.right].map { history.branches[$0.branch].end - shown.parting }
@@ -74,7 +74,7 @@ extension Model {
   }
 
   /// What the window shows.
-  func comparison(_ view: CompareView) -> Comparison {
+  func comparison(_ view: BranchComparisonState) -> Comparison {
     let wanted = Comparison.moments(
       history, branches: history.branch, view.other, after: view.steps)
     if let compared, (compared.left, compared.right) == wanted { return compared }
@@ -82,7 +82,7 @@ extension Model {
   }
 
   /// After every input: the branch on the right is there and another, and what is shown of both is known.
-  mutating func settleComparison() {
+  mutating func refreshBranchComparison() {
     guard case .compare(var view) = overlay else {
       compared = nil
       return
@@ -98,7 +98,7 @@ extension Model {
     if hasRoom(in: size) {
       let scene = Scene(self)
       // Beyond the end there is nothing from which one would first have to come back.
-      view.scroll = min(view.scroll, scene.mostScroll(shown, in: scene.currentStrip.above))
+      view.scroll = min(view.scroll, scene.mostScroll(shown, in: scene.currentBodyLayout.above))
     }
     overlay = .compare(view)
   }

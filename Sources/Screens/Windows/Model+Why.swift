@@ -21,14 +21,14 @@ extension Model {
   }
 
   /// Works the answer out once for each question, however often it is drawn.
-  mutating func settleWhy() {
+  mutating func refreshWhyAnswer() {
     guard case .why(let cell)? = overlay else { return answered = nil }
     guard answered?.question != question(cell) else { return }
-    answered = (question(cell), Scene(self).workOut(cell))
+    answered = (question(cell), Scene(self).computeAnswer(cell))
   }
 
   /// Whether the key meant the window; others do what they always do.
-  mutating func takeInWhy(_ key: Key, _ cell: WhyCell) -> Bool {
+  mutating func handleWhyKey(_ key: Key, _ cell: WhyCell) -> Bool {
     switch key {
     case .up: ask(cell, down: -1)
     case .down, .character("j"): ask(cell, down: 1)

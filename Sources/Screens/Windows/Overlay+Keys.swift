@@ -2,14 +2,14 @@ internal import Simulation
 
 /// What keys still do while a window lies over the page.
 extension Overlay {
-  /// Whether a key that the window itself does not know does what it always does.
+  /// Whether a key that the window does not handle keeps its usual action.
   ///
-  /// Nothing is done unseen to the page below: only what is about the program, another window, or the replica and the
-  /// moment that the window tells of.
-  func lets(_ action: Action) -> Bool {
+  /// Nothing may change unseen on the tab below, so this holds only for actions on the program, on
+  /// another window, or on the replica and the moment that the window shows.
+  func allows(_ action: Action) -> Bool {
     switch action {
     case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .picture: true
-    case .faults, .why, .state, .places, .compare, .note, .gauges, .invariants: !isHelp
+    case .faults, .why, .state, .places, .compare, .note, .watchExpressions, .invariants: !isHelp
     case .focus, .nextPane, .previousPane: tellsOfReplica
     case .forward, .back, .skip, .first, .last, .turn, .next, .previous, .scrub, .advance, .retreat,
       .runOrPause, .runBackOrPause, .runFromStart, .faster, .slower, .nextBranch:

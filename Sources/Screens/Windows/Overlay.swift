@@ -1,6 +1,6 @@
 package import Language
 
-/// What lies over the page.
+/// The window that is open over the tab, with its state.
 package enum Overlay: Hashable, Sendable {
   /// The keys, scrolled down by some rows.
   case help(scroll: Int)
@@ -13,13 +13,13 @@ package enum Overlay: Hashable, Sendable {
   /// The faults of the focused replica, with the chosen line.
   case faults(choice: Int)
   /// Two branches side by side.
-  case compare(CompareView)
+  case compare(BranchComparisonState)
   /// The kinds of moments to jump to, with the chosen line.
   case places(choice: Int)
   /// The invariants and whether each holds, with the chosen line.
   case invariants(choice: Int)
   /// The values of the focused replica, with the chosen line.
-  case gauges(choice: Int)
+  case watchExpressions(choice: Int)
   /// Why the last thing happened, and why a number has come as far as it has at the focused replica.
   case why(WhyCell)
   /// The values that a setting of the next world can have.

@@ -14,27 +14,27 @@ extension Scene {
       guard let window = scrolledWindow(region) else { return }
       drawWindow(&buffer, region, window.title, window.lines, scroll, keys: window.keys)
     case .palette: drawPalette(&buffer, region)
-    case .compare(let view): drawCompare(&buffer, region, view)
+    case .compare(let view): drawBranchComparison(&buffer, region, view)
     case .why(let cell): drawWhy(&buffer, region, cell)
-    case .alterations, .faults, .places, .invariants, .gauges, .setting, .ladderFilter:
+    case .alterations, .faults, .places, .invariants, .watchExpressions, .setting, .ladderFilter:
       if let chooser { drawChooser(&buffer, region, chooser) }
     }
   }
 
   /// What can be clicked in the window that is open.
-  func overlayTarget(at position: Position, _ region: Region) -> Target? {
+  func overlayTarget(at position: Position, _ region: Region) -> ClickTarget? {
     if case .why(let cell) = model.overlay { return whyTarget(at: position, region, cell) }
-    guard let chooser, let line = ChooserPlaces(chooser, in: region).list.index(at: position),
+    guard let chooser, let line = ChooserLayout(chooser, in: region).list.index(at: position),
       let choice = chooser.lines[line].choice
     else { return nil }
     return switch model.overlay {
     case .faults: .line(.faults(choice: choice))
     case .places: .line(.places(choice: choice))
     case .invariants: .line(.invariants(choice: choice))
-    case .gauges: .line(.gauges(choice: choice))
-    case .alterations: .action(.onPage(MessageAction.chooseAlteration(choice)))
-    case .setting: .action(.onPage(StartAction.pointAtValue(choice)))
-    case .ladderFilter: .action(.onPage(LadderAction.changeFilter(choice)))
+    case .watchExpressions: .line(.watchExpressions(choice: choice))
+    case .alterations: .action(.onTab(MessageAction.chooseAlteration(choice)))
+    case .setting: .action(.onTab(StartAction.pointAtValue(choice)))
+    case .ladderFilter: .action(.onTab(LadderAction.changeFilter(choice)))
     case .help, .state, .question, .replayReport, .text, .palette, .compare, .why, nil: nil
     }
   }
@@ -44,9 +44,9 @@ extension Scene {
     switch model.overlay {
     case .alterations(let message, let choice): alterationChooser(message, choice)
     case .faults(let choice): faultChooser(choice)
-    case .places(let choice): placesChooser(choice)
+    case .places(let choice): jumpChooser(choice)
     case .invariants(let choice): invariantsChooser(choice)
-    case .gauges(let choice): gaugesChooser(choice)
+    case .watchExpressions(let choice): watchChooser(choice)
     case .setting(let window): settingChooser(window)
     case .ladderFilter(let choice): ladderFilterChooser(choice)
     default: nil
@@ -66,14 +66,14 @@ extension Scene {
     case .text(let title, let lines, _):
       (title.visible, lines.map { [Span(ascii($0.visible))] }, "")
     case .question(let query, _):
-      (query.text, speaker.answer(query, in: world).map { [Span($0)] }, "")
+      (query.text, formatter.answer(query, in: world).map { [Span($0)] }, "")
     default: nil
     }
   }
 
   /// How far the open window can be scrolled on a screen of the size last told.
   var mostScroll: Int {
-    let region: Region = currentStrip.above
-    return scrolledWindow(region).map { windowPlaces(region, $0.lines).most } ?? 0
+    let region: Region = currentBodyLayout.above
+    return scrolledWindow(region).map { windowLayout(region, $0.lines).most } ?? 0
   }
 }

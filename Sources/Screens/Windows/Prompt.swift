@@ -4,7 +4,7 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// The line where commands are typed, and what could follow.
+/// The state of the `:` prompt: the typed text, the selected completion and the last error.
 package struct Prompt: Hashable, Sendable {
   package internal(set) var text = ""
   /// The choice taken with the arrows; nil while typing.
@@ -57,20 +57,20 @@ package struct Prompt: Hashable, Sendable {
   }
 }
 
-/// One line that the palette offers.
-enum Choice: Hashable, Sendable {
-  case key(KeyEntry)
+/// One line that the command palette offers: a key binding or a completion.
+enum PaletteItem: Hashable, Sendable {
+  case key(KeyBinding)
   case word(Completion)
 }
 
 extension Model {
   /// What could follow what is typed.
   var candidates: [Completion] {
-    let speaker = Speaker(world)
+    let formatter = EventFormatter(world)
     let context = CompletionContext(
       vocabulary: Vocabulary(world.configuration),
       messages: world.inFlight.map {
-        .init($0.id, "\(speaker.short($0.message)) \($0.from)>\($0.to)")
+        .init($0.id, "\(formatter.short($0.message)) \($0.from)>\($0.to)")
       },
       requests: world.clients.compactMap { $0.outstanding.map { RequestName($0) } },
       digestCount: world.letters.count, branches: history.branches.map(\.name),
@@ -79,14 +79,14 @@ extension Model {
   }
 
   /// What the palette offers: what keys do as well, then the words that could follow.
-  var choices: [Choice] { keyEntries.map(Choice.key) + candidates.map(Choice.word) }
+  var choices: [PaletteItem] { keyEntries.map(PaletteItem.key) + candidates.map(PaletteItem.word) }
 
   /// The lines of the key table that have to do with what is typed, those that begin with it first.
-  private var keyEntries: [KeyEntry] {
+  private var keyEntries: [KeyBinding] {
     let typed = prompt.text.lowercased()
     guard !typed.contains(" ") else { return [] }
     let entries = keys.table.filter {
-      $0.action != .palette && $0.action != .close && ($0.group.page ?? page) == page
+      $0.action != .palette && $0.action != .close && ($0.group.page ?? tab) == tab
     }
     if typed.isEmpty { return entries }
     let named = entries.filter { $0.hint.lowercased().hasPrefix(typed) }
@@ -99,8 +99,8 @@ extension Model {
   }
 
   /// The command that does the same as a key, for what is focused and selected.
-  func command(of entry: KeyEntry) -> String? {
-    if entry.action == .onPage(RulesAction.switchOver) { return switchCommand.text }
+  func command(of entry: KeyBinding) -> String? {
+    if entry.action == .onTab(RulesAction.switchOver) { return switchCommand.text }
     return entry.command?.replacing("R0", with: replica.description)
       .replacing("#1", with: "#\(selected?.id ?? 1)")
   }
@@ -122,7 +122,7 @@ extension Model {
     prompt.replace(with: kept + completion.text + (isOpen ? "" : " "))
   }
 
-  mutating func takeInPalette(_ key: Key) -> Response {
+  mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
     switch key {
     case .escape: overlay = nil
     case .enter: return enter()
@@ -192,7 +192,7 @@ extension Model {
     return isOpen && !isEscaped
   }
 
-  mutating func enter() -> Response {
+  mutating func enter() -> UpdateEffect {
     if let choice = prompt.choice {
       let choices = choices
       guard choice < choices.count else { return .none }
@@ -208,11 +208,11 @@ extension Model {
       return .none
     }
     (prompt.error, prompt.refusal) = (nil, nil)
-    return carryOut(line: typed)
+    return execute(line: typed)
   }
 
   /// The line of the key table with this hint, if the language has no words for what it does.
-  func wordlessEntry(_ typed: String) -> KeyEntry? {
+  func wordlessEntry(_ typed: String) -> KeyBinding? {
     let word = typed.trimmed.lowercased()
     return keyEntries.first { $0.hint.lowercased() == word && command(of: $0) == nil }
   }

@@ -43,21 +43,21 @@ extension Scene {
   private func guestSections(_ world: World) -> [StateSection] {
     let id = model.replica
     let stand =
-      world.stand(of: id).map {
-        "\($0.isActive ? "now in " : "changing to ")\(speaker.terms.view) \($0.view.name)"
+      world.viewStatus(of: id).map {
+        "\($0.isActive ? "now in " : "changing to ")\(formatter.terms.view) \($0.view.name)"
       }
       ?? ""
     let disk = world.disk(of: id).benign
     let summary: [[Span]] = [
       line("last executed", world.lastExecuted(of: id).label + (stand.isEmpty ? "" : "; \(stand)")),
-      line("guarantee", speaker.sentence(world.guarantee)),
+      line("guarantee", formatter.sentence(world.guarantee)),
     ]
     let saved: [[Span]] =
       disk.map {
         let lastNormal: String =
           world.settings.protocol.hasBallots ? "" : ", last normal view \($0.lastNormal.name)"
         return [
-          line(speaker.terms.view, $0.view.name + lastNormal),
+          line(formatter.terms.view, $0.view.name + lastNormal),
           line("entries", "\($0.log.count)"), line("executed", "\($0.executed.number)"),
         ]
       } ?? []
@@ -88,7 +88,7 @@ extension Scene {
         "\(replica.lastExecuted.label); \(replica.isActive ? "now in" : "changing to") view \(replica.view.name)"
       ),
       line("checkpoint", "\(stable.label) stable; watermarks \(low.number)-\(high.number)"),
-      line("guarantee", speaker.sentence(world.guarantee)),
+      line("guarantee", formatter.sentence(world.guarantee)),
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
     return [StateSection(nil, numbers + twinLines(world))] + serviceSections(replica.state) + [
@@ -114,7 +114,7 @@ extension Scene {
   /// The second of two copies, in short.
   private func twinLines(_ world: World) -> [[Span]] {
     guard let twin = world.twin(of: model.replica) else { return [] }
-    let used = world.numbersInUse(at: twin).compactMap { number in
+    let used = world.slotsInUse(at: twin).compactMap { number in
       number.digest.map { "\(number.sequence.label) \(letter($0)) \(number.phase.word)" }
     }
     let log = used.isEmpty ? "empty log" : used.joined(separator: ", ")

@@ -2,8 +2,8 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// What the window of reasons holds, and where.
-struct WhyPlaces {
+/// The contents and regions of the Why window.
+struct WhyLayout {
   /// The columns of the grid.
   let milestones: [Milestone]
   let area, event, grid: Region
@@ -42,7 +42,7 @@ struct WhyPlaces {
 
 extension Scene {
   /// What can be clicked in the window of reasons.
-  func whyTarget(at position: Position, _ region: Region, _ cell: WhyCell) -> Target? {
-    whyPlaces(region, cell).cell(at: position, chosen: cell).map { .why(model.replica, $0) }
+  func whyTarget(at position: Position, _ region: Region, _ cell: WhyCell) -> ClickTarget? {
+    whyLayout(region, cell).cell(at: position, chosen: cell).map { .why(model.replica, $0) }
   }
 }

@@ -8,7 +8,7 @@ internal import Simulation
 extension Scene {
   func drawWhy(_ buffer: inout CellBuffer, _ region: Region, _ cell: WhyCell) {
     let replica = model.replica
-    let places = whyPlaces(region, cell)
+    let places = whyLayout(region, cell)
     let keys = "arrows: select  Enter: run\(places.isCut ? "  PgDn: more" : "")  Esc: close"
     _ = drawFrame(&buffer, places.area, "Why: progress at \(model.replica)", keys: keys)
     drawLines(&buffer, places.event, places.told)
@@ -23,7 +23,7 @@ extension Scene {
   }
 
   /// What the window holds and where, for drawing and for clicking alike.
-  func whyPlaces(_ region: Region, _ cell: WhyCell) -> WhyPlaces {
+  func whyLayout(_ region: Region, _ cell: WhyCell) -> WhyLayout {
     let inner = min(max(region.columns - 6, 1), 104)
     let room = max(region.rows - 2, 0)
     let numbers = Array(world.askedNumbers(at: model.replica))
@@ -40,7 +40,7 @@ extension Scene {
     let area = region.centred(Size(columns: inner + 4, rows: wanted + 2))
     let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: eventRows)
     let (grid, rest) = below.split(top: gridRows + 1)
-    return WhyPlaces(
+    return WhyLayout(
       milestones: Milestone.all(in: settings.protocol), area: area, event: top, grid: grid,
       rest: rest, told: event, reasons: reasons,
       numbers: numbers, chosen: cell.sequence, isCut: wanted > room)
@@ -48,11 +48,11 @@ extension Scene {
 
   /// A table of numbers and milestones with the chosen cell in reverse.
   private func drawWhyGrid(
-    _ buffer: inout CellBuffer, _ places: WhyPlaces, _ replica: ReplicaID, _ cell: WhyCell
+    _ buffer: inout CellBuffer, _ places: WhyLayout, _ replica: ReplicaID, _ cell: WhyCell
   ) {
     let (region, milestones): (Region, [Milestone]) = (places.grid, places.milestones)
-    let width = WhyPlaces.cellWidth(region, milestones.count)
-    func x(_ column: Int) -> Int { region.x + WhyPlaces.label + column * width }
+    let width = WhyLayout.cellWidth(region, milestones.count)
+    func x(_ column: Int) -> Int { region.x + WhyLayout.label + column * width }
     buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
     for (column, milestone) in milestones.enumerated() {
       buffer.put(
@@ -111,7 +111,7 @@ extension Scene {
       guard case .tally(let have, let need)? = place.flatMap({ cells?[$0] }) else { return nil }
       return (have, need)
     }
-    let number = world.facts(of: n, at: own)
+    let number = world.slotSummary(of: n, at: own)
     guard number.prePrepare != nil else { return nil }
     let tally: QuorumTally? =
       milestone == .prepared ? number.prepares : milestone == .committed ? number.commits : nil

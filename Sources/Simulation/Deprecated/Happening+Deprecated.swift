@@ -3,21 +3,21 @@ public import PBFT
 /// Former cases.
 ///
 /// These functions make values to compare with; a pattern that binds needs `.observed`.
-extension Happening.Kind {
+extension TraceEvent.Kind {
   @available(*, deprecated, message: "use .observed(.replica(replica), .judgedLater)")
-  public static func judgedLater(_ replica: ReplicaID, _ message: Message, _ finding: Finding)
+  public static func judgedLater(_ replica: ReplicaID, _ message: Message, _ finding: RuleResult)
     -> Self
   { .observed(.replica(replica), .judgedLater(message, finding)) }
 
   @available(*, deprecated, message: "use .observed(principal, .held)")
-  public static func rule(_ principal: Principal, _ finding: Finding) -> Self {
+  public static func rule(_ principal: Principal, _ finding: RuleResult) -> Self {
     .observed(principal, .held(finding))
   }
 
   @available(*, deprecated, message: "use .observed(.replica(replica), .phase)")
   public static func phase(
     _ replica: ReplicaID, _ phase: Phase, _ view: View, _ sequence: SequenceNumber,
-    _ digest: Digest, _ finding: Finding
+    _ digest: Digest, _ finding: RuleResult
   ) -> Self { .observed(.replica(replica), .phase(phase, view, sequence, digest, finding)) }
 
   @available(*, deprecated, message: "use .observed(.replica(replica), .executed)")

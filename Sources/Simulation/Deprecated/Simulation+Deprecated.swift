@@ -16,11 +16,11 @@ extension History {
     steps.map { stateHash(at: Moment(branch: branch, step: $0)) }
   }
 
-  @available(*, deprecated, message: "use Undertaking(again:)")
+  @available(*, deprecated, message: "use ResumableOperation(again:)")
   @discardableResult
-  public mutating func performAgain(_ command: Command) throws(Refusal) -> [Happening] {
-    var events: [Happening] = []
-    var operation: Undertaking = Undertaking(again: command)
+  public mutating func performAgain(_ command: Command) throws(CommandError) -> [TraceEvent] {
+    var events: [TraceEvent] = []
+    var operation: ResumableOperation = ResumableOperation(again: command)
     try operation.finish(in: &self) { events += $0 }
     return events
   }
@@ -48,7 +48,7 @@ extension Rule {
   }
 }
 
-extension MisconductKind {
+extension FaultKind {
   @available(*, deprecated, message: "identify a fault by rawValue")
   public var rows: [String] {
     switch self {

@@ -1,7 +1,9 @@
 internal import PBFT
 
-/// The adversary in a faulty replica: it sees what the honest code wants to send and decides what really
-/// leaves, for each recipient apart; it can sign only with the key that the replica holds.
+/// The Byzantine behaviour of a faulty replica.
+///
+/// It sees each message that the honest code sends and decides, for each recipient, what is really
+/// sent. It can sign only with the replica's own key.
 protocol Adversary: Equatable, Sendable {
   /// What leaves for this recipient in place of a message; nothing withholds it.
   mutating func outgoing(
@@ -9,18 +11,19 @@ protocol Adversary: Equatable, Sendable {
   ) -> [Outgoing]
 
   /// What it sends on its own account after the replica has taken a step.
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter]
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
 
   /// Its answers to a message, in addition to those of the honest code.
-  func answers(to message: Message, at replica: Replica) -> [Letter]
+  func answers(to message: Message, at replica: Replica) -> [AddressedMessage]
 
   /// What leaves among replicas that trust one another.
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing]
 
   /// What it sends there on its own account.
-  mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter]
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
 
   /// Adds what it remembers; what it was ordered to do is known without it.
   func combineMemory(into fingerprint: inout Fingerprint)
@@ -40,7 +43,7 @@ struct Outgoing: Hashable, Sendable {
 }
 
 /// A message and its recipient.
-typealias Letter = (message: Message, to: Principal)
+typealias AddressedMessage = (message: Message, to: Principal)
 
 extension Adversary {
   mutating func outgoing(
@@ -49,17 +52,19 @@ extension Adversary {
     [Outgoing(message)]
   }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter] { [] }
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] { [] }
 
-  func answers(to message: Message, at replica: Replica) -> [Letter] { [] }
+  func answers(to message: Message, at replica: Replica) -> [AddressedMessage] { [] }
 
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
     [Outgoing(message)]
   }
 
-  mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter] { [] }
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  { [] }
 
   func combineMemory(into fingerprint: inout Fingerprint) {}
 

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// A replica that is, or is about to be, controlled by an adversary.
 ///
-/// A PBFT `Replica` conforms directly, and a replica of another protocol through `Insider`.
+/// A PBFT `Replica` conforms directly, and a replica of another protocol through `FaultyNodeContext`.
 protocol AdversaryHost {
   var view: View { get }
 
@@ -13,10 +13,10 @@ protocol AdversaryHost {
   ) -> [Outgoing]
 
   /// What the adversary sends of its own accord after a step.
-  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [Letter]
+  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
 
   /// What the adversary answers to a message, in addition to the replica's own answer.
-  func answers(of adversary: any Adversary, to message: Message) -> [Letter]
+  func answers(of adversary: any Adversary, to message: Message) -> [AddressedMessage]
 
   /// Whether it is the replica that proposes in its view.
   var isPrimary: Bool { get }
@@ -25,13 +25,13 @@ protocol AdversaryHost {
   var firstWaitingClient: ClientID? { get }
 
   /// Why its state makes a fault impossible; nil if it does not.
-  func obstacle(to misconduct: Misconduct) -> Refusal?
+  func obstacle(to misconduct: FaultSpecification) -> CommandError?
 
   /// Why its state makes an equivocation impossible; nil if it does not.
-  func obstacle(to plan: Equivocation) -> Refusal?
+  func obstacle(to plan: Equivocation) -> CommandError?
 
   /// Why a fault cannot start at once; nil if it can.
-  func delay(of kind: MisconductKind) -> String?
+  func delay(of kind: FaultKind) -> String?
 }
 
 extension Replica: AdversaryHost {
@@ -42,23 +42,25 @@ extension Replica: AdversaryHost {
     adversary.outgoing(message, to: recipient, from: self, at: now)
   }
 
-  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [Letter] {
+  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage] {
     adversary.ownMessages(of: self, at: now)
   }
 
-  func answers(of adversary: any Adversary, to message: Message) -> [Letter] {
+  func answers(of adversary: any Adversary, to message: Message) -> [AddressedMessage] {
     adversary.answers(to: message, at: self)
   }
 
   var firstWaitingClient: ClientID? { waiting.first?.request.client }
 
-  func obstacle(to misconduct: Misconduct) -> Refusal? { misconduct.obstacle(for: self) }
-  func obstacle(to plan: Equivocation) -> Refusal? { plan.obstacle(for: self) }
-  func delay(of kind: MisconductKind) -> String? { kind.delay(for: self) }
+  func obstacle(to misconduct: FaultSpecification) -> CommandError? {
+    misconduct.obstacle(for: self)
+  }
+  func obstacle(to plan: Equivocation) -> CommandError? { plan.obstacle(for: self) }
+  func delay(of kind: FaultKind) -> String? { kind.delay(for: self) }
 }
 
 /// Adversaries in other protocols answer no messages, and their faults are accepted in any state.
-extension Insider: AdversaryHost {
+extension FaultyNodeContext: AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
     at now: Instant
@@ -66,27 +68,27 @@ extension Insider: AdversaryHost {
     adversary.outgoing(message, to: recipient, from: self)
   }
 
-  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [Letter] {
+  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage] {
     adversary.ownMessages(of: self, at: now)
   }
 
-  func answers(of adversary: any Adversary, to message: Message) -> [Letter] { [] }
+  func answers(of adversary: any Adversary, to message: Message) -> [AddressedMessage] { [] }
 
   var isPrimary: Bool { leads }
   var firstWaitingClient: ClientID? { nil }
 
-  func obstacle(to misconduct: Misconduct) -> Refusal? { nil }
-  func obstacle(to plan: Equivocation) -> Refusal? { nil }
-  func delay(of kind: MisconductKind) -> String? { nil }
+  func obstacle(to misconduct: FaultSpecification) -> CommandError? { nil }
+  func obstacle(to plan: Equivocation) -> CommandError? { nil }
+  func delay(of kind: FaultKind) -> String? { nil }
 }
 
 extension World {
   /// A replica as its adversaries see it: its second copy while that copy's effects are being carried out.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
-    guard hasGuests else { return acting(replica) }
-    let twin: Guest? = actsAsTwin ? twins[replica.index]?.guest : nil
-    return Insider(
+    guard usesOtherProtocol else { return acting(replica) }
+    let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.guest : nil
+    return FaultyNodeContext(
       id: replica, signer: configuration.signer(of: .replica(replica)),
-      node: (twin ?? guests[replica.index]).node)
+      node: (twin ?? nodes[replica.index]).node)
   }
 }

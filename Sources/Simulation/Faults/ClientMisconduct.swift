@@ -1,9 +1,10 @@
 public import PBFT
 
-/// The adversary in a faulty client: what leaves in place of the requests that its honest code sends.
+/// The Byzantine behaviour of a faulty client: what it sends in place of the requests of its honest
+/// code.
 ///
-/// It signs with the key of its client and no other. Clients do not count against f.
-public enum ClientMisconduct: Hashable, Sendable {
+/// It signs only with the client's own key. Clients do not count against f.
+public enum ClientFault: Hashable, Sendable {
   /// `only-to R2`
   case onlyTo(ReplicaID)
   /// `mute`
@@ -21,19 +22,20 @@ public enum ClientMisconduct: Hashable, Sendable {
   /// `unsigned`
   case unsigned
 
-  /// A request that leaves, `late` after its normal time.
-  struct Leaving {
+  /// A request that a faulty client sends, delayed by `late`.
+  struct OutgoingRequest {
     let request: Request
     let to: ReplicaID
     var late = Duration(microseconds: 0)
   }
 
   /// What leaves in place of a request that the honest code sends to a replica.
-  func outgoing(_ request: Request, to replica: ReplicaID, from client: Client) -> [Leaving] {
+  func outgoing(_ request: Request, to replica: ReplicaID, from client: Client) -> [OutgoingRequest]
+  {
     switch self {
     case .onlyTo(let chosen): OnlyTo(chosen).outgoing(request, to: replica, from: client)
     case .mute: []
-    case .slow(let duration): [Leaving(request: request, to: replica, late: duration)]
+    case .slow(let duration): [OutgoingRequest(request: request, to: replica, late: duration)]
     case .oldTimestamps: [OldTimestamps.outgoing(request, to: replica, from: client)]
     case .twoOperations: TwoOperations.outgoing(request, to: replica, from: client)
     case .hugeTimestamp: [HugeTimestamp.outgoing(request, to: replica, from: client)]
@@ -72,9 +74,9 @@ extension Request {
   /// The same request, all replicas asked where the honest code asks the primary first.
   func toAll(
     _ replica: ReplicaID, from client: Client, _ choose: (ReplicaID) -> Request
-  ) -> [ClientMisconduct.Leaving] {
+  ) -> [ClientFault.OutgoingRequest] {
     // When it sends again the honest code asks everybody by itself (§4.1).
     let recipients = client.retries == 0 ? client.settings.members.replicas : [replica]
-    return recipients.map { ClientMisconduct.Leaving(request: choose($0), to: $0) }
+    return recipients.map { ClientFault.OutgoingRequest(request: choose($0), to: $0) }
   }
 }

@@ -1,8 +1,8 @@
 internal import Benign
 internal import PBFT
 
-/// A faulty replica of Viewstamped Replication or Multi-Paxos, as the adversary in it sees it.
-struct Insider {
+/// The state of a faulty VR or Multi-Paxos replica that its adversaries can read.
+struct FaultyNodeContext {
   let id: ReplicaID
   let signer: Signer
   let node: any Node
@@ -23,12 +23,12 @@ struct Insider {
     return builder
   }
 
-  func say(_ content: BenignMessage.Content, in view: View) -> Message {
-    .benign(BenignMessage(content, in: view, from: id, by: signer))
+  func makeMessage(_ content: CrashTolerantMessage.Content, in view: View) -> Message {
+    .benign(CrashTolerantMessage(content, in: view, from: id, by: signer))
   }
 
   /// Its own message, if it is one.
-  func own(_ message: Message) -> BenignMessage? {
+  func own(_ message: Message) -> CrashTolerantMessage? {
     guard case .benign(let message) = message, message.replica == id else { return nil }
     return message
   }
@@ -42,7 +42,7 @@ struct Insider {
   }
 
   func propose(_ batch: Batch, at n: SequenceNumber) -> Message {
-    say(messages.proposal(of: batch, at: n, committed: node.executed), in: view)
+    makeMessage(messages.proposal(of: batch, at: n, committed: node.executed), in: view)
   }
 
   /// A request in the name of a client that has never made it.

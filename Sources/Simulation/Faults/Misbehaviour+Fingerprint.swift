@@ -1,8 +1,8 @@
 public import PBFT
 
-extension Misbehaviour: Equatable, Fingerprintable {
+extension ActiveFault: Equatable, Fingerprintable {
   /// The same was ordered, and the adversaries remember the same.
-  public static func == (one: Misbehaviour, other: Misbehaviour) -> Bool {
+  public static func == (one: ActiveFault, other: ActiveFault) -> Bool {
     one.order == other.order && one.adversary.isEqual(to: other.adversary)
   }
 
@@ -12,7 +12,7 @@ extension Misbehaviour: Equatable, Fingerprintable {
   }
 }
 
-extension Misbehaviour.Order: Fingerprintable {
+extension ActiveFault.Behaviour: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .silence: fingerprint.combine(0)
@@ -34,13 +34,13 @@ extension RequestName: Fingerprintable {
   }
 }
 
-extension Misconduct: Fingerprintable {
+extension FaultSpecification: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(kind.word, parameter, target)
   }
 }
 
-extension Misconduct.Parameter: Fingerprintable {
+extension FaultSpecification.Parameter: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .message(let kind): fingerprint.combine(0, kind.rawValue)
@@ -54,7 +54,7 @@ extension Misconduct.Parameter: Fingerprintable {
   }
 }
 
-extension Target: Fingerprintable {
+extension FaultTarget: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(recipients)
     fingerprint.combine(numbers?.lowerBound, numbers?.upperBound)
@@ -62,7 +62,7 @@ extension Target: Fingerprintable {
   }
 }
 
-extension ClientMisconduct: Fingerprintable {
+extension ClientFault: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(word)
     switch self {

@@ -1,18 +1,19 @@
 internal import PBFT
 
-/// One way in which a replica misbehaves at the moment: what was ordered, and the adversary that does it.
-public struct Misbehaviour: Sendable {
-  /// What a person ordered.
-  public enum Order: Hashable, Sendable {
+/// A Byzantine fault in force at a replica: the behaviour that the user requested, and the
+/// adversary that implements it.
+public struct ActiveFault: Sendable {
+  /// The faulty behaviour that the user requested.
+  public enum Behaviour: Hashable, Sendable {
     case silence
     case equivocation(Equivocation)
-    case misconduct(Misconduct)
+    case misconduct(FaultSpecification)
   }
 
-  public let order: Order
+  public let order: Behaviour
   private(set) var adversary: any Adversary
 
-  init(_ order: Order) {
+  init(_ order: Behaviour) {
     self.order = order
     if case .misconduct(let misconduct) = order {
       reach = misconduct.reach
@@ -37,7 +38,7 @@ public struct Misbehaviour: Sendable {
   }
 
   /// What the adversary gets to see.
-  private let reach: Target
+  private let reach: FaultTarget
 
   /// What really leaves for this recipient in place of a message; nothing withholds it.
   mutating func outgoing(
@@ -48,14 +49,14 @@ public struct Misbehaviour: Sendable {
   }
 
   /// What it sends on its own account after the replica has taken a step.
-  mutating func ownMessages(of host: any AdversaryHost, at now: Instant) -> [Letter] {
+  mutating func ownMessages(of host: any AdversaryHost, at now: Instant) -> [AddressedMessage] {
     host.ownMessages(of: &adversary, at: now).filter {
       reach.covers($0.message, to: $0.to, in: host.view)
     }
   }
 
   /// What it answers to a message on its own account.
-  func answers(to message: Message, at host: any AdversaryHost) -> [Letter] {
+  func answers(to message: Message, at host: any AdversaryHost) -> [AddressedMessage] {
     host.answers(of: adversary, to: message).filter {
       reach.covers($0.message, to: $0.to, in: host.view)
     }
@@ -71,7 +72,7 @@ struct Silence: Adversary {
   }
 
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
     []
   }

@@ -1,14 +1,15 @@
 public import PBFT
 
-/// A misbehaviour of a replica as the user orders it: its kind, its victims, and the numbers and views it applies to.
-public struct Misconduct: Hashable, Sendable {
-  public let kind: MisconductKind
+/// A Byzantine fault of a replica as the user specifies it: its kind, its parameter, and the
+/// recipients, sequence numbers and views that it applies to.
+public struct FaultSpecification: Hashable, Sendable {
+  public let kind: FaultKind
   /// What the kind needs to know; nil where it needs nothing, or takes what is usual.
   public let parameter: Parameter?
-  public let target: Target
+  public let target: FaultTarget
 
   public init(
-    _ kind: MisconductKind, _ parameter: Parameter? = nil, target: Target = .everything
+    _ kind: FaultKind, _ parameter: Parameter? = nil, target: FaultTarget = .everything
   ) {
     self.kind = kind
     self.parameter = parameter
@@ -28,8 +29,8 @@ public struct Misconduct: Hashable, Sendable {
   }
 }
 
-/// What a misbehaviour is directed at; everything else is left as the honest code has it.
-public struct Target: Hashable, Sendable {
+/// The messages that a fault applies to; all others are sent as the honest code produced them.
+public struct FaultTarget: Hashable, Sendable {
   /// `to R1,R2`: for these recipients only; nil for all.
   public let recipients: [Principal]?
   /// `n 1..3`: at these sequence numbers only.
@@ -37,7 +38,7 @@ public struct Target: Hashable, Sendable {
   /// `v 0..2`: in these views only.
   public let views: ClosedRange<View>?
 
-  public static let everything = Target()
+  public static let everything = FaultTarget()
 
   public init(
     to recipients: [Principal]? = nil, numbers: ClosedRange<SequenceNumber>? = nil,

@@ -1,15 +1,15 @@
 public import PBFT
 
-extension MisconductKind {
+extension FaultKind {
   /// What keeps this replica from ever doing it, or nil.
   ///
   /// A backup leads a later view: that is no obstacle, and `delay(for:in:)` says it.
-  public func obstacle(for replica: ReplicaID, in world: World) -> Refusal? {
+  public func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
     if world.isCrashed(replica) {
-      return Refusal("\(replica) has crashed", help: "run `restart \(replica)` first")
+      return CommandError("\(replica) has crashed", help: "run `restart \(replica)` first")
     }
-    if world.misbehaviours(of: replica).contains(where: { $0.order == .silence }) {
-      return Refusal(
+    if world.activeFaults(of: replica).contains(where: { $0.order == .silence }) {
+      return CommandError(
         "\(replica) is silent and sends no messages",
         help: "run `honest \(replica)` first")
     }
@@ -60,71 +60,72 @@ extension Replica {
   }
 }
 
-extension Misconduct {
+extension FaultSpecification {
   /// Why a replica could never do this, or nil: the obstacles of the kind, and those of its parameter and
   /// target.
-  func obstacle(for replica: ReplicaID, in world: World) -> Refusal? {
+  func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
     kind.obstacle(for: replica, in: world) ?? world.adversaryHost(replica).obstacle(to: self)
   }
 
   /// The obstacles of its parameter and target at a PBFT replica.
-  func obstacle(for own: Replica) -> Refusal? {
+  func obstacle(for own: Replica) -> CommandError? {
     let replica: ReplicaID = own.id
     if let refusal = parameterObstacle(for: own) { return refusal }
     if let views = target.views, let refusal = obstacle(own, views) { return refusal }
     if let numbers = target.numbers {
       guard concernsNumbers else {
-        return Refusal(
+        return CommandError(
           "\(kind.word) affects messages that have no sequence number", help: "remove `n …`")
       }
       if numbers.upperBound <= own.low {
-        return Refusal(
+        return CommandError(
           "\(numbers.upperBound.label) is at or below the low watermark (h = "
             + "\(own.low.number)), so \(replica) sends no more messages for it",
           help: "use \(own.low.next) or higher")
       }
     }
     if let recipients = target.recipients, !recipients.contains(where: reaches) {
-      return Refusal(
+      return CommandError(
         "\(recipients[0]) receives none of the messages that \(kind.word) affects",
         help: isForClients ? "name a client" : "name a replica")
     }
     return nil
   }
 
-  private func parameterObstacle(for own: Replica) -> Refusal? {
+  private func parameterObstacle(for own: Replica) -> CommandError? {
     switch (kind, parameter) {
     case (.askForView, .view(let view)) where view <= own.view:
-      Refusal(
+      CommandError(
         "\(own.id) is already in view \(own.view.name), so a VIEW-CHANGE for view "
           + "\(view.name) would be ignored", help: "use view \(own.view.next.name) or higher")
     case (.forgeSender, .replica(own.id)):
-      Refusal("\(own.id) cannot impersonate itself", help: "name another replica")
+      CommandError("\(own.id) cannot impersonate itself", help: "name another replica")
     case (.slow, .time(let pause)) where pause > .seconds(3_600):
-      Refusal(
+      CommandError(
         "the delay cannot exceed one hour",
         help: "use `withhold PRE-PREPARE` to stop proposals altogether")
-    case (.repeatVotes, .count(let count)) where !MisconductKind.counts.contains(count):
-      Refusal("the count \(count) is out of range", help: "give \(kind.parameterHelp)")
+    case (.repeatVotes, .count(let count)) where !FaultKind.counts.contains(count):
+      CommandError("the count \(count) is out of range", help: "give \(kind.parameterHelp)")
     default: nil
     }
   }
 
   /// Nothing in these views can be touched: they are over, or the replica never has this role in them.
-  private func obstacle(_ own: Replica, _ views: ClosedRange<View>) -> Refusal? {
+  private func obstacle(_ own: Replica, _ views: ClosedRange<View>) -> CommandError? {
     if kind == .askForView {
       guard case .view(let view) = parameter, !views.contains(view) else { return nil }
-      return Refusal("view \(view.name) is outside the given range of views", help: "remove `v …`")
+      return CommandError(
+        "view \(view.name) is outside the given range of views", help: "remove `v …`")
     }
     guard views.upperBound >= own.view else {
-      return Refusal(
+      return CommandError(
         "\(own.id) is already in view \(own.view.name) and cannot return to an earlier view",
         help: "use view \(own.view.name) or higher")
     }
     guard let next = own.nextLed else {
       return kind.role == .replica
         ? nil
-        : Refusal(
+        : CommandError(
           "\(own.id) is not a member, so it is not the primary of any view", help: "remove `v …`")
     }
     let current = own.isPrimary ? own.view : next
@@ -135,7 +136,7 @@ extension Misconduct {
       max(led, views.lowerBound) > views.upperBound
         || !own.leads(max(own.view, views.lowerBound)...views.upperBound, from: led)
     else { return nil }
-    return Refusal(
+    return CommandError(
       "this fault needs a primary, and \(own.id) is not the primary of any of the given views",
       help: "\(own.id) is the primary of view \(led.name)")
   }

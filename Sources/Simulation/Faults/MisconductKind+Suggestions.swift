@@ -1,20 +1,20 @@
 public import PBFT
 
-extension MisconductKind {
+extension FaultKind {
   /// A command with sensible parameters for this replica at this moment, for a menu.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
     let host: any AdversaryHost = world.adversaryHost(replica)
     let others = world.machines.filter { $0 != replica }
     let last = Principal.replica(others[others.count - 1])
-    var parameter: Misconduct.Parameter?
-    var target = Target.everything
+    var parameter: FaultSpecification.Parameter?
+    var target = FaultTarget.everything
     switch form {
     case .none: break
     case .message:
       // A primary leaves one backup in the dark, a backup keeps its votes.
       let known = world.settings.protocol
       parameter = .message(host.isPrimary ? known.proposalKind : known.voteKind)
-      if host.isPrimary { target = Target(to: [last]) }
+      if host.isPrimary { target = FaultTarget(to: [last]) }
     case .client:
       parameter = .client(host.firstWaitingClient ?? world.clients[0].id)
     case .time:
@@ -26,13 +26,13 @@ extension MisconductKind {
     case .replica: parameter = .replica(others[others.count - 1])
     case .words(let words): parameter = words.first.map { .word($0) }
     }
-    return .misbehave(replica, Misconduct(self, parameter, target: target))
+    return .misbehave(replica, FaultSpecification(self, parameter, target: target))
   }
 
   /// The kinds of one role that replicas of a protocol know, in the order of a menu.
   public static func all(
     _ role: Role, in protocol: ReplicationProtocol = .pbft
-  ) -> [MisconductKind] {
+  ) -> [FaultKind] {
     all(in: `protocol`).filter { $0.role == role }
   }
 }

@@ -1,4 +1,4 @@
-extension MisconductKind {
+extension FaultKind {
   /// What it is, in a line of a menu.
   public var title: String { texts.title }
 

@@ -1,8 +1,10 @@
 public import PBFT
 
-/// Every kind of misbehaviour of a replica, in the order of a menu: what a primary can do, what any replica
-/// can, and what the primary of a new view can.
-public enum MisconductKind: String, Hashable, Sendable, CaseIterable {
+/// The kinds of Byzantine fault that a replica can be given.
+///
+/// The cases are in menu order: faults of a primary, of any replica, and of the primary of a new
+/// view.
+public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case wrongDigest = "wrong-digest"
   case secondProposal = "second-proposal"
   case repeatRequest = "repeat-request"
@@ -74,12 +76,12 @@ public enum MisconductKind: String, Hashable, Sendable, CaseIterable {
     // These exploit votes and logs that no certificate backs.
     case .falseVotes, .hideLog, .inventLog, .replaceLog: !`protocol`.hasCertificates
     case .withhold, .lieToClients, .askForView, .forgeSender, .inventRequest, .byHand: true
-    default: !`protocol`.isBenign
+    default: !`protocol`.toleratesOnlyCrashes
     }
   }
 
   /// Everything that a replica of this protocol can do, in the order of a menu.
-  public static func all(in protocol: ReplicationProtocol) -> [MisconductKind] {
+  public static func all(in protocol: ReplicationProtocol) -> [FaultKind] {
     allCases.filter { $0.isOf(`protocol`) }
   }
 
@@ -93,7 +95,7 @@ public enum MisconductKind: String, Hashable, Sendable, CaseIterable {
     case .forgeSender: .replica
     case .wrongVotes: .words(WrongVotes.Part.allCases.map(\.rawValue))
     case .bogusState: .words(BogusState.Lie.allCases.map(\.rawValue))
-    case .thinNewView: .words(ThinNewView.Flaw.allCases.map(\.rawValue))
+    case .thinNewView: .words(InsufficientNewView.Flaw.allCases.map(\.rawValue))
     default: .none
     }
   }
@@ -111,10 +113,10 @@ public enum MisconductKind: String, Hashable, Sendable, CaseIterable {
   }
 }
 
-extension Misconduct {
+extension FaultSpecification {
   /// Which messages the adversary sees: one that leaves a number out must see every later number too.
-  var reach: Target {
-    kind == .skipNumber ? Target(to: target.recipients, views: target.views) : target
+  var reach: FaultTarget {
+    kind == .skipNumber ? FaultTarget(to: target.recipients, views: target.views) : target
   }
 
   /// The adversary that does it.
@@ -132,17 +134,17 @@ extension Misconduct {
     case (.slow, .time(let pause)): SlowPrimary(pause: pause)
     case (.wrongView, _): WrongView()
     case (.withhold, .message(let kind)): Withholding(kind: kind)
-    case (.usurp, _): Usurper()
+    case (.usurp, _): ProposingBackup()
     case (.wrongVotes, .word(let word)):
       WrongVotes(part: WrongVotes.Part(rawValue: word) ?? .digest)
     case (.wrongVotes, _): WrongVotes(part: .digest)
     case (.repeatVotes, .count(let count)): RepeatedVotes(count: count)
-    case (.lieToClients, _): LiarToClients()
+    case (.lieToClients, _): WrongReplies()
     case (.askForView, .view(let view)): AskForView(view: view)
     case (.hideProofs, _): HiddenProofs()
     case (.inventProofs, _): InventedProofs()
     case (.inventCheckpoint, _): InventedCheckpoint()
-    case (.twoFaced, _): TwoFaced(isDirected: target.recipients != nil)
+    case (.twoFaced, _): ConflictingViewChanges(isDirected: target.recipients != nil)
     case (.wrongCheckpoints, _): WrongCheckpoints()
     case (.bogusState, .word(let word)): BogusState(lie: BogusState.Lie(rawValue: word) ?? .data)
     case (.bogusState, _): BogusState(lie: .data)
@@ -150,18 +152,19 @@ extension Misconduct {
     case (.omitInNewView, _): OmittingNewView()
     case (.twoNewViews, _): TwoNewViews(isDirected: target.recipients != nil)
     case (.thinNewView, .word(let word)):
-      ThinNewView(flaw: ThinNewView.Flaw(rawValue: word) ?? .few)
-    case (.thinNewView, _): ThinNewView(flaw: .few)
+      InsufficientNewView(flaw: InsufficientNewView.Flaw(rawValue: word) ?? .few)
+    case (.thinNewView, _): InsufficientNewView(flaw: .few)
     case (.falseVotes, _): FalseVotes()
     case (.hideLog, _): HiddenLog()
     case (.inventLog, _): InventedLog()
     case (.replaceLog, _): ReplacedLog()
     case (.byHand, _), (.censor, _), (.slow, _), (.withhold, _), (.repeatVotes, _),
       (.askForView, _), (.forgeSender, _):
-      ByHand()
+      ManualAdversary()
     }
   }
 }
 
-/// The honest code, until a person alters what leaves it.
-struct ByHand: Adversary {}
+/// The fault `by-hand`: it changes nothing until the user alters a message that the replica has
+/// sent.
+struct ManualAdversary: Adversary {}

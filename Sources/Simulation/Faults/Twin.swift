@@ -7,7 +7,7 @@ internal import PBFT
 struct Twin: Equatable, Sendable {
   /// Of PBFT, or of another protocol.
   var replica: Replica?
-  var guest: Guest?
+  var guest: AnyNode?
   /// Two groups, or none: the first talks only to the first copy, the second only to the second; all others to both.
   var groups: [[Principal]]
 
@@ -22,7 +22,7 @@ struct Twin: Equatable, Sendable {
   /// Delivers a message to the second copy.
   mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding? {
+  ) -> RuleResult? {
     replica?.receive(message, over: link, into: &effects)
       ?? guest?.node.receive(message, over: link, into: &effects)
   }

@@ -3,14 +3,14 @@ internal import PBFT
 
 /// Messages that a liar makes up among replicas that trust one another.
 extension World {
-  static func unknown(_ kind: Message.Kind, in protocol: ReplicationProtocol) -> Refusal {
-    Refusal(
+  static func unknown(_ kind: Message.Kind, in protocol: ReplicationProtocol) -> CommandError {
+    CommandError(
       "\(`protocol`.name) has no \(kind.rawValue) message",
       help: "its messages are "
         + Message.Kind.all(in: `protocol`).map(\.rawValue).joined(separator: ", "))
   }
 
-  func messageAmongBenign(_ forgery: Forgery) throws(Refusal) -> Message {
+  func crashTolerantMessage(_ forgery: Forgery) throws(CommandError) -> Message {
     let name = forgery.claim ?? forgery.from
     let key = configuration.signer(of: .replica(forgery.from))
     switch forgery.content {
@@ -25,17 +25,18 @@ extension World {
         throw Self.unknown(kind, in: settings.protocol)
       }
       return .benign(
-        BenignMessage(try content(kind, told, forgery.from), in: told.view, from: name, by: key))
+        CrashTolerantMessage(
+          try content(kind, told, forgery.from), in: told.view, from: name, by: key))
     default:
-      throw Refusal(
+      throw CommandError(
         "this message is written in PBFT's format",
         help: "write a \(settings.protocol.name) message, such as COMMIT v0 n1")
     }
   }
 
   private func content(
-    _ kind: Message.Kind, _ told: Forgery.Told, _ forger: ReplicaID
-  ) throws(Refusal) -> BenignMessage.Content {
+    _ kind: Message.Kind, _ told: Forgery.CrashTolerantFields, _ forger: ReplicaID
+  ) throws(CommandError) -> CrashTolerantMessage.Content {
     let executed = lastExecuted(of: forger)
     let n = told.sequence ?? executed.next
     switch kind {
@@ -63,40 +64,40 @@ extension World {
   }
 
   private func onlyBatch(
-    _ told: Forgery.Told, _ kind: Message.Kind
-  ) throws(Refusal) -> Batch {
+    _ told: Forgery.CrashTolerantFields, _ kind: Message.Kind
+  ) throws(CommandError) -> Batch {
     guard let name = told.digests.first, told.digests.count == 1 else {
-      throw Refusal(
+      throw CommandError(
         "\(kind.rawValue) needs exactly one value to propose",
         help: "write, for example, \(kind.rawValue) v0 n1 alice/1")
     }
     return try batch(name)
   }
 
-  private func batch(_ name: DigestName) throws(Refusal) -> Batch {
+  private func batch(_ name: DigestName) throws(CommandError) -> Batch {
     guard let batch = try resolve(name).batch else {
-      throw Refusal(
+      throw CommandError(
         "no known request has this digest", help: "name a request, such as `alice/1`, or use `null`"
       )
     }
     return batch
   }
 
-  private func batches(_ told: Forgery.Told) throws(Refusal) -> [Batch] {
+  private func batches(_ told: Forgery.CrashTolerantFields) throws(CommandError) -> [Batch] {
     var batches: [Batch] = []
     for name in told.digests { batches.append(try batch(name)) }
     return batches
   }
 
-  private func log(_ told: Forgery.Told) throws(Refusal) -> ViewLog {
+  private func log(_ told: Forgery.CrashTolerantFields) throws(CommandError) -> ViewLog {
     ViewLog(after: .zero, try batches(told), committed: told.sequence ?? .zero)
   }
 
   private func entries(
-    _ told: Forgery.Told, from n: SequenceNumber, areChosen: Bool
-  ) throws(Refusal) -> [Accepted] {
+    _ told: Forgery.CrashTolerantFields, from n: SequenceNumber, areChosen: Bool
+  ) throws(CommandError) -> [AcceptedEntry] {
     try batches(told).enumerated().map {
-      Accepted(n + $0.offset, told.origin ?? View(0), $0.element, isChosen: areChosen)
+      AcceptedEntry(n + $0.offset, told.origin ?? View(0), $0.element, isChosen: areChosen)
     }
   }
 }

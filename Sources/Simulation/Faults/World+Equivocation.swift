@@ -10,9 +10,9 @@ package struct ConflictingProposals: Hashable, Sendable {
 extension World {
   /// What a replica has proposed under `equivocate` in its present view; nil if it has not equivocated there.
   package func conflictingProposals(of replica: ReplicaID) -> ConflictingProposals? {
-    for misbehaviour in misbehaviours(of: replica) {
+    for misbehaviour in activeFaults(of: replica) {
       guard let told = (misbehaviour.adversary as? Equivocator)?.told,
-        told.view == stand(of: replica)?.view
+        told.view == viewStatus(of: replica)?.view
       else { continue }
       return ConflictingProposals(sequence: told.sequence, digests: told.digests)
     }

@@ -3,16 +3,16 @@ internal import PBFT
 /// Single messages made up by a faulty replica, signed with the only key it holds.
 extension World {
   /// The message that a forgery stands for, or why there is none.
-  func forged(_ forgery: Forgery) -> Result<Message, Refusal> {
-    do throws(Refusal) {
+  func forged(_ forgery: Forgery) -> Result<Message, CommandError> {
+    do throws(CommandError) {
       return .success(try message(of: forgery))
     } catch {
       return .failure(error)
     }
   }
 
-  private func message(of forgery: Forgery) throws(Refusal) -> Message {
-    if hasGuests { return try messageAmongBenign(forgery) }
+  private func message(of forgery: Forgery) throws(CommandError) -> Message {
+    if usesOtherProtocol { return try crashTolerantMessage(forgery) }
     let forger = replicas[forgery.from.index]
     let name = forgery.claim ?? forger.id
     let key = forger.signer
@@ -41,7 +41,7 @@ extension World {
           view: view, timestamp: request.timestamp, client: request.client, replica: name,
           result: result, by: key))
     case .viewChange(let view, let checkpoint, let claims):
-      let stable = try checkpoint.map { claim throws(Refusal) in try proof(claim, by: forger) }
+      let stable = try checkpoint.map { claim throws(CommandError) in try proof(claim, by: forger) }
       return .viewChange(
         try viewChange(view, stable ?? forger.stable, claims, of: forger, in: name))
     case .newView(let view, let members, let emptyO):
@@ -62,7 +62,7 @@ extension World {
       guard case .replica(let recipient) = forgery.to,
         let wanted = replicas[recipient.index].transfer, wanted.sequence == n
       else {
-        throw Refusal(
+        throw CommandError(
           "\(forgery.to) is not fetching the state at \(n.label)",
           help: "a replica fetches a state only after it falls behind a checkpoint")
       }
@@ -81,10 +81,10 @@ extension World {
   /// Other members than there are, after the last stable checkpoint of the forger.
   private func proof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
-  ) throws(Refusal) -> EpochProof {
+  ) throws(CommandError) -> EpochProof {
     for replica in members + signers { try check(.replica(replica)) }
     guard epoch > 0, Set(members).count == members.count, !members.isEmpty else {
-      throw Refusal(
+      throw CommandError(
         "the epoch number or member list of epoch \(epoch) is invalid",
         help: "use epoch 1 or higher and list at least one member, without duplicates")
     }
@@ -103,7 +103,7 @@ extension World {
   /// The claimed C: it names others, but only the forger's key has signed it.
   private func proof(
     _ claim: Forgery.ClaimedCheckpoint, by forger: Replica
-  ) throws(Refusal) -> StableProof {
+  ) throws(CommandError) -> StableProof {
     let digest = claim.digest == .bogus ? BogusState.digest : try resolve(claim.digest).digest
     for signer in claim.signers { try check(.replica(signer)) }
     let signers = claim.signers.isEmpty ? forger.settings.members.replicas : claim.signers
@@ -114,11 +114,11 @@ extension World {
   private func viewChange(
     _ view: View, _ stable: StableProof, _ claims: [Forgery.ClaimedProof], of forger: Replica,
     in name: ReplicaID
-  ) throws(Refusal) -> ViewChange {
+  ) throws(CommandError) -> ViewChange {
     var proofs: [PreparedProof] = []
     for claim in claims {
       guard claim.view >= View(0) else {
-        throw Refusal(
+        throw CommandError(
           "a prepared certificate cannot be for view \(claim.view.name)", help: "views start at 0")
       }
       let digest = try resolve(claim.digest).digest
@@ -143,7 +143,7 @@ extension World {
   /// V of the VIEW-CHANGEs that it holds from these replicas, its own made to fit; none of them: V is empty.
   private func newView(
     _ view: View, _ members: [ReplicaID], _ emptyO: Bool, of forger: Replica, in name: ReplicaID
-  ) throws(Refusal) -> NewView {
+  ) throws(CommandError) -> NewView {
     var chosen: [ViewChange] = []
     for member in members {
       // Once its honest code has made a NEW-VIEW of them, it holds them there.
@@ -155,7 +155,7 @@ extension World {
           ViewChange(
             view: view, stable: forger.stable, prepared: [], replica: member, by: forger.signer))
       } else {
-        throw Refusal(
+        throw CommandError(
           "\(forger.id) has no VIEW-CHANGE from \(member) for view \(view.name)",
           help: "use `run` until that message arrives")
       }
@@ -170,13 +170,13 @@ extension World {
   }
 
   /// The digest that the user names, and its requests where they are known.
-  func resolve(_ name: DigestName) throws(Refusal) -> (digest: Digest, batch: Batch?) {
+  func resolve(_ name: DigestName) throws(CommandError) -> (digest: Digest, batch: Batch?) {
     switch name {
     case .null: return (Batch.null.digest, .null)
     case .bogus: return (Digest.bogus, nil)
     case .letter(let index):
       guard index >= 0, index < letters.count else {
-        throw Refusal(
+        throw CommandError(
           "no request has this letter yet",
           help:
             "a request gets its letter when it is first proposed, so use a name such as `alice/1`")
@@ -192,12 +192,12 @@ extension World {
   }
 
   /// A request by name.
-  func find(_ name: RequestName) throws(Refusal) -> Request {
+  func find(_ name: RequestName) throws(CommandError) -> Request {
     try check(.client(name.client))
-    let sent = past.requests[name.client.index]
+    let sent = runRecord.requests[name.client.index]
     let index = name.timestamp.number - 1
     if index >= 0, index < sent.count { return sent[index] }
-    throw Refusal(
+    throw CommandError(
       "there is no request \(name) yet",
       help: "send one with `request \(name.client) …`")
   }

@@ -5,17 +5,17 @@ extension World {
   /// Whether it misbehaves now.
   @inline(__always)
   func misbehaves(_ replica: ReplicaID) -> Bool {
-    villains & (1 << UInt16(replica.index)) != 0
+    byzantineMask & (1 << UInt16(replica.index)) != 0
   }
 
-  /// Gives a replica one misbehaviour more.
+  /// Adds a Byzantine fault to a replica.
   ///
-  /// Who is silent does nothing else, and there is one equivocation at a time; of most other kinds too, the
-  /// later order takes the place of the earlier.
-  mutating func corrupt(_ replica: ReplicaID, _ order: Misbehaviour.Order) {
+  /// A silent replica does nothing else, and there is one equivocation at a time. For most other
+  /// kinds too, a later fault replaces an earlier one of its kind.
+  mutating func addFault(_ replica: ReplicaID, _ order: ActiveFault.Behaviour) {
     let one = replica.index
-    villains |= 1 << UInt16(one)
-    misbehaviours[one].removeAll { old in
+    byzantineMask |= 1 << UInt16(one)
+    activeFaults[one].removeAll { old in
       switch (order, old.order) {
       case (.silence, _), (_, .silence), (.equivocation, .equivocation): true
       case (.misconduct(let new), .misconduct(let old)):
@@ -23,27 +23,28 @@ extension World {
       default: false
       }
     }
-    misbehaviours[one].append(Misbehaviour(order))
+    activeFaults[one].append(ActiveFault(order))
   }
 
-  /// It misbehaves no longer.
-  mutating func reform(_ replica: ReplicaID) {
-    villains &= ~(1 << UInt16(replica.index))
-    misbehaviours[replica.index] = []
+  /// Ends all Byzantine faults of a replica.
+  mutating func removeFaults(_ replica: ReplicaID) {
+    byzantineMask &= ~(1 << UInt16(replica.index))
+    activeFaults[replica.index] = []
   }
 
-  /// A message leaves a faulty replica past each of its adversaries in turn, but for the one that wrote it.
-  mutating func betray(
+  /// Passes a faulty replica's message through each of its adversaries in turn, except the one that
+  /// created it.
+  mutating func sendThroughAdversaries(
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
-    _ happenings: inout [Happening]
+    _ traceEvents: inout [TraceEvent]
   ) {
     let one = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
     var leaving = [Outgoing(message)]
-    for index in misbehaviours[one].indices where index != author {
+    for index in activeFaults[one].indices where index != author {
       var next: [Outgoing] = []
       for outgoing in leaving {
-        let allowed = misbehaviours[one][index].outgoing(
+        let allowed = activeFaults[one][index].outgoing(
           outgoing.message, to: to, from: host, at: now)
         for later in allowed {
           let delay = outgoing.delay.microseconds + later.delay.microseconds
@@ -54,35 +55,35 @@ extension World {
     }
     let from = Principal.replica(replica)
     for outgoing in leaving {
-      transmit(outgoing.message, from: from, to: to, after: outgoing.delay, &happenings)
+      transmit(outgoing.message, from: from, to: to, after: outgoing.delay, &traceEvents)
     }
     if leaving.isEmpty {
       lastMessageID += 1
       let id = lastMessageID
-      happened(.drop(id: id, message, from: from, to: to, .withheld), &happenings)
+      emit(.drop(id: id, message, from: from, to: to, .withheld), &traceEvents)
     }
   }
 
   /// What the adversaries in a replica add after it has taken a step.
-  mutating func sendOwnMessages(of replica: ReplicaID, _ happenings: inout [Happening]) {
+  mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let one = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
-    for index in misbehaviours[one].indices {
-      for (message, to) in misbehaviours[one][index].ownMessages(of: host, at: now) {
-        betray(message, of: replica, to: to, author: index, &happenings)
+    for index in activeFaults[one].indices {
+      for (message, to) in activeFaults[one][index].ownMessages(of: host, at: now) {
+        sendThroughAdversaries(message, of: replica, to: to, author: index, &traceEvents)
       }
     }
   }
 
-  /// What they answer to a message.
-  mutating func answerAsVillain(
-    to message: Message, _ replica: ReplicaID, _ happenings: inout [Happening]
+  /// Sends the answers of a replica's adversaries to a message.
+  mutating func sendAdversaryAnswers(
+    to message: Message, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     let one = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
-    for index in misbehaviours[one].indices {
-      for (answer, to) in misbehaviours[one][index].answers(to: message, at: host) {
-        betray(answer, of: replica, to: to, author: index, &happenings)
+    for index in activeFaults[one].indices {
+      for (answer, to) in activeFaults[one][index].answers(to: message, at: host) {
+        sendThroughAdversaries(answer, of: replica, to: to, author: index, &traceEvents)
       }
     }
   }

@@ -19,20 +19,20 @@ extension World {
     return talks(other, to: replica, isTwin: false) ? first : twin(of: replica) ?? first
   }
 
-  func checkTwin(_ replica: ReplicaID, _ groups: [[Principal]]) throws(Refusal) {
+  func checkTwin(_ replica: ReplicaID, _ groups: [[Principal]]) throws(CommandError) {
     try check(.replica(replica))
     guard !isCrashed(replica) else {
-      throw Refusal(
+      throw CommandError(
         "\(replica) has crashed and cannot be copied",
         help: "run `restart \(replica)` first")
     }
     if let twin = twins[replica.index], twin.groups == groups {
-      throw Refusal(
+      throw CommandError(
         "\(replica) already runs as two copies",
         help: "give different groups, or stop the second copy with `honest \(replica)`")
     }
     guard groups.isEmpty || (groups.count == 2 && groups.allSatisfy { !$0.isEmpty }) else {
-      throw Refusal(
+      throw CommandError(
         "the two copies need two groups, not \(groups.count(where: { !$0.isEmpty }))",
         help: "write `twin R3 R1 alice | R0 R2`, or `twin R3` to connect both copies to everyone")
     }
@@ -40,12 +40,12 @@ extension World {
     for member in groups.joined() {
       try check(member)
       guard member != .replica(replica) else {
-        throw Refusal(
+        throw CommandError(
           "\(replica) cannot be in one of its own groups",
           help: "list only other replicas and clients")
       }
       guard !seen.contains(member) else {
-        throw Refusal(
+        throw CommandError(
           "\(member) is in two groups",
           help: "leave it out of both groups to connect it to both copies")
       }
@@ -61,29 +61,29 @@ extension World {
       twins[replica.index]?.groups = groups
       return
     }
-    judge.service.condemn(replica, at: now)
+    invariantChecker.service.markFaulty(replica, at: now)
     twins[replica.index] = allReplicas.twin(of: replica, groups: groups)
     hasTwins = true
-    for alarm in alarms where alarm.owner == .replica(replica) && !alarm.isTwin {
+    for alarm in pendingTimers where alarm.owner == .replica(replica) && !alarm.isTwin {
       var copy = alarm
       copy.isTwin = true
-      agenda.set(twinTimer(replica, alarm.name), copy, due: alarm.due)
+      eventQueue.set(twinTimer(replica, alarm.name), copy, due: alarm.due)
     }
   }
 
   /// The second copy stops, and what is on its way to it is lost.
-  mutating func endTwin(_ replica: ReplicaID, _ happenings: inout [Happening]) {
+  mutating func endTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     guard twins[replica.index] != nil else { return }
-    for name in TimerName.allCases { agenda.cancel(twinTimer(replica, name)) }
-    for (place, pending) in agenda.all {
+    for name in TimerName.allCases { eventQueue.cancel(twinTimer(replica, name)) }
+    for (place, pending) in eventQueue.all {
       guard case .delivery(let envelope) = pending, envelope.toTwin,
         envelope.to == .replica(replica)
       else { continue }
-      agenda.removeMessage(at: place)
-      happened(
+      eventQueue.removeMessage(at: place)
+      emit(
         .drop(
           id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .stopped),
-        &happenings)
+        &traceEvents)
     }
     twins[replica.index] = nil
     if links.areFaulty { links.endTwin(of: replica) }
@@ -115,50 +115,55 @@ extension World {
 
   /// A message arrives at the second copy.
   mutating func deliverToTwin(
-    _ envelope: Envelope, _ replica: ReplicaID, _ happenings: inout [Happening]
+    _ envelope: Envelope, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     moveClockOfTwin(replica)
     guard
       let finding = twins[replica.index]?.receive(
-        envelope.message, over: envelope.from, into: &answer)
+        envelope.message, over: envelope.from, into: &pendingEffects)
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
     actsAsTwin = true
-    happened(
+    emit(
       .receive(id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, finding),
-      &happenings)
-    if records.contains(.happenings) { arrived.keep(envelope) }
-    carryOut(of: envelope.to, &happenings)
+      &traceEvents)
+    if records.contains(.traceEvents) { recentDeliveries.keep(envelope) }
+    applyEffects(of: envelope.to, &traceEvents)
     actsAsTwin = false
   }
 
   /// A timer of the second copy runs out.
-  mutating func fireTwin(_ replica: ReplicaID, _ alarm: Alarm, _ happenings: inout [Happening]) {
+  mutating func fireTwin(
+    _ replica: ReplicaID, _ alarm: PendingTimer, _ traceEvents: inout [TraceEvent]
+  ) {
     actsAsTwin = true
-    happened(.timerFired(alarm.owner, alarm.name), &happenings)
-    stepTwin(.timer(alarm.name, token: alarm.token), at: replica, &happenings)
+    emit(.timerFired(alarm.owner, alarm.name), &traceEvents)
+    stepTwin(.timer(alarm.name, token: alarm.token), at: replica, &traceEvents)
   }
 
   /// The second copy, if there is one, takes new settings and acts on them.
-  mutating func updateTwin(of replica: ReplicaID, to own: Settings, _ happenings: inout [Happening])
-  {
+  mutating func updateTwin(
+    of replica: ReplicaID, to own: Settings, _ traceEvents: inout [TraceEvent]
+  ) {
     guard hasTwin(replica), !settings.followsEarlierRelease else { return }
     actsAsTwin = true
     moveClockOfTwin(replica)
-    twins[replica.index]?.use(own, into: &answer)
-    carryOut(of: .replica(replica), &happenings)
+    twins[replica.index]?.use(own, into: &pendingEffects)
+    applyEffects(of: .replica(replica), &traceEvents)
     actsAsTwin = false
   }
 
   private mutating func moveClockOfTwin(_ replica: ReplicaID) {
-    if !skews.isEmpty, !hasGuests, !settings.followsEarlierRelease { moveClock(of: replica) }
+    if !skews.isEmpty, !usesOtherProtocol, !settings.followsEarlierRelease {
+      moveClock(of: replica)
+    }
   }
 
   /// The second copy handles an event other than a message.
-  mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ happenings: inout [Happening]) {
+  mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     actsAsTwin = true
     moveClockOfTwin(replica)
-    twins[replica.index]?.step(event, into: &answer)
-    carryOut(of: .replica(replica), &happenings)
+    twins[replica.index]?.step(event, into: &pendingEffects)
+    applyEffects(of: .replica(replica), &traceEvents)
     actsAsTwin = false
   }
 }

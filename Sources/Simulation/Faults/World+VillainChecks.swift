@@ -2,7 +2,7 @@ internal import PBFT
 
 /// What makes an order to misbehave impossible here.
 extension World {
-  func checkVillain(_ command: Command) throws(Refusal) {
+  func checkFaultCommand(_ command: Command) throws(CommandError) {
     switch command {
     case .silence(let replica): try checkIsUp(replica)
     case .equivocate(let replica, let plan): try check(replica, plan)
@@ -10,7 +10,7 @@ extension World {
     case .honest(let replica):
       try check(.replica(replica))
       guard misbehaves(replica) || twins[replica.index] != nil else {
-        throw Refusal(
+        throw CommandError(
           "\(replica) is not misbehaving", help: "use `misbehave \(replica) …` to make it Byzantine"
         )
       }
@@ -26,15 +26,15 @@ extension World {
     }
   }
 
-  func checkIsUp(_ replica: ReplicaID) throws(Refusal) {
+  func checkIsUp(_ replica: ReplicaID) throws(CommandError) {
     try check(.replica(replica))
     guard !isCrashed(replica) else {
-      throw Refusal(
+      throw CommandError(
         "\(replica) has crashed", help: "run `restart \(replica)` first")
     }
   }
 
-  private func check(_ replica: ReplicaID, _ plan: Equivocation) throws(Refusal) {
+  private func check(_ replica: ReplicaID, _ plan: Equivocation) throws(CommandError) {
     try checkIsUp(replica)
     for share in plan.shares {
       try check(.client(share.request.client))
@@ -43,14 +43,14 @@ extension World {
     if let refusal = adversaryHost(replica).obstacle(to: plan) { throw refusal }
   }
 
-  private func check(_ replica: ReplicaID, _ misconduct: Misconduct) throws(Refusal) {
+  private func check(_ replica: ReplicaID, _ misconduct: FaultSpecification) throws(CommandError) {
     try check(.replica(replica))
     let kind = misconduct.kind
     guard kind.isOf(settings.protocol) else {
-      throw Refusal(
+      throw CommandError(
         "\(kind.word) is not available in \(protocolName)",
         help: "choose from "
-          + MisconductKind.all(in: settings.protocol).map(\.word).joined(separator: ", "))
+          + FaultKind.all(in: settings.protocol).map(\.word).joined(separator: ", "))
     }
     switch (kind.form, misconduct.parameter) {
     case (.message, .message), (.time, .time), (.count, .count), (.view, .view), (.none, nil),
@@ -60,18 +60,21 @@ extension World {
     case (.replica, .replica(let other)): try check(.replica(other))
     case (.words(let words), .word(let word)) where words.contains(word): break
     case (.none, _):
-      throw Refusal(
+      throw CommandError(
         "\(kind.word) takes no parameter", help: "write `misbehave \(replica) \(kind.word)`")
-    default: throw Refusal("\(kind.word) needs a parameter", help: "give \(kind.parameterHelp)")
+    default:
+      throw CommandError("\(kind.word) needs a parameter", help: "give \(kind.parameterHelp)")
     }
     for recipient in misconduct.target.recipients ?? [] {
       try check(recipient)
       guard recipient != .replica(replica) else {
-        throw Refusal("\(replica) does not send messages to itself", help: "name other recipients")
+        throw CommandError(
+          "\(replica) does not send messages to itself", help: "name other recipients")
       }
     }
     if misconduct.target.recipients?.isEmpty ?? false {
-      throw Refusal("`to` needs at least one recipient", help: "omit `to` to affect all recipients")
+      throw CommandError(
+        "`to` needs at least one recipient", help: "omit `to` to affect all recipients")
     }
     if let refusal = misconduct.obstacle(for: replica, in: self) { throw refusal }
   }
@@ -79,10 +82,10 @@ extension World {
 
 extension Equivocation {
   /// Why a PBFT replica cannot make these proposals: only a primary proposes, and never an executed request.
-  func obstacle(for own: Replica) -> Refusal? {
+  func obstacle(for own: Replica) -> CommandError? {
     for share in shares {
       guard own.isPrimary else {
-        return Refusal(
+        return CommandError(
           "\(own.id) is a backup in view \(own.view.name) and cannot propose \(share.request)",
           help: "use the primary, \(own.primary), or run `equivocate \(own.id)` alone for "
             + "conflicting votes")
@@ -90,7 +93,7 @@ extension Equivocation {
       if let last = own.state.replies[share.request.client],
         last.timestamp >= share.request.timestamp
       {
-        return Refusal(
+        return CommandError(
           "\(share.request) has already been executed and will not be proposed again",
           help: "the client's next request would be "
             + "\(share.request.client)/\(last.timestamp.number + 1)")

@@ -4,14 +4,14 @@ public import PBFT
 extension ViewstampedReplica: Node {
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells
+    telling tells: ReportingOptions
   ) {
     self.init(
-      restoring: disk.benign ?? BenignDisk(), as: id, settings: settings, signer: signer,
+      restoring: disk.benign ?? CrashTolerantDisk(), as: id, settings: settings, signer: signer,
       telling: tells)
   }
 
-  public var stand: Stand? { Stand(view, isActive: status == .normal) }
+  public var stand: ViewStatus? { ViewStatus(view, isActive: status == .normal) }
 
   /// What it does at present.
   private var role: String {
@@ -22,18 +22,18 @@ extension ViewstampedReplica: Node {
     }
   }
 
-  public var portrait: Portrait { portrait(ofLast: .max) }
+  public var portrait: NodeSummary { portrait(ofLast: .max) }
 
-  public func portrait(ofLast count: Int) -> Portrait {
-    Portrait(
+  public func portrait(ofLast count: Int) -> NodeSummary {
+    NodeSummary(
       leads: leads, role: role, columns: ["log", "committed", "exec"],
       numbers: entries.indices.suffix(count).compactMap { logRow(at: SequenceNumber($0 + 1)) })
   }
 
-  public func logRow(at n: SequenceNumber) -> Portrait.Number? {
+  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
     guard n > .zero, n <= end else { return nil }
-    let tally: Portrait.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
-    return Portrait.Number(
+    let tally: NodeSummary.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
+    return NodeSummary.LogRow(
       n, entries[n.number - 1].digest,
       n <= executed ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
   }
@@ -48,30 +48,30 @@ extension ViewstampedReplica: Node {
 extension PaxosReplica: Node {
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells
+    telling tells: ReportingOptions
   ) {
     self.init(
-      restoring: disk.benign ?? BenignDisk(), as: id, settings: settings, signer: signer,
+      restoring: disk.benign ?? CrashTolerantDisk(), as: id, settings: settings, signer: signer,
       telling: tells)
   }
 
-  public var stand: Stand? { Stand(promised, isActive: role != .candidate) }
+  public var stand: ViewStatus? { ViewStatus(promised, isActive: role != .candidate) }
 
-  public var portrait: Portrait { portrait(ofLast: .max) }
+  public var portrait: NodeSummary { portrait(ofLast: .max) }
 
-  public func portrait(ofLast count: Int) -> Portrait {
-    Portrait(
+  public func portrait(ofLast count: Int) -> NodeSummary {
+    NodeSummary(
       leads: leads, role: role.word, columns: ["accepted", "chosen", "exec"],
       numbers: entries.suffix(count).map(row))
   }
 
-  public func logRow(at n: SequenceNumber) -> Portrait.Number? { self[n].map(row) }
+  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? { self[n].map(row) }
 
-  private func row(_ entry: Accepted) -> Portrait.Number {
-    let tally: Portrait.Cell? = votes(for: entry.sequence).map {
+  private func row(_ entry: AcceptedEntry) -> NodeSummary.LogRow {
+    let tally: NodeSummary.Cell? = votes(for: entry.sequence).map {
       .tally(have: $0.count, need: settings.needs.quorum)
     }
-    return Portrait.Number(
+    return NodeSummary.LogRow(
       entry.sequence, entry.batch.digest,
       [
         .reached, entry.isChosen ? .reached : tally ?? .empty,
@@ -85,7 +85,9 @@ extension PaxosReplica: Node {
 
   public var currentTimeout: Duration { wait }
 
-  public func commitments(missingFrom disk: StableStorage) -> [Finding] { disk.forgotten(by: self) }
+  public func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
+    disk.forgotten(by: self)
+  }
 }
 
 extension ReplicationProtocol {

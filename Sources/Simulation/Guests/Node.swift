@@ -1,10 +1,10 @@
 public import PBFT
 
-/// What a world asks of a replica, whatever protocol it follows: it answers events with effects.
+/// The interface through which a ``World`` drives a replica of a protocol other than PBFT: events
+/// in, effects out.
 ///
-/// The replicas of PBFT lie in a world as they are, and nothing is asked through this: the way that has to be fast knows
-/// them. It is the door for those of another protocol. They speak with the messages of the house, and may use its rules in
-/// what they make of them.
+/// PBFT replicas are stored and called directly, for speed. Other protocols use the same `Message`
+/// type, and may use the existing rules in their results.
 public protocol Node: Equatable, Fingerprintable, Sendable {
   /// What its protocol is called.
   static var protocolName: String { get }
@@ -12,12 +12,12 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
   /// A replica that starts with what is on its disk: nothing at first.
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells)
+    telling tells: ReportingOptions)
 
   /// A message arrives over a link; adds what follows to the effects, and returns what it made of it.
   mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding
+  ) -> RuleResult
 
   /// Anything else happens.
   mutating func step(_ event: Event, into effects: inout [Effect])
@@ -38,20 +38,20 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
   var state: Snapshot { get }
 
   /// Where it stands in the order of views, where its protocol has any.
-  var stand: Stand? { get }
+  var stand: ViewStatus? { get }
 
   /// How it shows itself.
-  var portrait: Portrait { get }
+  var portrait: NodeSummary { get }
 
   /// Its portrait with only the last sequence numbers.
   ///
   /// The default shortens ``portrait``. Implement it if the log is long.
-  func portrait(ofLast count: Int) -> Portrait
+  func portrait(ofLast count: Int) -> NodeSummary
 
   /// One sequence number of its portrait; nil if it holds nothing there.
   ///
   /// The default searches ``portrait``. Implement it if the log is long.
-  func logRow(at n: SequenceNumber) -> Portrait.Number?
+  func logRow(at n: SequenceNumber) -> NodeSummary.LogRow?
 
   /// The batches in its log above a sequence number, in order; none by default.
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
@@ -60,18 +60,18 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
   var currentTimeout: Duration { get }
 
   /// The commitments that it would forget by restarting from this disk; none by default.
-  func commitments(missingFrom disk: StableStorage) -> [Finding]
+  func commitments(missingFrom disk: StableStorage) -> [RuleResult]
 }
 
 extension Node {
-  public func portrait(ofLast count: Int) -> Portrait {
-    let whole: Portrait = portrait
-    return Portrait(
+  public func portrait(ofLast count: Int) -> NodeSummary {
+    let whole: NodeSummary = portrait
+    return NodeSummary(
       leads: whole.leads, role: whole.role, columns: whole.columns,
       numbers: whole.numbers.suffix(count))
   }
 
-  public func logRow(at n: SequenceNumber) -> Portrait.Number? {
+  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
     portrait.numbers.first { $0.sequence == n }
   }
 
@@ -81,11 +81,11 @@ extension Node {
 
   public var currentTimeout: Duration { settings.viewChangeTimeout }
 
-  public func commitments(missingFrom disk: StableStorage) -> [Finding] { [] }
+  public func commitments(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 
-/// A view, and whether a replica takes part in it or is only on its way there.
-public struct Stand: Hashable, Sendable {
+/// A replica's view, and whether the replica is active in it or still changing to it.
+public struct ViewStatus: Hashable, Sendable {
   public let view: View
   public let isActive: Bool
 
@@ -99,18 +99,18 @@ extension Node {
   fileprivate func isEqual(to other: any Node) -> Bool { other as? Self == self }
 }
 
-/// How a replica shows itself, in the words of its own protocol.
-public struct Portrait: Hashable, Sendable {
+/// The role and log of a ``Node`` for display, in the terms of its own protocol.
+public struct NodeSummary: Hashable, Sendable {
   /// Whether it leads, and the word for what it does: `leader`.
   public let leads: Bool
   public let role: String
   /// The headings of the cells that each number has besides its digest.
   public let columns: [String]
   /// The numbers in use, in order.
-  public let numbers: [Number]
+  public let numbers: [LogRow]
 
   public init(
-    leads: Bool, role: String, columns: [String], numbers: [Number]
+    leads: Bool, role: String, columns: [String], numbers: [LogRow]
   ) {
     self.leads = leads
     self.role = role
@@ -118,8 +118,8 @@ public struct Portrait: Hashable, Sendable {
     self.numbers = numbers
   }
 
-  /// A number, what it stands for, and how far it has come.
-  public struct Number: Hashable, Sendable {
+  /// One sequence number of the log: its digest and its progress.
+  public struct LogRow: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest?
     /// One for each column.
@@ -140,15 +140,15 @@ public struct Portrait: Hashable, Sendable {
   }
 }
 
-/// A replica of another protocol.
-public struct Guest: Sendable {
+/// A type-erased ``Node``: a replica of a protocol other than PBFT.
+public struct AnyNode: Sendable {
   public internal(set) var node: any Node
 }
 
-extension Guest: Equatable {
-  public static func == (one: Guest, other: Guest) -> Bool { one.node.isEqual(to: other.node) }
+extension AnyNode: Equatable {
+  public static func == (one: AnyNode, other: AnyNode) -> Bool { one.node.isEqual(to: other.node) }
 }
 
-extension Guest: Fingerprintable {
+extension AnyNode: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) { node.combine(into: &fingerprint) }
 }

@@ -6,12 +6,12 @@ public import PBFT
 /// Links, timers, clients, disks and time are the same, and so is the judge of what every service owes. What belongs to
 /// PBFT is refused.
 extension World {
-  /// Whether its replicas follow another protocol; ``replicas`` is empty then.
-  public var hasGuests: Bool { !guests.isEmpty }
+  /// Whether the replicas run a protocol other than PBFT; ``replicas`` is then empty.
+  public var usesOtherProtocol: Bool { !nodes.isEmpty }
 
   /// What the protocol of its replicas is called.
   public var protocolName: String {
-    guests.first.map { type(of: $0.node).protocolName } ?? "PBFT"
+    nodes.first.map { type(of: $0.node).protocolName } ?? "PBFT"
   }
 
   /// The invariants that its judges check.
@@ -23,7 +23,9 @@ extension World {
   }
 
   /// How a replica of another protocol shows itself.
-  public func portrait(of replica: ReplicaID) -> Portrait { guests[replica.index].node.portrait }
+  public func nodeSummary(of replica: ReplicaID) -> NodeSummary {
+    nodes[replica.index].node.portrait
+  }
 
   /// The highest number that a replica has executed, whatever protocol it follows.
   public func lastExecuted(of replica: ReplicaID) -> SequenceNumber {
@@ -33,12 +35,14 @@ extension World {
   /// What the service of a replica holds.
   public func state(of replica: ReplicaID) -> Snapshot { allReplicas.state(of: replica) }
 
-  /// Where a replica stands in the order of views, where its protocol has any.
-  public func stand(of replica: ReplicaID) -> Stand? { allReplicas.stand(of: replica) }
+  /// A replica's view and whether it is active in it; nil if its protocol has no views.
+  public func viewStatus(of replica: ReplicaID) -> ViewStatus? {
+    allReplicas.viewStatus(of: replica)
+  }
 
   /// The protocol that its replicas follow; nil where the house knows nothing of it.
   public var `protocol`: ReplicationProtocol? {
-    hasGuests && !settings.protocol.isBenign ? nil : settings.protocol
+    usesOtherProtocol && !settings.protocol.toleratesOnlyCrashes ? nil : settings.protocol
   }
 
   /// A replica of Viewstamped Replication; nil where it follows another protocol.
@@ -58,38 +62,40 @@ extension World {
   var hasOnlyHeartbeats: Bool {
     settings.heartbeat != nil && clients.allSatisfy { $0.outstanding == nil }
       && inFlight.allSatisfy { $0.message.kind == .commit }
-      && alarms.allSatisfy { $0.name == .idle || $0.name == .viewChange }
+      && pendingTimers.allSatisfy { $0.name == .idle || $0.name == .viewChange }
   }
 
   /// Something other than a message happens to a replica; what follows from it is not yet carried out.
   @inline(__always)
   mutating func step(_ event: Event, at replica: ReplicaID) {
-    if hasGuests {
-      guests[replica.index].node.step(event, into: &answer)
+    if usesOtherProtocol {
+      nodes[replica.index].node.step(event, into: &pendingEffects)
     } else {
       if !skews.isEmpty { moveClock(of: replica) }
-      replicas[replica.index].step(event, into: &answer)
+      replicas[replica.index].step(event, into: &pendingEffects)
     }
   }
 
   /// A watched value must be one that the protocol has.
-  package func check(_ gauge: Gauge) throws(Refusal) {
-    try check(.replica(gauge.replica))
-    try require(gauge.quantity == .low || gauge.quantity == .high ? .checkpoints : .inspection)
+  package func check(_ watchExpression: WatchExpression) throws(CommandError) {
+    try check(.replica(watchExpression.replica))
+    try require(
+      watchExpression.quantity == .low || watchExpression.quantity == .high
+        ? .checkpoints : .inspection)
   }
 
-  func checkForGuests(_ command: Command) throws(Refusal) {
+  func checkProtocolSupport(_ command: Command) throws(CommandError) {
     guard command.isOfPBFT(in: self) else { return }
-    throw Refusal(
+    throw CommandError(
       refusalForGuests,
       help: "crashes, restarts and network faults work with every protocol")
   }
 
   /// A condition must be about something that the replicas of this world have.
-  func checkProtocol(_ condition: Condition) throws(Refusal) {
+  func checkProtocol(_ condition: Condition) throws(CommandError) {
     guard condition.isOfPBFT(in: self) else { return }
     if let known = `protocol` { throw known.refusal(of: condition) }
-    throw Refusal(
+    throw CommandError(
       refusalForGuests,
       help: "use a condition on executed requests, accepted results or sent messages")
   }
@@ -113,18 +119,18 @@ extension Condition {
 
 extension ReplicationProtocol {
   /// Why a condition means nothing in a world of this protocol, and what would.
-  fileprivate func refusal(of condition: Condition) -> Refusal {
+  fileprivate func refusal(of condition: Condition) -> CommandError {
     let phases = Phase.all(in: self).filter { $0 != .empty }.map(\.word).joined(separator: ", ")
     switch condition {
     case .phase(let phase, _, _, _):
-      return Refusal(
+      return CommandError(
         "\(name) has no \(phase.word) phase", help: "its phases are \(phases) and executed")
     case .stable, .measure:
-      return Refusal(
+      return CommandError(
         "\(name) has no checkpoints",
         help: "use a condition such as `executed 5` to test progress")
     default:
-      return Refusal(
+      return CommandError(
         "this condition is available only for PBFT",
         help: "test a phase (\(phases) or executed) or a result that a client accepted")
     }

@@ -1,22 +1,25 @@
-/// What is known of one sequence number.
-protocol ChronicleRecord: Equatable, Sendable {
+/// The facts that a ``SequenceTable`` keeps for one sequence number.
+protocol SequenceRecord: Equatable, Sendable {
   /// One that knows nothing.
   init()
   /// Knows nothing again, and keeps its memory.
   mutating func clear()
 }
 
-/// A record for each sequence number: the facts that invariants and conditions rest on, whatever the replicas have
-/// discarded since.
-struct Chronicle<Record: ChronicleRecord>: Sendable {
+/// A table with one record for each sequence number.
+///
+/// It keeps the facts that invariants and conditions need, even after the replicas have discarded
+/// them.
+struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// Where the record of a number is kept.
   struct Place: Sendable {
     fileprivate let index: Int
     fileprivate var isFar = false
   }
 
-  /// A number far above all others: only without watermarks is there one.
-  private struct Far: Equatable {
+  /// The record of a sequence number far above all others, which occurs only when the watermarks
+  /// are disabled.
+  private struct Outlier: Equatable {
     let n: Int
     var record = Record()
   }
@@ -24,7 +27,7 @@ struct Chronicle<Record: ChronicleRecord>: Sendable {
   /// The records from `forgotten` + 1 on; in a ring while it is forgetful.
   private var records = ChunkedList<Record>()
   /// In order; no number is both here and among those above.
-  private var far: [Far] = []
+  private var far: [Outlier] = []
   /// How many numbers have been forgotten, from 1 on.
   private(set) var forgotten = 0
   /// The highest number with a record, except those far above.
@@ -58,7 +61,7 @@ struct Chronicle<Record: ChronicleRecord>: Sendable {
     }
     if n - last > Self.reach {
       let index = far.firstIndex { $0.n > n } ?? far.count
-      far.insert(Far(n: n), at: index)
+      far.insert(Outlier(n: n), at: index)
       return Place(index: index, isFar: true)
     }
     if n > last {
@@ -117,10 +120,10 @@ struct Chronicle<Record: ChronicleRecord>: Sendable {
   }
 }
 
-extension Chronicle: Equatable {
+extension SequenceTable: Equatable {
   /// What is known of each number is compared: how large the ring has grown, and what was forgotten and still
   /// lies in it, nobody can tell.
-  static func == (one: Chronicle, other: Chronicle) -> Bool {
+  static func == (one: SequenceTable, other: SequenceTable) -> Bool {
     guard one.isForgetful == other.isForgetful, one.forgotten == other.forgotten,
       one.last == other.last, one.far == other.far
     else { return false }

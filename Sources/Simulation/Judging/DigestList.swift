@@ -5,7 +5,7 @@ public import PBFT
 /// Where one stands is found without going through them, and copies share all but what has changed since.
 public struct DigestList: Sendable {
   private var digests = ChunkedList<Digest>()
-  private var places = PlaceTable()
+  private var places = PositionIndex()
 
   public init() {}
 

@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// When each replica was faulty, as intervals of virtual time.
+/// The intervals of virtual time during which each replica was faulty.
 ///
-/// A crash ends with the restart. A replica that has misbehaved stays faulty, and the invariants ignore all that it
-/// has sent, before or after.
-struct Faultiness: Equatable, Sendable {
+/// A crash ends with the restart. A replica that has been Byzantine stays faulty, and the
+/// invariants ignore everything that it has sent, before or after.
+struct FaultIntervals: Equatable, Sendable {
   struct Interval: Equatable, Sendable {
     let from: Instant
     /// When the replica had recovered; nil as long as it has not.

@@ -1,8 +1,8 @@
 public import PBFT
 
-/// What must hold at every moment, whatever at most f faulty replicas do.
+/// A safety property that must hold at every step while at most f replicas are faulty.
 ///
-/// A named value that the judge folds over the happenings as they come.
+/// The invariant checker evaluates each one incrementally, as the trace events occur.
 public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   /// I1: no two correct replicas have different requests prepared in one view at one number.
   case preparedUnique

@@ -4,9 +4,9 @@ internal import PBFT
 /// What Viewstamped Replication and Multi-Paxos owe besides.
 ///
 /// It is judged by what replicas hold, never by what one has counted: who leads there cannot know that it was lied to.
-extension Judge {
-  /// A view, and the log that its primary has begun it with.
-  struct Begun: Equatable, Sendable {
+extension InvariantChecker {
+  /// A view, and the log with which its primary started it.
+  struct ViewStart: Equatable, Sendable {
     let view: View
     let primary: ReplicaID
     let log: [Digest]
@@ -17,8 +17,8 @@ extension Judge {
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = chronicle.place(of: n.number) else { return [] }
-    let (own, others) = chronicle[place].reach(phase, view, digest, bit)
+    guard let place = phaseRecords.place(of: n.number) else { return [] }
+    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
     guard faulty & bit == 0, !others.isEmpty else { return [] }
     var found: [Violation] = []
     for other in others {
@@ -47,8 +47,8 @@ extension Judge {
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = chronicle.place(of: n.number) else { return [] }
-    let (own, others) = chronicle[place].reach(phase, view, digest, bit)
+    guard let place = phaseRecords.place(of: n.number) else { return [] }
+    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
     guard faulty & bit == 0 else { return [] }
     var found: [Violation] = []
     let all = [own] + others.filter { $0.digest == digest }
@@ -66,12 +66,12 @@ extension Judge {
 
   /// A primary begins a view with this log.
   mutating func begins(_ view: View, with log: [Digest], _ primary: ReplicaID) -> [Violation] {
-    let new = Begun(view: view, primary: primary, log: log)
+    let new = ViewStart(view: view, primary: primary, log: log)
     guard !isFaulty(primary), !begun.contains(new) else { return [] }
     begun.append(new)
     var found: [Violation] = []
-    for n in chronicle.numbers(above: 0) {
-      for agreement in chronicle.record(of: n)?.agreements ?? [] where agreement.view < view {
+    for n in phaseRecords.numbers(above: 0) {
+      for agreement in phaseRecords.record(of: n)?.agreements ?? [] where agreement.view < view {
         guard let witness = replicas(agreement.reached.committed & ~faulty).first else { continue }
         check(agreement.digest, at: SequenceNumber(n), witness, in: new, &found)
       }
@@ -80,7 +80,7 @@ extension Judge {
   }
 
   private mutating func check(
-    _ digest: Digest, at n: SequenceNumber, _ witness: ReplicaID, in later: Begun,
+    _ digest: Digest, at n: SequenceNumber, _ witness: ReplicaID, in later: ViewStart,
     _ found: inout [Violation]
   ) {
     let held = n.number <= later.log.count ? later.log[n.number - 1] : nil
@@ -93,18 +93,20 @@ extension Judge {
 }
 
 extension World {
-  mutating func judgeBenign(
-    _ observation: PBFT.Observation, of replica: ReplicaID, _ happenings: inout [Happening]
+  mutating func checkCrashTolerantInvariants(
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
     case .phase(let phase, let view, let n, let digest, _):
       switch phase {
       case .logged, .accepted:
-        tell(
-          judge.holds(digest, at: n, in: view, replica, phase), at: .replica(replica), &happenings)
+        reportViolations(
+          invariantChecker.holds(digest, at: n, in: view, replica, phase), at: .replica(replica),
+          &traceEvents)
       case .committed, .chosen:
-        tell(
-          judge.decides(digest, at: n, in: view, replica, phase), at: .replica(replica), &happenings
+        reportViolations(
+          invariantChecker.decides(digest, at: n, in: view, replica, phase), at: .replica(replica),
+          &traceEvents
         )
       default: break
       }
@@ -113,14 +115,16 @@ extension World {
       guard let own = viewstamped(replica), own.view == view else { return }
       for (index, batch) in own.log.enumerated() {
         let n = SequenceNumber(index + 1)
-        tell(
-          judge.holds(batch.digest, at: n, in: view, replica, .logged), at: .replica(replica),
-          &happenings)
+        reportViolations(
+          invariantChecker.holds(batch.digest, at: n, in: view, replica, .logged),
+          at: .replica(replica),
+          &traceEvents)
       }
       if own.isPrimary {
-        tell(
-          judge.begins(view, with: own.log.map(\.digest), replica), at: .replica(replica),
-          &happenings)
+        reportViolations(
+          invariantChecker.begins(view, with: own.log.map(\.digest), replica),
+          at: .replica(replica),
+          &traceEvents)
       }
     default: break
     }

@@ -3,7 +3,7 @@ internal import PBFT
 /// What is stable, and what lies between the watermarks.
 ///
 /// Both are worked out from the CHECKPOINTs that were signed, never from what a replica makes of them.
-extension Judge {
+extension InvariantChecker {
   /// 2f + 1 different replicas have signed the checkpoint (§4.3).
   func isProven(_ proof: StableProof) -> Bool {
     let members = history.members(at: proof.sequence)
@@ -23,8 +23,10 @@ extension Judge {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
     if isProven(proof) { lows[replica.index] = max(lows[replica.index], n) }
-    guard n.number > service.chronicle.forgotten else { return [] }
-    let taken = service.chronicle.record(of: n.number)?.checkpoints.first { $0.digest == digest }
+    guard n.number > service.executionRecords.forgotten else { return [] }
+    let taken = service.executionRecords.record(of: n.number)?.checkpoints.first {
+      $0.digest == digest
+    }
     let holders = (taken?.replicas ?? 0) & ~faulty
     guard !history.members(at: n).hasCorrect(ReplicaSet(mask: holders)) else { return [] }
     var found: [Violation] = []

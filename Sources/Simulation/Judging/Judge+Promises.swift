@@ -1,9 +1,10 @@
 internal import PBFT
 
-/// The promises that a replica had made when it crashed: the restarted replica must keep them.
-struct Promises: Equatable, Sendable {
-  /// The vote for one number in one view.
-  struct Vote: Equatable, Sendable {
+/// What a replica had stated in its messages before it crashed; after a restart it must contradict
+/// none of it.
+struct PreCrashStatements: Equatable, Sendable {
+  /// A vote that the replica sent for one sequence number in one view.
+  struct SentVote: Equatable, Sendable {
     enum Kind { case prePrepare, prepare, commit }
     let kind: Kind
     let view: View
@@ -14,9 +15,9 @@ struct Promises: Equatable, Sendable {
   /// It has sent a VIEW-CHANGE for this view, or voted in it.
   private(set) var view = View(0)
   /// Its votes in that view, in its window.
-  private(set) var votes: [Vote] = []
+  private(set) var votes: [SentVote] = []
   /// What it has prepared, by its COMMITs and certificates, in its window.
-  private(set) var prepared: [Vote] = []
+  private(set) var prepared: [SentVote] = []
   /// The last NEW-VIEW that it has sent.
   private(set) var newView: NewView?
   /// Its CHECKPOINTs, from the last stable one on.
@@ -46,21 +47,21 @@ struct Promises: Equatable, Sendable {
       if rulesOff.contains(.proofsInViewChange) { continue }
       prepared += own.filter { $0.kind == .commit }
       if let proof = slot.certificate {
-        prepared.append(Vote(kind: .commit, proof.view, proof.sequence, proof.digest))
+        prepared.append(SentVote(kind: .commit, proof.view, proof.sequence, proof.digest))
       }
     }
   }
 
-  private static func votes(of replica: ReplicaID, in slot: Slot) -> [Vote] {
-    var votes: [Vote] = []
+  private static func votes(of replica: ReplicaID, in slot: Slot) -> [SentVote] {
+    var votes: [SentVote] = []
     if let own = slot.prePrepare, own.replica == replica {
-      votes.append(Vote(kind: .prePrepare, own.view, own.sequence, own.digest))
+      votes.append(SentVote(kind: .prePrepare, own.view, own.sequence, own.digest))
     }
     for own in slot.prepares where own.replica == replica {
-      votes.append(Vote(kind: .prepare, own.view, own.sequence, own.digest))
+      votes.append(SentVote(kind: .prepare, own.view, own.sequence, own.digest))
     }
     for own in slot.commits where own.replica == replica {
-      votes.append(Vote(kind: .commit, own.view, own.sequence, own.digest))
+      votes.append(SentVote(kind: .commit, own.view, own.sequence, own.digest))
     }
     return votes
   }
@@ -70,11 +71,11 @@ struct Promises: Equatable, Sendable {
     guard message.author == .replica(replica) else { return nil }
     switch message {
     case .prePrepare(let own, _):
-      return violation(by: Vote(kind: .prePrepare, own.view, own.sequence, own.digest), replica)
+      return violation(by: SentVote(kind: .prePrepare, own.view, own.sequence, own.digest), replica)
     case .prepare(let own):
-      return violation(by: Vote(kind: .prepare, own.view, own.sequence, own.digest), replica)
+      return violation(by: SentVote(kind: .prepare, own.view, own.sequence, own.digest), replica)
     case .commit(let own):
-      return violation(by: Vote(kind: .commit, own.view, own.sequence, own.digest), replica)
+      return violation(by: SentVote(kind: .commit, own.view, own.sequence, own.digest), replica)
     case .viewChange(let own): return violation(by: own)
     case .newView(let own):
       // One NEW-VIEW for a view: every replica that enters it begins with the same O (§4.4).
@@ -137,7 +138,7 @@ struct Promises: Equatable, Sendable {
     return nil
   }
 
-  private func violation(by vote: Vote, _ replica: ReplicaID) -> Violation? {
+  private func violation(by vote: SentVote, _ replica: ReplicaID) -> Violation? {
     func contradicted(_ then: Digest?) -> Violation {
       Violation(
         .restartConsistent, vote.sequence, vote.view,
@@ -153,32 +154,32 @@ struct Promises: Equatable, Sendable {
   }
 }
 
-extension Promises.Vote {
+extension PreCrashStatements.SentVote {
   init(kind: Kind, _ view: View, _ sequence: SequenceNumber, _ digest: Digest) {
     self.init(kind: kind, view: view, sequence: sequence, digest: digest)
   }
 }
 
-extension Judge {
+extension InvariantChecker {
   /// Remembers what a replica has said, before it starts again.
   mutating func remember(_ replica: Replica) {
-    if promises.isEmpty {
-      promises = Array(repeating: nil, count: settings.machineCount)
+    if preCrashStatements.isEmpty {
+      preCrashStatements = Array(repeating: nil, count: settings.machineCount)
     }
-    promises[replica.id.index, default: Promises()].add(replica)
+    preCrashStatements[replica.id.index, default: PreCrashStatements()].add(replica)
   }
 
   /// Whether it has ever started again; costs nothing while nobody has.
   @inline(__always)
   func hasRestarted(_ owner: Principal) -> Bool {
-    guard !promises.isEmpty, case .replica(let replica) = owner else { return false }
-    return promises[replica.index] != nil
+    guard !preCrashStatements.isEmpty, case .replica(let replica) = owner else { return false }
+    return preCrashStatements[replica.index] != nil
   }
 
-  /// A replica that has started again sends a message.
-  mutating func said(_ message: Message, by owner: Principal) -> [Violation] {
+  /// Checks a message that a restarted replica sends against its earlier statements.
+  mutating func checkAfterRestart(_ message: Message, by owner: Principal) -> [Violation] {
     guard case .replica(let replica) = owner, !isFaulty(replica),
-      let found = promises[replica.index]?.violation(by: message, of: replica)
+      let found = preCrashStatements[replica.index]?.violation(by: message, of: replica)
     else { return [] }
     var violations: [Violation] = []
     report(found, &violations)
@@ -186,8 +187,8 @@ extension Judge {
   }
 }
 
-extension Array where Element == Promises? {
-  fileprivate subscript(index: Int, default value: Promises) -> Promises {
+extension Array where Element == PreCrashStatements? {
+  fileprivate subscript(index: Int, default value: PreCrashStatements) -> PreCrashStatements {
     get { self[index] ?? value }
     set { self[index] = newValue }
   }

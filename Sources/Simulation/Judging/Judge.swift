@@ -1,26 +1,27 @@
 internal import PBFT
 
-/// What PBFT owes besides: the invariants behind its votes, its new views and its checkpoints.
+/// Checks the invariants of the agreement protocol: those of votes, new views and checkpoints.
 ///
-/// Like that of the ``service`` it folds over the happenings as they come, and speaks of correct replicas only.
-struct Judge: Equatable, Sendable {
+/// It contains the protocol-independent ``service`` checker. Both work incrementally, as the trace
+/// events occur, and consider correct replicas only.
+struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
   private(set) var history: MemberHistory
   /// What every protocol owes.
-  var service: ServiceJudge
+  var service: ServiceInvariantChecker
   /// The phases that were reached.
-  var chronicle: Chronicle<VoteRecord>
+  var phaseRecords: SequenceTable<VoteRecord>
   /// *h* of each replica, by the proofs that it has shown.
   var lows: [SequenceNumber]
   /// Every O that a correct replica entered a view with, in order of the entering.
-  private var entered: [Entered] = []
+  private var entered: [NewViewContents] = []
   /// With what each view has begun, where a view begins with a log.
-  var begun: [Begun] = []
-  /// What each replica that has restarted had said before; empty while none has.
-  var promises: [Promises?] = []
+  var begun: [ViewStart] = []
+  /// The statements that each restarted replica made before its crash; empty until one restarts.
+  var preCrashStatements: [PreCrashStatements?] = []
 
-  /// What a NEW-VIEW carries over, read off the message itself.
-  private struct Entered: Equatable {
+  /// What a NEW-VIEW carries over into its view, read from the message itself.
+  private struct NewViewContents: Equatable {
     let view: View
     /// The latest checkpoint in V that 2f + 1 replicas have signed.
     let minS: SequenceNumber
@@ -36,10 +37,10 @@ struct Judge: Equatable, Sendable {
     self.settings = settings
     history = MemberHistory(settings)
     lows = Array(repeating: .zero, count: settings.machineCount)
-    service = ServiceJudge(
+    service = ServiceInvariantChecker(
       machines: settings.machineCount, clients: clients, forgetful: forgetful,
       needsSignatures: settings.protocol.signsMessages)
-    chronicle = Chronicle(forgetful: forgetful)
+    phaseRecords = SequenceTable(forgetful: forgetful)
   }
 
   var faulty: UInt16 {
@@ -49,7 +50,7 @@ struct Judge: Equatable, Sendable {
   func isFaulty(_ replica: ReplicaID) -> Bool { service.isFaulty(replica) }
 
   mutating func forget(upTo n: Int) {
-    chronicle.forget(upTo: n)
+    phaseRecords.forget(upTo: n)
     service.forget(upTo: n)
   }
 
@@ -66,8 +67,8 @@ struct Judge: Equatable, Sendable {
     _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = chronicle.place(of: n.number) else { return [] }
-    let (own, others) = chronicle[place].reach(phase, view, digest, bit)
+    guard let place = phaseRecords.place(of: n.number) else { return [] }
+    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
     guard phase >= .prepared, faulty & bit == 0 else { return [] }
     var found: [Violation] = []
     if phase == .prepared {
@@ -124,13 +125,13 @@ struct Judge: Equatable, Sendable {
   mutating func entered(_ newView: NewView, _ replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica) else { return [] }
     let minS = newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
-    let new = Entered(view: newView.view, minS: minS, proposals: newView.prePrepares)
+    let new = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if entered.contains(new) { return [] }
     entered.append(new)
     // I3: what was committed in an earlier view above min-s is in O at its number.
     var found: [Violation] = []
-    for n in chronicle.numbers(above: minS.number) {
-      for agreement in chronicle.record(of: n)?.agreements ?? []
+    for n in phaseRecords.numbers(above: minS.number) {
+      for agreement in phaseRecords.record(of: n)?.agreements ?? []
       where agreement.view < new.view && isCommitted(agreement, at: SequenceNumber(n)) {
         check(agreement, at: SequenceNumber(n), in: new, &found)
       }
@@ -139,7 +140,7 @@ struct Judge: Equatable, Sendable {
   }
 
   private mutating func check(
-    _ agreement: VoteRecord.Agreement, at n: SequenceNumber, in later: Entered,
+    _ agreement: VoteRecord.Agreement, at n: SequenceNumber, in later: NewViewContents,
     _ found: inout [Violation]
   ) {
     guard n > later.minS else { return }

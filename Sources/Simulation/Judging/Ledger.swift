@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// What one client has asked for and what became of it, wherever it was executed.
-struct Ledger: Sendable {
+/// The requests of one client, with the position and result of each execution at any replica.
+struct ClientRequestLog: Sendable {
   /// One execution of one request: equal at all replicas, as long as all goes well.
   struct Entry: Equatable, Sendable {
     let request: Request
@@ -17,7 +17,7 @@ struct Ledger: Sendable {
 
   private(set) var entries = ChunkedList<Entry>()
   /// Where the entries of a timestamp stand.
-  private var places = PlaceTable()
+  private var places = PositionIndex()
   /// Some request has been executed at two places, with two results, or without having been asked for.
   private(set) var isIrregular = false
   /// Requests up to this timestamp may have been forgotten.
@@ -86,14 +86,14 @@ struct Ledger: Sendable {
     else { return }
     for entry in entries[...last] { forgotten = max(forgotten, entry.request.timestamp) }
     let kept = entries[(last + 1)...]
-    (entries, places) = (ChunkedList(), PlaceTable())
+    (entries, places) = (ChunkedList(), PositionIndex())
     for entry in kept { append(entry) }
   }
 }
 
-extension Ledger: Equatable {
+extension ClientRequestLog: Equatable {
   /// Where the entries are found follows from them.
-  static func == (one: Ledger, other: Ledger) -> Bool {
+  static func == (one: ClientRequestLog, other: ClientRequestLog) -> Bool {
     one.entries == other.entries && one.isIrregular == other.isIrregular
       && one.forgotten == other.forgotten
   }

@@ -1,10 +1,12 @@
 internal import PBFT
 
-/// What a world remembers of what has been: conditions ask about it, and invariants are judged by it.
+/// The facts that a simulation records about its run, for evaluating conditions and checking
+/// invariants.
 ///
-/// Nothing that happens later depends on it. It is one value that copies share, since little of it changes at a step.
-struct Past: Equatable, Sendable {
-  var judge: Judge
+/// No later event depends on it. Copies of a simulation share it as one value, because little of it
+/// changes in a step.
+struct RunRecord: Equatable, Sendable {
+  var invariantChecker: InvariantChecker
   /// The digests in order of their first PRE-PREPARE: A, B, ….
   var letters = DigestList()
   /// Every request of each client, and every result that it has accepted, by timestamp.
@@ -16,35 +18,35 @@ struct Past: Equatable, Sendable {
   /// and last everywhere else.
   var coverages: [Coverage]
   /// What has been sent, as far as nothing is forgotten.
-  var sent = SentCopies()
+  var sent = SentMessageLog()
   /// The last VIEW-CHANGE of each replica's honest code.
   var lastViewChanges: [ViewChange?]
 
   init(_ configuration: Configuration, observing records: World.Records) {
     let settings = configuration.settings
     let (replicaCount, clientCount) = (settings.machineCount, configuration.clients.count)
-    judge = Judge(
+    invariantChecker = InvariantChecker(
       settings: settings, clients: clientCount, forgetful: !records.contains(.memory))
     requests = Array(repeating: ChunkedList(), count: clientCount)
     acceptedResults = Array(repeating: ChunkedList(), count: clientCount)
     refusedRules = Array(repeating: [], count: replicaCount)
     coverages = Array(repeating: Coverage(), count: replicaCount)
-    coverages.append(records.contains(.happenings) ? Coverage(of: settings) : Coverage())
+    coverages.append(records.contains(.traceEvents) ? Coverage(of: settings) : Coverage())
     lastViewChanges = Array(repeating: nil, count: replicaCount)
   }
 }
 
 extension World {
-  var past: Past {
-    @inline(__always) _read { yield sharedPast.value }
-    @inline(__always) _modify { yield &sharedPast.value }
+  var runRecord: RunRecord {
+    @inline(__always) _read { yield sharedRunRecord.value }
+    @inline(__always) _modify { yield &sharedRunRecord.value }
   }
 
-  var judge: Judge {
-    @inline(__always) _read { yield sharedPast.value.judge }
-    @inline(__always) _modify { yield &sharedPast.value.judge }
+  var invariantChecker: InvariantChecker {
+    @inline(__always) _read { yield sharedRunRecord.value.invariantChecker }
+    @inline(__always) _modify { yield &sharedRunRecord.value.invariantChecker }
   }
 
   /// The digests in order of their first PRE-PREPARE: A, B, ….
-  public var letters: DigestList { past.letters }
+  public var letters: DigestList { runRecord.letters }
 }

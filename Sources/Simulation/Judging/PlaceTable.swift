@@ -1,7 +1,8 @@
-/// Finds where in a list the elements with a key stand, without going through the list.
+/// An index from keys to positions in a list, which avoids a linear search.
 ///
-/// Copies share all but what has changed since. It lists places in the order in which they were added.
-struct PlaceTable: Sendable {
+/// Copies share everything that has not changed. Positions are returned in the order in which they
+/// were added.
+struct PositionIndex: Sendable {
   /// Each place plus one, at the spot that its key asks for or the next free one; zero is free.
   private var spots = ChunkedList<UInt32>()
   private(set) var count = 0

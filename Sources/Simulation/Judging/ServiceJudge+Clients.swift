@@ -1,10 +1,10 @@
 internal import PBFT
 
 /// What clients are promised.
-extension ServiceJudge {
+extension ServiceInvariantChecker {
   /// A client sends a request.
   mutating func requested(_ request: Request) {
-    ledgers[request.client.index].asked(request)
+    requestLogs[request.client.index].asked(request)
   }
 
   /// A replica executed a request, which it had not skipped.
@@ -15,22 +15,22 @@ extension ServiceJudge {
     let isCorrect = faulty & bit == 0
     let client = request.client.index
     var found: [Violation] = []
-    guard client < ledgers.count else {
+    guard client < requestLogs.count else {
       if isCorrect { report(invented(n, request, replica, result), &found) }
       return found
     }
-    guard let place = ledgers[client].executed(request, n, index, result, bit), isCorrect else {
+    guard let place = requestLogs[client].executed(request, n, index, result, bit), isCorrect else {
       return []
     }
     // What a faulty client has signed it may have asked for, by whatever way.
-    if !ledgers[client].entries[place].isAsked,
+    if !requestLogs[client].entries[place].isAsked,
       needsSignatures
         ? !request.isOfAuthor || !isFaulty(request.client) : !hasAsked(request, client)
     {
       report(invented(n, request, replica, result), &found)
     }
-    guard ledgers[client].isIrregular else { return found }
-    for other in ledgers[client].places(of: request.timestamp) where other != place {
+    guard requestLogs[client].isIrregular else { return found }
+    for other in requestLogs[client].places(of: request.timestamp) where other != place {
       compare(client, place, other, replica, &found)
     }
     return found
@@ -39,8 +39,8 @@ extension ServiceJudge {
   /// Whether a client has asked for this, whatever has become of its signature on the way, or may have.
   private func hasAsked(_ request: Request, _ client: Int) -> Bool {
     isFaulty(request.client)
-      || ledgers[client].places(of: request.timestamp).contains { place in
-        let entry = ledgers[client].entries[place]
+      || requestLogs[client].places(of: request.timestamp).contains { place in
+        let entry = requestLogs[client].entries[place]
         return entry.isAsked && entry.request.digest == request.digest
       }
   }
@@ -50,12 +50,12 @@ extension ServiceJudge {
   private mutating func compare(
     _ client: Int, _ place: Int, _ other: Int, _ replica: ReplicaID, _ found: inout [Violation]
   ) {
-    guard ledgers[client].entries[other].sequence > .zero,
-      ledgers[client].entries[other].request == ledgers[client].entries[place].request
+    guard requestLogs[client].entries[other].sequence > .zero,
+      requestLogs[client].entries[other].request == requestLogs[client].entries[place].request
     else { return }
-    let (own, held) = (ledgers[client].entries[place], ledgers[client].entries[other])
+    let (own, held) = (requestLogs[client].entries[place], requestLogs[client].entries[other])
     let bit = UInt16(1) << UInt16(replica.index)
-    func witness(_ replica: ReplicaID, _ entry: Ledger.Entry) -> Violation.Witness {
+    func witness(_ replica: ReplicaID, _ entry: ClientRequestLog.Entry) -> Violation.Witness {
       .init(replica, entry.request.digest, result: entry.result, at: entry.sequence)
     }
     // A request whose timestamp has been executed is not executed again (§4.1).
@@ -87,10 +87,10 @@ extension ServiceJudge {
     _ timestamp: Timestamp, _ result: String, _ client: ClientID
   ) -> [Violation] {
     let place = client.index
-    guard !isFaulty(client), timestamp > ledgers[place].forgotten else { return [] }
+    guard !isFaulty(client), timestamp > requestLogs[place].forgotten else { return [] }
     var said: [Violation.Witness] = []
-    for index in ledgers[place].places(of: timestamp) {
-      let entry = ledgers[place].entries[index]
+    for index in requestLogs[place].places(of: timestamp) {
+      let entry = requestLogs[place].entries[index]
       let holders = entry.replicas & ~faulty
       if holders == 0 { continue }
       if entry.result == result { return [] }

@@ -1,19 +1,19 @@
 internal import PBFT
 
-/// What every replicated service owes, whatever its protocol: one order, equal states, and to its clients what they
-/// have asked for.
+/// Checks the invariants of any replicated service, whatever its protocol: one execution order,
+/// equal states, and correct results for clients.
 ///
-/// It speaks of correct replicas only; see ``Faultiness``.
-struct ServiceJudge: Equatable, Sendable {
+/// It considers correct replicas only; see ``FaultIntervals``.
+struct ServiceInvariantChecker: Equatable, Sendable {
   /// How many machines there are.
   private let machines: Int
   /// What was executed, and the states after it.
-  private(set) var chronicle: Chronicle<ServiceRecord>
+  private(set) var executionRecords: SequenceTable<ServiceRecord>
   /// What each client has asked for, and what became of it.
-  var ledgers: [Ledger]
+  var requestLogs: [ClientRequestLog]
   /// Bit i: client i is, or was, faulty.
   private(set) var faultyClients: UInt64 = 0
-  private(set) var faultiness: Faultiness
+  private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
 
   /// Whether a request counts only with its client's signature: where nobody lies, its name is believed.
@@ -22,46 +22,47 @@ struct ServiceJudge: Equatable, Sendable {
   init(machines: Int, clients: Int, forgetful: Bool, needsSignatures: Bool = true) {
     self.machines = machines
     self.needsSignatures = needsSignatures
-    ledgers = Array(repeating: Ledger(), count: clients)
-    chronicle = Chronicle(forgetful: forgetful)
-    faultiness = Faultiness(replicas: machines)
+    requestLogs = Array(repeating: ClientRequestLog(), count: clients)
+    executionRecords = SequenceTable(forgetful: forgetful)
+    faultIntervals = FaultIntervals(replicas: machines)
   }
 
   /// Bit i: replica i is faulty.
   var faulty: UInt16 {
-    @inline(__always) get { faultiness.mask }
+    @inline(__always) get { faultIntervals.mask }
   }
 
   func isFaulty(_ replica: ReplicaID) -> Bool { faulty & (1 << UInt16(replica.index)) != 0 }
 
   /// A replica stops, or runs again.
   mutating func crashed(_ replica: ReplicaID, at now: Instant) {
-    faultiness.crash(replica, at: now)
+    faultIntervals.crash(replica, at: now)
   }
   mutating func restarted(_ replica: ReplicaID, at now: Instant) {
-    faultiness.restart(replica, at: now)
+    faultIntervals.restart(replica, at: now)
   }
 
-  /// Bit i: replica i has lost what it had said, and nobody tells it.
-  private(set) var bereft: UInt16 = 0
+  /// Bit i is set if replica i has lost the record of what it sent, and no other replica restores
+  /// it.
+  private(set) var amnesiaMask: UInt16 = 0
 
   /// A replica misbehaves from now on, or may, since it has lost its memory.
-  mutating func condemn(_ replica: ReplicaID, at now: Instant, forgetting: Bool = false) {
-    if forgetting { bereft |= 1 << UInt16(replica.index) }
-    faultiness.begin(replica, at: now)
+  mutating func markFaulty(_ replica: ReplicaID, at now: Instant, forgetting: Bool = false) {
+    if forgetting { amnesiaMask |= 1 << UInt16(replica.index) }
+    faultIntervals.begin(replica, at: now)
   }
 
   /// A client that misbehaves may sign what it has never sent as a request, and accept what it likes.
-  mutating func condemn(_ client: ClientID) { faultyClients |= 1 << UInt64(client.index) }
+  mutating func markFaulty(_ client: ClientID) { faultyClients |= 1 << UInt64(client.index) }
 
   func isFaulty(_ client: ClientID) -> Bool { faultyClients & (1 << UInt64(client.index)) != 0 }
 
   /// May forget everything up to n.
   mutating func forget(upTo n: Int) {
-    let before = chronicle.forgotten
-    chronicle.forget(upTo: n)
-    guard chronicle.forgotten > before else { return }
-    for index in ledgers.indices { ledgers[index].forget(upTo: chronicle.forgotten) }
+    let before = executionRecords.forgotten
+    executionRecords.forget(upTo: n)
+    guard executionRecords.forgotten > before else { return }
+    for index in requestLogs.indices { requestLogs[index].forget(upTo: executionRecords.forgotten) }
   }
 
   /// A correct replica executed a batch.
@@ -69,8 +70,8 @@ struct ServiceJudge: Equatable, Sendable {
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = chronicle.place(of: n.number) else { return [] }
-    let others = chronicle[place].execute(digest, by: bit)
+    guard let place = executionRecords.place(of: n.number) else { return [] }
+    let others = executionRecords[place].execute(digest, by: bit)
     guard faulty & bit == 0, !others.isEmpty else { return [] }
     var found: [Violation] = []
     for other in others {
@@ -88,8 +89,8 @@ struct ServiceJudge: Equatable, Sendable {
   mutating func took(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
-    guard !isFaulty(replica), let place = chronicle.place(of: n.number) else { return [] }
-    let others = chronicle[place].take(digest, by: UInt16(1) << UInt16(replica.index))
+    guard !isFaulty(replica), let place = executionRecords.place(of: n.number) else { return [] }
+    let others = executionRecords[place].take(digest, by: UInt16(1) << UInt16(replica.index))
     var found: [Violation] = []
     for other in others {
       if let witness = replicas(other.replicas & ~faulty).first {

@@ -1,7 +1,7 @@
 internal import PBFT
 
 /// What replicas have executed at one sequence number, and the states that they were in after it.
-struct ServiceRecord: ChronicleRecord {
+struct ServiceRecord: SequenceRecord {
   /// A digest and the replicas that report it.
   struct Report: Equatable, Sendable {
     let digest: Digest

@@ -1,5 +1,5 @@
-/// A value that copies share until one of them changes it.
-struct Shared<Value: Sendable>: Sendable {
+/// A box whose value is shared between copies until one of them changes it.
+struct CopyOnWrite<Value: Sendable>: Sendable {
   /// A list of one: a list is a reference until it is written to.
   private var list: [Value]
 
@@ -11,4 +11,4 @@ struct Shared<Value: Sendable>: Sendable {
   }
 }
 
-extension Shared: Equatable where Value: Equatable {}
+extension CopyOnWrite: Equatable where Value: Equatable {}

@@ -1,7 +1,7 @@
 internal import PBFT
 
 /// The phases ever reached at one sequence number, and by which replicas.
-struct VoteRecord: ChronicleRecord {
+struct VoteRecord: SequenceRecord {
   /// Everything about one digest in one view.
   struct Agreement: Equatable, Sendable {
     let view: View

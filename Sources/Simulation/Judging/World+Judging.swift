@@ -2,22 +2,23 @@ internal import PBFT
 
 /// What replicas and clients tell of themselves is noted, and judged.
 extension World {
-  mutating func note(
-    _ observation: PBFT.Observation, of owner: Principal, _ happenings: inout [Happening]
+  /// Records an observation of a replica or client, and checks the invariants that it affects.
+  mutating func handleObservation(
+    _ observation: PBFT.Observation, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
     remember(observation, of: owner)
-    happened(.observed(owner, observation), &happenings)
+    emit(.observed(owner, observation), &traceEvents)
     // A second copy is no replica of its own, and the judge never hears it.
     guard records.contains(.invariants), !actsAsTwin else { return }
     switch owner {
     case .replica(let replica):
-      judgeExecution(observation, of: replica, &happenings)
-      if !hasGuests {
-        judge(observation, of: replica, &happenings)
-      } else if settings.protocol.isBenign {
-        judgeBenign(observation, of: replica, &happenings)
+      checkServiceInvariants(observation, of: replica, &traceEvents)
+      if !usesOtherProtocol {
+        checkInvariants(observation, of: replica, &traceEvents)
+      } else if settings.protocol.toleratesOnlyCrashes {
+        checkCrashTolerantInvariants(observation, of: replica, &traceEvents)
       }
-    case .client(let client): judge(observation, of: client, &happenings)
+    case .client(let client): checkInvariants(observation, of: client, &traceEvents)
     }
   }
 
@@ -29,82 +30,92 @@ extension World {
       guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
         return
       }
-      past.refusedRules[replica.index].insert(finding.rule)
+      runRecord.refusedRules[replica.index].insert(finding.rule)
     case .held(let finding) where finding.rule.section == "membership":
       guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
         return
       }
-      past.refusedRules[replica.index].insert(finding.rule)
+      runRecord.refusedRules[replica.index].insert(finding.rule)
     case .requested(let request):
-      if records.contains(.memory) { past.requests[request.client.index].append(request) }
+      if records.contains(.memory) { runRecord.requests[request.client.index].append(request) }
     case .accepted(let timestamp, let result, _):
       guard case .client(let client) = owner, records.contains(.memory) else { return }
       // Of several that are outstanding a later one may be answered first.
-      while past.acceptedResults[client.index].count < timestamp.number {
-        past.acceptedResults[client.index].append(nil)
+      while runRecord.acceptedResults[client.index].count < timestamp.number {
+        runRecord.acceptedResults[client.index].append(nil)
       }
-      past.acceptedResults[client.index][timestamp.number - 1] = result
+      runRecord.acceptedResults[client.index][timestamp.number - 1] = result
     default: break
     }
   }
 
-  private mutating func judge(
-    _ observation: PBFT.Observation, of client: ClientID, _ happenings: inout [Happening]
+  private mutating func checkInvariants(
+    _ observation: PBFT.Observation, of client: ClientID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
-    case .requested(let request): judge.service.requested(request)
+    case .requested(let request): invariantChecker.service.requested(request)
     case .accepted(let timestamp, let result, _):
-      tell(judge.service.accepted(timestamp, result, client), at: .client(client), &happenings)
+      reportViolations(
+        invariantChecker.service.accepted(timestamp, result, client), at: .client(client),
+        &traceEvents)
     default: break
     }
   }
 
-  /// What every protocol owes.
+  /// Checks the invariants that hold in every protocol.
   @inline(__always)
-  private mutating func judgeExecution(
-    _ observation: PBFT.Observation, of replica: ReplicaID, _ happenings: inout [Happening]
+  private mutating func checkServiceInvariants(
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
     case .executed(let n, let index, let request, let result, let skipped):
       if !skipped {
-        judge.executed(request, at: n, by: replica)
-        tell(
-          judge.service.executed(n, index, request, result, replica), at: .replica(replica),
-          &happenings)
+        invariantChecker.executed(request, at: n, by: replica)
+        reportViolations(
+          invariantChecker.service.executed(n, index, request, result, replica),
+          at: .replica(replica),
+          &traceEvents)
       }
     case .executedBatch(let n, let digest):
-      tell(judge.service.executed(n, digest, replica), at: .replica(replica), &happenings)
+      reportViolations(
+        invariantChecker.service.executed(n, digest, replica), at: .replica(replica), &traceEvents)
     default: break
     }
   }
 
   /// What PBFT owes besides.
-  private mutating func judge(
-    _ observation: PBFT.Observation, of replica: ReplicaID, _ happenings: inout [Happening]
+  private mutating func checkInvariants(
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
     case .judgedLater(let message, let finding):
-      judgeWindow(message, finding, replica, &happenings)
+      checkWatermarkInvariant(message, finding, replica, &traceEvents)
     case .phase(let phase, let view, let n, let digest, _):
-      tell(judge.reached(phase, view, n, digest, replica), at: .replica(replica), &happenings)
+      reportViolations(
+        invariantChecker.reached(phase, view, n, digest, replica), at: .replica(replica),
+        &traceEvents)
     case .executedBatch(let n, _):
-      tell(
-        judge.uses(n, replicas[replica.index].view, replica, discards: false),
-        at: .replica(replica), &happenings)
+      reportViolations(
+        invariantChecker.uses(n, replicas[replica.index].view, replica, discards: false),
+        at: .replica(replica), &traceEvents)
     case .stable(let proof, _, _):
-      tell(judge.stable(proof, at: replica), at: .replica(replica), &happenings)
+      reportViolations(
+        invariantChecker.stable(proof, at: replica), at: .replica(replica), &traceEvents)
       forget()
     case .view(_, _, let entrance?):
-      tell(judge.entered(entrance.newView, replica), at: .replica(replica), &happenings)
+      reportViolations(
+        invariantChecker.entered(entrance.newView, replica), at: .replica(replica), &traceEvents)
     default: break
     }
   }
 
-  /// A message of the three phases that has been taken in lies within the watermarks: those of before, since h
-  /// may have moved by it.
+  /// Checks that an accepted or buffered PRE-PREPARE, PREPARE or COMMIT lies within the watermarks.
+  ///
+  /// It uses the watermarks from before the message, which may have moved h.
   @inline(__always)
-  mutating func judgeWindow(
-    _ message: Message, _ finding: Finding, _ replica: ReplicaID, _ happenings: inout [Happening]
+  mutating func checkWatermarkInvariant(
+    _ message: Message, _ finding: RuleResult, _ replica: ReplicaID,
+    _ traceEvents: inout [TraceEvent]
   ) {
     let n: SequenceNumber
     let view: View
@@ -119,25 +130,25 @@ extension World {
       finding.rule != .higherViewKept
     else { return }
     // Without garbage collection nothing is discarded, and what is below h can still be taken in.
-    tell(
-      judge.uses(n, view, replica, discards: !rulesOff.contains(.garbageCollection)),
-      at: .replica(replica), &happenings)
+    reportViolations(
+      invariantChecker.uses(n, view, replica, discards: !rulesOff.contains(.garbageCollection)),
+      at: .replica(replica), &traceEvents)
   }
 
   /// Reports the violations that an action of this replica or client has revealed.
   @inline(__always)
-  mutating func tell(
-    _ violations: [Violation], at owner: Principal, _ happenings: inout [Happening]
+  mutating func reportViolations(
+    _ violations: [Violation], at owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
     if violations.isEmpty { return }
     let view: View =
       switch owner {
-      case .replica(let replica): stand(of: replica)?.view ?? View(0)
+      case .replica(let replica): viewStatus(of: replica)?.view ?? View(0)
       case .client(let client): clients[client.index].view
       }
     for violation in violations {
-      let complete: Violation = judge.service.detected(violation, in: view)
-      happened(.violation(complete), &happenings)
+      let complete: Violation = invariantChecker.service.detected(violation, in: view)
+      emit(.violation(complete), &traceEvents)
     }
   }
 
@@ -146,6 +157,6 @@ extension World {
     guard !records.contains(.memory) else { return }
     var low = Int.max
     for replica in replicas where !isFaulty(replica.id) { low = min(low, replica.low.number) }
-    if low < .max { judge.forget(upTo: low) }
+    if low < .max { invariantChecker.forget(upTo: low) }
   }
 }

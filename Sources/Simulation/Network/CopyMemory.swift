@@ -1,9 +1,10 @@
 internal import PBFT
 
-/// The copies that arrived last: a network can deliver them again, and a liar can repeat them.
+/// The most recently delivered messages, which the network can duplicate and a Byzantine replica
+/// can replay.
 ///
-/// Bounded, so that a world does not grow with its age.
-struct CopyMemory: Sendable {
+/// The buffer is bounded, so that a simulation does not grow as it runs.
+struct RecentDeliveries: Sendable {
   /// How many are kept.
   static let size = 128
 
@@ -23,14 +24,14 @@ struct CopyMemory: Sendable {
   var copies: [Envelope] { Array(ring[oldest...] + ring[..<oldest]) }
 }
 
-extension CopyMemory: Equatable {
+extension RecentDeliveries: Equatable {
   /// The same copies in the same order, wherever the ring begins.
-  static func == (one: CopyMemory, other: CopyMemory) -> Bool {
+  static func == (one: RecentDeliveries, other: RecentDeliveries) -> Bool {
     one.oldest == other.oldest ? one.ring == other.ring : one.copies == other.copies
   }
 }
 
-extension CopyMemory: Fingerprintable {
+extension RecentDeliveries: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(ring.count)
     for index in ring.indices {

@@ -1,10 +1,10 @@
 public import PBFT
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   /// The rule that it was decided by, with its values, and the kind of the message that it was made of.
   ///
   /// Nil where it decides nothing by itself.
-  public var decision: (finding: Finding, kind: Message.Kind?)? {
+  public var decision: (finding: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .receive(_, let message, _, _, let finding): (finding, message.kind)
     case .write(_, let record): record.finding.map { ($0, nil) }
@@ -27,14 +27,14 @@ extension Happening.Kind {
 
 extension Observation {
   /// The same for what somebody tells of itself.
-  fileprivate func decision(at owner: Principal) -> (finding: Finding, kind: Message.Kind?)? {
+  fileprivate func decision(at owner: Principal) -> (finding: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .judgedLater(let message, let finding): (finding, message.kind)
     case .held(let finding), .phase(_, _, _, _, let finding): (finding, nil)
     case .executed(let n, _, let request, _, let skipped):
       // What was executed before is not executed again (§4.1).
       (
-        Finding(
+        RuleResult(
           .exactlyOnce, skipped ? .nothingNew : .accepted,
           Values(
             .client, Int(request.client.number), .timestamp, request.timestamp.number, .n, n.number)
@@ -60,16 +60,16 @@ extension Observation {
 extension World {
   /// How often each rule has accepted and refused something, as far as happenings are observed.
   public var coverage: Coverage {
-    past.coverages.dropFirst().reduce(past.coverages[0], Coverage.merge)
+    runRecord.coverages.dropFirst().reduce(runRecord.coverages[0], Coverage.merge)
   }
 
   /// Counts the rules by which something happened, for the replica where it did.
   ///
   /// A second copy is no replica of its own.
-  mutating func count(_ kind: Happening.Kind) {
+  mutating func count(_ kind: TraceEvent.Kind) {
     guard let (finding, message) = kind.decision else { return }
     var place = links.replicaCount
     if !actsAsTwin, case .replica(let replica)? = kind.place { place = replica.index }
-    past.coverages[place].count(finding, of: message, without: rulesOff)
+    runRecord.coverages[place].count(finding, of: message, without: rulesOff)
   }
 }

@@ -1,6 +1,6 @@
 public import PBFT
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   /// The replica or client at which it happened, for a message that leaves its sender; nil for what happens to one under
   /// way, or to everybody.
   public var place: Principal? {

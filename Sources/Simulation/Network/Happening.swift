@@ -1,7 +1,7 @@
 public import PBFT
 
-/// One thing that happened in a world: a line of the trace.
-public struct Happening: Hashable, Sendable {
+/// One event in a simulation: a line of the trace.
+public struct TraceEvent: Hashable, Sendable {
   /// Counts events; all happenings of one event share it.
   ///
   /// The first event is 1.
@@ -37,7 +37,7 @@ public struct Happening: Hashable, Sendable {
     case command(Command)
     /// A copy of a message leaves; it arrives at that instant, or is held (nil).
     case send(id: Int, Message, from: Principal, to: Principal, arrives: Instant?)
-    case receive(id: Int, Message, from: Principal, to: Principal, Finding)
+    case receive(id: Int, Message, from: Principal, to: Principal, RuleResult)
     case drop(id: Int, Message, from: Principal, to: Principal, Loss)
     /// A copy of copy `of`.
     case duplicate(id: Int, of: Int, Message, from: Principal, to: Principal, arrives: Instant)

@@ -12,13 +12,13 @@ extension Envelope: Fingerprintable {
   }
 }
 
-extension Alarm: Fingerprintable {
+extension PendingTimer: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(owner, name, due, token, isTwin)
   }
 }
 
-extension Upcoming: Fingerprintable {
+extension PendingEvent: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .delivery(let envelope): fingerprint.combine(0, envelope)
@@ -53,7 +53,7 @@ extension Links: Fingerprintable {
   }
 }
 
-extension Chance: Fingerprintable {
+extension RandomStreams: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(latency, loss, timers)
     for (place, stream) in [jitter, duplication, votes, clocks].enumerated() where stream.isDrawn {

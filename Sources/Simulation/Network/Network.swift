@@ -24,8 +24,8 @@ public struct Envelope: Hashable, Sendable {
   public var link: Link { Link(from, to, fromTwin: fromTwin, toTwin: toTwin) }
 }
 
-/// A timer that is set.
-public struct Alarm: Hashable, Sendable {
+/// A timer that is set and has not fired yet.
+public struct PendingTimer: Hashable, Sendable {
   public let owner: Principal
   public let name: TimerName
   public let due: Instant
@@ -34,10 +34,10 @@ public struct Alarm: Hashable, Sendable {
   public internal(set) var isTwin = false
 }
 
-/// What will happen next.
-public enum Upcoming: Hashable, Sendable {
+/// A scheduled event: a message delivery, a timer, or the next request of the periodic load.
+public enum PendingEvent: Hashable, Sendable {
   case delivery(Envelope)
-  case alarm(Alarm)
+  case alarm(PendingTimer)
   /// The next of the requests that come every so often.
   case load(Instant)
 

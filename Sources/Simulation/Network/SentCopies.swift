@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// The message of every copy that was ever sent, so that conditions can count them.
-struct SentCopies: Equatable, Sendable {
+/// A record of every message copy ever sent, so that conditions can count them.
+struct SentMessageLog: Equatable, Sendable {
   /// What is asked of a copy, in sixteen bytes.
   private struct Row: Equatable, Sendable {
     /// The words of principals; the highest bit marks the second copy of a replica.
@@ -61,7 +61,7 @@ struct SentCopies: Equatable, Sendable {
     init(of pattern: LinkPattern) { self.pattern = pattern }
 
     /// Looks at those that have been sent since it did so last.
-    mutating func goOn(through copies: SentCopies) {
+    mutating func goOn(through copies: SentMessageLog) {
       while seen < copies.rows.count {
         if copies.rows[seen].matches(pattern) { number += 1 }
         seen += 1
@@ -70,17 +70,17 @@ struct SentCopies: Equatable, Sendable {
   }
 }
 
-/// The counts that conditions have reached while a world goes on.
+/// Running counts of sent messages, for conditions that are evaluated after every step.
 ///
-/// A condition that is asked after every step would count every copy each time; with this it counts only the new
-/// ones. It belongs to one line of time: going back needs a new one.
-struct Counts: Sendable {
-  private var ofSent: [SentCopies.Count] = []
+/// Each evaluation counts only the copies sent since the last one. The counts are valid for one
+/// forward run: going back in time needs a new value.
+struct SentMessageCounts: Sendable {
+  private var ofSent: [SentMessageLog.Count] = []
 
   /// How many of the copies sent belong to a pattern.
-  mutating func count(_ pattern: LinkPattern, in copies: SentCopies) -> Int {
+  mutating func count(_ pattern: LinkPattern, in copies: SentMessageLog) -> Int {
     let place = ofSent.firstIndex { $0.pattern == pattern } ?? ofSent.count
-    if place == ofSent.count { ofSent.append(SentCopies.Count(of: pattern)) }
+    if place == ofSent.count { ofSent.append(SentMessageLog.Count(of: pattern)) }
     ofSent[place].goOn(through: copies)
     return ofSent[place].number
   }
@@ -92,7 +92,7 @@ extension World {
 
   /// How many of them belong to a pattern, lost ones included.
   public func copiesSent(like pattern: LinkPattern) -> Int {
-    var counts = Counts()
-    return counts.count(pattern, in: past.sent)
+    var counts = SentMessageCounts()
+    return counts.count(pattern, in: runRecord.sent)
   }
 }

@@ -3,7 +3,7 @@ internal import PBFT
 /// Commands on links: faults of the network, and their end.
 extension World {
   /// Carries out a command that has been checked.
-  mutating func performOnLinks(_ command: Command, _ happenings: inout [Happening]) {
+  mutating func performOnLinks(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     let before = links
     switch command {
     case .delay(let pattern, let duration): add(.delay(duration), pattern, command)
@@ -15,13 +15,13 @@ extension World {
       add(.duplicate(percent: percent), pattern, command)
     case .partition(let groups):
       links.add(.cut, by: command) { !Self.isJoined($0, in: groups) }
-    case .timeout(let replica, let duration): setTimeout(of: replica, to: duration, &happenings)
-    case .heal(let pattern): return heal(pattern, command, &happenings)
+    case .timeout(let replica, let duration): setTimeout(of: replica, to: duration, &traceEvents)
+    case .heal(let pattern): return heal(pattern, command, &traceEvents)
     default: break
     }
-    happened(.fault(command), &happenings)
+    emit(.fault(command), &traceEvents)
     // `lose R1>R2 0%` brings a link back too.
-    reconnect(since: before, &happenings)
+    reconnect(since: before, &traceEvents)
   }
 
   private mutating func add(_ effect: LinkEffect, _ pattern: LinkPattern, _ command: Command) {
@@ -32,31 +32,31 @@ extension World {
   ///
   /// Without a pattern every replica has the patience of the others again, too.
   private mutating func heal(
-    _ pattern: LinkPattern?, _ command: Command, _ happenings: inout [Happening]
+    _ pattern: LinkPattern?, _ command: Command, _ traceEvents: inout [TraceEvent]
   ) {
     if pattern == nil {
       for replica in machines
       where settings(of: replica).viewChangeTimeout != settings.viewChangeTimeout {
-        setTimeout(of: replica, to: settings.viewChangeTimeout, &happenings)
+        setTimeout(of: replica, to: settings.viewChangeTimeout, &traceEvents)
       }
     }
     let pattern = pattern ?? LinkPattern(from: nil, to: nil)
     let before = links
     links.heal(pattern)
-    happened(.fault(command), &happenings)
-    for (place, pending) in agenda.all {
+    emit(.fault(command), &traceEvents)
+    for (place, pending) in eventQueue.all {
       if case .delivery(let envelope) = pending, envelope.heldByLink, envelope.isHeld,
         pattern.matches(envelope),
         !links.treatment(of: envelope.message, on: envelope.link).isHeld
       {
-        release(at: place, envelope, &happenings)
+        release(at: place, envelope, &traceEvents)
       }
     }
-    reconnect(since: before, &happenings)
+    reconnect(since: before, &traceEvents)
   }
 
   /// Tells both ends of every link between replicas that works again.
-  private mutating func reconnect(since before: Links, _ happenings: inout [Happening]) {
+  private mutating func reconnect(since before: Links, _ traceEvents: inout [TraceEvent]) {
     for one in machines {
       for other in machines where other > one {
         let (a, b) = (Principal.replica(one), Principal.replica(other))
@@ -65,15 +65,15 @@ extension World {
         let isWhole = !both.contains { links.isDown($0) }
         for (end, peer) in [(one, other), (other, one)] where !isCrashed(end) {
           step(.reconnected(peer, isWhole: isWhole), at: end)
-          carryOut(of: .replica(end), &happenings)
+          applyEffects(of: .replica(end), &traceEvents)
         }
       }
     }
-    if hasTwins, !settings.followsEarlierRelease { reconnectTwins(since: before, &happenings) }
+    if hasTwins, !settings.followsEarlierRelease { reconnectTwins(since: before, &traceEvents) }
   }
 
   /// The same for second copies, which have links of their own.
-  private mutating func reconnectTwins(since before: Links, _ happenings: inout [Happening]) {
+  private mutating func reconnectTwins(since before: Links, _ traceEvents: inout [TraceEvent]) {
     for replica in machines where hasTwin(replica) {
       for peer in machines where peer != replica && talks(.replica(peer), to: replica, isTwin: true)
       {
@@ -83,7 +83,8 @@ extension World {
         ]
         guard both.contains(where: { before.isDown($0) && !links.isDown($0) }) else { continue }
         stepTwin(
-          .reconnected(peer, isWhole: !both.contains { links.isDown($0) }), at: replica, &happenings
+          .reconnected(peer, isWhole: !both.contains { links.isDown($0) }), at: replica,
+          &traceEvents
         )
       }
     }
@@ -106,16 +107,16 @@ extension World {
 
   /// *T* of one replica, from the next time that it sets its view-change timer.
   private mutating func setTimeout(
-    of replica: ReplicaID, to duration: Duration, _ happenings: inout [Happening]
+    of replica: ReplicaID, to duration: Duration, _ traceEvents: inout [TraceEvent]
   ) {
     var own = settings
     own.viewChangeTimeout = duration
-    if hasGuests {
-      guests[replica.index].node.use(own, into: &answer)
+    if usesOtherProtocol {
+      nodes[replica.index].node.use(own, into: &pendingEffects)
       // A crashed replica keeps the setting for its restart, and sets no timer.
-      if isCrashed(replica) { answer.removeAll() }
-      carryOut(of: .replica(replica), &happenings)
-      return updateTwin(of: replica, to: own, &happenings)
+      if isCrashed(replica) { pendingEffects.removeAll() }
+      applyEffects(of: .replica(replica), &traceEvents)
+      return updateTwin(of: replica, to: own, &traceEvents)
     }
     replicas[replica.index].use(own)
     twins[replica.index]?.replica?.use(own)

@@ -2,19 +2,19 @@ internal import PBFT
 
 /// What makes a command on links impossible here.
 extension World {
-  func checkNetwork(_ command: Command) throws(Refusal) {
+  func checkNetwork(_ command: Command) throws(CommandError) {
     switch command {
     case .delay(let pattern, let duration), .jitter(let pattern, let duration):
       try check(pattern)
       guard duration <= .seconds(3_600) else {
-        throw Refusal(
+        throw CommandError(
           "the delay cannot exceed one hour", help: "use `hold` to hold messages back indefinitely")
       }
     case .holdLink(let pattern), .cut(let pattern): try check(pattern)
     case .lose(let pattern, let percent), .duplicateLink(let pattern, let percent):
       try check(pattern)
       guard (0...100).contains(percent) else {
-        throw Refusal("\(percent)% is out of range", help: "use 0% to 100%")
+        throw CommandError("\(percent)% is out of range", help: "use 0% to 100%")
       }
     case .heal(let pattern): if let pattern { try check(pattern) }
     case .partition(let groups): try checkPartition(groups)
@@ -22,32 +22,32 @@ extension World {
       try check(.replica(replica))
       var own = settings
       own.viewChangeTimeout = duration
-      if let problem = own.problem { throw Refusal(problem) }
+      if let problem = own.problem { throw CommandError(problem) }
     default: break
     }
   }
 
-  func check(_ pattern: LinkPattern) throws(Refusal) {
+  func check(_ pattern: LinkPattern) throws(CommandError) {
     for (end, isTwin) in [(pattern.from, pattern.fromTwin), (pattern.to, pattern.toTwin)] {
       guard let end else { continue }
       try check(end)
       guard isTwin else { continue }
       guard case .replica(let replica) = end, twins[replica.index] != nil else {
-        throw Refusal(
+        throw CommandError(
           "\(end) does not run as two copies", help: "start a second copy with `twin \(end)`")
       }
     }
     if let from = pattern.from, from == pattern.to {
-      throw Refusal("\(from) has no link to itself", help: "name two different ends")
+      throw CommandError("\(from) has no link to itself", help: "name two different ends")
     }
   }
 
-  private func checkPartition(_ groups: [[Principal]]) throws(Refusal) {
+  private func checkPartition(_ groups: [[Principal]]) throws(CommandError) {
     guard groups.count >= 2 else {
-      throw Refusal("a partition needs two groups", help: "write `partition R0 R1 | R2 R3`")
+      throw CommandError("a partition needs two groups", help: "write `partition R0 R1 | R2 R3`")
     }
     guard !groups.contains([]) else {
-      throw Refusal(
+      throw CommandError(
         "one of the groups is empty", help: "put at least one replica or client in each group")
     }
     var seen: [Principal] = []
@@ -57,7 +57,7 @@ extension World {
         // A client may be in several groups, and reaches them.
         let isBridge = if case .client = member { !group[..<place].contains(member) } else { false }
         guard isBridge || !seen.contains(member) else {
-          throw Refusal(
+          throw CommandError(
             "\(member) is named twice",
             help: "put each replica in only one group, and do not repeat a name within a group")
         }

@@ -4,11 +4,12 @@ internal import PBFT
 extension World {
   /// A principal's honest code sends a message to all replicas but itself.
   mutating func broadcast(
-    _ message: Message, from: Principal, _ happenings: inout [Happening]
+    _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    guard case .replica(let own) = from, villains == 0, !hasTwins, !settings.isReconfigurable else {
+    guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !settings.isReconfigurable
+    else {
       for other in listeners(to: message, of: from) where .replica(other) != from {
-        send(message, from: from, to: .replica(other), &happenings)
+        send(message, from: from, to: .replica(other), &traceEvents)
       }
       return
     }
@@ -16,7 +17,7 @@ extension World {
     for index in 0..<links.replicaCount where index != own.index {
       transmitOne(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
-        toTwin: false, &happenings)
+        toTwin: false, &traceEvents)
     }
   }
 
@@ -34,66 +35,66 @@ extension World {
 
   /// A principal's honest code sends a message; what really leaves is up to the adversary in it.
   mutating func send(
-    _ message: Message, from: Principal, to: Principal, _ happenings: inout [Happening]
+    _ message: Message, from: Principal, to: Principal, _ traceEvents: inout [TraceEvent]
   ) {
     guard isInWorld(to) else { return }
     if hasTwins, !isHeard(from, by: to) { return }
-    if villains != 0, case .replica(let replica) = from, misbehaves(replica) {
-      betray(message, of: replica, to: to, author: nil, &happenings)
+    if byzantineMask != 0, case .replica(let replica) = from, misbehaves(replica) {
+      sendThroughAdversaries(message, of: replica, to: to, author: nil, &traceEvents)
       return
     }
-    if case .client(let client) = from, let misconduct = misconducts[client.index] {
-      sendFaultily(message, misconduct, from: client, to: to, &happenings)
+    if case .client(let client) = from, let misconduct = clientFaults[client.index] {
+      sendFaultily(message, misconduct, from: client, to: to, &traceEvents)
       return
     }
-    transmit(message, from: from, to: to, &happenings)
+    transmit(message, from: from, to: to, &traceEvents)
   }
 
   /// What a faulty client sends in place of what its honest code does.
   private mutating func sendFaultily(
-    _ message: Message, _ misconduct: ClientMisconduct, from client: ClientID, to: Principal,
-    _ happenings: inout [Happening]
+    _ message: Message, _ misconduct: ClientFault, from client: ClientID, to: Principal,
+    _ traceEvents: inout [TraceEvent]
   ) {
     guard case .request(let request) = message, case .replica(let replica) = to else { return }
     let leaving = misconduct.outgoing(request, to: replica, from: clients[client.index])
     if leaving.isEmpty {
       lastMessageID += 1
       let id = lastMessageID
-      happened(.drop(id: id, message, from: .client(client), to: to, .withheld), &happenings)
+      emit(.drop(id: id, message, from: .client(client), to: to, .withheld), &traceEvents)
     }
     for one in leaving {
       transmit(
         .request(one.request), from: .client(client), to: .replica(one.to), after: one.late,
-        &happenings)
+        &traceEvents)
     }
   }
 
   /// A copy of a message goes onto a link.
   mutating func transmit(
     _ message: Message, from: Principal, to: Principal,
-    after delay: Duration = Duration(microseconds: 0), _ happenings: inout [Happening]
+    after delay: Duration = Duration(microseconds: 0), _ traceEvents: inout [TraceEvent]
   ) {
     guard isInWorld(to) else { return }
     if hasTwins {
       for toTwin in copies(of: to, hearing: from) {
-        transmitOne(message, from: from, to: to, after: delay, toTwin: toTwin, &happenings)
+        transmitOne(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)
       }
     } else {
-      transmitOne(message, from: from, to: to, after: delay, toTwin: false, &happenings)
+      transmitOne(message, from: from, to: to, after: delay, toTwin: false, &traceEvents)
     }
   }
 
   @inline(__always)
   private mutating func transmitOne(
     _ message: Message, from: Principal, to: Principal, after delay: Duration, toTwin: Bool,
-    _ happenings: inout [Happening]
+    _ traceEvents: inout [TraceEvent]
   ) {
     lastMessageID += 1
     let id = lastMessageID
-    noteLetter(message)
+    assignDigestLetter(message)
     let fromTwin = isFromTwin(from)
     if records.contains(.memory) {
-      past.sent.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
+      runRecord.sent.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
     }
     let latency = drawLatency() + delay.microseconds + voteDelay
     // Most links are whole, and that is the way that has to be fast.
@@ -102,46 +103,49 @@ extension World {
         message: message, id: id, from: from, to: to, sent: now,
         due: now + Duration(microseconds: latency), heldByLink: false, toTwin: toTwin,
         fromTwin: fromTwin)
-      return transmit(envelope, latency, &happenings)
+      return transmit(envelope, latency, &traceEvents)
     }
     let due = now + Duration(microseconds: latency)
-    agenda.add(
+    eventQueue.add(
       Envelope(
         message: message, id: id, from: from, to: to, sent: now, due: due, heldByLink: false,
         toTwin: toTwin, fromTwin: fromTwin))
-    happened(.send(id: id, message, from: from, to: to, arrives: due), &happenings)
+    emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
   }
 
   /// The same where some link is faulty: the copy may be lost, late, held or doubled.
   private mutating func transmit(
-    _ whole: Envelope, _ latency: Int, _ happenings: inout [Happening]
+    _ whole: Envelope, _ latency: Int, _ traceEvents: inout [TraceEvent]
   ) {
     let (id, message, from, to) = (whole.id, whole.message, whole.from, whole.to)
     let link = links.treatment(of: message, on: whole.link)
-    let isLost = link.lossPercent > 0 && chance.loss.below(100) < link.lossPercent
+    let isLost = link.lossPercent > 0 && randomStreams.loss.below(100) < link.lossPercent
     if link.isCut || isLost {
-      happened(.send(id: id, message, from: from, to: to, arrives: nil), &happenings)
-      happened(
-        .drop(id: id, message, from: from, to: to, link.isCut ? .cut : .lossy), &happenings)
+      emit(.send(id: id, message, from: from, to: to, arrives: nil), &traceEvents)
+      emit(
+        .drop(id: id, message, from: from, to: to, link.isCut ? .cut : .lossy), &traceEvents)
       return
     }
     var latency = latency + link.delay.microseconds
-    if link.jitter > .seconds(0) { latency += chance.jitter.below(link.jitter.microseconds + 1) }
+    if link.jitter > .seconds(0) {
+      latency += randomStreams.jitter.below(link.jitter.microseconds + 1)
+    }
     let due = link.isHeld ? nil : now + Duration(microseconds: latency)
     let envelope = Envelope(
       message: message, id: id, from: from, to: to, sent: now, due: due, heldByLink: link.isHeld,
       toTwin: whole.toTwin, fromTwin: whole.fromTwin)
-    agenda.add(envelope)
-    happened(.send(id: id, message, from: from, to: to, arrives: due), &happenings)
+    eventQueue.add(envelope)
+    emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
     // What is held is delivered once, when the link is healed.
-    if link.isHeld { return happened(.hold(id: id, message, from: from, to: to), &happenings) }
-    guard link.duplicatePercent > 0, chance.duplication.below(100) < link.duplicatePercent else {
+    if link.isHeld { return emit(.hold(id: id, message, from: from, to: to), &traceEvents) }
+    guard link.duplicatePercent > 0, randomStreams.duplication.below(100) < link.duplicatePercent
+    else {
       return
     }
     let (least, most) = (configuration.leastLatency, configuration.mostLatency)
-    let drawn = chance.duplication.below(most.microseconds - least.microseconds + 1)
+    let drawn = randomStreams.duplication.below(most.microseconds - least.microseconds + 1)
     let second = Duration(microseconds: least.microseconds + drawn + link.delay.microseconds)
-    copy(envelope, due: now + second, &happenings)
+    copy(envelope, due: now + second, &traceEvents)
   }
 
   /// Whether it is the second copy of the sender that sends now.
@@ -164,12 +168,12 @@ extension World {
   @inline(__always)
   mutating func drawLatency() -> Int {
     let least = configuration.leastLatency.microseconds
-    return least + chance.latency.below(configuration.mostLatency.microseconds - least + 1)
+    return least + randomStreams.latency.below(configuration.mostLatency.microseconds - least + 1)
   }
 
   /// Digests get their letters in order of their first PRE-PREPARE.
   @inline(__always)
-  mutating func noteLetter(_ message: Message) {
+  mutating func assignDigestLetter(_ message: Message) {
     guard records.contains(.memory) else { return }
     let proposed: Digest
     switch message {
@@ -179,6 +183,6 @@ extension World {
       proposed = digest
     default: return
     }
-    if proposed != Batch.null.digest { past.letters.insert(proposed) }
+    if proposed != Batch.null.digest { runRecord.letters.insert(proposed) }
   }
 }

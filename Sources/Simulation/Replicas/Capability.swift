@@ -42,9 +42,9 @@ extension World {
   }
 
   /// Refuses in a sentence unless the protocol offers it.
-  package func require(_ capability: Capability) throws(Refusal) {
+  package func require(_ capability: Capability) throws(CommandError) {
     guard supports(capability) else {
-      throw Refusal(
+      throw CommandError(
         "\(protocolName) has no \(capability.name)",
         help: "start a PBFT cluster with `world protocol=pbft`")
     }

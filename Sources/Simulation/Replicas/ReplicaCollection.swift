@@ -10,7 +10,7 @@ protocol ReplicaCollection {
   func summary(of replica: ReplicaID) -> ReplicaSummary
   func lastExecuted(of replica: ReplicaID) -> SequenceNumber
   func state(of replica: ReplicaID) -> Snapshot
-  func stand(of replica: ReplicaID) -> Stand?
+  func viewStatus(of replica: ReplicaID) -> ViewStatus?
 
   /// *T* as configured for this replica.
   func baseTimeout(of replica: ReplicaID) -> Duration
@@ -46,13 +46,13 @@ protocol ReplicaCollection {
   func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin
 }
 
-extension Parties: ReplicaCollection where Member == Replica {
+extension ParticipantArray: ReplicaCollection where Member == Replica {
   func summary(of replica: ReplicaID) -> ReplicaSummary { ReplicaSummary(self[replica.index]) }
   func lastExecuted(of replica: ReplicaID) -> SequenceNumber { self[replica.index].lastExecuted }
   func state(of replica: ReplicaID) -> Snapshot { self[replica.index].state }
 
-  func stand(of replica: ReplicaID) -> Stand? {
-    Stand(self[replica.index].view, isActive: self[replica.index].isActive)
+  func viewStatus(of replica: ReplicaID) -> ViewStatus? {
+    ViewStatus(self[replica.index].view, isActive: self[replica.index].isActive)
   }
 
   func baseTimeout(of replica: ReplicaID) -> Duration {
@@ -97,14 +97,14 @@ extension Parties: ReplicaCollection where Member == Replica {
   }
 }
 
-extension [Guest]: ReplicaCollection {
+extension [AnyNode]: ReplicaCollection {
   func summary(of replica: ReplicaID) -> ReplicaSummary {
     ReplicaSummary(self[replica.index].node, as: replica)
   }
 
   func lastExecuted(of replica: ReplicaID) -> SequenceNumber { self[replica.index].node.executed }
   func state(of replica: ReplicaID) -> Snapshot { self[replica.index].node.state }
-  func stand(of replica: ReplicaID) -> Stand? { self[replica.index].node.stand }
+  func viewStatus(of replica: ReplicaID) -> ViewStatus? { self[replica.index].node.stand }
 
   func baseTimeout(of replica: ReplicaID) -> Duration {
     self[replica.index].node.settings.viewChangeTimeout

@@ -31,7 +31,7 @@ public struct ReplicaSummary: Hashable, Sendable {
   }
 
   init(_ node: any Node, as id: ReplicaID) {
-    let portrait: Portrait = node.portrait(ofLast: 1)
+    let portrait: NodeSummary = node.portrait(ofLast: 1)
     (self.id, view, isActive) = (id, node.stand?.view ?? View(0), node.stand?.isActive ?? true)
     (leads, role) = (portrait.leads, portrait.role)
     (lastExecuted, state) = (node.executed, node.state)

@@ -4,7 +4,7 @@ public import PBFT
 extension World {
   /// The replicas, for reading what all protocols have in common.
   var allReplicas: any ReplicaCollection {
-    @inline(__always) get { hasGuests ? guests : replicas }
+    @inline(__always) get { usesOtherProtocol ? nodes : replicas }
   }
 
   /// What every protocol can say of one of the ``machines``.
@@ -22,17 +22,17 @@ extension World {
   package var pbftReplicas: some BidirectionalCollection<Replica> { replicas }
 
   /// The end of the log of a replica of another protocol; nil under PBFT.
-  package func portrait(of replica: ReplicaID, last count: Int) -> Portrait? {
+  package func nodeSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
     node(replica)?.portrait(ofLast: count)
   }
 
   /// One entry of that log; nil under PBFT, or if the replica holds nothing there.
-  package func logRow(at n: SequenceNumber, of replica: ReplicaID) -> Portrait.Number? {
+  package func logRow(at n: SequenceNumber, of replica: ReplicaID) -> NodeSummary.LogRow? {
     node(replica)?.logRow(at: n)
   }
 
   /// A replica of another protocol; nil under PBFT, or if there is no such machine.
   func node(_ replica: ReplicaID) -> (any Node)? {
-    guests.indices.contains(replica.index) ? guests[replica.index].node : nil
+    nodes.indices.contains(replica.index) ? nodes[replica.index].node : nil
   }
 }

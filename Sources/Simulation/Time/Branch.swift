@@ -80,7 +80,7 @@ public struct BranchSummary: Hashable, Sendable {
 
   init(_ world: World) {
     let told = world.correct.isEmpty ? world.members.replicas : world.correct
-    view = told.compactMap { world.stand(of: $0)?.view }.max()
+    view = told.compactMap { world.viewStatus(of: $0)?.view }.max()
     executed = told.map(world.lastExecuted).max() ?? .zero
     violations = world.violations.count
     time = world.now

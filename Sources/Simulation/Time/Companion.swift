@@ -1,23 +1,26 @@
 public import PBFT
 
-/// A world of another protocol that gets the same commands at the same time as a history.
+/// A simulation of another protocol that receives the same commands as a history, at the same
+/// virtual times.
 ///
-/// It follows from the line of the history alone: whoever goes back there, or to another branch, finds it as it was.
-public struct Companion: Sendable {
+/// Its state depends only on the path to the history's current moment, so going back or switching
+/// branches restores it as it was.
+public struct MirroredSimulation: Sendable {
   public let configuration: Configuration
   /// Its present moment is that of the history beside it.
   public private(set) var history: History
   /// The commands that mean nothing in it, and why.
-  public private(set) var foreign: [Foreign] = []
+  public private(set) var foreign: [InapplicableCommand] = []
   /// How often it has started again because the history that it follows went back.
   package private(set) var restarts: Int = 0
-  private var trail = Trail()
+  private var trail = HistoryCursor()
 
-  public struct Foreign: Hashable, Sendable {
+  /// A command that could not be performed in the mirrored simulation, with its step and its error.
+  public struct InapplicableCommand: Hashable, Sendable {
     /// The step of the history at which it was given.
     public let step: Int
     public let command: Command
-    public let refusal: Refusal
+    public let refusal: CommandError
   }
 
   public init(_ configuration: Configuration) {
@@ -41,12 +44,12 @@ public struct Companion: Sendable {
     let known = min(trail.common(with: history), history.step)
     if known < last || world.now > history.world.now { begin() }
     var trail = trail
-    trail.follow(history, atMost: nil) { happenings in
-      for happening in happenings {
-        guard case .command(let command) = happening.kind else { continue }
-        last = happening.step
-        pass(until: happening.time)
-        perform(command, at: happening.step)
+    trail.follow(history, atMost: nil) { traceEvents in
+      for traceEvent in traceEvents {
+        guard case .command(let command) = traceEvent.kind else { continue }
+        last = traceEvent.step
+        pass(until: traceEvent.time)
+        perform(command, at: traceEvent.step)
       }
     }
     self.trail = trail
@@ -58,7 +61,7 @@ public struct Companion: Sendable {
 
   private mutating func begin() {
     history = History(configuration)
-    (foreign, trail, last) = ([], Trail(), 0)
+    (foreign, trail, last) = ([], HistoryCursor(), 0)
     restarts += 1
   }
 
@@ -69,16 +72,16 @@ public struct Companion: Sendable {
   }
 
   private mutating func perform(_ command: Command, at step: Int) {
-    do throws(Refusal) {
+    do throws(CommandError) {
       // A number names a copy of another world.
       if case .number? = command.reference {
-        throw Refusal(
+        throw CommandError(
           "the message number belongs to another cluster",
           help: "name the message by its type and link instead")
       }
       try history.perform(command)
     } catch {
-      foreign.append(Foreign(step: step, command: command, refusal: error))
+      foreign.append(InapplicableCommand(step: step, command: command, refusal: error))
     }
   }
 }

@@ -1,39 +1,40 @@
 public import PBFT
 
-/// What some gauges have shown on the line that led to the present moment, and since when.
+/// The values that some watch expressions have had on the path to the current moment, and when each
+/// changed.
 ///
-/// Callers bring it up to date before they ask it; it visits only the steps that are new to it.
-public struct Course: Sendable {
+/// Callers update it before they query it; it visits only the steps that it has not seen.
+public struct WatchHistory: Sendable {
   /// A value from the moment on at which it came to be.
   public struct Change: Hashable, Sendable {
     public let step: Int
     public let time: Instant
-    public let value: Gauge.Value
+    public let value: WatchExpression.Value
   }
 
-  public let gauges: [Gauge]
+  public let watchExpressions: [WatchExpression]
   /// Of each gauge, in the order in which they happened; of the whole line as far as it has been visited, also after
   /// the present moment.
   private var changes: [[Change]]
-  private var trail = Trail()
+  private var trail = HistoryCursor()
 
-  public init(_ gauges: [Gauge] = []) {
-    self.gauges = gauges
-    changes = gauges.map { _ in [] }
+  public init(_ watchExpressions: [WatchExpression] = []) {
+    self.watchExpressions = watchExpressions
+    changes = watchExpressions.map { _ in [] }
   }
 
   /// What a gauge has shown up to the present moment of a history that has been followed, the newest first.
   ///
   /// The last is what it showed at the beginning.
-  public func past(of gauge: Int, in history: History) -> [Change] {
-    changes[gauge].prefix { $0.step <= history.step }.reversed()
+  public func past(of watchExpression: Int, in history: History) -> [Change] {
+    changes[watchExpression].prefix { $0.step <= history.step }.reversed()
   }
 
   /// Catches up with the history, by at most `parts` strides if that is given.
   ///
   /// A part takes as long as a jump to one moment.
   public mutating func follow(_ history: History, atMost parts: Int? = nil) {
-    guard !gauges.isEmpty else { return }
+    guard !watchExpressions.isEmpty else { return }
     let common = trail.common(with: history)
     for index in changes.indices {
       while let last = changes[index].last, last.step > common { changes[index].removeLast() }
@@ -50,8 +51,8 @@ public struct Course: Sendable {
   public func known(of history: History) -> Int { trail.common(with: history) }
 
   private mutating func look(at world: World) {
-    for (index, gauge) in gauges.enumerated() {
-      let value = world.value(of: gauge)
+    for (index, watchExpression) in watchExpressions.enumerated() {
+      let value = world.value(of: watchExpression)
       guard changes[index].last?.value != value else { continue }
       changes[index].append(Change(step: world.step, time: world.now, value: value))
     }
@@ -70,24 +71,24 @@ extension History {
     }
   }
 
-  mutating func watch(_ gauge: Gauge) throws(Refusal) {
-    try world.check(gauge)
-    guard !watched.contains(gauge) else { return }
+  mutating func watch(_ watchExpression: WatchExpression) throws(CommandError) {
+    try world.check(watchExpression)
+    guard !watched.contains(watchExpression) else { return }
     guard watched.count < Self.mostWatched else {
-      throw Refusal(
+      throw CommandError(
         "you cannot watch more than \(watched.count) values",
         help: "use `watch off` to clear the list")
     }
-    watched.append(gauge)
+    watched.append(watchExpression)
   }
 
-  mutating func stopWatching(_ gauge: Gauge?) throws(Refusal) {
-    guard let gauge else {
+  mutating func stopWatching(_ watchExpression: WatchExpression?) throws(CommandError) {
+    guard let watchExpression else {
       watched = []
       return
     }
-    guard let index = watched.firstIndex(of: gauge) else {
-      throw Refusal(
+    guard let index = watched.firstIndex(of: watchExpression) else {
+      throw CommandError(
         "this value is not being watched", help: "`watch off` stops watching everything")
     }
     watched.remove(at: index)

@@ -13,14 +13,14 @@ struct EventHash {
   private var fingerprint: Fingerprint = Fingerprint()
 
   /// The hash after one more step.
-  static func after(_ previous: UInt64, _ events: [Happening]) -> UInt64 {
+  static func after(_ previous: UInt64, _ events: [TraceEvent]) -> UInt64 {
     var hash: EventHash = EventHash()
     hash.fingerprint.combine(previous)
     for index in events.indices { hash.add(events[index].kind, at: events[index].time) }
     return hash.fingerprint.bits
   }
 
-  private mutating func add(_ event: Happening.Kind, at time: Instant) {
+  private mutating func add(_ event: TraceEvent.Kind, at time: Instant) {
     switch event {
     case .send(let id, let message, let from, let to, _):
       fingerprint.combine(1, time, id, from, to)

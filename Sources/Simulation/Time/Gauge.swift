@@ -1,7 +1,7 @@
 public import PBFT
 
 /// A value of one replica that can be watched over time.
-public struct Gauge: Hashable, Sendable {
+public struct WatchExpression: Hashable, Sendable {
   public enum Quantity: Hashable, Sendable {
     /// The view that it is in, or has asked for.
     case view
@@ -50,9 +50,9 @@ public struct Gauge: Hashable, Sendable {
 
 extension World {
   /// What a gauge shows at this moment; its replica must be one of this world.
-  public func value(of gauge: Gauge) -> Gauge.Value {
-    let replica: ReplicaSummary = summary(of: gauge.replica)
-    switch gauge.quantity {
+  public func value(of watchExpression: WatchExpression) -> WatchExpression.Value {
+    let replica: ReplicaSummary = summary(of: watchExpression.replica)
+    switch watchExpression.quantity {
     case .view: return .number(replica.view.number)
     case .low: return replica.watermarks.map { .number($0.lowerBound.number) } ?? .text(nil)
     case .high: return replica.watermarks.map { .number($0.upperBound.number) } ?? .text(nil)
@@ -65,9 +65,9 @@ extension World {
     }
   }
 
-  private func status(of replica: ReplicaSummary) -> Gauge.Status {
+  private func status(of replica: ReplicaSummary) -> WatchExpression.Status {
     if isCrashed(replica.id) { return .crashed }
     if replica.isActive, pbft(replica.id)?.transfer != nil { return .catchesUp }
-    return Gauge.Status(rawValue: replica.role) ?? (replica.leads ? .primary : .backup)
+    return WatchExpression.Status(rawValue: replica.role) ?? (replica.leads ? .primary : .backup)
   }
 }

@@ -1,14 +1,16 @@
-/// Looks for the latest moment before a step of a line, and not before another, at which one of several conditions
-/// became true: it is true there, and was not one step before; or it is true at the beginning.
+/// Searches a range of earlier steps for the latest moment at which one of several conditions
+/// became true.
 ///
-/// It goes from snapshot to snapshot, the last stretch first, and its caller limits the steps of each call.
-struct Hindsight: Sendable {
+/// A condition becomes true where it holds and did not hold one step earlier, or where it holds at
+/// the beginning. The search goes from snapshot to snapshot, the latest interval first, and the
+/// caller limits the steps of each call.
+struct BackwardSearch: Sendable {
   private let conditions: [Condition]
   private let earliest: Int
   /// The last step of the stretch that is being searched.
   private(set) var last: Int
   /// How far that is: the world there, and what was true in it.
-  private var place: (world: World, watch: Watch)?
+  private var place: (world: World, watch: ConditionMonitor)?
   /// What was found, once the search is over.
   private(set) var found: (step: Int, condition: Condition)?
 
@@ -49,9 +51,9 @@ struct Hindsight: Sendable {
     return true
   }
 
-  private mutating func begin(at first: Int, of history: History) -> (World, Watch) {
+  private mutating func begin(at first: Int, of history: History) -> (World, ConditionMonitor) {
     let start = history.walk(from: first, to: first) { _, _ in }
     if first == 0, let condition = conditions.first(where: start.holds) { found = (0, condition) }
-    return (start, Watch(conditions, start))
+    return (start, ConditionMonitor(conditions, start))
   }
 }

@@ -1,7 +1,8 @@
 public import PBFT
 
-/// What was done on a branch, in the words of a session.
-public enum Deed: Hashable, Sendable {
+/// An action recorded on a branch, in the form in which a session stores it: a number of steps, a
+/// wait, or a command.
+public enum RecordedAction: Hashable, Sendable {
   /// So many events happened, one after the other.
   case steps(Int)
   /// Time passed without an event: how a run ends.
@@ -13,22 +14,24 @@ public enum Deed: Hashable, Sendable {
 
 /// A history as a list of deeds, so that it can be played again.
 extension History {
-  /// What was done on a branch after one step and up to another, both its own.
-  public func deeds(of branch: Int, after first: Int, upTo last: Int) -> [Deed] {
+  /// The actions recorded on a branch after one step and up to another; both steps must belong to
+  /// that branch.
+  public func recordedActions(of branch: Int, after first: Int, upTo last: Int) -> [RecordedAction]
+  {
     let branch = branches[branch]
-    var deeds: [Deed] = []
+    var deeds: [RecordedAction] = []
     for action in branch.actions[(first - branch.fork)..<(last - branch.fork)] {
       if action == .step, case .steps(let count)? = deeds.last {
         deeds[deeds.count - 1] = .steps(count + 1)
       } else {
-        deeds.append(Deed(action))
+        deeds.append(RecordedAction(action))
       }
     }
     return deeds
   }
 
   /// What was done next on this line; nil at its end.
-  public var nextDeed: Deed? { deed(after: step) }
+  public var nextDeed: RecordedAction? { deed(after: step) }
 
   /// The command that a replay skipped at a step because it no longer applied; nil at any other step.
   package func skippedCommand(at step: Int) -> Command? {
@@ -39,12 +42,12 @@ extension History {
   }
 
   /// What was done after a step of this line; nil at its end.
-  public func deed(after step: Int) -> Deed? {
-    (0..<end).contains(step) ? Deed(action(after: step)) : nil
+  public func deed(after step: Int) -> RecordedAction? {
+    (0..<end).contains(step) ? RecordedAction(action(after: step)) : nil
   }
 }
 
-extension Deed {
+extension RecordedAction {
   fileprivate init(_ action: History.Action) {
     self =
       switch action {

@@ -4,15 +4,15 @@ internal import PBFT
 extension History {
   // MARK: Branches
 
-  mutating func rename(_ name: String) throws(Refusal) {
+  mutating func rename(_ name: String) throws(CommandError) {
     guard Branch.isName(name) else {
-      throw Refusal(
+      throw CommandError(
         "\(name) is not a valid branch name",
         help: "use 1 to \(Branch.longestName) letters, digits, - or _, but not only digits "
           + "and not start, end, of or off")
     }
     if let other = index(named: name), other != branch {
-      throw Refusal("another branch is already called \(name)")
+      throw CommandError("another branch is already called \(name)")
     }
     let old = branches[branch].name
     if name == old { return }
@@ -20,10 +20,11 @@ extension History {
     branchIndex.rename(old, to: name, at: branch)
   }
 
-  mutating func forget(_ name: String) throws(Refusal) {
+  mutating func forget(_ name: String) throws(CommandError) {
     let target = try known(name)
     guard target != 0 else {
-      throw Refusal("the first branch cannot be deleted because it contains the start of the run")
+      throw CommandError(
+        "the first branch cannot be deleted because it contains the start of the run")
     }
     var gone = Set([target])
     // Those that parted from a branch come after it.
@@ -31,7 +32,7 @@ extension History {
       if let parent = branches[index].parent, gone.contains(parent) { gone.insert(index) }
     }
     guard !gone.contains(branch) else {
-      throw Refusal(
+      throw CommandError(
         "the current step depends on branch \(name)", help: "go to another branch first")
     }
     var places: [Int?] = []
@@ -57,9 +58,9 @@ extension History {
     branches[owner(of: step)].notes.first { $0.step == step }?.text
   }
 
-  mutating func setNote(_ text: String) throws(Refusal) {
+  mutating func setNote(_ text: String) throws(CommandError) {
     guard text.utf8.count <= Note.longestText else {
-      throw Refusal(
+      throw CommandError(
         "a note of \(text.utf8.count) bytes is too long",
         help: "the limit is \(Note.longestText) bytes")
     }
@@ -74,13 +75,13 @@ extension History {
 
   // MARK: Breakpoints
 
-  mutating func removeBreakpoint(_ condition: Condition?) throws(Refusal) {
+  mutating func removeBreakpoint(_ condition: Condition?) throws(CommandError) {
     guard let condition else {
       breakpoints = []
       return
     }
     guard let index = breakpoints.firstIndex(of: condition) else {
-      throw Refusal("there is no such breakpoint", help: "`break off` removes all breakpoints")
+      throw CommandError("there is no such breakpoint", help: "`break off` removes all breakpoints")
     }
     breakpoints.remove(at: index)
   }

@@ -1,7 +1,7 @@
 public import PBFT
 
-/// A part of a line of events: the steps that were first gone on one branch.
-public struct Stretch: Hashable, Sendable {
+/// A part of a path through the history: the steps that were first taken on one branch.
+public struct BranchSegment: Hashable, Sendable {
   public let branch: Int
   /// The first and the last step; the last is less than the first where there is none.
   public let first: Int
@@ -19,12 +19,12 @@ public struct Stretch: Hashable, Sendable {
 /// A line is a branch with all that led to it. What is asked here costs little however long the line is.
 extension History {
   /// The stretches of the line that ends with a branch, the earliest first.
-  public func line(of branch: Int) -> [Stretch] {
-    var stretches: [Stretch] = []
+  public func line(of branch: Int) -> [BranchSegment] {
+    var stretches: [BranchSegment] = []
     var (next, last): (Int?, Int) = (branch, branches[branch].end)
     while let current = next {
       let fork = branches[current].fork
-      stretches.append(Stretch(branch: current, first: fork + 1, last: last))
+      stretches.append(BranchSegment(branch: current, first: fork + 1, last: last))
       last = min(last, fork)
       next = branches[current].parent
     }
@@ -32,7 +32,7 @@ extension History {
   }
 
   /// All that happened at some of the steps of a line.
-  public func marks(in steps: ClosedRange<Int>, along line: [Stretch]) -> StepMarks {
+  public func marks(in steps: ClosedRange<Int>, along line: [BranchSegment]) -> StepMarks {
     line.reduce(into: []) { marks, stretch in
       guard let steps = stretch.overlap(with: steps) else { return }
       marks.formUnion(branches[stretch.branch].marks(in: steps))
@@ -41,7 +41,7 @@ extension History {
 
   /// Whether a command of this kind was given at one of these steps of a line.
   package func hasCommand(
-    in steps: ClosedRange<Int>, along line: [Stretch], where fits: (Command) -> Bool
+    in steps: ClosedRange<Int>, along line: [BranchSegment], where fits: (Command) -> Bool
   ) -> Bool {
     line.contains { stretch in
       guard let steps = stretch.overlap(with: steps) else { return false }
@@ -53,7 +53,7 @@ extension History {
   }
 
   /// The last view that was entered at some of the steps of a line.
-  public func viewEntered(in steps: ClosedRange<Int>, along line: [Stretch]) -> View? {
+  public func viewEntered(in steps: ClosedRange<Int>, along line: [BranchSegment]) -> View? {
     for stretch in line.reversed() {
       guard let steps = stretch.overlap(with: steps) else { continue }
       if let view = branches[stretch.branch].viewEntered(in: steps) { return view }
@@ -62,7 +62,7 @@ extension History {
   }
 
   /// The notes of a line, in the order of their steps.
-  public func notes(along line: [Stretch]) -> [Note] {
+  public func notes(along line: [BranchSegment]) -> [Note] {
     line.flatMap { stretch in
       branches[stretch.branch].notes.filter {
         ($0.step >= stretch.first || $0.step == 0) && $0.step <= stretch.last
@@ -71,7 +71,7 @@ extension History {
   }
 
   /// The steps of a line after which another line goes elsewhere, in order.
-  public func forks(along line: [Stretch]) -> [Int] {
+  public func forks(along line: [BranchSegment]) -> [Int] {
     var last: [Int: Int] = [:]
     for stretch in line { last[stretch.branch] = stretch.last }
     var forks = Set(line.filter { $0.last < branches[$0.branch].end }.map(\.last))
@@ -85,7 +85,7 @@ extension History {
   }
 
   /// How many such moments lie before and after the present one on its line.
-  public func count(_ landmarks: [Landmark]) -> [(behind: Int, ahead: Int)] {
+  public func count(_ landmarks: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let line = line(of: branch)
     let masks = landmarks.map(StepMarks.of)
     var counts = landmarks.map { _ in (behind: 0, ahead: 0) }

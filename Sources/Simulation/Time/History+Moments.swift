@@ -25,7 +25,7 @@ extension History {
     self.branch = branch
     let steps = replay(to: target, keeping: Self.kept)
     world = steps.world
-    recent = steps.happenings
+    recent = steps.traceEvents
     recentStart = target - recent.count + 1
     isReplayed = true
   }
@@ -41,28 +41,28 @@ extension History {
   }
 
   /// Does again what was done after this step.
-  mutating func replayOne() -> [Happening] {
-    var happenings: [Happening] = []
-    do throws(Refusal) {
-      happenings = try Self.carryOut(action(after: step), on: &world)
+  mutating func replayOne() -> [TraceEvent] {
+    var traceEvents: [TraceEvent] = []
+    do throws(CommandError) {
+      traceEvents = try Self.apply(action(after: step), on: &world)
     } catch {
       preconditionFailure("what was done at step \(step) cannot be done again: \(error)")
     }
-    remember(happenings)
-    return happenings
+    remember(traceEvents)
+    return traceEvents
   }
 
   /// The happenings of one step of this branch.
-  public func happenings(of step: Int) -> [Happening] {
+  public func traceEvents(of step: Int) -> [TraceEvent] {
     let index = step - recentStart
     if recent.indices.contains(index) { return recent[index] }
     guard step > start, step <= end else { return [] }
-    return replay(to: step, keeping: 1).happenings.last ?? []
+    return replay(to: step, keeping: 1).traceEvents.last ?? []
   }
 
   /// The happenings of some steps of this branch, step by step.
-  public func happenings(in steps: ClosedRange<Int>) -> [[Happening]] {
-    var all: [[Happening]] = []
+  public func traceEvents(in steps: ClosedRange<Int>) -> [[TraceEvent]] {
+    var all: [[TraceEvent]] = []
     visit(steps) { all.append($0) }
     return all
   }
@@ -70,7 +70,7 @@ extension History {
   /// Goes through the happenings of some steps of this branch, step by step.
   ///
   /// What is not at hand is found out by doing it again: 100,000 steps take about 150 ms.
-  public func visit(_ steps: ClosedRange<Int>, _ body: ([Happening]) -> Void) {
+  public func visit(_ steps: ClosedRange<Int>, _ body: ([TraceEvent]) -> Void) {
     let (first, last) = (max(steps.lowerBound, start + 1), min(steps.upperBound, end))
     guard first <= last else { return }
     if recent.indices.contains(first - recentStart), recent.indices.contains(last - recentStart) {
@@ -99,17 +99,17 @@ extension History {
   /// Does again what led to a moment, from the nearest snapshot far enough before it.
   private func replay(
     to target: Int, keeping kept: Int
-  ) -> (world: World, happenings: [[Happening]]) {
-    var happenings: [[Happening]] = []
+  ) -> (world: World, traceEvents: [[TraceEvent]]) {
+    var traceEvents: [[TraceEvent]] = []
     let world = walk(from: max(0, target - kept), to: target) { world, those in
-      if world.step > target - kept { happenings.append(those) }
+      if world.step > target - kept { traceEvents.append(those) }
     }
-    return (world, happenings)
+    return (world, traceEvents)
   }
 
   /// Passes through every moment from the snapshot at or before one step to another, and tells of each.
   func walk(
-    from start: Int, to target: Int, _ visit: (World, [Happening]) -> Void
+    from start: Int, to target: Int, _ visit: (World, [TraceEvent]) -> Void
   ) -> World {
     var world = snapshot(atOrBefore: start)
     // Who signs is known without a key: nothing that follows depends on the bytes of a signature.
@@ -119,15 +119,15 @@ extension History {
   }
 
   /// Passes on from a moment of this line to another.
-  func walk(_ world: inout World, to target: Int, _ visit: (World, [Happening]) -> Void) {
+  func walk(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
     // Stretch by stretch: to ask at every step whose it is would climb the tree each time.
     let line = line(of: branch)
     var place = 0
     while world.step < target {
       while line[place].last <= world.step { place += 1 }
       let action = branches[line[place].branch].actions[world.step + 1 - line[place].first]
-      do throws(Refusal) {
-        let those = try Self.carryOut(action, on: &world)
+      do throws(CommandError) {
+        let those = try Self.apply(action, on: &world)
         visit(world, those)
       } catch {
         preconditionFailure("what was done at step \(world.step) cannot be done again: \(error)")

@@ -4,19 +4,19 @@ internal import PBFT
 extension History {
   /// Carries out what concerns the history itself.
   ///
-  /// - Throws: `Refusal`. The present moment is then as it was, except where `step 12` came to the end of what can
+  /// - Throws: `CommandError`. The present moment is then as it was, except where `step 12` came to the end of what can
   ///   happen.
   ///   - A moment is refused that is not there: before the start, after the end of a branch, or one that never comes.
   ///   - A branch, breakpoint or watched value is refused that nobody knows, and a name that is taken or is none.
   ///   - Neither the first branch nor the present one can be forgotten.
   ///   - What looks back is refused where the history keeps nothing of the past.
-  public mutating func perform(_ command: TimeCommand) throws(Refusal) {
-    var undertaking = Undertaking(command)
+  public mutating func perform(_ command: TimeCommand) throws(CommandError) {
+    var undertaking = ResumableOperation(command)
     try undertaking.finish(in: &self)
   }
 
   /// Carries out what takes no longer than a jump to one moment.
-  mutating func performAtOnce(_ command: TimeCommand) throws(Refusal) {
+  mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
     case .previous(let landmark): try previous(landmark)
@@ -28,8 +28,8 @@ extension History {
       try world.resolve(condition)
       if !breakpoints.contains(condition) { breakpoints.append(condition) }
     case .breakOff(let condition): try removeBreakpoint(condition)
-    case .watch(let gauge): try watch(gauge)
-    case .watchOff(let gauge): try stopWatching(gauge)
+    case .watch(let watchExpression): try watch(watchExpression)
+    case .watchOff(let watchExpression): try stopWatching(watchExpression)
     case .forget(let name): try forget(name)
     case .forward, .backFor, .backUntil, .next: preconditionFailure("\(command) goes on and on")
     }
@@ -40,26 +40,26 @@ extension History {
   /// One event forward: what is known already, or something new.
   ///
   /// Returns what happened.
-  /// - Throws: `Refusal` when nothing more happens by itself, or the history is full.
+  /// - Throws: `CommandError` when nothing more happens by itself, or the history is full.
   @discardableResult
-  public mutating func advance() throws(Refusal) -> [Happening] {
-    var watch = Watch(breakpoints, world)
-    let happenings = step < end ? replayOne() : try perform(.step)
+  public mutating func advance() throws(CommandError) -> [TraceEvent] {
+    var watch = ConditionMonitor(breakpoints, world)
+    let traceEvents = step < end ? replayOne() : try perform(.step)
     stoppedAt = watch.becomesTrue(in: world)
-    return happenings
+    return traceEvents
   }
 
-  private mutating func back(_ count: Int) throws(Refusal) {
+  private mutating func back(_ count: Int) throws(CommandError) {
     try checkPast()
     guard count <= step else {
-      throw Refusal(
+      throw CommandError(
         "cannot go back \(count) steps from step \(step)", help: "use `goto 0` to go to the start")
     }
     seek(step - count)
   }
 
-  func checkPast() throws(Refusal) {
-    if step == 0 { throw Refusal("already at the first step") }
+  func checkPast() throws(CommandError) {
+    if step == 0 { throw CommandError("already at the first step") }
   }
 
   /// The last step of this line at or before an instant.
@@ -84,7 +84,7 @@ extension History {
   public func latestMoment(
     becoming conditions: [Condition], before limit: Int, from earliest: Int = 0
   ) -> (step: Int, condition: Condition)? {
-    var search = Hindsight(conditions, before: limit, from: earliest)
+    var search = BackwardSearch(conditions, before: limit, from: earliest)
     var steps = Int.max
     while !search.proceed(in: self, for: &steps) {}
     return search.found
@@ -92,27 +92,27 @@ extension History {
 
   // MARK: Landmarks
 
-  private mutating func previous(_ landmark: Landmark) throws(Refusal) {
+  private mutating func previous(_ landmark: NavigationTarget) throws(CommandError) {
     try checkPast()
     try check(landmark)
     // Nothing has happened at step 0, but it may have a note.
     let first = landmark == .note ? 0 : 1
     guard let known = find(landmark, in: first..<max(step, first), isLast: true) else {
-      throw Refusal("no matching event occurred before step \(step)")
+      throw CommandError("no matching event occurred before step \(step)")
     }
     seek(known)
   }
 
-  func check(_ landmark: Landmark) throws(Refusal) {
+  func check(_ landmark: NavigationTarget) throws(CommandError) {
     switch landmark {
     case .at(let replica): try world.check(.replica(replica))
-    case .change(let gauge): try world.check(gauge)
+    case .change(let watchExpression): try world.check(watchExpression)
     default: break
     }
   }
 
   /// The first such moment among some steps of the present line, or the last.
-  func find(_ landmark: Landmark, in steps: Range<Int>, isLast: Bool) -> Int? {
+  func find(_ landmark: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
     let line = line(of: branch)
     if landmark == .note {
       let found = notes(along: line).map(\.step).filter(steps.contains)
@@ -134,17 +134,17 @@ extension History {
 
   // MARK: Anywhere
 
-  private mutating func go(_ step: Int?, _ name: String?) throws(Refusal) {
-    let target = try name.map { name throws(Refusal) in try known(name) } ?? branch
+  private mutating func go(_ step: Int?, _ name: String?) throws(CommandError) {
+    let target = try name.map { name throws(CommandError) in try known(name) } ?? branch
     if let step, step > branches[target].end {
-      throw Refusal(
+      throw CommandError(
         "\(branches[target].name) ends at step \(branches[target].end)",
         help: "use `step` to continue from there")
     }
     if target == branch { seek(step ?? end) } else { go(to: target, step: step) }
   }
 
-  private mutating func go(to instant: Instant) throws(Refusal) {
+  private mutating func go(to instant: Instant) throws(CommandError) {
     let present = step
     // Where it lies is looked for backwards from the end.
     seek(end)
@@ -152,7 +152,7 @@ extension History {
     guard instant <= world.now || instant.rounded == world.now.rounded else {
       let last = world.now
       seek(present)
-      throw Refusal(
+      throw CommandError(
         "\(branches[branch].name) ends at \(last.rounded) s, before that time",
         help: "use `run until time …` to continue from there")
     }
@@ -160,9 +160,9 @@ extension History {
   }
 
   /// The branch with this name, which must be there.
-  func known(_ name: String) throws(Refusal) -> Int {
+  func known(_ name: String) throws(CommandError) -> Int {
     if let index = index(named: name) { return index }
-    throw Refusal(
+    throw CommandError(
       "there is no branch \(name)",
       help: "the branches include " + branches.prefix(8).map(\.name).joined(separator: ", "))
   }

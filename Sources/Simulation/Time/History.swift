@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// Everything that has been done to a world, and every moment of it.
+/// The tree of everything done to a ``World``, with access to every moment in it.
 ///
-/// Commands are kept, not worlds: any moment is reached from the nearest kept snapshot by doing again what was
-/// done. Acting in the past opens a branch; the old future stays. Doing there what was done before goes on
-/// along the branch that has it.
+/// It stores commands rather than a state for each step: a moment is restored by replaying from the
+/// nearest snapshot. Acting in the past opens a branch and keeps the old future. Repeating an
+/// action already taken at that moment follows the existing branch.
 public struct History: Sendable {
   /// The present moment.
   public internal(set) var world: World
@@ -12,13 +12,13 @@ public struct History: Sendable {
   public internal(set) var branch = 0
   public internal(set) var branches: [Branch]
   /// The happenings of the last steps up to now, oldest first; enough for a screen.
-  public internal(set) var recent: [[Happening]] = []
+  public internal(set) var recent: [[TraceEvent]] = []
   /// Runs stop where one of these becomes true.
   public internal(set) var breakpoints: [Condition] = []
   /// The breakpoint at which the last run stopped, if one did.
   public internal(set) var stoppedAt: Condition?
   /// The watched values.
-  public internal(set) var watched: [Gauge] = []
+  public internal(set) var watched: [WatchExpression] = []
   /// How many values can be watched at most.
   public static let mostWatched = 4
   /// How many steps all branches together may have; each branch counts as ``Branch/weight`` more.
@@ -96,30 +96,32 @@ public struct History: Sendable {
   package var isFull: Bool { stepCount + (branches.count - 1) * Branch.weight >= limit }
 
   /// Records a command as an empty step, without carrying it out.
-  package mutating func skip(_ command: Command) throws(Refusal) { _ = try act(.skipped(command)) }
+  package mutating func skip(_ command: Command) throws(CommandError) {
+    _ = try act(.skipped(command))
+  }
 
   /// Carries out a command at the present moment and returns what happened.
   ///
   /// In the past it opens a branch, unless it is what was done there before. A run goes along what is known
   /// to the end of it, and stops at a breakpoint.
-  /// - Throws: `Refusal` for whatever ``World/perform(_:)`` refuses, and where the history is full. The present moment
+  /// - Throws: `CommandError` for whatever ``World/perform(_:)`` refuses, and where the history is full. The present moment
   ///   is then as it was, except after a run: one whose condition did not become true, or that filled the history.
   @discardableResult
-  public mutating func perform(_ command: Command) throws(Refusal) -> [Happening] {
-    var happenings: [Happening] = []
-    try perform(command) { happenings += $0 }
-    return happenings
+  public mutating func perform(_ command: Command) throws(CommandError) -> [TraceEvent] {
+    var traceEvents: [TraceEvent] = []
+    try perform(command) { traceEvents += $0 }
+    return traceEvents
   }
 
   /// The same, but tells what happens step by step: nobody need hold all that happens in a long run.
   ///
-  /// - Throws: `Refusal` for the same; what happened before it has been told.
+  /// - Throws: `CommandError` for the same; what happened before it has been told.
   public mutating func perform(
-    _ command: Command, _ tell: ([Happening]) -> Void
-  ) throws(Refusal) {
+    _ command: Command, _ tell: ([TraceEvent]) -> Void
+  ) throws(CommandError) {
     switch command {
     case .run, .runUntil:
-      var undertaking = Undertaking(command)
+      var undertaking = ResumableOperation(command)
       try undertaking.finish(in: &self, tell)
     case .step:
       stoppedAt = nil
@@ -150,15 +152,15 @@ public struct History: Sendable {
     return .step
   }
 
-  mutating func act(_ action: Action) throws(Refusal) -> [Happening] {
-    guard keepsPast else { return try Self.carryOut(action, on: &world) }
+  mutating func act(_ action: Action) throws(CommandError) -> [TraceEvent] {
+    guard keepsPast else { return try Self.apply(action, on: &world) }
     if step < end, self.action(after: step) == action { return replayOne() }
     if let known = branch(doing: action) {
       branch = known
       return replayOne()
     }
     guard !isFull else {
-      throw Refusal(
+      throw CommandError(
         "the history has reached its limit of \(limit) steps",
         help: "delete a branch with `forget`, or save the session and reopen it with a "
           + "larger --history-limit")
@@ -169,36 +171,36 @@ public struct History: Sendable {
     }
     // A command that is refused has changed nothing.
     let before = step
-    let happenings = try Self.carryOut(action, on: &world)
+    let traceEvents = try Self.apply(action, on: &world)
     // The past is not rewritten: what is done now begins a branch, the old future stays.
     if before < end { openBranch(after: before, with: action) }
-    let marks = StepMarks(happenings, in: world)
+    let marks = StepMarks(traceEvents, in: world)
     branches[branch].append(
       action, marks, entering: marks.contains(.view) ? world.latestView : nil)
     let previous: UInt64 = eventHash(at: Moment(branch: branch, step: before))
-    branches[branch].eventHashes.append(EventHash.after(previous, happenings))
+    branches[branch].eventHashes.append(EventHash.after(previous, traceEvents))
     stepCount += 1
     if world.step % Self.stride == 0, world.step >= branches[branch].firstSnapshot {
       branches[branch].snapshots.append(world.snapshot)
     }
-    remember(happenings)
-    return happenings
+    remember(traceEvents)
+    return traceEvents
   }
 
-  static func carryOut(
+  static func apply(
     _ action: Action, on world: inout World
-  ) throws(Refusal) -> [Happening] {
-    var happenings: [Happening] = []
+  ) throws(CommandError) -> [TraceEvent] {
+    var traceEvents: [TraceEvent] = []
     switch action {
-    case .step: try world.performOne(.step, &happenings)
+    case .step: try world.performOne(.step, &traceEvents)
     case .wait(_, to: let instant):
       // A moment of its own, which can be gone back to.
       world.step += 1
       world.wait(until: instant)
     case .skipped: world.step += 1
-    case .command(let command): try world.performOne(command, &happenings)
+    case .command(let command): try world.performOne(command, &traceEvents)
     }
-    return happenings
+    return traceEvents
   }
 
   /// What was done after a step of this branch.
@@ -207,8 +209,8 @@ public struct History: Sendable {
     return branches[owner].actions[step - branches[owner].fork]
   }
 
-  mutating func remember(_ happenings: [Happening]) {
-    recent.append(happenings)
+  mutating func remember(_ traceEvents: [TraceEvent]) {
+    recent.append(traceEvents)
     if recent.count > 3 * Self.kept {
       recent.removeFirst(2 * Self.kept)
       recentStart += 2 * Self.kept
@@ -216,11 +218,11 @@ public struct History: Sendable {
   }
 }
 
-/// Notices when one of several conditions becomes true.
-struct Watch: Sendable {
+/// Detects when one of several conditions becomes true.
+struct ConditionMonitor: Sendable {
   private let conditions: [Condition]
   private var held: [Bool]
-  private var counts = Counts()
+  private var counts = SentMessageCounts()
 
   init(_ conditions: [Condition], _ world: World) {
     self.conditions = conditions

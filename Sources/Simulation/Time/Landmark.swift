@@ -1,7 +1,7 @@
 public import PBFT
 
-/// Moments that are worth going to.
-public enum Landmark: Hashable, Sendable {
+/// A kind of moment that `next` and `back` can jump to.
+public enum NavigationTarget: Hashable, Sendable {
   /// A number reaches a phase that it had reached nowhere, is executed for the first time, or a client
   /// accepts.
   case phase
@@ -24,10 +24,10 @@ public enum Landmark: Hashable, Sendable {
   /// A note is attached.
   case note
   /// A value changes.
-  case change(Gauge)
+  case change(WatchExpression)
 
   /// Those that name nothing, in the order in which they are offered.
-  public static let general: [Landmark] = [
+  public static let general: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
 
@@ -78,10 +78,10 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   private static let firstReplica: UInt32 = 16
 
   /// Whether this is such a moment; notes and values are not kept here.
-  func isLandmark(_ landmark: Landmark) -> Bool { !isDisjoint(with: Self.of(landmark)) }
+  func isLandmark(_ landmark: NavigationTarget) -> Bool { !isDisjoint(with: Self.of(landmark)) }
 
   /// The marks that it looks for: one is enough; none for notes and changes of a value.
-  static func of(_ landmark: Landmark) -> StepMarks {
+  static func of(_ landmark: NavigationTarget) -> StepMarks {
     switch landmark {
     case .phase: .phase
     case .event: event
@@ -97,10 +97,10 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   }
 
   /// The marks of what has just happened in this world.
-  init(_ happenings: [Happening], in world: World) {
+  init(_ traceEvents: [TraceEvent], in world: World) {
     var marks: StepMarks = []
-    for happening in happenings {
-      let kind = happening.kind.ofEither
+    for traceEvent in traceEvents {
+      let kind = traceEvent.kind.ofEither
       marks.formUnion(Self.marks(kind, in: world))
       if case .replica(let replica)? = kind.place {
         marks.formUnion(StepMarks(rawValue: 1 << (Self.firstReplica + UInt32(replica.index))))
@@ -109,7 +109,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
     self = marks
   }
 
-  private static func marks(_ kind: Happening.Kind, in world: World) -> StepMarks {
+  private static func marks(_ kind: TraceEvent.Kind, in world: World) -> StepMarks {
     switch kind {
     case .observed(.replica(let replica), .phase(let phase, let view, let n, let digest, _)):
       world.isFirst(replica, phase, view, n, digest) ? .phase : []
@@ -135,7 +135,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
 extension World {
   /// The highest view that a replica is in.
   var latestView: View {
-    machines.compactMap(stand).filter(\.isActive).map(\.view).max() ?? View(0)
+    machines.compactMap(viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
   }
 
   /// Whether no other replica has been in this phase for this digest in this view.
@@ -143,7 +143,7 @@ extension World {
     _ replica: ReplicaID, _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) -> Bool {
     let others = ~(UInt16(1) << UInt16(replica.index))
-    let agreements = judge.chronicle.record(of: n.number)?.agreements ?? []
+    let agreements = invariantChecker.phaseRecords.record(of: n.number)?.agreements ?? []
     return !agreements.contains {
       $0.view == view && $0.digest == digest && $0.mask(phase) & others != 0
     }
@@ -153,7 +153,8 @@ extension World {
     _ replica: ReplicaID, toExecute digest: Digest, at n: SequenceNumber
   ) -> Bool {
     let others = ~(UInt16(1) << UInt16(replica.index))
-    let executions = judge.service.chronicle.record(of: n.number)?.executions ?? []
+    let executions =
+      invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
     return !executions.contains { $0.digest == digest && $0.replicas & others != 0 }
   }
 

@@ -13,7 +13,7 @@ public enum Measure: String, Hashable, Sendable, CaseIterable {
 
   /// What it is at a replica, or nil.
   func value(of replica: ReplicaID, in world: World) -> Int? {
-    let stand = world.stand(of: replica)
+    let stand = world.viewStatus(of: replica)
     return switch self {
     case .executed: world.lastExecuted(of: replica).number
     case .view: stand.flatMap { $0.isActive ? $0.view.number : nil }

@@ -1,25 +1,27 @@
 internal import PBFT
 
-/// Looks for a moment in what would follow.
+/// Searches the future of a history for a moment.
 ///
-/// It goes on in a copy of the history: what comes to nothing is forgotten, and the line and its memory are as before.
-struct Outlook: Sendable {
-  private enum Sought: Sendable {
-    case landmark(Landmark)
+/// It runs on a copy of the history, so a search that finds nothing leaves the branch and its
+/// memory use unchanged.
+struct ForwardSearch: Sendable {
+  /// The kind of moment that the search looks for.
+  private enum Criterion: Sendable {
+    case landmark(NavigationTarget)
     /// Where one of several conditions becomes true.
-    case condition(Watch)
+    case condition(ConditionMonitor)
     /// Where a gauge shows something else than this.
-    case change(Gauge, from: Gauge.Value)
+    case change(WatchExpression, from: WatchExpression.Value)
   }
 
-  private var sought: Sought
+  private var sought: Criterion
   /// Where it has come to.
   private(set) var history: History
   /// It goes no further.
   private let last: Int
 
   /// On from the end of what is known.
-  init(for landmark: Landmark, from history: History) {
+  init(for landmark: NavigationTarget, from history: History) {
     sought = .landmark(landmark)
     self.history = history
     self.history.seek(history.end)
@@ -28,20 +30,20 @@ struct Outlook: Sendable {
 
   /// On from the present moment, as far as known and then on.
   init(for conditions: [Condition], from history: History) {
-    sought = .condition(Watch(conditions, history.world))
+    sought = .condition(ConditionMonitor(conditions, history.world))
     self.history = history
     last = history.step + TimeCommand.farthest
   }
 
   /// The same for a value that is to change.
-  init(forChangeOf gauge: Gauge, from history: History) {
-    sought = .change(gauge, from: history.world.value(of: gauge))
+  init(forChangeOf watchExpression: WatchExpression, from history: History) {
+    sought = .change(watchExpression, from: history.world.value(of: watchExpression))
     self.history = history
     last = history.step + TimeCommand.farthest
   }
 
   /// Goes on by at most `steps` steps and subtracts them; returns whether it has reached such a moment.
-  mutating func proceed(for steps: inout Int) throws(Refusal) -> Bool {
+  mutating func proceed(for steps: inout Int) throws(CommandError) -> Bool {
     while history.step < last {
       guard steps > 0 else { return false }
       steps -= 1
@@ -49,7 +51,7 @@ struct Outlook: Sendable {
         _ = history.replayOne()
       } else {
         guard history.world.nextDue != nil else {
-          throw Refusal(
+          throw CommandError(
             "no matching event occurs before the cluster goes idle at step \(history.step)",
             help: "send a request to continue")
         }
@@ -57,7 +59,7 @@ struct Outlook: Sendable {
       }
       if isReached { return true }
     }
-    throw Refusal("no matching event occurs within the next \(TimeCommand.farthest) events")
+    throw CommandError("no matching event occurs within the next \(TimeCommand.farthest) events")
   }
 
   private var isReached: Bool {
@@ -68,7 +70,8 @@ struct Outlook: Sendable {
         history.stoppedAt = watch.becomesTrue(in: history.world)
         sought = .condition(watch)
         return history.stoppedAt != nil
-      case .change(let gauge, let value): return history.world.value(of: gauge) != value
+      case .change(let watchExpression, let value):
+        return history.world.value(of: watchExpression) != value
       }
     }
   }

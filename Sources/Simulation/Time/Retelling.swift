@@ -1,7 +1,7 @@
-/// A history played again from its start to the end of its present line.
-public struct Retelling: Sendable {
+/// Replays a history event by event, from its start to the end of its current branch.
+public struct Replay: Sendable {
   private var history: History
-  private var happenings: [Happening] = []
+  private var traceEvents: [TraceEvent] = []
   private var position = 0
 
   public init(_ history: History) {
@@ -13,14 +13,14 @@ public struct Retelling: Sendable {
   public var steps: Int { history.end }
 
   /// What happens next; nil at the end of the line.
-  public mutating func next() -> Happening? {
-    while position == happenings.count {
+  public mutating func next() -> TraceEvent? {
+    while position == traceEvents.count {
       guard history.step < history.end else { return nil }
       history.seek(history.step + 1)
-      happenings = history.recent.last ?? []
+      traceEvents = history.recent.last ?? []
       position = 0
     }
     position += 1
-    return happenings[position - 1]
+    return traceEvents[position - 1]
   }
 }

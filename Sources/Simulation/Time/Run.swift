@@ -1,15 +1,16 @@
 internal import PBFT
 
-/// Time that goes on until an instant, or until a condition is true, along what is known and then to something new.
-struct Run: Sendable {
+/// Advances a history until an instant or until a condition holds, first along recorded steps and
+/// then with new ones.
+struct RunOperation: Sendable {
   let end: Instant
   /// What is waited for, with the time that it was given.
   private let condition: (Condition, limit: Duration?)?
   private let lastStep: Int
   /// What somebody did here by hand is passed over: it stays on its branch.
   private let isOnOwnWay: Bool
-  private var watch: Watch
-  private var counts = Counts()
+  private var watch: ConditionMonitor
+  private var counts = SentMessageCounts()
 
   /// What `run 500ms` does.
   init(
@@ -19,7 +20,7 @@ struct Run: Sendable {
     self.end = end
     condition = nil
     lastStep = .max
-    watch = Watch(breakpoints, history.world)
+    watch = ConditionMonitor(breakpoints, history.world)
   }
 
   /// What `run until CONDITION` does.
@@ -31,13 +32,13 @@ struct Run: Sendable {
     end = history.world.now + (limit ?? World.patience)
     self.condition = (condition, limit)
     lastStep = limit == nil ? history.step + World.patienceInEvents : .max
-    watch = Watch(breakpoints, history.world)
+    watch = ConditionMonitor(breakpoints, history.world)
   }
 
   /// Goes on by at most `steps` steps and subtracts them; returns whether it is over.
   mutating func proceed(
-    in history: inout History, for steps: inout Int, _ tell: ([Happening]) -> Void
-  ) throws(Refusal) -> Bool {
+    in history: inout History, for steps: inout Int, _ tell: ([TraceEvent]) -> Void
+  ) throws(CommandError) -> Bool {
     while condition.map({ !history.world.holds($0.0, &counts) }) ?? true {
       guard steps > 0 else { return false }
       if history.step >= lastStep { throw World.tooManyEvents }
@@ -58,8 +59,8 @@ struct Run: Sendable {
 
   /// Nothing more happens until the end.
   private mutating func wait(
-    in history: inout History, _ tell: ([Happening]) -> Void
-  ) throws(Refusal) {
+    in history: inout History, _ tell: ([TraceEvent]) -> Void
+  ) throws(CommandError) {
     // In the past what comes next comes later; waiting for less would only part from what is known.
     if history.step < history.end, !isOnOwnWay { return }
     if history.world.now < end { tell(try history.act(.wait(from: history.world.now, to: end))) }

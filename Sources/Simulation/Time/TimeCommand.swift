@@ -12,9 +12,9 @@ public indirect enum TimeCommand: Hashable, Sendable {
   /// `back until CONDITION`: to the latest earlier moment at which it became true; the twin of `run until`.
   case backUntil(Condition)
   /// `next view`: on to the next such moment.
-  case next(Landmark)
+  case next(NavigationTarget)
   /// `back view`: back to the previous such moment.
-  case previous(Landmark)
+  case previous(NavigationTarget)
 
   // Anywhere
   /// `goto 41`, `goto 41 of crash-R2`: to a moment; nil is the end: `goto end`, `goto crash-R2`.
@@ -32,9 +32,9 @@ public indirect enum TimeCommand: Hashable, Sendable {
   /// `break off CONDITION`, `break off` for all (nil).
   case breakOff(Condition?)
   /// `watch R1 view`: shows this value, and since when it holds.
-  case watch(Gauge)
+  case watch(WatchExpression)
   /// `watch off R1 view`, `watch off` for all (nil).
-  case watchOff(Gauge?)
+  case watchOff(WatchExpression?)
   /// `forget crash-R2`: a branch and all that parted from it.
   case forget(String)
 }

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Which steps of the present line of a history have been visited already.
+/// Tracks which steps on the current path through a history have been visited.
 ///
-/// A caller keeps what it has found on a line for as far as the line stays the same.
-public struct Trail: Sendable {
+/// With it, a caller can keep its results for the part of the path that has not changed.
+public struct HistoryCursor: Sendable {
   /// Each stretch by the lasting number of its branch.
   private var known: [(id: Int, first: Int, last: Int)] = []
 
@@ -25,7 +25,7 @@ public struct Trail: Sendable {
   ///
   /// Callers first forget what they know after ``common(with:)``.
   package mutating func follow(
-    _ history: History, atMost parts: Int?, _ body: ([Happening]) -> Void
+    _ history: History, atMost parts: Int?, _ body: ([TraceEvent]) -> Void
   ) {
     go(along: history, atMost: parts) { history.visit($0, body) }
   }

@@ -1,10 +1,11 @@
 public import PBFT
 
-/// A command that is carried out piece by piece, because it may take long.
+/// A command that may take long and is therefore performed in increments.
 ///
-/// `History.perform` does it at once, by the same way. Between two pieces the history is whole: it can be shown, told
-/// and saved, and stopping there is the same as asking for a shorter time.
-public struct Undertaking: Sendable {
+/// `History.perform` runs the same operation to completion. Between increments the history is
+/// consistent: it can be displayed, described and saved, and stopping there is the same as having
+/// asked for a shorter run.
+public struct ResumableOperation: Sendable {
   /// How far it goes.
   public enum Goal: Hashable, Sendable {
     /// On to this instant, unless it is over before.
@@ -20,8 +21,8 @@ public struct Undertaking: Sendable {
 
   private enum Stage: Sendable {
     case command(Command), again(Command), time(TimeCommand)
-    case running(Run)
-    case stepping(to: Int, Watch)
+    case running(RunOperation)
+    case stepping(to: Int, ConditionMonitor)
     /// From the present moment to where the search has led, or else to a step; without one there is no way back.
     case lookingBack(else: Int?)
     /// On to where the search leads; without a moment there nothing has happened.
@@ -32,11 +33,11 @@ public struct Undertaking: Sendable {
 
   private var stage: Stage
   /// The search of `lookingBack`.
-  private var hindsight = Hindsight([], before: 0)
+  private var hindsight = BackwardSearch([], before: 0)
   /// The search of `lookingAhead`.
-  private var outlook: Outlook?
+  private var outlook: ForwardSearch?
   /// What is known of the value of `tracing`.
-  private var course = Course()
+  private var course = WatchHistory()
 
   /// Breakpoints that do not stop it.
   private var ignored: [Condition] = []
@@ -65,13 +66,13 @@ public struct Undertaking: Sendable {
   /// On to where one of these becomes true, as far as known and then on; where none does, nothing has happened.
   public init(from history: History, toOneOf conditions: [Condition]) {
     stage = .lookingAhead
-    outlook = Outlook(for: conditions, from: history)
+    outlook = ForwardSearch(for: conditions, from: history)
   }
 
   /// So many events forward from the present moment, as far as known and then on, until one of these becomes true.
   public init(from history: History, forward count: Int, untilOneOf conditions: [Condition]) {
     let last = history.step + min(count, .max - history.step)
-    stage = .stepping(to: last, Watch(conditions, history.world))
+    stage = .stepping(to: last, ConditionMonitor(conditions, history.world))
   }
 
   /// How far it goes; nil before it has begun.
@@ -88,8 +89,8 @@ public struct Undertaking: Sendable {
 
   /// Does it to its end.
   public mutating func finish(
-    in history: inout History, _ tell: ([Happening]) -> Void = { _ in }
-  ) throws(Refusal) {
+    in history: inout History, _ tell: ([TraceEvent]) -> Void = { _ in }
+  ) throws(CommandError) {
     var steps = Int.max
     while !(try proceed(in: &history, for: &steps, tell)) {}
   }
@@ -97,10 +98,10 @@ public struct Undertaking: Sendable {
   /// Goes on by at most `steps` steps, subtracts them, and reports what happens.
   ///
   /// Returns whether it is done. Nothing but this may happen to the history meanwhile.
-  /// - Throws: `Refusal`, as `History.perform` does.
+  /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
-    in history: inout History, for steps: inout Int, _ tell: ([Happening]) -> Void = { _ in }
-  ) throws(Refusal) -> Bool {
+    in history: inout History, for steps: inout Int, _ tell: ([TraceEvent]) -> Void = { _ in }
+  ) throws(CommandError) -> Bool {
     switch stage {
     case .command(let command):
       if try begin(command, in: &history, tell) { return true }
@@ -148,7 +149,7 @@ public struct Undertaking: Sendable {
       // What it showed at the beginning has not changed there.
       let changes = course.past(of: 0, in: history).dropLast()
       guard let last = changes.first(where: { $0.step < history.step }) else {
-        throw Refusal("the watched value did not change before step \(history.step)")
+        throw CommandError("the watched value did not change before step \(history.step)")
       }
       history.seek(last.step)
       return true
@@ -157,18 +158,19 @@ public struct Undertaking: Sendable {
 
   /// Begins, and returns whether that was all.
   private mutating func begin(
-    _ command: Command, in history: inout History, _ tell: ([Happening]) -> Void
-  ) throws(Refusal) -> Bool {
+    _ command: Command, in history: inout History, _ tell: ([TraceEvent]) -> Void
+  ) throws(CommandError) -> Bool {
     let breakpoints = breakpoints(of: history)
     switch command {
     case .run(let duration):
       stage = .running(
-        Run(history, until: history.world.now + duration, breakpoints, onOwnWay: isOnOwnWay))
+        RunOperation(
+          history, until: history.world.now + duration, breakpoints, onOwnWay: isOnOwnWay))
     case .runUntil(let condition, let limit):
       history.stoppedAt = nil
       try history.world.resolve(condition)
       stage = .running(
-        Run(history, until: condition, within: limit, breakpoints, onOwnWay: isOnOwnWay))
+        RunOperation(history, until: condition, within: limit, breakpoints, onOwnWay: isOnOwnWay))
     default:
       tell(try history.perform(command))
       return true
@@ -184,14 +186,15 @@ public struct Undertaking: Sendable {
 
   private mutating func begin(
     _ command: TimeCommand, in history: inout History
-  ) throws(Refusal) -> Bool {
+  ) throws(CommandError) -> Bool {
     if !history.keepsPast, command.needsPast {
-      throw Refusal("earlier steps are not recorded in this run")
+      throw CommandError("earlier steps are not recorded in this run")
     }
     history.stoppedAt = nil
     let step = history.step
     switch command {
-    case .forward(let count): self = Undertaking(from: history, forward: count, untilOneOf: [])
+    case .forward(let count):
+      self = ResumableOperation(from: history, forward: count, untilOneOf: [])
     case .backFor(let duration):
       try history.checkPast()
       let now = history.world.now.microseconds
@@ -199,26 +202,26 @@ public struct Undertaking: Sendable {
       // Where time passed without an event, one step is more than was asked for; none would be less.
       let earliest = min(history.latestStep(notAfter: target), step - 1)
       stage = .lookingBack(else: earliest)
-      hindsight = Hindsight(breakpoints(of: history), before: step, from: earliest)
+      hindsight = BackwardSearch(breakpoints(of: history), before: step, from: earliest)
     case .backUntil(let condition):
       try history.checkPast()
       try history.world.resolve(condition)
       stage = .lookingBack(else: nil)
       // A breakpoint on the way is stopped at even if the condition lies nowhere behind it, as on the way on.
-      hindsight = Hindsight(breakpoints(of: history) + [condition], before: step)
-    case .previous(.change(let gauge)):
+      hindsight = BackwardSearch(breakpoints(of: history) + [condition], before: step)
+    case .previous(.change(let watchExpression)):
       try history.checkPast()
-      try history.check(.change(gauge))
+      try history.check(.change(watchExpression))
       stage = .tracing
-      course = Course([gauge])
-    case .next(.change(let gauge)):
-      try history.check(.change(gauge))
+      course = WatchHistory([watchExpression])
+    case .next(.change(let watchExpression)):
+      try history.check(.change(watchExpression))
       stage = .lookingAhead
-      outlook = Outlook(forChangeOf: gauge, from: history)
+      outlook = ForwardSearch(forChangeOf: watchExpression, from: history)
     case .next(let landmark):
       if try history.findNext(landmark) { return true }
       stage = .lookingAhead
-      outlook = Outlook(for: landmark, from: history)
+      outlook = ForwardSearch(for: landmark, from: history)
     default:
       try history.performAtOnce(command)
       return true
@@ -238,8 +241,9 @@ extension History {
   }
 
   fileprivate mutating func step(
-    to last: Int, for steps: inout Int, _ watch: inout Watch, _ tell: ([Happening]) -> Void
-  ) throws(Refusal) -> Bool {
+    to last: Int, for steps: inout Int, _ watch: inout ConditionMonitor,
+    _ tell: ([TraceEvent]) -> Void
+  ) throws(CommandError) -> Bool {
     stoppedAt = nil
     while step < last, stoppedAt == nil {
       guard steps > 0 else { return false }
@@ -252,16 +256,16 @@ extension History {
 
   fileprivate mutating func goBack(
     to found: (step: Int, condition: Condition)?, else target: Int?
-  ) throws(Refusal) {
+  ) throws(CommandError) {
     guard let step = found?.step ?? target else {
-      throw Refusal("the condition did not become true before step \(step)")
+      throw CommandError("the condition did not become true before step \(step)")
     }
     seek(step)
     stoppedAt = found.flatMap { breakpoints.contains($0.condition) ? $0.condition : nil }
   }
 
   /// Goes to the next such moment that is known already; returns whether there is one.
-  fileprivate mutating func findNext(_ landmark: Landmark) throws(Refusal) -> Bool {
+  fileprivate mutating func findNext(_ landmark: NavigationTarget) throws(CommandError) -> Bool {
     try check(landmark)
     if let known = find(landmark, in: (step + 1)..<(end + 1), isLast: false) {
       seek(known)
@@ -269,7 +273,7 @@ extension History {
     }
     // Only a person makes these: whatever happened from here on, none of them would come of it.
     if landmark == .note || landmark == .fault {
-      throw Refusal(
+      throw CommandError(
         "no matching event occurs between here and step \(end)",
         help: landmark == .note
           ? "add a note with `note \"here\"`" : "inject a fault with a command such as `crash R2`")

@@ -1,28 +1,28 @@
 internal import PBFT
 
-/// Everything that has been scheduled: messages and timers, ordered by (instant, ticket).
+/// The priority queue of scheduled messages and timers, ordered by (instant, ticket).
 ///
-/// What is pending lies at a place, and a heap holds keys to the places. Taking something out of turn
-/// empties its place; the key left in the heap no longer fits and is passed over. Every timer has a place of
-/// its own and at most one key that fits: one that is set again for later, as most are again and again,
-/// keeps the key it has, and that key finds out when it comes up that it has further to go.
-struct Agenda: Sendable {
+/// Each pending event is stored in a slot (its `place`), and a heap holds keys to the slots.
+/// Removing an event out of order empties its slot; the stale key stays in the heap and is skipped.
+/// Each timer has a fixed slot and at most one valid key. A timer that is reset to a later time, as
+/// most repeatedly are, keeps its key, which is reinserted when it reaches the top of the heap.
+struct EventQueue: Sendable {
   private struct Timer: Sendable {
     /// Zero: it is not set.
     var ticket = 0
     /// nil: the next of the requests that come every so often.
-    var alarm: Alarm?
+    var alarm: PendingTimer?
     var due = 0
     /// The key in the heap that stands for it; ticket zero: none does.
-    var key = AgendaKey(due: 0, ticket: 0, place: 0)
+    var key = EventQueueKey(due: 0, ticket: 0, place: 0)
 
-    var pending: Upcoming? {
+    var pending: PendingEvent? {
       if ticket == 0 { return nil }
       return alarm.map { .alarm($0) } ?? .load(Instant(microseconds: due))
     }
   }
 
-  private var heap = AgendaHeap()
+  private var heap = EventQueueHeap()
   /// The places 0 … timers.count − 1.
   private var timers: [Timer]
   /// The places from there on.
@@ -43,7 +43,7 @@ struct Agenda: Sendable {
     count += 1
     if let due = envelope.due {
       heap.insert(
-        AgendaKey(
+        EventQueueKey(
           due: due.microseconds, ticket: lastTicket, place: timers.count + messages.nextPlace))
     }
     messages.add(consume envelope, ticket: lastTicket)
@@ -70,7 +70,7 @@ struct Agenda: Sendable {
   // MARK: Timers
 
   /// Sets a timer, whether it is set already or not; that of the load has no alarm.
-  mutating func set(_ timer: Int, _ alarm: Alarm?, due: Instant) {
+  mutating func set(_ timer: Int, _ alarm: PendingTimer?, due: Instant) {
     cancel(timer)
     lastTicket += 1
     count += 1
@@ -84,7 +84,7 @@ struct Agenda: Sendable {
   }
 
   private mutating func insertKey(of timer: Int) {
-    let key = AgendaKey(due: timers[timer].due, ticket: timers[timer].ticket, place: timer)
+    let key = EventQueueKey(due: timers[timer].due, ticket: timers[timer].ticket, place: timer)
     timers[timer].key = key
     heap.insert(key)
   }
@@ -96,7 +96,7 @@ struct Agenda: Sendable {
   }
 
   /// Takes out a timer that is set, or returns nil.
-  mutating func removeTimer(_ timer: Int) -> Upcoming? {
+  mutating func removeTimer(_ timer: Int) -> PendingEvent? {
     let pending = timers[timer].pending
     cancel(timer)
     return pending
@@ -115,7 +115,7 @@ struct Agenda: Sendable {
       } else if timers[place].key == key {
         if timers[place].ticket == key.ticket { return (Instant(microseconds: key.due), place) }
         heap.removeFirst()
-        timers[place].key = AgendaKey(due: 0, ticket: 0, place: 0)
+        timers[place].key = EventQueueKey(due: 0, ticket: 0, place: 0)
         if timers[place].ticket != 0 { insertKey(of: place) }
         continue
       }
@@ -134,9 +134,9 @@ struct Agenda: Sendable {
   }
 
   /// Takes out the timer that `next` has found at this place.
-  mutating func takeNextTimer(at place: Int) -> Upcoming? {
+  mutating func takeNextTimer(at place: Int) -> PendingEvent? {
     heap.removeFirst()
-    timers[place].key = AgendaKey(due: 0, ticket: 0, place: 0)
+    timers[place].key = EventQueueKey(due: 0, ticket: 0, place: 0)
     return removeTimer(place)
   }
 
@@ -144,40 +144,40 @@ struct Agenda: Sendable {
 
   /// The keys of everything pending, in the order in which it will happen; held messages last, in the order
   /// in which they were sent.
-  private var keys: [AgendaKey] {
-    var keys: [AgendaKey] = []
+  private var keys: [EventQueueKey] {
+    var keys: [EventQueueKey] = []
     keys.reserveCapacity(count)
     for place in timers.indices where timers[place].ticket != 0 {
-      keys.append(AgendaKey(due: timers[place].due, ticket: timers[place].ticket, place: place))
+      keys.append(EventQueueKey(due: timers[place].due, ticket: timers[place].ticket, place: place))
     }
     for place in messages.places {
       let due = messages[place]?.due?.microseconds ?? .max
       keys.append(
-        AgendaKey(due: due, ticket: messages.ticket(at: place), place: timers.count + place))
+        EventQueueKey(due: due, ticket: messages.ticket(at: place), place: timers.count + place))
     }
     keys.sort()
     return keys
   }
 
   /// What lies at a place, or nil.
-  private func pending(at place: Int) -> Upcoming? {
+  private func pending(at place: Int) -> PendingEvent? {
     isMessage(place)
       ? messages[place - timers.count].map { .delivery($0) } : timers[place].pending
   }
 
   /// Everything pending with its place, in the same order.
-  var all: [(place: Int, pending: Upcoming)] {
+  var all: [(place: Int, pending: PendingEvent)] {
     keys.compactMap { key in pending(at: key.place).map { (key.place, $0) } }
   }
 
   /// What happens next, without taking it out.
-  var first: Upcoming? { all.first { $0.pending.due != nil }?.pending }
+  var first: PendingEvent? { all.first { $0.pending.due != nil }?.pending }
 }
 
-extension Agenda: Equatable {
+extension EventQueue: Equatable {
   /// The same things in the same order: which places they lie at, and which keys are left over in the heap,
   /// nobody can tell.
-  static func == (one: Agenda, other: Agenda) -> Bool {
+  static func == (one: EventQueue, other: EventQueue) -> Bool {
     guard one.count == other.count else { return false }
     return zip(one.keys, other.keys).allSatisfy {
       one.pending(at: $0.place) == other.pending(at: $1.place)
@@ -185,7 +185,7 @@ extension Agenda: Equatable {
   }
 }
 
-extension Agenda: Fingerprintable {
+extension EventQueue: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for key in keys {

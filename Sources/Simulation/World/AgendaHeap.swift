@@ -1,5 +1,6 @@
-/// When something happens, as the how-manieth it was scheduled, and where it lies: sixteen bytes.
-struct AgendaKey: Comparable, Sendable {
+/// The sixteen-byte heap key of a scheduled event: its due time, its ticket (the order of
+/// scheduling) and its slot.
+struct EventQueueKey: Comparable, Sendable {
   let due: Int
   /// The ticket, and below it the place in 24 bits.
   private let order: UInt64
@@ -15,30 +16,30 @@ struct AgendaKey: Comparable, Sendable {
 
   /// Of two events at one instant the one scheduled first happens first.
   @inline(__always)
-  static func < (one: AgendaKey, other: AgendaKey) -> Bool {
+  static func < (one: EventQueueKey, other: EventQueueKey) -> Bool {
     one.due != other.due ? one.due < other.due : one.order < other.order
   }
 
   /// 1 if it comes before another, otherwise 0: the sign of the difference of both numbers taken as one.
   @inline(__always)
-  func isBefore(_ other: AgendaKey) -> Int {
+  func isBefore(_ other: EventQueueKey) -> Int {
     let borrow = order.subtractingReportingOverflow(other.order).overflow ? 1 : 0
     return Int(bitPattern: UInt(bitPattern: due &- other.due &- borrow) >> 63)
   }
 }
 
-/// The keys of what is scheduled, the earliest first.
+/// A four-ary min-heap of the keys of scheduled events.
 ///
-/// Four children to a node: half as deep as a heap of two, and four keys lie in one cache line. The heap of
-/// swift-collections finds the latest as well, which nobody asks for here, and takes twice the time. The
-/// spans go without checks of their bounds: every index is below the count by the conditions beside it, and
-/// the checks took a third of the time.
-struct AgendaHeap: Sendable {
-  private var keys: [AgendaKey] = []
+/// It is half as deep as a binary heap, and four keys fit in one cache line. The heap of
+/// swift-collections also finds the maximum, which is not needed here, and takes twice the time.
+/// Spans are accessed without bounds checks: the adjacent conditions keep every index below the
+/// count, and the checks took a third of the time.
+struct EventQueueHeap: Sendable {
+  private var keys: [EventQueueKey] = []
 
-  var first: AgendaKey? { keys.first }
+  var first: EventQueueKey? { keys.first }
 
-  mutating func insert(_ key: AgendaKey) {
+  mutating func insert(_ key: EventQueueKey) {
     let hole = keys.count
     keys.append(key)
     var span = keys.mutableSpan
@@ -74,8 +75,9 @@ struct AgendaHeap: Sendable {
 
   /// Puts a key where it belongs on the way up from a hole.
   @inline(__always)
-  private static func raise(_ key: AgendaKey, from hole: Int, _ span: inout MutableSpan<AgendaKey>)
-  {
+  private static func raise(
+    _ key: EventQueueKey, from hole: Int, _ span: inout MutableSpan<EventQueueKey>
+  ) {
     var hole = hole
     while hole > 0 {
       let parent = (hole - 1) >> 2

@@ -7,33 +7,35 @@ extension SplitMix64 {
   }
 }
 
-/// All chance of a world: one stream for each thing left to it, so that a draw more in one leaves the
-/// others alone and old seeds keep their stories.
-struct Chance: Hashable, Sendable {
+/// All random number generators of a simulation, one for each source of randomness.
+///
+/// An extra draw from one stream does not affect the others, so existing seeds keep their traces.
+struct RandomStreams: Hashable, Sendable {
   var latency: SplitMix64
   var loss: SplitMix64
   var timers: SplitMix64
   /// What links add by chance, and whether they deliver twice.
-  var jitter: RareStream
-  var duplication: RareStream
+  var jitter: TrackedRandomStream
+  var duplication: TrackedRandomStream
   /// How late votes leave, and how far clocks go ahead.
-  var votes: RareStream
-  var clocks: RareStream
+  var votes: TrackedRandomStream
+  var clocks: TrackedRandomStream
 
   init(seed: UInt64) {
     var source = SplitMix64(seed)
     latency = SplitMix64(source.next())
     loss = SplitMix64(source.next())
     timers = SplitMix64(source.next())
-    jitter = RareStream(SplitMix64(source.next()))
-    duplication = RareStream(SplitMix64(source.next()))
-    votes = RareStream(SplitMix64(source.next()))
-    clocks = RareStream(SplitMix64(source.next()))
+    jitter = TrackedRandomStream(SplitMix64(source.next()))
+    duplication = TrackedRandomStream(SplitMix64(source.next()))
+    votes = TrackedRandomStream(SplitMix64(source.next()))
+    clocks = TrackedRandomStream(SplitMix64(source.next()))
   }
 }
 
-/// A stream that most worlds never draw from.
-struct RareStream: Hashable, Sendable {
+/// A random number stream that records whether it has been drawn from; most simulations never use
+/// it.
+struct TrackedRandomStream: Hashable, Sendable {
   private(set) var source: SplitMix64
   private(set) var isDrawn = false
 

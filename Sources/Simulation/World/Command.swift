@@ -1,6 +1,7 @@
 public import PBFT
 
-/// What a person can do to a world: one line of the language each.
+/// An action that the user can perform on a ``World``; each case is one line of the scenario
+/// language.
 public indirect enum Command: Hashable, Sendable {
   // Time
   /// `step`: the next event happens.
@@ -88,7 +89,7 @@ public indirect enum Command: Hashable, Sendable {
   /// `equivocate R0 …`: tells one half this and the other that.
   case equivocate(ReplicaID, Equivocation)
   /// `misbehave R0 withhold COMMIT to R1,R2`: in addition to its other misbehaviours.
-  case misbehave(ReplicaID, Misconduct)
+  case misbehave(ReplicaID, FaultSpecification)
   /// `honest R2`: misbehaves no longer; stays counted as faulty.
   case honest(ReplicaID)
   /// `twin R3 R1 alice | R0 R2`: it runs as two honest copies with one key, the first for the first group, the second
@@ -99,7 +100,7 @@ public indirect enum Command: Hashable, Sendable {
   /// `misbehave alice only-to R2`: a client that is faulty from now on.
   ///
   /// It does not count against f.
-  case misbehaveClient(ClientID, ClientMisconduct)
+  case misbehaveClient(ClientID, ClientFault)
   /// `honest alice`
   case honestClient(ClientID)
   /// `forge R0>R1 COMMIT v0 n1 A`
@@ -166,11 +167,11 @@ public struct Forgery: Hashable, Sendable {
     /// state before it: those that are faulty with the keys that they still hold, the rest with the forger's.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
     /// `DO-VIEW-CHANGE v1 of v9 bob/1`: what replicas say that trust one another.
-    case told(Message.Kind, Told)
+    case told(Message.Kind, CrashTolerantFields)
   }
 
-  /// What a made-up message of Viewstamped Replication or Multi-Paxos says, as far as its kind says it.
-  public struct Told: Hashable, Sendable {
+  /// The fields of a forged VR or Multi-Paxos message; each kind of message uses only some of them.
+  public struct CrashTolerantFields: Hashable, Sendable {
     /// `v1`, or `v1.2` for a ballot.
     public let view: View
     /// The sequence number that it names, such as `n1`.

@@ -1,16 +1,19 @@
 public import PBFT
 
-/// Who takes part in a protocol, and stands somewhere in it, whatever has led there.
-public protocol Party: Hashable, Fingerprintable, Sendable {
+/// A replica or client whose state can be summarised for a ``SearchKey``, independently of how that
+/// state was reached.
+public protocol Participant: Hashable, Fingerprintable, Sendable {
   /// 64 bits for all that decides what it will make of whatever comes next.
   var situation: UInt64 { get }
 }
 
-extension Replica: Party {}
-extension Client: Party {}
+extension Replica: Participant {}
+extension Client: Participant {}
 
-/// The replicas of a world, or its clients, by their numbers: copies share each that has not changed since.
-public struct Parties<Member: Party>: Sendable {
+/// The replicas or the clients of a simulation, indexed by number.
+///
+/// Copies of the array share every element that has not changed.
+public struct ParticipantArray<Member: Participant>: Sendable {
   /// One of them, and its situation once somebody has asked for it.
   private struct Entry: Sendable {
     var member: Member
@@ -46,7 +49,7 @@ public struct Parties<Member: Party>: Sendable {
   }
 }
 
-extension Parties: RandomAccessCollection {
+extension ParticipantArray: RandomAccessCollection {
   public var startIndex: Int { 0 }
   public var endIndex: Int { entries.count }
 
@@ -56,11 +59,13 @@ extension Parties: RandomAccessCollection {
   }
 }
 
-extension Parties: Equatable {
-  public static func == (one: Parties, other: Parties) -> Bool { one.elementsEqual(other) }
+extension ParticipantArray: Equatable {
+  public static func == (one: ParticipantArray, other: ParticipantArray) -> Bool {
+    one.elementsEqual(other)
+  }
 }
 
-extension Parties: Fingerprintable {
+extension ParticipantArray: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for index in indices { self[index].combine(into: &fingerprint) }

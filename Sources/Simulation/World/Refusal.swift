@@ -1,5 +1,5 @@
-/// A command that makes no sense in this world at this moment.
-public struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
+/// The error for a command that cannot be performed in the current state of the simulation.
+public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
   /// What is wrong, in a sentence without a full stop.
   public let reason: String
   /// What would help, or empty.
@@ -14,8 +14,8 @@ public struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
 }
 
 /// What was found possible when a command was checked, once more: nothing has happened since.
-func checked<Value>(_ find: @autoclosure () throws(Refusal) -> Value) -> Value {
-  do throws(Refusal) {
+func checked<Value>(_ find: @autoclosure () throws(CommandError) -> Value) -> Value {
+  do throws(CommandError) {
     return try find()
   } catch {
     preconditionFailure("it was checked, and is refused now: \(error)")

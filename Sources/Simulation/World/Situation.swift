@@ -1,28 +1,30 @@
 internal import PBFT
 
-/// Where a world stands, whatever way and whatever time have led there, as 64 bits.
+/// A 64-bit key of a simulation's state that ignores the path and the time by which the state was
+/// reached.
 ///
-/// Two orders of delivery that lead to the same have the same situation, which their ``World/stateHash`` never is:
-/// numbers of messages, instants and chance are not in it, and what is on its way counts as a set. From equal
-/// situations the same can follow, but for how long it takes. A search that has been in one need not go there again.
-public struct Situation: Hashable, Sendable {
+/// Two delivery orders that lead to the same state have the same key, unlike their
+/// ``World/stateHash``: the key omits message numbers, instants and random state, and treats the
+/// messages in flight as a set. States with equal keys have the same possible futures, apart from
+/// timing, so a search need visit only one of them.
+public struct SearchKey: Hashable, Sendable {
   public let bits: UInt64
 }
 
 extension World {
-  /// The situation of now.
+  /// The search key of the current state.
   ///
-  /// What is worked out is remembered, by this world and by its copies: after a step only what that has changed is
-  /// worked out again.
-  public mutating func situation() -> Situation {
+  /// Partial results are cached and shared with copies, so after a step only what has changed is
+  /// recomputed.
+  public mutating func searchKey() -> SearchKey {
     var bits = Fingerprint()
     for index in replicas.indices { bits.combine(replicas.situation(at: index)) }
-    if hasGuests { bits.combine(guests) }
+    if usesOtherProtocol { bits.combine(nodes) }
     for index in clients.indices { bits.combine(clients.situation(at: index)) }
-    bits.combine(agenda.situationOfMessages())
+    bits.combine(eventQueue.situationOfMessages())
     bits.combine(load?.interval, load.map { $0.next % configuration.clientCount })
     combineFaults(into: &bits)
-    return Situation(bits: bits.bits)
+    return SearchKey(bits: bits.bits)
   }
 
   /// What is not as it should be, and who is to blame.
@@ -32,8 +34,8 @@ extension World {
       bits.combine(index, disks[index])
     }
     bits.combine(
-      links.areFaulty, hasTwins, Int(villains), Int(judge.service.faulty),
-      judge.service.faultyClients)
+      links.areFaulty, hasTwins, Int(byzantineMask), Int(invariantChecker.service.faulty),
+      invariantChecker.service.faultyClients)
     if links.areFaulty { bits.combine(links) }
     if hasTwins {
       for case let twin? in twins {
@@ -41,9 +43,11 @@ extension World {
         bits.combine(copy, twin.first, twin.second)
       }
     }
-    if villains != 0 { bits.combine(misbehaviours) }
-    if judge.service.faultyClients != 0 { bits.combine(misconducts) }
-    if !judge.service.violations.isEmpty { bits.combine(judge.service.violations) }
+    if byzantineMask != 0 { bits.combine(activeFaults) }
+    if invariantChecker.service.faultyClients != 0 { bits.combine(clientFaults) }
+    if !invariantChecker.service.violations.isEmpty {
+      bits.combine(invariantChecker.service.violations)
+    }
   }
 }
 

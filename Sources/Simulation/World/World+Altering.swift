@@ -3,22 +3,23 @@ internal import PBFT
 /// Altering one copy of a message by hand.
 extension World {
   /// What makes an alteration impossible here, or nothing.
-  func check(_ alteration: Alteration, of reference: MessageReference) throws(Refusal) {
+  func check(_ alteration: Alteration, of reference: MessageReference) throws(CommandError) {
     let envelope = try find(reference).envelope
     // The network can destroy the bytes of any sender.
     if alteration == .corrupt { return }
     try checkLeavesFaulty(envelope)
     if case .repeated(let duration) = alteration {
       guard duration <= .seconds(3_600) else {
-        throw Refusal("the repeat cannot be more than one hour later", help: "use a shorter delay")
+        throw CommandError(
+          "the repeat cannot be more than one hour later", help: "use a shorter delay")
       }
     }
     if case .sender(let other) = alteration { try check(.replica(other)) }
     if alteration == .stale, earlier(than: envelope) == nil {
-      throw Refusal(
+      throw CommandError(
         "\(envelope.from) sent no other \(envelope.message.kind.rawValue) to "
           + "\(envelope.to) before #\(envelope.id)",
-        help: "only the last \(CopyMemory.size) delivered messages are remembered")
+        help: "only the last \(RecentDeliveries.size) delivered messages are remembered")
     }
     if let field = alteration.field, !envelope.message.kind.fields.contains(field) {
       throw Self.misses(field, envelope.message.kind)
@@ -29,15 +30,15 @@ extension World {
     }
   }
 
-  private func checkLeavesFaulty(_ envelope: Envelope) throws(Refusal) {
+  private func checkLeavesFaulty(_ envelope: Envelope) throws(CommandError) {
     switch envelope.from {
     case .replica(let replica) where !isFaulty(replica):
-      throw Refusal(
+      throw CommandError(
         "\(replica) is correct, so its messages cannot be altered",
         help: "make it faulty with `silence \(replica)`, `equivocate \(replica)` or `forge`, "
           + "or use `corrupt`, which works on any message")
     case .client(let client) where !isFaulty(client):
-      throw Refusal(
+      throw CommandError(
         "\(client) is correct, so its requests cannot be altered",
         help: "make it faulty with `misbehave \(client) mute`, or use `corrupt`, which works "
           + "on any message")
@@ -46,10 +47,10 @@ extension World {
   }
 
   /// `CHECKPOINT has no view field to alter; you can alter n, digest and sender`.
-  private static func misses(_ field: Message.Field, _ kind: Message.Kind) -> Refusal {
+  private static func misses(_ field: Message.Field, _ kind: Message.Kind) -> CommandError {
     let names = kind.fields.map(\.rawValue)
     let possible = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
-    return Refusal(
+    return CommandError(
       "\(kind.rawValue) has no \(field.rawValue) field to alter",
       help: names.last.map { "you can alter \(possible)\($0)" }
         ?? "use drop, repeat, stale or corrupt")
@@ -57,35 +58,35 @@ extension World {
 
   /// Carries out an alteration that has been checked.
   mutating func alter(
-    _ reference: MessageReference, _ alteration: Alteration, _ happenings: inout [Happening]
+    _ reference: MessageReference, _ alteration: Alteration, _ traceEvents: inout [TraceEvent]
   ) {
     let (place, envelope) = checked(try find(reference))
     switch alteration {
     case .withheld:
-      agenda.removeMessage(at: place)
-      happened(
+      eventQueue.removeMessage(at: place)
+      emit(
         .drop(
           id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .withheld),
-        &happenings)
+        &traceEvents)
     case .repeated(let duration):
-      copy(envelope, due: (envelope.due ?? now) + duration, &happenings)
+      copy(envelope, due: (envelope.due ?? now) + duration, &traceEvents)
     case .stale:
       guard let message = earlier(than: envelope) else {
         preconditionFailure("nothing earlier is known than \(envelope), which was checked")
       }
-      replace(place, envelope, message, alteration, &happenings)
+      replace(place, envelope, message, alteration, &traceEvents)
     case .corrupt:
       let noise: Signer = configuration.signer(of: envelope.from).corrupting
-      replace(place, envelope, envelope.message.altered(nil, by: noise), alteration, &happenings)
+      replace(place, envelope, envelope.message.altered(nil, by: noise), alteration, &traceEvents)
     case .entry(let set, let entry, let inner):
       let altered = message(envelope.message, with: set, entry, inner, by: signer(of: envelope))
-      replace(place, envelope, altered, alteration, &happenings)
+      replace(place, envelope, altered, alteration, &traceEvents)
     case .view, .sequence, .digest, .sender, .result:
       guard let change = change(alteration) else {
         preconditionFailure("\(alteration) changes no field")
       }
       let altered = envelope.message.altered(change, by: signer(of: envelope))
-      replace(place, envelope, altered, alteration, &happenings)
+      replace(place, envelope, altered, alteration, &traceEvents)
     }
   }
 
@@ -114,19 +115,19 @@ extension World {
   /// Another message arrives in the place of this one, at the same time and under the same number.
   private mutating func replace(
     _ place: Int, _ envelope: Envelope, _ message: Message, _ alteration: Alteration,
-    _ happenings: inout [Happening]
+    _ traceEvents: inout [TraceEvent]
   ) {
-    agenda.replaceMessage(at: place, with: envelope.copy(message: message))
-    noteLetter(message)
-    happened(
+    eventQueue.replaceMessage(at: place, with: envelope.copy(message: message))
+    assignDigestLetter(message)
+    emit(
       .alter(id: envelope.id, message, from: envelope.from, to: envelope.to, alteration),
-      &happenings)
+      &traceEvents)
   }
 
   /// The latest earlier message of the same kind on the same link that says something else.
   private func earlier(than envelope: Envelope) -> Message? {
     var latest: Envelope?
-    for other in arrived.copies + inFlight
+    for other in recentDeliveries.copies + inFlight
     where other.id < envelope.id && other.id > latest?.id ?? 0 && other.from == envelope.from
       && other.to == envelope.to && other.message.kind == envelope.message.kind
       && other.message != envelope.message

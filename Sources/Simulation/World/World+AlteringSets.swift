@@ -4,20 +4,20 @@ internal import PBFT
 extension World {
   func check(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry, _ inner: Alteration, in message: Message
-  ) throws(Refusal) {
+  ) throws(CommandError) {
     guard message.kind == set.kind else {
-      throw Refusal(
+      throw CommandError(
         "\(message.kind.rawValue) has no set \(set.rawValue)",
         help: "C and P belong to a VIEW-CHANGE, and V and O belong to a NEW-VIEW")
     }
     guard inner == .withheld || inner.field != nil else {
-      throw Refusal(
+      throw CommandError(
         "this alteration does not apply to an entry of \(set.rawValue)",
         help: "drop the entry or alter one of its fields")
     }
     if let field = inner.field, !set.fields.contains(field) {
       let names = set.fields.map(\.rawValue).joined(separator: ", ")
-      throw Refusal(
+      throw CommandError(
         "an entry of \(set.rawValue) has no \(field.rawValue) field to alter",
         help: "use \(names) or drop")
     }
@@ -25,7 +25,7 @@ extension World {
     if case .digest(let name) = inner { _ = try resolve(name) }
     let known = message.entries(of: set)
     guard known.contains(entry) else {
-      throw Refusal(
+      throw CommandError(
         "\(set.rawValue) has no entry for \(entry.name) in this message",
         help: known.isEmpty
           ? "the set is empty" : "its entries are \(known.map(\.name).joined(separator: ", "))")

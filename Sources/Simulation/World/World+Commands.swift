@@ -9,7 +9,7 @@ extension World {
 
   /// Carries out a command and returns what happened.
   ///
-  /// - Throws: `Refusal`, which says what would be possible. The world is then as it was.
+  /// - Throws: `CommandError`, which says what would be possible. The world is then as it was.
   ///   - Whatever names a replica, client, message or digest is refused where there is none of that name; a message
   ///     that has arrived can only be duplicated.
   ///   - What is so already is refused: to crash a crashed replica, hold a held message, switch off a rule that is off.
@@ -18,173 +18,173 @@ extension World {
   ///   - ``Command/step`` is refused where nothing is pending.
   ///   - ``Command/runUntil(_:within:)`` is refused where its condition has not become true in time; only then has time
   ///     passed.
-  public mutating func perform(_ command: Command) throws(Refusal) -> [Happening] {
-    var happenings: [Happening] = []
+  public mutating func perform(_ command: Command) throws(CommandError) -> [TraceEvent] {
+    var traceEvents: [TraceEvent] = []
     switch command {
     case .run(let duration):
       let end = now + duration
-      while let due = nextDue, due <= end { _ = happenNext(&happenings) }
+      while let due = nextDue, due <= end { _ = processNextEvent(&traceEvents) }
       wait(until: end)
     case .runUntil(let condition, let limit):
       try resolve(condition)
       let end = now + (limit ?? Self.patience)
       let last = limit == nil ? step + Self.patienceInEvents : .max
-      var counts = Counts()
+      var counts = SentMessageCounts()
       while !holds(condition, &counts) {
         if step >= last { throw Self.tooManyEvents }
         guard let due = nextDue, due <= end else {
           throw Self.timedOut(nextDue == nil, limit ?? Self.patience)
         }
-        _ = happenNext(&happenings)
+        _ = processNextEvent(&traceEvents)
       }
-    default: try performOne(command, &happenings)
+    default: try performOne(command, &traceEvents)
     }
-    return happenings
+    return traceEvents
   }
 
-  static let tooManyEvents = Refusal(
+  static let tooManyEvents = CommandError(
     "the condition did not become true within \(patienceInEvents) events",
     help: "use `within` to allow more time")
 
-  static func timedOut(_ isIdle: Bool, _ limit: Duration) -> Refusal {
+  static func timedOut(_ isIdle: Bool, _ limit: Duration) -> CommandError {
     isIdle
-      ? Refusal(
+      ? CommandError(
         "the condition is false and no events are pending",
         help: "send a request, fire a timer or heal a link to continue")
-      : Refusal(
+      : CommandError(
         "the condition did not become true within \(limit.inLargestUnit) of simulated time",
         help: "use `within` to allow more time")
   }
 
   /// When the next event happens.
-  var nextDue: Instant? { mutating get { agenda.next()?.due } }
+  var nextDue: Instant? { mutating get { eventQueue.next()?.due } }
 
   /// Time passes without an event.
   mutating func wait(until instant: Instant) { now = max(now, instant) }
 
   /// Carries out a command that is one event.
   mutating func performOne(
-    _ command: Command, _ happenings: inout [Happening]
-  ) throws(Refusal) {
+    _ command: Command, _ traceEvents: inout [TraceEvent]
+  ) throws(CommandError) {
     if case .step = command {
-      guard happenNext(&happenings) else {
-        throw Refusal(
+      guard processNextEvent(&traceEvents) else {
+        throw CommandError(
           "no events are pending", help: "submit a request, release a message or fire a timer")
       }
       return
     }
     try check(command)
     step += 1
-    happened(.command(command), &happenings)
-    carryOut(command, &happenings)
+    emit(.command(command), &traceEvents)
+    applyCommand(command, &traceEvents)
   }
 
-  /// Carries out a command that has been checked.
-  private mutating func carryOut(_ command: Command, _ happenings: inout [Happening]) {
+  /// Applies a command that has been validated.
+  private mutating func applyCommand(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
     case .step, .run, .runUntil: break
     case .among(let protocols, let inner):
-      if protocols.contains(settings.protocol) { carryOut(inner, &happenings) }
+      if protocols.contains(settings.protocol) { applyCommand(inner, &traceEvents) }
     case .deliver, .drop, .duplicate, .hold, .release, .alter, .ifAny:
-      performOnMessage(command, &happenings)
-    case .request(let client, let operation): submit(operation, by: client, &happenings)
+      performOnMessage(command, &traceEvents)
+    case .request(let client, let operation): submit(operation, by: client, &traceEvents)
     case .load(let interval): setLoad(interval)
-    case .crash(let replica): crash(replica, &happenings)
-    case .restart(let replica): restart(replica, &happenings)
-    case .restartEmpty(let replica): restartEmpty(replica, &happenings)
-    case .corruptState(let replica): corruptState(of: replica, &happenings)
-    case .fire(let owner, let name): fireNow(owner, name, &happenings)
-    case .spreadTimers(let distance): spreadTimers(by: distance, &happenings)
+    case .crash(let replica): crash(replica, &traceEvents)
+    case .restart(let replica): restart(replica, &traceEvents)
+    case .restartEmpty(let replica): restartEmpty(replica, &traceEvents)
+    case .corruptState(let replica): corruptState(of: replica, &traceEvents)
+    case .fire(let owner, let name): fireNow(owner, name, &traceEvents)
+    case .spreadTimers(let distance): spreadTimers(by: distance, &traceEvents)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
-      performOnLinks(command, &happenings)
-    case .rule(let rule, let isOn): change(rule, isOn: isOn, command, &happenings)
+      performOnLinks(command, &traceEvents)
+    case .rule(let rule, let isOn): change(rule, isOn: isOn, command, &traceEvents)
     case .silence(let replica):
-      misbehave(replica, .silence, command, &happenings)
+      misbehave(replica, .silence, command, &traceEvents)
     case .equivocate(let replica, let plan):
-      misbehave(replica, .equivocation(plan), command, &happenings)
+      misbehave(replica, .equivocation(plan), command, &traceEvents)
     case .misbehave(let replica, let misconduct):
-      misbehave(replica, .misconduct(misconduct), command, &happenings)
+      misbehave(replica, .misconduct(misconduct), command, &traceEvents)
     case .twin(let replica, let groups):
       makeTwin(replica, groups)
-      happened(.fault(command), &happenings)
+      emit(.fault(command), &traceEvents)
     case .honest(let replica):
-      endTwin(replica, &happenings)
-      reform(replica)
-      happened(.fault(command), &happenings)
+      endTwin(replica, &traceEvents)
+      removeFaults(replica)
+      emit(.fault(command), &traceEvents)
     case .misbehaveClient(let client, let misconduct):
-      misconducts[client.index] = misconduct
-      judge.service.condemn(client)
-      happened(.fault(command), &happenings)
+      clientFaults[client.index] = misconduct
+      invariantChecker.service.markFaulty(client)
+      emit(.fault(command), &traceEvents)
     case .honestClient(let client):
-      misconducts[client.index] = nil
-      happened(.fault(command), &happenings)
-    case .forge(let forgery): forge(forgery, &happenings)
+      clientFaults[client.index] = nil
+      emit(.fault(command), &traceEvents)
+    case .forge(let forgery): forge(forgery, &traceEvents)
     }
   }
 
   // MARK: Clients
 
   mutating func submit(
-    _ operation: Operation, by client: ClientID, _ happenings: inout [Happening]
+    _ operation: Operation, by client: ClientID, _ traceEvents: inout [TraceEvent]
   ) {
-    clients[client.index].submit(operation, into: &answer)
-    carryOut(of: .client(client), &happenings)
+    clients[client.index].submit(operation, into: &pendingEffects)
+    applyEffects(of: .client(client), &traceEvents)
   }
 
   private mutating func setLoad(_ interval: Duration?) {
-    agenda.cancel(loadTimer)
+    eventQueue.cancel(loadTimer)
     load = interval.map { Load(interval: $0) }
-    if let interval { agenda.set(loadTimer, nil, due: now + interval) }
+    if let interval { eventQueue.set(loadTimer, nil, due: now + interval) }
   }
 
   /// The next of the requests that come every so often: of each client in turn.
-  mutating func loadNext(_ happenings: inout [Happening]) {
+  mutating func loadNext(_ traceEvents: inout [TraceEvent]) {
     guard var load else { return }
     let client = clients[load.next % configuration.clientCount].id
     load.next += 1
-    agenda.set(loadTimer, nil, due: now + load.interval)
+    eventQueue.set(loadTimer, nil, due: now + load.interval)
     self.load = load
     // A client that still waits asks for nothing more.
     guard clients[client.index].outstanding == nil else { return }
-    submit(.add(key: "count", amount: 1), by: client, &happenings)
+    submit(.add(key: "count", amount: 1), by: client, &traceEvents)
   }
 
   // MARK: Replicas
 
-  private mutating func crash(_ replica: ReplicaID, _ happenings: inout [Happening]) {
+  private mutating func crash(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashed[replica.index] = true
-    judge.service.crashed(replica, at: now)
+    invariantChecker.service.crashed(replica, at: now)
     // Both copies stop, and only one starts again.
-    endTwin(replica, &happenings)
-    for name in TimerName.allCases { agenda.cancel(timer(.replica(replica), name)) }
-    happened(.crash(replica), &happenings)
+    endTwin(replica, &traceEvents)
+    for name in TimerName.allCases { eventQueue.cancel(timer(.replica(replica), name)) }
+    emit(.crash(replica), &traceEvents)
   }
 
   private mutating func fireNow(
-    _ owner: Principal, _ name: TimerName, _ happenings: inout [Happening]
+    _ owner: Principal, _ name: TimerName, _ traceEvents: inout [TraceEvent]
   ) {
-    if let pending = agenda.removeTimer(timer(owner, name)) {
-      happen(pending, &happenings)
+    if let pending = eventQueue.removeTimer(timer(owner, name)) {
+      process(pending, &traceEvents)
     } else {
-      fire(owner, name, token: Replica.forcedToken, &happenings)
+      fire(owner, name, token: Replica.forcedToken, &traceEvents)
     }
   }
 
   private mutating func misbehave(
-    _ replica: ReplicaID, _ order: Misbehaviour.Order, _ command: Command,
-    _ happenings: inout [Happening]
+    _ replica: ReplicaID, _ order: ActiveFault.Behaviour, _ command: Command,
+    _ traceEvents: inout [TraceEvent]
   ) {
-    judge.service.condemn(replica, at: now)
-    corrupt(replica, order)
-    happened(.fault(command), &happenings)
+    invariantChecker.service.markFaulty(replica, at: now)
+    addFault(replica, order)
+    emit(.fault(command), &traceEvents)
     // It may know enough already to act on the order.
-    carryOut(of: .replica(replica), &happenings)
+    applyEffects(of: .replica(replica), &traceEvents)
   }
 
-  private mutating func forge(_ forgery: Forgery, _ happenings: inout [Happening]) {
-    judge.service.condemn(forgery.from, at: now)
+  private mutating func forge(_ forgery: Forgery, _ traceEvents: inout [TraceEvent]) {
+    invariantChecker.service.markFaulty(forgery.from, at: now)
     let message = checked(try forged(forgery).get())
-    happened(.fault(.forge(forgery)), &happenings)
-    transmit(message, from: .replica(forgery.from), to: forgery.to, &happenings)
+    emit(.fault(.forge(forgery)), &traceEvents)
+    transmit(message, from: .replica(forgery.from), to: forgery.to, &traceEvents)
   }
 }

@@ -6,22 +6,22 @@ extension World {
   ///
   /// One that names what there is not is false.
   public func holds(_ condition: Condition) -> Bool {
-    var counts = Counts()
+    var counts = SentMessageCounts()
     return holds(condition, &counts)
   }
 
   /// The same for one that is asked again and again while the world goes on: what it counts is counted on.
-  func holds(_ condition: Condition, _ counts: inout Counts) -> Bool {
-    if hasGuests, condition.isOfPBFT(in: self) { return false }
+  func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
+    if usesOtherProtocol, condition.isOfPBFT(in: self) { return false }
     switch condition {
     case .phase(let phase, let n, let name, let scope):
       return isTrue(scope) { hasReached(phase, n, name, $0) }
     case .executed(let n, let name, let scope):
       return isTrue(scope) { hasExecuted(n, name, $0) }
     case .view(let view, let scope):
-      return isTrue(scope) { stand(of: $0).map { $0.view >= view && $0.isActive } ?? false }
+      return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && $0.isActive } ?? false }
     case .changing(let view, let scope):
-      return isTrue(scope) { stand(of: $0).map { $0.view >= view && !$0.isActive } ?? false }
+      return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && !$0.isActive } ?? false }
     case .stable(let n, let scope): return isTrue(scope) { replicas[$0.index].low >= n }
     case .value(let key, let value, let scope):
       return isTrue(scope) { state(of: $0).store[key] == value }
@@ -30,27 +30,29 @@ extension World {
     case .faulty(let replica):
       return replica.index < settings.machineCount && (isFaulty(replica) || isCrashed(replica))
     case .refused(let rule, let scope):
-      return isTrue(scope) { past.refusedRules[$0.index].contains(rule) }
+      return isTrue(scope) { runRecord.refusedRules[$0.index].contains(rule) }
     case .notYet(let rule, let scope):
-      return isTrue(scope) { past.coverages[$0.index].notYet.contains(rule) }
+      return isTrue(scope) { runRecord.coverages[$0.index].notYet.contains(rule) }
     case .nothingNew(let rule, let scope):
-      return isTrue(scope) { past.coverages[$0.index].nothingNew.contains(rule) }
+      return isTrue(scope) { runRecord.coverages[$0.index].nothingNew.contains(rule) }
     case .measure(let measure, let relation, let number, let scope):
       return isTrue(scope) {
         measure.value(of: $0, in: self).map { relation.holds($0, number) } ?? false
       }
     case .acceptedRule(let rule, let scope):
-      return isTrue(scope) { past.coverages[$0.index][rule].accepted > 0 }
+      return isTrue(scope) { runRecord.coverages[$0.index][rule].accepted > 0 }
     case .sent(let pattern, let relation, let number):
-      return relation.holds(counts.count(pattern, in: past.sent), number)
+      return relation.holds(counts.count(pattern, in: runRecord.sent), number)
     case .contains(let set, let entry, let digest, let scope):
       return isTrue(scope) { contains(set, entry, digest, $0) }
     case .disk(let inner): return isOnDisk(inner)
     case .timer(let owner, let name):
-      return alarms.contains { $0.owner == owner && $0.name == name && !$0.isTwin }
+      return pendingTimers.contains { $0.owner == owner && $0.name == name && !$0.isTwin }
     case .violated(let invariant):
-      return judge.service.violations.contains { invariant == nil || $0.invariant == invariant }
-    case .idle: return agenda.count == 0 || hasOnlyHeartbeats
+      return invariantChecker.service.violations.contains {
+        invariant == nil || $0.invariant == invariant
+      }
+    case .idle: return eventQueue.count == 0 || hasOnlyHeartbeats
     case .time(let instant): return now >= instant
     case .among(let protocols, let inner):
       return !protocols.contains(settings.protocol) || holds(inner, &counts)
@@ -62,8 +64,8 @@ extension World {
 
   /// Checks that a condition names only what there is.
   ///
-  /// - Throws: `Refusal` for a replica, a client or a timer that this world does not have.
-  public func resolve(_ condition: Condition) throws(Refusal) {
+  /// - Throws: `CommandError` for a replica, a client or a timer that this world does not have.
+  public func resolve(_ condition: Condition) throws(CommandError) {
     try checkProtocol(condition)
     switch condition {
     case .phase(_, _, _, let scope), .executed(_, _, let scope), .view(_, let scope),
@@ -104,7 +106,7 @@ extension World {
   private func hasReached(
     _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
-    guard let record = judge.chronicle.record(of: n.number) else { return false }
+    guard let record = invariantChecker.phaseRecords.record(of: n.number) else { return false }
     let bit = UInt16(1) << UInt16(replica.index)
     let wanted = name.map { digest(of: $0) }
     return record.agreements.contains { agreement in
@@ -117,7 +119,8 @@ extension World {
     _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
     guard let name else { return lastExecuted(of: replica) >= n }
-    guard let record = judge.service.chronicle.record(of: n.number), let wanted = digest(of: name)
+    guard let record = invariantChecker.service.executionRecords.record(of: n.number),
+      let wanted = digest(of: name)
     else {
       return false
     }
@@ -131,7 +134,7 @@ extension World {
 
   private func hasAccepted(_ name: RequestName, _ result: String?) -> Bool {
     guard name.client.index < clients.count else { return false }
-    let results = past.acceptedResults[name.client.index]
+    let results = runRecord.acceptedResults[name.client.index]
     let index = name.timestamp.number - 1
     guard index >= 0, index < results.count, let accepted = results[index] else { return false }
     return result == nil || accepted == result

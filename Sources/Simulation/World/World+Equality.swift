@@ -7,10 +7,10 @@ extension World: Equatable {
   /// memory that is lent from event to event.
   public static func == (one: World, other: World) -> Bool {
     // What differs most often comes first.
-    one.step == other.step && one.now == other.now && one.chance == other.chance
+    one.step == other.step && one.now == other.now && one.randomStreams == other.randomStreams
       && one.lastMessageID == other.lastMessageID && one.hasSamePlan(as: other)
       && one.hasSamePeople(as: other) && one.hasSameNetwork(as: other)
-      && one.sharedPast == other.sharedPast
+      && one.sharedRunRecord == other.sharedRunRecord
   }
 
   private func hasSamePlan(as other: World) -> Bool {
@@ -21,14 +21,15 @@ extension World: Equatable {
   }
 
   private func hasSamePeople(as other: World) -> Bool {
-    replicas == other.replicas && guests == other.guests && clients == other.clients
+    replicas == other.replicas && nodes == other.nodes && clients == other.clients
       && crashed == other.crashed
       && disks == other.disks && twins == other.twins && hasTwins == other.hasTwins
-      && actsAsTwin == other.actsAsTwin && villains == other.villains
-      && misbehaviours == other.misbehaviours && misconducts == other.misconducts
+      && actsAsTwin == other.actsAsTwin && byzantineMask == other.byzantineMask
+      && activeFaults == other.activeFaults && clientFaults == other.clientFaults
   }
 
   private func hasSameNetwork(as other: World) -> Bool {
-    links == other.links && agenda == other.agenda && arrived == other.arrived
+    links == other.links && eventQueue == other.eventQueue
+      && recentDeliveries == other.recentDeliveries
   }
 }

@@ -2,147 +2,150 @@ internal import PBFT
 
 /// Events: what is pending happens, and its effects are carried out.
 extension World {
-  /// The next event happens.
+  /// Takes the next event from the queue and processes it.
   ///
-  /// Returns false when nothing is pending.
-  mutating func happenNext(_ happenings: inout [Happening]) -> Bool {
-    guard let (due, place) = agenda.next() else { return false }
+  /// Returns false if the queue is empty.
+  mutating func processNextEvent(_ traceEvents: inout [TraceEvent]) -> Bool {
+    guard let (due, place) = eventQueue.next() else { return false }
     now = max(now, due)
     step += 1
-    if agenda.isMessage(place) {
-      deliver(agenda.takeNextMessage(at: place), &happenings)
+    if eventQueue.isMessage(place) {
+      deliver(eventQueue.takeNextMessage(at: place), &traceEvents)
     } else {
-      happen(agenda.takeNextTimer(at: place), &happenings)
+      process(eventQueue.takeNextTimer(at: place), &traceEvents)
     }
     return true
   }
 
-  /// Something pending, already taken out of the agenda, happens now.
-  mutating func happen(_ pending: Upcoming?, _ happenings: inout [Happening]) {
+  /// Processes an event that has already been taken from the queue.
+  mutating func process(_ pending: PendingEvent?, _ traceEvents: inout [TraceEvent]) {
     switch pending {
-    case .delivery(let envelope): deliver(envelope, &happenings)
+    case .delivery(let envelope): deliver(envelope, &traceEvents)
     case .alarm(let alarm):
       if alarm.isTwin, case .replica(let replica) = alarm.owner {
-        return fireTwin(replica, alarm, &happenings)
+        return fireTwin(replica, alarm, &traceEvents)
       }
-      fire(alarm.owner, alarm.name, token: alarm.token, &happenings)
-    case .load: loadNext(&happenings)
+      fire(alarm.owner, alarm.name, token: alarm.token, &traceEvents)
+    case .load: loadNext(&traceEvents)
     case nil: break
     }
   }
 
-  mutating func deliver(_ envelope: Envelope, _ happenings: inout [Happening]) {
+  mutating func deliver(_ envelope: Envelope, _ traceEvents: inout [TraceEvent]) {
     if case .replica(let replica) = envelope.to, crashed[replica.index] {
-      happened(
+      emit(
         .drop(
           id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .crashed),
-        &happenings)
+        &traceEvents)
       return
     }
     if envelope.toTwin, case .replica(let replica) = envelope.to {
-      return deliverToTwin(envelope, replica, &happenings)
+      return deliverToTwin(envelope, replica, &traceEvents)
     }
-    let finding: Finding
+    let finding: RuleResult
     switch envelope.to {
     case .replica(let replica):
-      if hasGuests {
-        finding = guests[replica.index].node.receive(
-          envelope.message, over: envelope.from, into: &answer)
+      if usesOtherProtocol {
+        finding = nodes[replica.index].node.receive(
+          envelope.message, over: envelope.from, into: &pendingEffects)
       } else {
         if !skews.isEmpty { moveClock(of: replica) }
         finding = replicas[replica.index].receive(
-          envelope.message, over: envelope.from, into: &answer)
+          envelope.message, over: envelope.from, into: &pendingEffects)
       }
     case .client(let client):
-      finding = clients[client.index].receive(envelope.message, into: &answer)
+      finding = clients[client.index].receive(envelope.message, into: &pendingEffects)
     }
-    if records.contains(.happenings) {
-      happened(
+    if records.contains(.traceEvents) {
+      emit(
         .receive(
           id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, finding),
-        &happenings)
-      arrived.keep(envelope)
+        &traceEvents)
+      recentDeliveries.keep(envelope)
       if finding.verdict == .refused, case .replica(let replica) = envelope.to {
-        past.refusedRules[replica.index].insert(finding.rule)
+        runRecord.refusedRules[replica.index].insert(finding.rule)
       }
     }
-    if records.contains(.invariants), !hasGuests, case .replica(let replica) = envelope.to {
-      judgeWindow(envelope.message, finding, replica, &happenings)
+    if records.contains(.invariants), !usesOtherProtocol, case .replica(let replica) = envelope.to {
+      checkWatermarkInvariant(envelope.message, finding, replica, &traceEvents)
     }
-    carryOut(of: envelope.to, &happenings)
-    if villains != 0, case .replica(let replica) = envelope.to, misbehaves(replica) {
-      answerAsVillain(to: envelope.message, replica, &happenings)
+    applyEffects(of: envelope.to, &traceEvents)
+    if byzantineMask != 0, case .replica(let replica) = envelope.to, misbehaves(replica) {
+      sendAdversaryAnswers(to: envelope.message, replica, &traceEvents)
     }
   }
 
   mutating func fire(
-    _ owner: Principal, _ name: TimerName, token: Int, _ happenings: inout [Happening]
+    _ owner: Principal, _ name: TimerName, token: Int, _ traceEvents: inout [TraceEvent]
   ) {
-    happened(.timerFired(owner, name), &happenings)
+    emit(.timerFired(owner, name), &traceEvents)
     switch owner {
     case .replica(let replica): step(.timer(name, token: token), at: replica)
     case .client(let client):
-      clients[client.index].step(.timer(name, token: token), into: &answer)
+      clients[client.index].step(.timer(name, token: token), into: &pendingEffects)
     }
-    carryOut(of: owner, &happenings)
+    applyEffects(of: owner, &traceEvents)
   }
 
-  /// Carries out what a principal has answered, then what the adversary in it adds.
-  mutating func carryOut(of owner: Principal, _ happenings: inout [Happening]) {
-    if !answer.isEmpty { carryOutAnswer(of: owner, &happenings) }
-    if villains != 0, !actsAsTwin, case .replica(let replica) = owner, misbehaves(replica) {
-      sendOwnMessages(of: replica, &happenings)
+  /// Applies the effects that a principal has returned, then sends the messages that its
+  /// adversaries add.
+  mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
+    if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
+    if byzantineMask != 0, !actsAsTwin, case .replica(let replica) = owner, misbehaves(replica) {
+      sendOwnMessages(of: replica, &traceEvents)
     }
   }
 
   @inline(never)
-  private mutating func carryOutAnswer(of owner: Principal, _ happenings: inout [Happening]) {
+  private mutating func drainPendingEffects(of owner: Principal, _ traceEvents: inout [TraceEvent])
+  {
     // Taken out meanwhile: what follows at once is answered too.
     var effects: [Effect] = []
-    swap(&effects, &answer)
+    swap(&effects, &pendingEffects)
     // Removing each from the end moves it out of the array, where reading it would copy it.
     if effects.count > 1 { effects.reverseByMoving() }
-    while !effects.isEmpty { carryOut(effects.removeLast(), of: owner, &happenings) }
-    swap(&effects, &answer)
+    while !effects.isEmpty { applyEffect(effects.removeLast(), of: owner, &traceEvents) }
+    swap(&effects, &pendingEffects)
   }
 
-  /// Carries out one of the effects.
-  private mutating func carryOut(
-    _ effect: Effect, of owner: Principal, _ happenings: inout [Happening]
+  /// Applies one effect.
+  private mutating func applyEffect(
+    _ effect: Effect, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
     switch effect {
     case .broadcast(let message):
-      judgeWord(message, of: owner, &happenings)
+      checkRestartConsistency(message, of: owner, &traceEvents)
       if case .viewChange(let viewChange) = message, !actsAsTwin {
-        past.lastViewChanges[viewChange.replica.index] = viewChange
+        runRecord.lastViewChanges[viewChange.replica.index] = viewChange
       }
       if configuration.voteWait > .seconds(0), message.kind == .prepare {
-        voteDelay = chance.votes.below(configuration.voteWait.microseconds + 1)
+        voteDelay = randomStreams.votes.below(configuration.voteWait.microseconds + 1)
       }
-      broadcast(message, from: owner, &happenings)
+      broadcast(message, from: owner, &traceEvents)
       voteDelay = 0
       if case .checkpoint(let checkpoint) = message, records.contains(.invariants) {
-        tell(
-          judge.service.took(checkpoint.sequence, checkpoint.digest, checkpoint.replica), at: owner,
-          &happenings)
+        reportViolations(
+          invariantChecker.service.took(checkpoint.sequence, checkpoint.digest, checkpoint.replica),
+          at: owner,
+          &traceEvents)
       }
     case .send(let message, let to):
-      judgeWord(message, of: owner, &happenings)
-      send(message, from: owner, to: to, &happenings)
+      checkRestartConsistency(message, of: owner, &traceEvents)
+      send(message, from: owner, to: to, &traceEvents)
     case .write(let record):
-      if case .replica(let replica) = owner { write(record, by: replica, &happenings) }
+      if case .replica(let replica) = owner { write(record, by: replica, &traceEvents) }
     case .setTimer(let name, let token, let duration):
-      setAlarm(owner, name, token: token, after: duration, &happenings)
+      scheduleTimer(owner, name, token: token, after: duration, &traceEvents)
     case .stopTimer(let name):
-      agenda.cancel(timer(owner, name))
-      happened(.timerStopped(owner, name), &happenings)
+      eventQueue.cancel(timer(owner, name))
+      emit(.timerStopped(owner, name), &traceEvents)
     case .observed(.epoch(let members)):
       begin(members, by: owner)
-      if !records.isEmpty { note(.epoch(members), of: owner, &happenings) }
+      if !records.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
-      if hasGuests { noteRecovery(observation, of: owner) }
+      if usesOtherProtocol { noteRecovery(observation, of: owner) }
       // Nobody asks for most of it unless something is observed.
-      if !records.isEmpty { note(observation, of: owner, &happenings) }
+      if !records.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
 
@@ -151,7 +154,7 @@ extension World {
     guard case .replica(let replica) = owner, !isFaulty(replica), !actsAsTwin,
       members.epoch > settings.members.epoch
     else { return }
-    for _ in settings.members.epoch..<members.epoch { judge.beganEpoch(at: step) }
+    for _ in settings.members.epoch..<members.epoch { invariantChecker.beganEpoch(at: step) }
     settings.adopt(members)
   }
 
@@ -160,7 +163,7 @@ extension World {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
     }
-    judge.service.restarted(replica, at: now)
+    invariantChecker.service.restarted(replica, at: now)
   }
 
   /// Each replica has a clock of its own, which goes ahead of the time that there is.
@@ -185,24 +188,24 @@ extension World {
   /// The place of the timer of the load, after all others.
   var loadTimer: Int { links.endCount * TimerName.count }
 
-  private mutating func setAlarm(
+  private mutating func scheduleTimer(
     _ owner: Principal, _ name: TimerName, token: Int, after duration: Duration,
-    _ happenings: inout [Happening]
+    _ traceEvents: inout [TraceEvent]
   ) {
     var duration = duration
-    if case .client(let client) = owner, let misconduct = misconducts[client.index] {
+    if case .client(let client) = owner, let misconduct = clientFaults[client.index] {
       duration = misconduct.patience(duration)
     }
     // The world adds the random part, 0 to 5 % unless it is to be another, from a stream of its own.
     let most =
       duration.microseconds / 100 * configuration.timerSpread
       + duration.microseconds % 100 * configuration.timerSpread / 100
-    let extra = chance.timers.below(most + 1)
+    let extra = randomStreams.timers.below(most + 1)
     let due = now + Duration(microseconds: duration.microseconds + extra)
-    agenda.set(
+    eventQueue.set(
       timer(owner, name),
-      Alarm(owner: owner, name: name, due: due, token: token, isTwin: actsAsTwin), due: due)
-    happened(.timerSet(owner, name, for: due), &happenings)
+      PendingTimer(owner: owner, name: name, due: due, token: token, isTwin: actsAsTwin), due: due)
+    emit(.timerSet(owner, name, for: due), &traceEvents)
   }
 }
 

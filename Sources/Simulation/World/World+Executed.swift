@@ -9,7 +9,8 @@ extension World {
   ) -> Digest? {
     guard let digest, n <= lastExecuted(of: replica) else { return nil }
     let bit = UInt16(1) << UInt16(replica.index)
-    let executions = judge.service.chronicle.record(of: n.number)?.executions ?? []
+    let executions =
+      invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
     let own = executions.filter { $0.replicas & bit != 0 }.map(\.digest)
     return own.contains(digest) ? nil : own.last
   }
@@ -18,7 +19,8 @@ extension World {
   public func executed(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
     guard n <= lastExecuted(of: replica) else { return nil }
     let bit = UInt16(1) << UInt16(replica.index)
-    let executions = judge.service.chronicle.record(of: n.number)?.executions ?? []
+    let executions =
+      invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
     return executions.last { $0.replicas & bit != 0 }?.digest
   }
 }

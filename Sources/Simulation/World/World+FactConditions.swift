@@ -10,7 +10,7 @@ extension World {
   ) -> Bool {
     let message =
       switch set.kind {
-      case .viewChange: past.lastViewChanges[replica.index].map { Message.viewChange($0) }
+      case .viewChange: runRecord.lastViewChanges[replica.index].map { Message.viewChange($0) }
       default: replicas[replica.index].newView.map { Message.newView($0) }
       }
     guard let elements = message?.elements(of: set) else { return false }

@@ -3,11 +3,11 @@ internal import PBFT
 /// Finding the message that a person names.
 extension World {
   /// A copy on its way, or one of the last that arrived: a network can deliver that once more.
-  func findOrRecall(_ reference: MessageReference) throws(Refusal) -> Envelope {
-    do throws(Refusal) {
+  func findOrRecall(_ reference: MessageReference) throws(CommandError) -> Envelope {
+    do throws(CommandError) {
       return try find(reference).envelope
     } catch {
-      guard let recalled = arrived.copies.last(where: { Self.fits($0, reference) }) else {
+      guard let recalled = recentDeliveries.copies.last(where: { Self.fits($0, reference) }) else {
         throw error
       }
       return recalled
@@ -24,15 +24,15 @@ extension World {
   /// Where the message copy lies that a person names.
   ///
   /// A search names millions, by number: only that is looked at.
-  func place(of reference: MessageReference) throws(Refusal) -> Int {
-    if case .number(let id) = reference, let place = agenda.place(of: id) { return place }
+  func place(of reference: MessageReference) throws(CommandError) -> Int {
+    if case .number(let id) = reference, let place = eventQueue.place(of: id) { return place }
     return try find(reference).place
   }
 
   /// The copy on its way that a person names so; of several the oldest.
   ///
-  /// - Throws: `Refusal` where there is none.
-  public func envelope(_ reference: MessageReference) throws(Refusal) -> Envelope {
+  /// - Throws: `CommandError` where there is none.
+  public func envelope(_ reference: MessageReference) throws(CommandError) -> Envelope {
     try find(reference).envelope
   }
 
@@ -41,9 +41,9 @@ extension World {
   /// Of those that fit, one that is held, or is not, comes first where that is asked for.
   func find(
     _ reference: MessageReference, isHeld: Bool? = nil
-  ) throws(Refusal) -> (place: Int, envelope: Envelope) {
+  ) throws(CommandError) -> (place: Int, envelope: Envelope) {
     if case .described(let pattern) = reference { try check(pattern) }
-    let all = agenda.all.compactMap { entry -> (place: Int, envelope: Envelope)? in
+    let all = eventQueue.all.compactMap { entry -> (place: Int, envelope: Envelope)? in
       if case .delivery(let envelope) = entry.pending { (entry.place, envelope) } else { nil }
     }
     let fitting = all.filter { Self.fits($0.envelope, reference) }
@@ -54,7 +54,7 @@ extension World {
     }
     switch reference {
     case .number(let number):
-      throw Refusal(
+      throw CommandError(
         number > lastMessageID || number < 1
           ? "there is no message #\(number)" : "message #\(number) is no longer in flight",
         help: all.isEmpty
@@ -64,7 +64,7 @@ extension World {
     case .described(let pattern):
       let from = pattern.from.map { " from \($0)" } ?? ""
       let to = pattern.to.map { " to \($0)" } ?? ""
-      throw Refusal(
+      throw CommandError(
         "no matching \(pattern.only.kind?.rawValue ?? "message") is in flight\(from)\(to)",
         help: "use `step` or `run` until it is sent, or end the line with `if any`")
     }
@@ -73,9 +73,9 @@ extension World {
   // MARK: If any
 
   /// What is named must exist, and what is there must allow what is done to it; it need not be there.
-  func checkIfAny(_ command: Command) throws(Refusal) {
+  func checkIfAny(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
-      throw Refusal(
+      throw CommandError(
         "`if any` applies only to commands that act on one message",
         help: "write `drop COMMIT R1>R2 if any`")
     }

@@ -31,11 +31,12 @@ extension World {
     fingerprint.combine(Int(records.rawValue), settings, now)
     fingerprint.combine(replicas, twins, crashed, disks)
     fingerprint.combine(clients, load?.interval, load?.next)
-    fingerprint.combine(links, chance, agenda, lastMessageID, arrived)
-    if hasGuests { fingerprint.combine(guests) }
-    fingerprint.combine(Int(villains), misbehaviours, misconducts)
+    fingerprint.combine(links, randomStreams, eventQueue, lastMessageID, recentDeliveries)
+    if usesOtherProtocol { fingerprint.combine(nodes) }
+    fingerprint.combine(Int(byzantineMask), activeFaults, clientFaults)
     fingerprint.combine(
-      Int(judge.service.faulty), judge.service.faultyClients, judge.service.violations)
+      Int(invariantChecker.service.faulty), invariantChecker.service.faultyClients,
+      invariantChecker.service.violations)
   }
 }
 

@@ -7,32 +7,32 @@ extension World {
   ///
   /// - Returns: how many messages were delivered.
   public mutating func runLoad(requests: Int) -> Int {
-    var happenings: [Happening] = []
+    var traceEvents: [TraceEvent] = []
     var submitted = 0
     while submitted < min(requests, clients.count) {
-      submit(Self.loadOperation(submitted), by: clients[submitted].id, &happenings)
+      submit(Self.loadOperation(submitted), by: clients[submitted].id, &traceEvents)
       submitted += 1
     }
     var deliveries = 0
-    while let (due, place) = agenda.next() {
+    while let (due, place) = eventQueue.next() {
       now = max(now, due)
       step += 1
-      guard agenda.isMessage(place) else {
+      guard eventQueue.isMessage(place) else {
         if clients.allSatisfy({ $0.outstanding == nil }) { break }
-        happen(agenda.takeNextTimer(at: place), &happenings)
+        process(eventQueue.takeNextTimer(at: place), &traceEvents)
         continue
       }
-      let envelope = agenda.takeNextMessage(at: place)
+      let envelope = eventQueue.takeNextMessage(at: place)
       let to = envelope.to
-      deliver(envelope, &happenings)
+      deliver(envelope, &traceEvents)
       deliveries += 1
       if case .client(let client) = to, submitted < requests,
         clients[client.index].outstanding == nil
       {
-        submit(Self.loadOperation(submitted), by: client, &happenings)
+        submit(Self.loadOperation(submitted), by: client, &traceEvents)
         submitted += 1
       }
-      if !happenings.isEmpty { happenings.removeAll(keepingCapacity: true) }
+      if !traceEvents.isEmpty { traceEvents.removeAll(keepingCapacity: true) }
     }
     return deliveries
   }

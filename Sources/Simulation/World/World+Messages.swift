@@ -3,64 +3,64 @@ internal import PBFT
 /// Commands on one message on its way.
 extension World {
   /// Carries out a command that has been checked.
-  mutating func performOnMessage(_ command: Command, _ happenings: inout [Happening]) {
+  mutating func performOnMessage(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
     case .ifAny(let inner):
       guard isThere(inner) else { return }
-      performOnMessage(inner, &happenings)
-    case .alter(let reference, let alteration): alter(reference, alteration, &happenings)
+      performOnMessage(inner, &traceEvents)
+    case .alter(let reference, let alteration): alter(reference, alteration, &traceEvents)
     case .deliver(let reference):
       let place = checked(try place(of: reference))
-      deliver(agenda.removeMessage(at: place), &happenings)
+      deliver(eventQueue.removeMessage(at: place), &traceEvents)
     case .drop(let reference):
       let (place, envelope) = checked(try find(reference))
-      agenda.removeMessage(at: place)
-      happened(
+      eventQueue.removeMessage(at: place)
+      emit(
         .drop(
           id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .dropped),
-        &happenings)
+        &traceEvents)
     case .duplicate(let reference):
       let envelope = checked(try findOrRecall(reference))
-      copy(envelope, due: now + Duration(microseconds: drawLatency()), &happenings)
+      copy(envelope, due: now + Duration(microseconds: drawLatency()), &traceEvents)
     case .hold(let reference):
       let (place, envelope) = checked(try find(reference, isHeld: false))
-      agenda.removeMessage(at: place)
-      agenda.add(envelope.copy(due: nil))
-      happened(
+      eventQueue.removeMessage(at: place)
+      eventQueue.add(envelope.copy(due: nil))
+      emit(
         .hold(id: envelope.id, envelope.message, from: envelope.from, to: envelope.to),
-        &happenings)
+        &traceEvents)
     case .release(let reference):
       let (place, envelope) = checked(try find(reference, isHeld: true))
-      release(at: place, envelope, &happenings)
+      release(at: place, envelope, &traceEvents)
     default: break
     }
   }
 
   /// A second copy of a message, under a number of its own.
-  mutating func copy(_ envelope: Envelope, due: Instant, _ happenings: inout [Happening]) {
+  mutating func copy(_ envelope: Envelope, due: Instant, _ traceEvents: inout [TraceEvent]) {
     lastMessageID += 1
     let id = lastMessageID
     var copy = envelope.copy(id: id, sent: now, due: due)
     // The second copy that it had gone to may have stopped since.
     if case .replica(let replica) = copy.to, twins[replica.index] == nil { copy.toTwin = false }
-    agenda.add(copy)
-    happened(
+    eventQueue.add(copy)
+    emit(
       .duplicate(
         id: id, of: envelope.id, envelope.message, from: envelope.from, to: envelope.to,
-        arrives: due), &happenings)
+        arrives: due), &traceEvents)
   }
 
   /// A held message goes on, with a new latency.
   mutating func release(
-    at place: Int, _ envelope: Envelope, _ happenings: inout [Happening]
+    at place: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {
-    agenda.removeMessage(at: place)
+    eventQueue.removeMessage(at: place)
     let due = now + Duration(microseconds: drawLatency())
-    agenda.add(envelope.copy(due: due))
-    happened(
+    eventQueue.add(envelope.copy(due: due))
+    emit(
       .release(
         id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, arrives: due),
-      &happenings)
+      &traceEvents)
   }
 }
 

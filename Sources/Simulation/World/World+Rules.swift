@@ -2,21 +2,22 @@ internal import PBFT
 
 /// Rules are taken away and given back while the world runs.
 extension World {
-  func check(_ rule: Rule, isOn: Bool) throws(Refusal) {
+  func check(_ rule: Rule, isOn: Bool) throws(CommandError) {
     if !rule.isOf(settings.protocol), let reason = rule.cannotBeOff(in: settings.protocol) {
-      throw Refusal("the rule \(rule.name) cannot be \(isOn ? "enabled" : "disabled"): \(reason)")
+      throw CommandError(
+        "the rule \(rule.name) cannot be \(isOn ? "enabled" : "disabled"): \(reason)")
     }
     guard isOn == rulesOff.contains(rule) else {
-      throw Refusal(
+      throw CommandError(
         "the rule \(rule.name) is already \(isOn ? "enabled" : "disabled")",
         help: isOn && rule.cannotBeOff(in: settings.protocol) != nil
           ? "" : "use `rule \(rule.name) \(isOn ? "off" : "on")` to change that")
     }
     if !isOn, let reason = rule.cannotBeOff(in: settings.protocol) {
-      throw Refusal("the rule \(rule.name) cannot be disabled: \(reason)")
+      throw CommandError("the rule \(rule.name) cannot be disabled: \(reason)")
     }
     if isOn, rule == .clusterSize, !cluster.hasRightSize {
-      throw Refusal(
+      throw CommandError(
         "the rule cluster-size cannot be enabled with \(cluster.replicaCount) "
           + "replicas, fewer than 3f + 1",
         help: "start a cluster of 4 to 16 replicas")
@@ -25,10 +26,10 @@ extension World {
 
   /// All replicas and clients go by the new rules at once.
   mutating func change(
-    _ rule: Rule, isOn: Bool, _ command: Command, _ happenings: inout [Happening]
+    _ rule: Rule, isOn: Bool, _ command: Command, _ traceEvents: inout [TraceEvent]
   ) {
     if isOn { settings.rulesOff.remove(rule) } else { settings.rulesOff.insert(rule) }
-    happened(.fault(command), &happenings)
+    emit(.fault(command), &traceEvents)
     for index in clients.indices { clients[index].use(settings) }
     // Everybody first, so that nobody answers by the old rules.
     for index in replicas.indices {
@@ -36,15 +37,15 @@ extension World {
       replicas[index].use(own)
       twins[index]?.replica?.use(own)
     }
-    for index in guests.indices where !crashed[index] {
+    for index in nodes.indices where !crashed[index] {
       let replica = ReplicaID(index)
-      guests[index].node.use(settings(of: replica), into: &answer)
-      carryOut(of: .replica(replica), &happenings)
+      nodes[index].node.use(settings(of: replica), into: &pendingEffects)
+      applyEffects(of: .replica(replica), &traceEvents)
     }
     for index in replicas.indices where !crashed[index] {
-      replicas[index].use(replicas[index].settings, into: &answer)
-      carryOut(of: .replica(replicas[index].id), &happenings)
+      replicas[index].use(replicas[index].settings, into: &pendingEffects)
+      applyEffects(of: .replica(replicas[index].id), &traceEvents)
     }
-    for replica in machines { updateTwin(of: replica, to: settings(of: replica), &happenings) }
+    for replica in machines { updateTwin(of: replica, to: settings(of: replica), &traceEvents) }
   }
 }

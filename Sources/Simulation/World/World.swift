@@ -1,9 +1,10 @@
 public import PBFT
 
-/// A world: replicas, clients, links, stable storage, clocks and chance, as one value.
+/// The simulated cluster as one value: replicas, clients, links, stable storage, clocks and random
+/// number streams.
 ///
-/// A command goes in, the happenings that follow come out. The same configuration and the same commands give
-/// the same happenings, byte for byte, in every process.
+/// It takes a ``Command`` and returns the trace events that follow. The same configuration and
+/// commands give the same events, byte for byte, in every process.
 public struct World: Sendable {
   public let configuration: Configuration
   /// Virtual time.
@@ -11,37 +12,38 @@ public struct World: Sendable {
   /// How many events there have been.
   public internal(set) var step = 0
   /// Those of PBFT; none where the replicas follow another protocol.
-  public internal(set) var replicas: Parties<Replica>
-  /// The replicas of another protocol, by their numbers; none where they are of PBFT.
-  public internal(set) var guests: [Guest] = []
-  public internal(set) var clients: Parties<Client>
+  public internal(set) var replicas: ParticipantArray<Replica>
+  /// The replicas of a protocol other than PBFT, by number; empty under PBFT.
+  public internal(set) var nodes: [AnyNode] = []
+  public internal(set) var clients: ParticipantArray<Client>
 
-  var agenda: Agenda
+  var eventQueue: EventQueue
   package var links: Links
-  var chance: Chance
+  var randomStreams: RandomStreams
   var lastMessageID = 0
   var crashed: [Bool]
   var disks: [StableStorage]
-  var misbehaviours: [[Misbehaviour]]
-  /// Bit i: replica i misbehaves now.
-  var villains: UInt16 = 0
-  var misconducts: [ClientMisconduct?]
+  var activeFaults: [[ActiveFault]]
+  /// Bit i is set while replica i has an active Byzantine fault.
+  var byzantineMask: UInt16 = 0
+  var clientFaults: [ClientFault?]
   var load: Load?
   /// How much later the PREPARE leaves that is being sent, in microseconds.
   var voteDelay = 0
   /// How far the clock of each replica goes ahead, in milliseconds; empty where clocks do not matter.
   private(set) var skews: [Int] = []
-  /// What is only remembered; see ``past``.
-  var sharedPast: Shared<Past>
+  /// The storage of ``runRecord``.
+  var sharedRunRecord: CopyOnWrite<RunRecord>
   /// The second copies of replicas that run as two.
   var twins: [Twin?]
   var hasTwins = false
   /// What is carried out now are the effects of a second copy.
   var actsAsTwin = false
-  /// The copies that arrived last, while happenings are observed.
-  var arrived = CopyMemory()
-  /// What a principal answers to an event, until it is carried out; its memory is lent from event to event.
-  var answer: [Effect] = []
+  /// The messages delivered last, kept while trace events are recorded.
+  var recentDeliveries = RecentDeliveries()
+  /// The effects that a principal has returned and that are not yet applied; the buffer is reused
+  /// from event to event.
+  var pendingEffects: [Effect] = []
 
   /// What a world records beyond the protocol itself.
   let records: Records
@@ -52,8 +54,8 @@ public struct World: Sendable {
 
     public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// Every happening is returned, and what conditions ask about is kept.
-    public static let happenings = Records(rawValue: 1)
+    /// Every trace event is returned, and the facts that conditions need are kept.
+    public static let traceEvents = Records(rawValue: 1)
     /// The invariants are evaluated at every step.
     public static let invariants = Records(rawValue: 2)
     /// Nothing is forgotten: conditions can ask about every number there ever was.
@@ -64,12 +66,12 @@ public struct World: Sendable {
     /// In a world without it a replica restarts with all that it knew when it crashed.
     public static let storage = Records(rawValue: 8)
 
-    public static let everything: Records = [.happenings, .invariants, .memory, .storage]
+    public static let everything: Records = [.traceEvents, .invariants, .memory, .storage]
 
     /// What the replicas need to tell for it.
-    var tells: Tells {
-      let writes: Tells = contains(.storage) ? .writes : []
-      if contains(.happenings) { return [.details, .phases, .executions, writes] }
+    var tells: ReportingOptions {
+      let writes: ReportingOptions = contains(.storage) ? .writes : []
+      if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
       return contains(.invariants) ? [.phases, .executions, writes] : writes
     }
   }
@@ -97,35 +99,37 @@ public struct World: Sendable {
     let guest = guest ?? settings.protocol.player
     self.settings = settings
     let machines = (0..<settings.machineCount).map { ReplicaID($0) }
-    replicas = Parties(
+    replicas = ParticipantArray(
       (guest == nil ? machines : []).map {
         Replica(
           $0, settings: settings, signer: configuration.signer(of: .replica($0)),
           telling: records.tells)
       })
-    clients = Parties(
+    clients = ParticipantArray(
       configuration.clients.map {
         Client($0, settings: settings, signer: configuration.signer(of: .client($0)))
       })
     links = Links(
       replicaCount: machines.count, clientCount: clients.count,
       hasAdministrator: settings.isReconfigurable)
-    chance = Chance(seed: configuration.seed)
-    sharedPast = Shared(Past(configuration, observing: records))
+    randomStreams = RandomStreams(seed: configuration.seed)
+    sharedRunRecord = CopyOnWrite(RunRecord(configuration, observing: records))
     crashed = Array(repeating: false, count: machines.count)
     disks = Array(repeating: StableStorage(), count: machines.count)
-    misbehaviours = Array(repeating: [], count: machines.count)
-    misconducts = Array(repeating: nil, count: clients.count)
+    activeFaults = Array(repeating: [], count: machines.count)
+    clientFaults = Array(repeating: nil, count: clients.count)
     twins = Array(repeating: nil, count: machines.count)
     // One timer for each principal and name, one for the load, and those of second copies.
-    agenda = Agenda(
+    eventQueue = EventQueue(
       timers: (2 * machines.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
-      skews = machines.map { _ in chance.clocks.below(configuration.skew.microseconds / 1_000 + 1) }
+      skews = machines.map { _ in
+        randomStreams.clocks.below(configuration.skew.microseconds / 1_000 + 1)
+      }
     }
     if let guest {
-      guests = machines.map {
-        Guest(
+      nodes = machines.map {
+        AnyNode(
           node: guest.init(
             restoring: StableStorage(), as: $0, settings: settings,
             signer: configuration.signer(of: .replica($0)), telling: records.tells))
@@ -137,15 +141,15 @@ public struct World: Sendable {
   /// The primary of view 0 has nothing to propose from the start, before anything has reached it; where it has a
   /// heartbeat all others wait for that.
   private mutating func startIdling() {
-    var happenings: [Happening] = []
-    for index in guests.indices {
-      guests[index].node.use(settings, into: &answer)
-      carryOut(of: .replica(ReplicaID(index)), &happenings)
+    var traceEvents: [TraceEvent] = []
+    for index in nodes.indices {
+      nodes[index].node.use(settings, into: &pendingEffects)
+      applyEffects(of: .replica(ReplicaID(index)), &traceEvents)
     }
-    if hasGuests { return }
+    if usesOtherProtocol { return }
     let first = settings.primary(of: View(0))
-    replicas[first.index].use(settings, into: &answer)
-    carryOut(of: .replica(first), &happenings)
+    replicas[first.index].use(settings, into: &pendingEffects)
+    applyEffects(of: .replica(first), &traceEvents)
   }
 
   /// What all replicas and clients go by now; rules may have been taken away since the start.
@@ -167,23 +171,23 @@ public struct World: Sendable {
   public func disk(of replica: ReplicaID) -> StableStorage { disks[replica.index] }
 
   /// Whether it misbehaves, or ever has.
-  public func isFaulty(_ replica: ReplicaID) -> Bool { judge.service.isFaulty(replica) }
+  public func isFaulty(_ replica: ReplicaID) -> Bool { invariantChecker.service.isFaulty(replica) }
 
   /// Whether this client misbehaves, or ever has.
   ///
   /// It does not count against f: a replica defends itself against any number of clients.
-  public func isFaulty(_ client: ClientID) -> Bool { judge.service.isFaulty(client) }
+  public func isFaulty(_ client: ClientID) -> Bool { invariantChecker.service.isFaulty(client) }
 
-  public func misconduct(of client: ClientID) -> ClientMisconduct? { misconducts[client.index] }
+  public func misconduct(of client: ClientID) -> ClientFault? { clientFaults[client.index] }
 
   /// The misbehaviours of a replica at the moment, in the order in which they were ordered.
-  public func misbehaviours(of replica: ReplicaID) -> [Misbehaviour] {
-    misbehaviours[replica.index]
+  public func activeFaults(of replica: ReplicaID) -> [ActiveFault] {
+    activeFaults[replica.index]
   }
 
   /// The first of them.
-  public func misbehaviour(of replica: ReplicaID) -> Misbehaviour? {
-    misbehaviours[replica.index].first
+  public func misbehaviour(of replica: ReplicaID) -> ActiveFault? {
+    activeFaults[replica.index].first
   }
 
   /// The replicas that do not count against f at this moment: they run, and have never misbehaved.
@@ -191,12 +195,12 @@ public struct World: Sendable {
   /// A crashed one is correct again once it has restarted from its disk. The header, conditions and sentences all mean
   /// this; an invariant speaks of what a replica did while it was correct, and that stays when it crashes.
   public var correct: [ReplicaID] {
-    members.replicas.filter { !judge.service.faultiness.isFaulty($0) }
+    members.replicas.filter { !invariantChecker.service.faultIntervals.isFaulty($0) }
   }
 
   /// Whether a replica has lost what it had said, and counts as faulty for it.
   public func hasForgotten(_ replica: ReplicaID) -> Bool {
-    judge.service.bereft & 1 << UInt16(replica.index) != 0
+    invariantChecker.service.amnesiaMask & 1 << UInt16(replica.index) != 0
   }
 
   /// How many of f are used: replicas that are down, and those that misbehave or ever have.
@@ -204,16 +208,18 @@ public struct World: Sendable {
 
   /// The messages on their way in order of their arrival, those that are held last.
   public var inFlight: [Envelope] {
-    agenda.all.compactMap { if case .delivery(let envelope) = $0.pending { envelope } else { nil } }
+    eventQueue.all.compactMap {
+      if case .delivery(let envelope) = $0.pending { envelope } else { nil }
+    }
   }
 
   /// The timers that are set, in order.
-  public var alarms: [Alarm] {
-    agenda.all.compactMap { if case .alarm(let alarm) = $0.pending { alarm } else { nil } }
+  public var pendingTimers: [PendingTimer] {
+    eventQueue.all.compactMap { if case .alarm(let alarm) = $0.pending { alarm } else { nil } }
   }
 
   /// What happens next, or nil when nothing will by itself.
-  public var next: Upcoming? { agenda.first }
+  public var next: PendingEvent? { eventQueue.first }
 
   /// How often requests come by themselves, or nil.
   public var loadInterval: Duration? { load?.interval }
@@ -221,7 +227,7 @@ public struct World: Sendable {
   /// The links that treat no message as they should; ``networkFaults`` has those too that concern only some.
   public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faulty }
 
-  public var violations: [Violation] { judge.service.violations }
+  public var violations: [Violation] { invariantChecker.service.violations }
 
   /// The violation that says most: of agreement, where that is lost, otherwise the first.
   public var gravestViolation: Violation? {
@@ -237,8 +243,8 @@ public struct World: Sendable {
     for index in replicas.indices {
       replicas[index].use(configuration.signer(of: .replica(ReplicaID(index))))
     }
-    for index in guests.indices {
-      guests[index].node.use(configuration.signer(of: .replica(ReplicaID(index))))
+    for index in nodes.indices {
+      nodes[index].node.use(configuration.signer(of: .replica(ReplicaID(index))))
     }
     for index in twins.indices {
       twins[index]?.use(configuration.signer(of: .replica(ReplicaID(index))))
@@ -251,18 +257,18 @@ public struct World: Sendable {
   /// A copy to keep, without the memory that is only lent from event to event.
   var snapshot: World {
     var copy = self
-    copy.answer = []
+    copy.pendingEffects = []
     return copy
   }
 
   @inline(__always)
-  mutating func happened(_ kind: @autoclosure () -> Happening.Kind, _ happenings: inout [Happening])
+  mutating func emit(_ kind: @autoclosure () -> TraceEvent.Kind, _ traceEvents: inout [TraceEvent])
   {
-    guard records.contains(.happenings) else { return }
+    guard records.contains(.traceEvents) else { return }
     let kind = kind()
     count(kind)
-    let told = actsAsTwin && !kind.isSend ? Happening.Kind.ofTwin(kind) : kind
-    happenings.append(Happening(step: step, time: now, kind: told))
+    let told = actsAsTwin && !kind.isSend ? TraceEvent.Kind.ofTwin(kind) : kind
+    traceEvents.append(TraceEvent(step: step, time: now, kind: told))
   }
 }
 
@@ -276,7 +282,7 @@ extension World: CustomStringConvertible, CustomReflectable {
   /// One line; the whole of a world says more than anybody wants to read.
   public var description: String {
     let views = machines.map { replica in
-      let stand = stand(of: replica)
+      let stand = viewStatus(of: replica)
       let view = stand.map { "\($0.isActive ? "in" : "changing to") view \($0.view.name) " } ?? ""
       return "\(replica) \(view)has executed \(lastExecuted(of: replica).number)"
     }

@@ -27,15 +27,15 @@ extension Exercise {
     return grade
   }
 
-  /// How much a file looks like an answer to this exercise, whatever it would score.
-  package enum Likeness: Comparable, Sendable {
+  /// How closely a file resembles an answer to this exercise, whatever it would score.
+  package enum Resemblance: Comparable, Sendable {
     case unreadable
     /// A text that does not begin with a command, or a session of another exercise.
     case other
     case answer
   }
 
-  package func likeness(of submission: Submission) -> Likeness {
+  package func resemblance(of submission: Submission) -> Resemblance {
     switch submission.content {
     case .unreadable: .unreadable
     case .session(let session): isScenario(of: session) ? .answer : .other
@@ -57,7 +57,7 @@ extension Exercise {
       return Submission.Line(number: 1, act: .command(.run(time)))
     }
     let results: [Grade.Goal] = grade(waits, named: "").goals
-    let numbers: [Int] = script.lines.dropFirst(script.exercise?.line ?? 0).compactMap { line in
+    let numbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap { line in
       switch line.statement {
       case .lesson(.goal), .lesson(.until): line.number
       default: nil

@@ -7,15 +7,15 @@ internal import Simulation
 /// Saved sessions as submissions: the student's commands are replayed in the exercise's own setup.
 extension Exercise {
   /// Whether a session was made with this exercise, or with another version of it.
-  func isScenario(of session: SessionAnswer) -> Bool {
+  func isScenario(of session: SubmittedSession) -> Bool {
     guard let task = session.scenario.exercise?.assignment else { return false }
-    return (script.title != nil && session.scenario.title == script.title)
+    return (scenario.title != nil && session.scenario.title == scenario.title)
       || task.text == assignment.text
-      || ExerciseIdentity(session.scenario) == ExerciseIdentity(script)
+      || ExerciseIdentity(session.scenario) == ExerciseIdentity(scenario)
   }
 
   /// Grades a session up to the step at which it was saved, or to where its branch solved the task.
-  func grade(_ session: SessionAnswer, named name: String) -> Grade {
+  func grade(_ session: SubmittedSession, named name: String) -> Grade {
     guard isScenario(of: session) else {
       let kind: String = session.scenario.exercise == nil ? "scenario" : "exercise"
       let other: String = session.scenario.title.map { ", \"\($0)\"" } ?? ""
@@ -24,12 +24,12 @@ extension Exercise {
         + "hand in a session of \"\(title)\", or its commands, one on each line"
       return refuse(name, Grade.Problem(line: 1, text: text))
     }
-    let saved: [SessionAnswer.Move] = session.moves.compactMap {
+    let saved: [SubmittedSession.Move] = session.moves.compactMap {
       $0.part(after: 0, upTo: session.savedStep)
     }
     var run: SubmissionRun = replay(saved, of: session)
     run.wait()
-    let undone: [SessionAnswer.Move] = session.moves.filter { $0.end > session.savedStep }
+    let undone: [SubmittedSession.Move] = session.moves.filter { $0.end > session.savedStep }
     if !run.attempt.isSolved, !undone.isEmpty {
       // A student who has solved the task may go back to look at it before saving.
       let whole: SubmissionRun = replay(session.moves, of: session)
@@ -37,14 +37,14 @@ extension Exercise {
     }
     var grade: Grade = run.grade(named: name)
     grade.problem =
-      grade.isWhole
+      grade.hasFullMarks
       ? nil
       : run.problem ?? session.problem.map(Grade.Problem.init)
         ?? Self.problem(undone: undone, at: session.savedStep)
     return grade
   }
 
-  private static func problem(undone: [SessionAnswer.Move], at step: Int) -> Grade.Problem? {
+  private static func problem(undone: [SubmittedSession.Move], at step: Int) -> Grade.Problem? {
     for move in undone {
       guard case .command(let command) = move.action, command.counts else { continue }
       return Grade.Problem(
@@ -55,7 +55,9 @@ extension Exercise {
     return nil
   }
 
-  private func replay(_ moves: [SessionAnswer.Move], of session: SessionAnswer) -> SubmissionRun {
+  private func replay(_ moves: [SubmittedSession.Move], of session: SubmittedSession)
+    -> SubmissionRun
+  {
     let lines: [Submission.Line] = moves.compactMap { move in
       switch move.action {
       case .steps(let count): Submission.Line(number: move.line, act: .steps(count))
@@ -73,7 +75,7 @@ extension Exercise {
   private func described(_ lines: [Submission.Line], recordedWith seed: UInt64) -> [Submission.Line]
   {
     guard seed != history.world.configuration.seed,
-      let original = try? Exercise(script, seed: seed)
+      let original = try? Exercise(scenario, seed: seed)
     else { return lines }
     var run: SubmissionRun = SubmissionRun(original, isRecorded: true)
     return lines.map { line in

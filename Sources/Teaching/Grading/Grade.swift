@@ -27,5 +27,5 @@ package struct Grade: Hashable, Sendable {
 
   package var points: Int { goals.reduce(0) { $0 + ($1.isReached ? $1.points : 0) } }
   package var mostPoints: Int { goals.reduce(0) { $0 + $1.points } }
-  package var isWhole: Bool { goals.allSatisfy(\.isReached) }
+  package var hasFullMarks: Bool { goals.allSatisfy(\.isReached) }
 }

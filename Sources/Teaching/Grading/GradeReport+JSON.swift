@@ -99,7 +99,7 @@ extension GradeReport {
       ])
     }
     return .object([
-      ("version", .number(3)), ("status", .string(grade.isWhole ? "pass" : "fail")),
+      ("version", .number(3)), ("status", .string(grade.hasFullMarks ? "pass" : "fail")),
       ("message", .null),
       (
         "tests",

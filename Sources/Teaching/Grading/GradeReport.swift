@@ -49,7 +49,7 @@ package struct GradeReport: Sendable {
     }
     if grades.count > 1 {
       lines.append(
-        "\(grades.count(where: \.isWhole)) of \(grades.count) submissions reached every goal")
+        "\(grades.count(where: \.hasFullMarks)) of \(grades.count) submissions reached every goal")
     }
     return lines.map { $0.visible + "\n" }.joined()
   }

@@ -5,22 +5,22 @@ extension [Int] {
   package static func concurrently<Value: Sendable>(
     _ count: Int, _ body: @Sendable (Int) -> Value
   ) -> [Value] {
-    let answers = Answers<Value>(count)
+    let answers = ConcurrentResults<Value>(count)
     DispatchQueue.concurrentPerform(iterations: count) { answers.set($0, body($0)) }
     return answers.values
   }
 }
 
-/// Answers that come in any order.
+/// Collects results that arrive in any order.
 ///
-/// Safe to be filled by several jobs: all that is read or changed is behind one door.
-private final class Answers<Value: Sendable>: @unchecked Sendable {
-  private let door = DispatchQueue(label: "answers")
+/// Several jobs may fill it at once, because one serial queue guards every access.
+private final class ConcurrentResults<Value: Sendable>: @unchecked Sendable {
+  private let queue = DispatchQueue(label: "answers")
   private var all: [Value?]
 
   init(_ count: Int) { all = Array(repeating: nil, count: count) }
 
-  func set(_ index: Int, _ value: Value) { door.sync { all[index] = value } }
+  func set(_ index: Int, _ value: Value) { queue.sync { all[index] = value } }
 
-  var values: [Value] { door.sync { all.compactMap { $0 } } }
+  var values: [Value] { queue.sync { all.compactMap { $0 } } }
 }

@@ -20,7 +20,7 @@ package struct Submission: Sendable {
 
   enum Content: Sendable {
     case lines([Line])
-    case session(SessionAnswer)
+    case session(SubmittedSession)
     case unreadable(Grade.Problem)
   }
 
@@ -46,7 +46,7 @@ package struct Submission: Sendable {
     self.name = name
     do throws(LanguageError) {
       content =
-        try SessionAnswer(text, in: world.configuration).map(Content.session) ?? Self.list(text)
+        try SubmittedSession(text, in: world.configuration).map(Content.session) ?? Self.list(text)
     } catch { content = .unreadable(Grade.Problem(error)) }
   }
 
@@ -71,7 +71,7 @@ extension Submission.Act {
   /// The act with its text parsed; anything but a command or `step` is refused.
   func parsed(in world: World) throws(LanguageError) -> Submission.Act {
     guard case .typed(let text) = self else { return self }
-    switch try Script.Statement(typed: text, in: world) {
+    switch try Scenario.Statement(typed: text, in: world) {
     case .command(let command): return .command(command)
     case .time(.forward(let count)): return .steps(count)
     case let other:

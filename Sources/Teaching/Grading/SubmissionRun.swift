@@ -43,10 +43,10 @@ struct SubmissionRun {
         return play(try act.parsed(in: history.world))
       } catch { return error.message }
     case .steps(let count):
-      let failure: String? = proceed(Undertaking(.forward(count)), "step \(count)")
+      let failure: String? = proceed(ResumableOperation(.forward(count)), "step \(count)")
       return isRecorded && history.world.next == nil ? nil : failure
     case .command(let command) where !command.counts:
-      return proceed(Undertaking(command), command.text)
+      return proceed(ResumableOperation(command), command.text)
     case .command(let command):
       guard commandsLeft > 0 else { return Self.tooLong }
       commandsLeft -= 1
@@ -54,7 +54,7 @@ struct SubmissionRun {
         return "`\(command.text)`: \(obstacle)"
       }
       let before: (History, Attempt) = (history, attempt)
-      let failure: String? = proceed(Undertaking(command), command.text)
+      let failure: String? = proceed(ResumableOperation(command), command.text)
       // A command over a limit has no effect, like one that is forbidden by name.
       if attempt.breach != nil { (history, attempt) = before }
       return failure
@@ -82,16 +82,18 @@ struct SubmissionRun {
     "the submission is too long (expected at most \(Submission.mostCommands) commands)"
 
   /// Goes one step at a time, so that the attempt sees each of them.
-  private mutating func proceed(_ undertaking: Undertaking, _ text: @autoclosure () -> String)
+  private mutating func proceed(
+    _ undertaking: ResumableOperation, _ text: @autoclosure () -> String
+  )
     -> String?
   {
-    var undertaking: Undertaking = undertaking
+    var undertaking: ResumableOperation = undertaking
     while stepsLeft > 0 {
       var one: Int = 1
-      do throws(Refusal) {
+      do throws(CommandError) {
         let isDone: Bool = try undertaking.proceed(in: &history, for: &one)
         stepsLeft -= 1
-        attempt.goOn(with: history)
+        attempt.advance(with: history)
         if let breach = attempt.breach { return "`\(text())`: \(breach.text)" }
         if isDone { return nil }
       } catch { return "`\(text())`: \(error.description)" }
@@ -111,7 +113,7 @@ struct SubmissionRun {
 
   private func reasons(missing goal: LessonLine.Goal, _ index: Int) -> [String] {
     let world: World = history.world
-    let reasons: [String] = world.speaker.whyNot(goal.condition, in: world).withoutRemedies
+    let reasons: [String] = world.formatter.whyNot(goal.condition, in: world).withoutRemedies
     if !reasons.isEmpty { return reasons }
     guard goal.isKept else { return ["the goal was not reached by step \(world.step)"] }
     return [

@@ -4,16 +4,16 @@ internal import Search
 internal import Simulation
 
 /// Questions about sizes, views and costs.
-extension QuizMoment {
+extension QuestionGenerator {
   /// n = 3f + 1 (§3).
   private static var sizesOfPaper: [Int] { [4, 7, 10, 13] }
 
   /// f = floor((n - 1) / 3) (§3).
-  func tolerance(_ dice: inout Dice) -> Draft? {
-    let n = dice.number(4...16)
+  func tolerance(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    let n = randomSource.number(4...16)
     let f = (n - 1) / 3
-    var draft = Draft(
-      subject: Subject(size: n),
+    var draft = QuestionDraft(
+      subject: QuizSubject(size: n),
       text: "How many faulty replicas can a cluster of \(n) replicas tolerate?", right: "\(f)",
       reasons: [
         "PBFT needs at least 3f + 1 replicas, which is \(3 * f + 1) for f = \(f) (section 3)"
@@ -27,12 +27,12 @@ extension QuizMoment {
   }
 
   /// Two quorums share at least f + 1 replicas, one of them correct (§4).
-  func overlap(_ dice: inout Dice) -> Draft? {
-    let size = dice.one(of: Self.sizesOfPaper)
+  func overlap(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    let size = randomSource.one(of: Self.sizesOfPaper)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let (f, quorum) = (cluster.faultsTolerated, cluster.quorum)
-    var draft = Draft(
-      subject: Subject(size: size),
+    var draft = QuestionDraft(
+      subject: QuizSubject(size: size),
       given: "There are \(size) replicas, and a quorum is 2f + 1 = \(quorum).",
       text: "At least how many replicas do any two quorums share?", right: "\(2 * quorum - size)",
       reasons: [
@@ -45,11 +45,11 @@ extension QuizMoment {
   }
 
   /// (n - 1)^2 PREPAREs and n (n - 1) COMMITs (§4.2).
-  func messageCount(_ dice: inout Dice) -> Draft? {
-    let size = dice.one(of: Self.sizesOfPaper)
+  func messageCount(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    let size = randomSource.one(of: Self.sizesOfPaper)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
     let cost = Cost(ofOneRequestIn: cluster)
-    let kind = dice.one(of: [Message.Kind.prePrepare, .prepare, .commit])
+    let kind = randomSource.one(of: [Message.Kind.prePrepare, .prepare, .commit])
     let (right, reason) =
       switch kind {
       case .prePrepare: (cost.prePrepares, "the primary sends one to each of the n - 1 backups")
@@ -57,8 +57,8 @@ extension QuizMoment {
         (cost.prepares, "each of the n - 1 backups sends one to the n - 1 other replicas")
       default: (cost.commits, "each of the n replicas sends one to the n - 1 other replicas")
       }
-    var draft = Draft(
-      subject: Subject(size: size, message: kind),
+    var draft = QuestionDraft(
+      subject: QuizSubject(size: size, message: kind),
       text: "How many \(kind.rawValue)s are sent for one request with n = \(size) replicas?",
       right: "\(right)",
       reasons: ["\(reason) (section 4.2)"])
@@ -82,12 +82,12 @@ extension QuizMoment {
   }
 
   /// p = v mod n (§4).
-  func leader(_ dice: inout Dice) -> Draft? {
+  func leader(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
-    let view = View(dice.below(3 * cluster.replicaCount))
+    let view = View(randomSource.below(3 * cluster.replicaCount))
     let leader = settings.primary(of: view)
-    var draft = Draft(
-      subject: Subject(view: view), given: "There are \(cluster.replicaCount) replicas.",
+    var draft = QuestionDraft(
+      subject: QuizSubject(view: view), given: "There are \(cluster.replicaCount) replicas.",
       text: "Which replica is the primary of view \(view.name)?", right: "\(leader)",
       reasons: ["with n replicas, the primary of view v is replica v mod n (section 4)"])
     let next = settings.primary(of: View(view.number + 1))
@@ -101,20 +101,20 @@ extension QuizMoment {
   }
 
   /// More than f faulty ones, and the protocol promises nothing; fewer than n - f, and it stops (§3).
-  func losing(_ dice: inout Dice) -> Draft? {
+  func losing(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard world.faultCount == 0, correct.count >= 3 else { return nil }
     var left = correct.map(\.id)
-    let count = dice.number(1...min(cluster.faultsTolerated + 1, left.count - 1))
+    let count = randomSource.number(1...min(cluster.faultsTolerated + 1, left.count - 1))
     var lost: [ReplicaID] = []
-    for _ in 0..<count { lost.append(left.remove(at: dice.below(left.count))) }
+    for _ in 0..<count { lost.append(left.remove(at: randomSource.below(left.count))) }
     let isAlive = count <= cluster.faultsTolerated
     let texts = [
       "requests are still executed",
       "execution stops, but safety still holds",
       "two correct replicas may execute different requests",
     ]
-    var draft = Draft(
-      subject: Subject(others: lost.sorted()),
+    var draft = QuestionDraft(
+      subject: QuizSubject(others: lost.sorted()),
       given: "All \(cluster.replicaCount) replicas are correct.",
       text: "Now \(list(lost)) crash\(count == 1 ? "es" : "") permanently. What happens?",
       right: texts[isAlive ? 0 : 1],

@@ -5,25 +5,25 @@ internal import Search
 internal import Simulation
 
 /// Questions about single messages, and about clients (§4.1, §4.2).
-extension QuizMoment {
+extension QuestionGenerator {
   /// Makes up a message, lets it arrive in a copy of the world, and sees which rule refuses it.
-  func refusal(_ dice: inout Dice) -> Draft? {
+  func refusal(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let active = correct.filter { $0.isActive && $0.transfer == nil }
     guard active.count > 2 else { return nil }
-    let own = dice.one(of: active)
+    let own = randomSource.one(of: active)
     let others = active.filter { $0.id != own.id && $0.view == own.view }
     guard !others.isEmpty else { return nil }
-    let sender = dice.one(of: others)
+    let sender = randomSource.one(of: others)
     let contents = contents(from: sender, to: own)
-    let content = dice.one(of: contents)
+    let content = randomSource.one(of: contents)
     var after = world
     let forgery = Forgery(from: sender.id, to: .replica(own.id), content: content)
     guard (try? after.perform(.forge(forgery))) != nil,
-      let happenings = try? after.perform(.deliver(.number(after.copiesSent)))
+      let traceEvents = try? after.perform(.deliver(.number(after.copiesSent)))
     else { return nil }
     var refused: (rule: Rule, message: Message)?
-    for happening in happenings {
-      if case .receive(_, let message, _, .replica(own.id), let finding) = happening.kind,
+    for traceEvent in traceEvents {
+      if case .receive(_, let message, _, .replica(own.id), let finding) = traceEvent.kind,
         finding.verdict == .refused
       {
         refused = (finding.rule, message)
@@ -32,19 +32,19 @@ extension QuizMoment {
     guard let (rule, message) = refused else { return nil }
     let accepted =
       own.lastExecuted.next <= own.high
-      ? world.facts(of: message.sequence ?? own.lastExecuted.next, at: own).prePrepare : nil
-    var draft = Draft(
-      subject: Subject(
+      ? world.slotSummary(of: message.sequence ?? own.lastExecuted.next, at: own).prePrepare : nil
+    var draft = QuestionDraft(
+      subject: QuizSubject(
         replica: own.id, sequence: message.sequence, view: message.view, others: [sender.id],
         message: message.kind),
       given:
         "\(own.id) is in view \(own.view.name) with primary \(own.primary). Its watermarks are h = \(own.low.number) and "
         + "H = \(own.high.number)."
         + (accepted.map {
-          " It has accepted \(after.speaker.name(of: $0.digest)) for \($0.sequence.label)."
+          " It has accepted \(after.formatter.name(of: $0.digest)) for \($0.sequence.label)."
         }
           ?? ""),
-      text: "\(after.speaker.short(message)) arrives from \(sender.id). Which rule rejects it?",
+      text: "\(after.formatter.short(message)) arrives from \(sender.id). Which rule rejects it?",
       right: rule.name, reasons: [rule.sentence])
     // What would refuse it as well is no wrong answer.
     let leads = sender.id == own.primary
@@ -87,7 +87,7 @@ extension QuizMoment {
     let free = own.lastExecuted.next
     if sender.isPrimary {
       contents += [.prepare(own.view, free, .bogus), .prePrepare(own.view, beyond, .bogus)]
-      if world.facts(of: free, at: own).prePrepare != nil {
+      if world.slotSummary(of: free, at: own).prePrepare != nil {
         contents.append(.prePrepare(own.view, free, .null))
       }
     } else if free <= own.high {
@@ -97,10 +97,10 @@ extension QuizMoment {
   }
 
   /// f + 1 equal replies (§4.1).
-  func replies(_ dice: inout Dice) -> Draft? {
+  func replies(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let clients = world.clients.filter { $0.outstanding != nil }
     guard !clients.isEmpty else { return nil }
-    let client = dice.one(of: clients)
+    let client = randomSource.one(of: clients)
     guard let request = client.outstanding else { return nil }
     let held = client.replies.filter { $0.timestamp == request.timestamp }
     let results = held.map(\.result)
@@ -108,8 +108,8 @@ extension QuizMoment {
     let left = cluster.weak - most
     guard left > 0 else { return nil }
     let told = held.map { "\"\($0.result)\" from \($0.replica)" }.joined(separator: ", ")
-    var draft = Draft(
-      subject: Subject(client: client.id),
+    var draft = QuestionDraft(
+      subject: QuizSubject(client: client.id),
       given:
         "With \(cluster.replicaCount) replicas, \(client.id) is waiting for the result of \(RequestName(request)) and has "
         + (held.isEmpty ? "no replies yet." : "these replies: \(told)."),
@@ -132,17 +132,17 @@ extension QuizMoment {
   }
 
   /// Lets the client's timer run out in a copy of the world, and sees what it sends (§4.1).
-  func retry(_ dice: inout Dice) -> Draft? {
+  func retry(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let clients = world.clients.filter { $0.outstanding != nil }
     guard !clients.isEmpty else { return nil }
-    let client = dice.one(of: clients)
+    let client = randomSource.one(of: clients)
     var after = world
     guard let request = client.outstanding,
-      let happenings = try? after.perform(.fire(.client(client.id), .retry))
+      let traceEvents = try? after.perform(.fire(.client(client.id), .retry))
     else { return nil }
     var sent: [(request: Request, to: Principal)] = []
-    for happening in happenings {
-      switch happening.kind {
+    for traceEvent in traceEvents {
+      switch traceEvent.kind {
       case .send(_, .request(let request), .client(client.id), let to, _),
         .drop(_, .request(let request), .client(client.id), let to, _),
         .hold(_, .request(let request), .client(client.id), let to):
@@ -154,8 +154,8 @@ extension QuizMoment {
       sent.allSatisfy({ $0.request.timestamp == request.timestamp })
     else { return nil }
     let name = RequestName(request)
-    var draft = Draft(
-      subject: Subject(client: client.id),
+    var draft = QuestionDraft(
+      subject: QuizSubject(client: client.id),
       given: "\(client.id) is waiting for the result of \(name).",
       text: "The retry timer expires. What does the client do?",
       right: "it sends \(name) again, to all replicas",

@@ -6,19 +6,20 @@ internal import Search
 internal import Simulation
 
 /// Questions about one number at one replica (§4.2).
-extension QuizMoment {
-  func phase(_ dice: inout Dice) -> Draft? {
-    guard let (own, facts) = place(&dice, where: { _, facts in facts.prePrepare != nil }) else {
+extension QuestionGenerator {
+  func phase(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    guard let (own, facts) = place(&randomSource, where: { _, facts in facts.prePrepare != nil })
+    else {
       return nil
     }
     func milestone(_ replica: Replica) -> Milestone? {
       Milestone.allCases.last { $0.isReached(facts.sequence, at: replica) }
     }
     guard let right = milestone(own), right != .executed else { return nil }
-    var draft = Draft(
-      subject: Subject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
       text: "Which phase has \(facts.sequence.label) reached at \(own.id)?", right: right.word,
-      reasons: speaker.reasons(.cell(own.id, right, facts.sequence), in: world))
+      reasons: formatter.reasons(.cell(own.id, right, facts.sequence), in: world))
     if let other = other(than: own, milestone) {
       draft.add(other.value.word, "that is the answer for \(other.id), not for \(own.id)")
     }
@@ -42,23 +43,23 @@ extension QuizMoment {
   }
 
   /// 2f PREPAREs, 2f + 1 COMMITs.
-  func missing(_ kind: VoteKind, _ dice: inout Dice) -> Draft? {
-    func tally(_ facts: NumberFacts) -> QuorumTally {
+  func missing(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuestionDraft? {
+    func tally(_ facts: SlotSummary) -> QuorumTally {
       kind == .prepare ? facts.prepares : facts.commits
     }
-    func missing(_ facts: NumberFacts) -> Int { tally(facts).need - tally(facts).have }
+    func missing(_ facts: SlotSummary) -> Int { tally(facts).need - tally(facts).have }
     /// Votes count in the view that they are for alone, and nobody waits for those that it has passed (4.2).
-    func isOpen(_ own: Replica, _ facts: NumberFacts) -> Bool {
+    func isOpen(_ own: Replica, _ facts: SlotSummary) -> Bool {
       own.isActive && facts.prePrepare?.view == own.view && facts.sequence > own.lastExecuted
     }
     guard
       let (own, facts) = place(
-        &dice, where: { own, facts in isOpen(own, facts) && missing(facts) > 0 })
+        &randomSource, where: { own, facts in isOpen(own, facts) && missing(facts) > 0 })
     else { return nil }
     let (have, need, left) = (tally(facts).have, tally(facts).need, missing(facts))
     let word = kind.message.rawValue
-    var draft = Draft(
-      subject: Subject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
       text: "How many more \(word)s does \(own.id) need?", right: "\(left)",
       reasons: [
         kind == .prepare
@@ -84,7 +85,7 @@ extension QuizMoment {
   }
 
   /// Lets each message arrive in a copy of the world, and sees what follows.
-  func executes(_ dice: inout Dice) -> Draft? {
+  func executes(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let inFlight = world.inFlight
     var (right, wrong): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])
     for own in correct {
@@ -100,7 +101,7 @@ extension QuizMoment {
       }
     }
     guard !right.isEmpty else { return nil }
-    let (envelope, own) = dice.one(of: right)
+    let (envelope, own) = randomSource.one(of: right)
     // Of copies that say the same, one is enough.
     var others: [Envelope] = []
     for (other, _) in wrong
@@ -111,9 +112,9 @@ extension QuizMoment {
     }
     guard others.count >= 2 else { return nil }
     let next = own.lastExecuted.next
-    var draft = Draft(
-      subject: Subject(replica: own.id, messages: [envelope.id] + others.map(\.id)),
-      given: evidence(own, world.facts(of: next, at: own)),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id, messages: [envelope.id] + others.map(\.id)),
+      given: evidence(own, world.slotSummary(of: next, at: own)),
       text: "Which message lets \(own.id) execute if it arrives next?", right: told(envelope),
       reasons: [
         "this message gives \(own.id) 2f + 1 = \(cluster.quorum) matching COMMITs (section 4.2)"
@@ -125,18 +126,18 @@ extension QuizMoment {
   }
 
   private func told(_ envelope: Envelope) -> String {
-    "\(speaker.short(envelope.message)) from \(envelope.from)"
+    "\(formatter.short(envelope.message)) from \(envelope.from)"
   }
 
   /// h < n <= H (§4.2, §4.3).
-  func window(_ dice: inout Dice) -> Draft? {
+  func window(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard !correct.isEmpty else { return nil }
-    let own = dice.one(of: correct)
+    let own = randomSource.one(of: correct)
     func window(_ replica: Replica) -> String {
       "\(replica.low.number + 1) to \(replica.high.number)"
     }
-    var draft = Draft(
-      subject: Subject(replica: own.id),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id),
       given:
         "\(own.id)'s last stable checkpoint is at \(own.low.label), its last executed sequence number is "
         + "\(own.lastExecuted.number), and the log size (L) is \(settings.logSize).",

@@ -6,19 +6,19 @@ internal import Search
 internal import Simulation
 
 /// Questions about checkpoints and view changes (§4.3, §4.4).
-extension QuizMoment {
+extension QuestionGenerator {
   /// 2f + 1 CHECKPOINTs (§4.3).
-  func checkpoint(_ dice: inout Dice) -> Draft? {
+  func checkpoint(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let places = correct.compactMap { own in
       world.nextCheckpoint(at: own).flatMap { tally in
         tally.isReached && tally.others == 0 && !tally.tally.isReached ? (own, tally) : nil
       }
     }
     guard !places.isEmpty else { return nil }
-    let (own, checkpoint) = dice.one(of: places)
+    let (own, checkpoint) = randomSource.one(of: places)
     let (have, need) = (checkpoint.tally.have, checkpoint.tally.need)
-    var draft = Draft(
-      subject: Subject(replica: own.id, sequence: checkpoint.sequence),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id, sequence: checkpoint.sequence),
       given:
         "There are \(cluster.replicaCount) replicas. \(own.id) has executed up to \(own.lastExecuted.label) and has "
         + "\(pluralised(have, "matching CHECKPOINT")) for \(checkpoint.sequence.label), including its own.",
@@ -38,9 +38,9 @@ extension QuizMoment {
 
   /// The VIEW-CHANGE that a replica would send now; nil where it would send none.
   private func viewChange(of id: ReplicaID, in world: inout World) -> ViewChange? {
-    guard let happenings = try? world.perform(.fire(.replica(id), .viewChange)) else { return nil }
-    for happening in happenings {
-      switch happening.kind {
+    guard let traceEvents = try? world.perform(.fire(.replica(id), .viewChange)) else { return nil }
+    for traceEvent in traceEvents {
+      switch traceEvent.kind {
       case .send(_, .viewChange(let change), .replica(id), _, _),
         .drop(_, .viewChange(let change), .replica(id), _, _),
         .hold(_, .viewChange(let change), .replica(id), _):
@@ -56,23 +56,23 @@ extension QuizMoment {
   }
 
   /// Lets the timer of a replica run out in a copy of the world, and reads P.
-  func prepared(_ dice: inout Dice) -> Draft? {
+  func prepared(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let places = correct.filter { own in
-      own.isActive && world.numbersInUse(at: own).contains { $0.prePrepare != nil }
+      own.isActive && world.slotsInUse(at: own).contains { $0.prePrepare != nil }
     }
     guard !places.isEmpty else { return nil }
-    let own = dice.one(of: places)
+    let own = randomSource.one(of: places)
     var after = world
     guard let change = viewChange(of: own.id, in: &after) else { return nil }
-    let numbers = world.numbersInUse(at: own).filter { $0.sequence > own.low }
+    let numbers = world.slotsInUse(at: own).filter { $0.sequence > own.low }
     let proved = change.prepared.map(\.sequence)
     let holds = numbers.map { facts in
       let milestone = Milestone.allCases.last { $0.isReached(facts.sequence, at: own) }
       let earlier = facts.certificate.map { " (certificate from view \($0.view.name))" } ?? ""
       return "\(facts.sequence.label) is \(milestone?.word ?? "not proposed")\(earlier)"
     }
-    var draft = Draft(
-      subject: Subject(replica: own.id),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id),
       given:
         "\(own.id)'s low watermark is \(own.low.number). In its log, \(holds.joined(separator: ", ")).",
       text:
@@ -98,18 +98,20 @@ extension QuizMoment {
   }
 
   /// Lets the timers of a quorum run out in a copy of the world, and computes O from their VIEW-CHANGEs.
-  func proposals(_ dice: inout Dice) -> Draft? {
+  func proposals(_ randomSource: inout RandomSource) -> QuestionDraft? {
     var candidates = correct.filter(\.isActive).map(\.id)
-    while candidates.count > cluster.quorum { candidates.remove(at: dice.below(candidates.count)) }
+    while candidates.count > cluster.quorum {
+      candidates.remove(at: randomSource.below(candidates.count))
+    }
     guard candidates.count == cluster.quorum, cluster.replicaCount == 4 else { return nil }
     var after = world
     let changes = candidates.compactMap { viewChange(of: $0, in: &after) }
     guard changes.count == cluster.quorum, Set(changes.map(\.view)).count == 1 else { return nil }
     let selection = Selection(from: changes, rulesOff: [])
     guard !selection.rows.isEmpty, selection.rows.count <= 4 else { return nil }
-    let names = after.speaker
+    let names = after.formatter
     func told(_ rows: [(SequenceNumber, Digest)]) -> String {
-      Fact.proposals(rows.map { Fact.Proposal($0.0, names.name(of: $0.1)) }).text
+      AnswerValue.proposals(rows.map { AnswerValue.Proposal($0.0, names.name(of: $0.1)) }).text
     }
     // Of two proofs for one number the view decides.
     let all = changes.flatMap(\.prepared)
@@ -124,8 +126,8 @@ extension QuizMoment {
         + (proofs.isEmpty ? "empty" : proofs.joined(separator: " "))
     }
     let rows = selection.rows.map { ($0.sequence, $0.digest) }
-    var draft = Draft(
-      subject: Subject(others: candidates),
+    var draft = QuestionDraft(
+      subject: QuizSubject(others: candidates),
       given:
         "Three replicas send VIEW-CHANGE (P lists prepared seq:request pairs). \(given.joined(separator: ". ")).",
       text: "What is O, the set of PRE-PREPAREs in the NEW-VIEW?", right: told(rows),
@@ -165,16 +167,16 @@ extension QuizMoment {
   }
 
   /// The primary of the new view sends it, alone (§4.4).
-  func newView(_ dice: inout Dice) -> Draft? {
+  func newView(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
     let present = correct.map(\.view).max() ?? View(0)
-    let view = View(present.number + 1 + dice.below(cluster.replicaCount))
+    let view = View(present.number + 1 + randomSource.below(cluster.replicaCount))
     let leader = settings.primary(of: view)
     let others = correct.filter { $0.id != leader }
     guard !others.isEmpty else { return nil }
-    let own = dice.one(of: others)
-    var draft = Draft(
-      subject: Subject(replica: own.id, view: view),
+    let own = randomSource.one(of: others)
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own.id, view: view),
       given: "There are \(cluster.replicaCount) replicas.",
       text:
         "\(own.id) has sent VIEW-CHANGE for view \(view.name). Where must the NEW-VIEW come from?",
@@ -191,20 +193,20 @@ extension QuizMoment {
   }
 
   /// Lets VIEW-CHANGEs of some replicas reach another in a copy of the world, and sees what it does (§4.5.2).
-  func joins(_ dice: inout Dice) -> Draft? {
+  func joins(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let active = correct.filter { $0.isActive && $0.transfer == nil && $0.viewChanges.isEmpty }
     guard let view = active.first?.view, active.allSatisfy({ $0.view == view }),
       active.count > cluster.weak, world.pbftReplicas.allSatisfy({ $0.view <= view })
     else { return nil }
     var others = active.map(\.id)
-    let own = others.remove(at: dice.below(others.count))
+    let own = others.remove(at: randomSource.below(others.count))
     // Whoever leads the next view does more than join it.
     guard settings.primary(of: View(view.number + 1)) != own else { return nil }
-    let count = dice.number(1...min(cluster.weak, others.count))
+    let count = randomSource.number(1...min(cluster.weak, others.count))
     var after = world
     var senders: [ReplicaID] = []
     for _ in 0..<count {
-      let sender = others.remove(at: dice.below(others.count))
+      let sender = others.remove(at: randomSource.below(others.count))
       let first = after.copiesSent
       guard viewChange(of: sender, in: &after) != nil else { return nil }
       let copy = after.inFlight.first {
@@ -216,8 +218,8 @@ extension QuizMoment {
     let hasJoined = after.summary(of: own).view > view
     let next = view.number + 1
     let texts = ["it stays in view \(view.name)", "it also sends VIEW-CHANGE for view \(next)"]
-    var draft = Draft(
-      subject: Subject(replica: own, view: View(next), others: senders.sorted()),
+    var draft = QuestionDraft(
+      subject: QuizSubject(replica: own, view: View(next), others: senders.sorted()),
       given:
         "All \(cluster.replicaCount) replicas are in view \(view.name), and \(own) is running normally.",
       text:

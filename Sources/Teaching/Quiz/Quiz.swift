@@ -5,14 +5,14 @@ package import Simulation
 
 /// Questions about a cluster, one after the other: the same moment and the same seed give the same ones.
 package struct Quiz: Sendable {
-  private var dice: Dice
+  private var randomSource: RandomSource
   /// The kinds that are asked for.
   private let kinds: [QuizKind]
   /// Those that have been asked last, so that no kind comes again too soon.
   private var recent: [QuizKind] = []
 
   package init(seed: UInt64, kinds: [QuizKind] = QuizKind.allCases) {
-    dice = Dice(seed)
+    randomSource = RandomSource(seed)
     self.kinds = kinds.isEmpty ? QuizKind.allCases : kinds
   }
 
@@ -36,8 +36,8 @@ package struct Quiz: Sendable {
     var rest = recent.filter(kinds.contains)
     while !left.isEmpty || !rest.isEmpty {
       if left.isEmpty { (left, rest) = (rest, []) }
-      let kind = left.remove(at: dice.below(left.count))
-      guard let item = kind.item(world, &dice) else { continue }
+      let kind = left.remove(at: randomSource.below(left.count))
+      guard let item = kind.item(world, &randomSource) else { continue }
       recent.append(kind)
       if recent.count > kinds.count / 2 { recent.removeFirst() }
       return item
@@ -57,7 +57,7 @@ package struct Quiz: Sendable {
     var (items, misses, missesInARow): ([QuizItem], Int, Int) = ([], 0, 0)
     while items.count < count, misses < count + 20 || missesInARow < patience {
       var there = history
-      there.seek(dice.below(history.end + 1))
+      there.seek(randomSource.below(history.end + 1))
       guard let item = next(about: there.world),
         !items.contains(where: { $0.question.text == item.question.text })
       else {

@@ -8,15 +8,15 @@ package struct QuizItem: Hashable, Sendable {
   package let question: Question
   package let solution: Solution
   /// What it is about, so that the answer can be found in another way.
-  package let subject: Subject
+  package let subject: QuizSubject
 
   /// The choice that is right, counted from zero.
   package var right: Int { solution.right.first ?? 0 }
   package var answer: String { question.choices[right] }
 }
 
-/// What a question is about; which of these it names depends on its kind.
-package struct Subject: Hashable, Sendable {
+/// What a quiz question is about; which properties are set depends on its kind.
+package struct QuizSubject: Hashable, Sendable {
   package var replica: ReplicaID?
   package var sequence: SequenceNumber?
   package var view: View?
@@ -30,9 +30,9 @@ package struct Subject: Hashable, Sendable {
   package var message: Message.Kind?
 }
 
-/// A question while it is being made.
-struct Draft {
-  var subject = Subject()
+/// A quiz question under construction.
+struct QuestionDraft {
+  var subject = QuizSubject()
   /// What one must know to answer without seeing the screen.
   var given = ""
   var text = ""
@@ -48,7 +48,7 @@ struct Draft {
   mutating func add(_ text: String, _ remark: String) { wrong.append((text, remark)) }
 
   /// The question with its choices in an order that the dice draw; nil where no wrong answer is left.
-  func item(_ kind: QuizKind, _ dice: inout Dice) -> QuizItem? {
+  func item(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
     var choices: [(text: String, remark: String?, message: Int?)] = []
     for (place, wrong) in wrong.enumerated()
     where wrong.text != right && !choices.contains(where: { $0.text == wrong.text }) {
@@ -57,7 +57,7 @@ struct Draft {
     }
     guard !choices.isEmpty else { return nil }
     choices = Array(choices.prefix(3))
-    choices.insert((right, nil, subject.messages.first), at: dice.below(choices.count + 1))
+    choices.insert((right, nil, subject.messages.first), at: randomSource.below(choices.count + 1))
     var subject = subject
     subject.messages = choices.compactMap(\.message)
     let place = choices.firstIndex { $0.remark == nil } ?? 0

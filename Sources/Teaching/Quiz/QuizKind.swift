@@ -46,7 +46,7 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   }
 
   /// What courses ask that this is a case of.
-  package var topic: Topic {
+  package var topic: CourseTopic {
     switch self {
     case .tolerance: .tolerance
     case .overlap: .intersection
@@ -68,29 +68,29 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   }
 
   /// A question of this kind about a moment; nil where it gives none.
-  func item(_ world: World, _ dice: inout Dice) -> QuizItem? {
-    let moment = QuizMoment(world)
-    let draft: Draft? =
+  func item(_ world: World, _ randomSource: inout RandomSource) -> QuizItem? {
+    let moment = QuestionGenerator(world)
+    let draft: QuestionDraft? =
       switch self {
-      case .tolerance: moment.tolerance(&dice)
-      case .overlap: moment.overlap(&dice)
-      case .messages: moment.messageCount(&dice)
-      case .leader: moment.leader(&dice)
-      case .phase: moment.phase(&dice)
-      case .missingPrepares: moment.missing(.prepare, &dice)
-      case .missingCommits: moment.missing(.commit, &dice)
-      case .executes: moment.executes(&dice)
-      case .refusal: moment.refusal(&dice)
-      case .window: moment.window(&dice)
-      case .replies: moment.replies(&dice)
-      case .retry: moment.retry(&dice)
-      case .checkpoint: moment.checkpoint(&dice)
-      case .prepared: moment.prepared(&dice)
-      case .proposals: moment.proposals(&dice)
-      case .newView: moment.newView(&dice)
-      case .joins: moment.joins(&dice)
-      case .losing: moment.losing(&dice)
+      case .tolerance: moment.tolerance(&randomSource)
+      case .overlap: moment.overlap(&randomSource)
+      case .messages: moment.messageCount(&randomSource)
+      case .leader: moment.leader(&randomSource)
+      case .phase: moment.phase(&randomSource)
+      case .missingPrepares: moment.missing(.prepare, &randomSource)
+      case .missingCommits: moment.missing(.commit, &randomSource)
+      case .executes: moment.executes(&randomSource)
+      case .refusal: moment.refusal(&randomSource)
+      case .window: moment.window(&randomSource)
+      case .replies: moment.replies(&randomSource)
+      case .retry: moment.retry(&randomSource)
+      case .checkpoint: moment.checkpoint(&randomSource)
+      case .prepared: moment.prepared(&randomSource)
+      case .proposals: moment.proposals(&randomSource)
+      case .newView: moment.newView(&randomSource)
+      case .joins: moment.joins(&randomSource)
+      case .losing: moment.losing(&randomSource)
       }
-    return draft?.item(self, &dice)
+    return draft?.item(self, &randomSource)
   }
 }

@@ -5,14 +5,14 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// What the questions look at: one moment of a world, and what would follow from it.
-struct QuizMoment {
+/// Generates quiz questions about one state of a cluster, and about what would follow from it.
+struct QuestionGenerator {
   let world: World
-  let speaker: Speaker
+  let formatter: EventFormatter
 
   init(_ world: World) {
     self.world = world
-    speaker = world.speaker
+    formatter = world.formatter
   }
 
   var cluster: Cluster { world.cluster }
@@ -23,16 +23,16 @@ struct QuizMoment {
 
   /// A correct replica and a number that it works on, among those for which something is true.
   func place(
-    _ dice: inout Dice, where isWanted: (Replica, NumberFacts) -> Bool
-  ) -> (own: Replica, facts: NumberFacts)? {
+    _ randomSource: inout RandomSource, where isWanted: (Replica, SlotSummary) -> Bool
+  ) -> (own: Replica, facts: SlotSummary)? {
     let places = correct.flatMap { own in
-      world.numbersInUse(at: own).filter { $0.sequence > own.low && isWanted(own, $0) }
+      world.slotsInUse(at: own).filter { $0.sequence > own.low && isWanted(own, $0) }
         .map { (own, $0) }
     }
-    return places.isEmpty ? nil : dice.one(of: places)
+    return places.isEmpty ? nil : randomSource.one(of: places)
   }
 
-  func name(_ digest: Digest) -> String { speaker.name(of: digest) }
+  func name(_ digest: Digest) -> String { formatter.name(of: digest) }
 
   /// `R1, R2 and R3`, or `no replica`.
   func list(_ replicas: [ReplicaID]) -> String {
@@ -40,11 +40,11 @@ struct QuizMoment {
   }
 
   /// What a replica holds for a number, in a sentence.
-  func evidence(_ own: Replica, _ facts: NumberFacts) -> String {
+  func evidence(_ own: Replica, _ facts: SlotSummary) -> String {
     let proposal =
       facts.prePrepare.map { "\($0.replica)'s PRE-PREPARE for \(name($0.digest))" }
       ?? "no PRE-PREPARE"
-    func votes(_ votes: [NumberFacts.Vote], _ kind: String) -> String {
+    func votes(_ votes: [SlotSummary.Vote], _ kind: String) -> String {
       let matching = votes.filter(facts.matches).map(\.replica)
       if matching.isEmpty { return "no matching \(kind)s" }
       let noun: String = matching.count == 1 ? "a matching \(kind)" : "matching \(kind)s"

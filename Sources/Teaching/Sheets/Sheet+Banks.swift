@@ -3,7 +3,7 @@ internal import Language
 internal import Scenarios
 
 /// The formats that Moodle imports.
-extension Sheet {
+extension QuizSheet {
   /// As docs.moodle.org/en/GIFT_format describes it.
   var gift: String {
     var lines = ["// \(title.visible)", ""]

@@ -2,7 +2,7 @@ internal import Export
 internal import Scenarios
 
 /// Sheets for people: Markdown, and one HTML file that is printed as it is.
-extension Sheet {
+extension QuizSheet {
   var markdown: String {
     var lines = ["# \(title.escapedForMarkdown)", ""]
     for (number, item) in items.enumerated() {

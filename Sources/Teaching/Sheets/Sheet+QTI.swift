@@ -2,7 +2,7 @@ internal import Export
 internal import Scenarios
 
 /// IMS QTI 2.1: an item for each question, a test that lists them, and the manifest of the package.
-extension Sheet {
+extension QuizSheet {
   var qti: [File] {
     let items = items.enumerated().map { number, item in
       File(name: "item-\(number + 1).xml", text: qti(item, number + 1))

@@ -1,8 +1,9 @@
 internal import Export
 internal import Scenarios
 
-/// Questions with their key, for paper and for the question banks of learning platforms.
-package struct Sheet: Sendable {
+/// Quiz questions with their answer key, for printing or for the question banks of learning
+/// platforms.
+package struct QuizSheet: Sendable {
   /// What is asked, and by which seed: the same seed gives the same sheet again.
   package let title: String
   package let items: [QuizItem]

@@ -21,7 +21,7 @@ extension Bench {
         let name = "\(prefix)-\(length)-\(keepsPast ? "kept" : "straight")"
         if name == only {
           try measureLength(name, steps, of: known, keepingPast: keepsPast)
-        } else if isWanted(name), let process = Spawning(["bench", "--only", name]).start() {
+        } else if isWanted(name), let process = ProcessLauncher(["bench", "--only", name]).start() {
           var status: Int32 = 0
           waitpid(process, &status, 0)
         }
@@ -32,16 +32,16 @@ extension Bench {
   private func measureLength(
     _ name: String, _ steps: Int, of known: ReplicationProtocol, keepingPast: Bool
   ) throws {
-    let page = Script(
+    let page = Scenario(
       configuration: Configuration(settings: Settings(of: known), scheme: .ideal),
       statements: [.command(.load(every: .milliseconds(300))), .time(.forward(steps - 1))])
-    let before = Memory.resident ?? 0
+    let before = MemoryUsage.resident ?? 0
     let start = ContinuousClock.now
-    var player = Player(page, keepingPast: keepingPast)
+    var player = ScenarioPlayer(page, keepingPast: keepingPast)
     try player.play()
     let seconds = Self.seconds(since: start)
     precondition(player.history.step == steps, "the page leads elsewhere")
-    let bytes = (Memory.resident ?? 0) - before
+    let bytes = (MemoryUsage.resident ?? 0) - before
     Self.print(
       name, Double(bytes) / Double(steps), "bytes/step",
       more: "\"bytes\":\(bytes),\"seconds\":\(Self.rounded(seconds))")

@@ -8,7 +8,7 @@ extension Bench {
   /// Milliseconds to draw each tab at 200x60 through a view change under load, early and late in a run.
   func measureFrames(_ name: String) throws {
     for (name, start) in [(name, 0), ("\(name)-late", steps)] {
-      let pages = Page.allCases.filter { isWanted("\(name)-\($0.word)") }
+      let pages = Tab.allCases.filter { isWanted("\(name)-\($0.word)") }
       guard !pages.isEmpty else { continue }
       var history = start == 0 ? History(Configuration()) : try Self.history(.ideal, start).history
       try history.perform(.load(every: .milliseconds(200)))
@@ -19,7 +19,7 @@ extension Bench {
   }
 
   /// What the key costs counts too: a page may have to find out what it is to show.
-  private func measureFrame(_ name: String, _ model: Model, _ page: Page) {
+  private func measureFrame(_ name: String, _ model: Model, _ page: Tab) {
     var model = model
     let size = Size(columns: 200, rows: 60)
     model.show(page, at: size)

@@ -12,14 +12,14 @@ extension Bench {
     var world = try Self.worldInAgreement()
     let ids = world.inFlight.map(\.id)
     func run(asking: Bool) throws -> Double {
-      if asking { _ = world.situation() }
-      var situations: Set<Situation> = []
+      if asking { _ = world.searchKey() }
+      var situations: Set<SearchKey> = []
       let start = ContinuousClock.now
       for _ in 0..<1_000 {
         for id in ids {
           var copy = world
           _ = try copy.perform(.deliver(.number(id)))
-          if asking { situations.insert(copy.situation()) }
+          if asking { situations.insert(copy.searchKey()) }
         }
       }
       precondition(!asking || situations.count == ids.count, "two messages lead to one situation")

@@ -44,7 +44,7 @@ extension Bench {
     let path = "\(scratch.path)/session.pbft"
     let (history, _) = try Self.history(.ideal, steps)
     let model = Model(history: history)
-    do throws(Mistake) {
+    do throws(FileError) {
       var start = ContinuousClock.now
       try SessionFile.save(
         model, on: SessionFile.Opened(history).page, to: path, mayReplace: false)

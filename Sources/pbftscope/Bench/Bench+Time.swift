@@ -28,7 +28,7 @@ extension Bench {
     let sent = history.world.copiesSent
     for id in stride(from: 1, through: sent, by: max(sent / 200, 1)) {
       let start = ContinuousClock.now
-      precondition(history.sending(of: id) != nil)
+      precondition(history.sentMessage(of: id) != nil)
       slowest = max(slowest, Self.seconds(since: start) * 1_000)
     }
     Self.print("\(name)-message", slowest, "ms", more: "\"steps\":\(steps)")

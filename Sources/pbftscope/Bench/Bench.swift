@@ -22,7 +22,7 @@ struct Bench: ParsableCommand {
     let few = max(100, requests / 100)
     measureEngine("engine-ideal", .ideal, observing: [], requests)
     measureEngine("engine-ideal-invariants", .ideal, observing: .invariants, requests)
-    for known in ReplicationProtocol.allCases where known.isBenign {
+    for known in ReplicationProtocol.allCases where known.toleratesOnlyCrashes {
       measureEngine("engine-\(known.rawValue)", .ideal, observing: [], requests / 10, of: known)
     }
     measureJudge("judge", requests)
@@ -94,7 +94,7 @@ struct Bench: ParsableCommand {
       let start = ContinuousClock.now
       var world = World(Self.configuration(.ideal, clients: 10), observing: .invariants)
       _ = world.runLoad(requests: requests)
-      return (Memory.resident ?? 0, Self.seconds(since: start))
+      return (MemoryUsage.resident ?? 0, Self.seconds(since: start))
     }
     let (short, shortSeconds) = run(requests / 10)
     let (long, longSeconds) = run(requests)
@@ -128,9 +128,9 @@ struct Bench: ParsableCommand {
   /// What a step of history costs in memory, and how long it takes to show any moment of it.
   private func measureMoments(_ name: String, _ scheme: Scheme) throws {
     guard isWanted(name) else { return }
-    let before = Memory.resident
+    let before = MemoryUsage.resident
     var (history, _) = try Self.history(scheme, steps)
-    if let before, let after = Memory.resident {
+    if let before, let after = MemoryUsage.resident {
       Self.print("history-memory", Double(after - before) / Double(history.step), "bytes/step")
     }
     var chance = SplitMix64(1)
@@ -153,8 +153,8 @@ struct Bench: ParsableCommand {
     try history.perform(.load(every: .milliseconds(300)))
     var deliveries = 0
     while history.step < steps {
-      let happenings = try history.perform(.step)
-      if case .receive = happenings.first?.kind { deliveries += 1 }
+      let traceEvents = try history.perform(.step)
+      if case .receive = traceEvents.first?.kind { deliveries += 1 }
     }
     return (history, deliveries)
   }

@@ -26,24 +26,24 @@ struct CheckCommand: ParsableCommand {
 
   @Argument(
     help: "Scenario files, or the names of demos.", completion: .page,
-    transform: placeOfPage)
+    transform: resolveScenarioPath)
   var files: [String]
 
   func run() throws {
     var output = LineWriter()
     var (count, isReadable) = (0, true)
     for file in files {
-      guard let script = try? readScript(file) else {
+      guard let scenario = try? readScenario(file) else {
         isReadable = false
         continue
       }
-      let found = Self.problems(script)
+      let found = Self.problems(scenario)
       for problem in found {
         output.write("\(file):\(problem.line):\(problem.column): \(problem.message)")
         for reason in problem.reasons { output.write("  \(reason)") }
       }
       count += found.count
-      let warnings: [Problem] = Self.warnings(script)
+      let warnings: [Problem] = Self.warnings(scenario)
       for warning in warnings {
         output.write("\(file):\(warning.line):\(warning.column): warning: \(warning.message)")
       }
@@ -52,7 +52,7 @@ struct CheckCommand: ParsableCommand {
           warnings.isEmpty
           ? "no problems" : pluralised(warnings.count, "warning")
         output.write(
-          "\(file): \(script.stopCount) stops, \(script.questions.count) questions: \(verdict)")
+          "\(file): \(scenario.stopCount) stops, \(scenario.questions.count) questions: \(verdict)")
       }
     }
     try output.finish()
@@ -67,26 +67,26 @@ struct CheckCommand: ParsableCommand {
     var reasons: [String] = []
   }
 
-  static func problems(_ script: Script) -> [Problem] {
-    var found = script.oversights.map {
+  static func problems(_ scenario: Scenario) -> [Problem] {
+    var found = scenario.lessonErrors.map {
       Problem(line: $0.line, column: $0.column, message: $0.message)
     }
-    let known = Set(CarriedPage.lessons.map(\.name))
-    for name in script.about.needs where !known.contains(name) && access("\(name).pbft", F_OK) != 0
-    {
+    let known = Set(BuiltInScenario.lessons.map(\.name))
+    for name in scenario.about.needs
+    where !known.contains(name) && access("\(name).pbft", F_OK) != 0 {
       found.append(
         Problem(line: 1, message: "`needs` names the lesson \(name), which does not exist"))
     }
-    var player = Player(script)
+    var player = ScenarioPlayer(scenario)
     do throws(LanguageError) {
       try player.play()
-      found += player.outcomes.filter { !$0.held }.map {
+      found += player.outcomes.filter { !$0.passed }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
-      if !player.held, let last = found.indices.last {
+      if !player.passed, let last = found.indices.last {
         found[last].reasons += player.report.lines + player.upgradeAdvice()
       }
-      if found.isEmpty { found += troublesOnScreen(script) }
+      if found.isEmpty { found += troublesOnScreen(scenario) }
     } catch {
       found.append(
         Problem(
@@ -96,8 +96,8 @@ struct CheckCommand: ParsableCommand {
     return found.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
   }
 
-  private static func warnings(_ script: Script) -> [Problem] {
-    ((try? Exercise(script))?.goalsReachedByWaiting ?? []).map { line, goal in
+  private static func warnings(_ scenario: Scenario) -> [Problem] {
+    ((try? Exercise(scenario))?.goalsReachedByWaiting ?? []).map { line, goal in
       Problem(
         line: line,
         message: "a student who only waits gets the points for `\(goal.condition.text)`; "
@@ -106,10 +106,10 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// Leads through the page as a class sees it.
-  private static func troublesOnScreen(_ script: Script) -> [Problem] {
-    let lesson = Lesson(script)
-    var model = Model(history: History(script.configuration), lesson: lesson)
+  private static func troublesOnScreen(_ scenario: Scenario) -> [Problem] {
+    let lesson = Lesson(scenario)
+    var model = Model(history: History(scenario.configuration), lesson: lesson)
     _ = model.update(.resize(Size(columns: 80, rows: 24)))
-    return model.rehearse().map { Problem(line: $0.line, message: $0.text) }
+    return model.dryRunLesson().map { Problem(line: $0.line, message: $0.text) }
   }
 }

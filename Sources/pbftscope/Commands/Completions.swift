@@ -10,7 +10,7 @@ extension CompletionKind {
   /// A demo by its name, or a file; those that show what a rule is for only when something has been typed.
   static var page: CompletionKind {
     .custom { _, _, typed in
-      let demos = CarriedPage.all.filter {
+      let demos = BuiltInScenario.all.filter {
         $0.word.hasPrefix(typed) && !(typed.isEmpty && $0.kind != .lesson)
       }
       return demos.map(\.word) + files(typed)
@@ -18,7 +18,7 @@ extension CompletionKind {
   }
 
   static var theme: CompletionKind { .list(Themes.all.map(\.name)) }
-  static var screen: CompletionKind { .list(Page.allCases.map(\.typedTitle)) }
+  static var screen: CompletionKind { .list(Tab.allCases.map(\.typedTitle)) }
   static var rule: CompletionKind { .list(Rule.allCases.map(\.name)) }
 
   /// The files and folders whose paths begin so; those that are hidden only if that is typed.

@@ -24,19 +24,19 @@ struct DemosCommand: ParsableCommand {
   func run() throws {
     guard let copy else { return try list() }
     guard !copy.isEmpty else { throw fail("--copy \"\": expected the name of a folder") }
-    let missing = CarriedPage.all.filter { access(inside(copy, $0.file), F_OK) != 0 }
+    let missing = BuiltInScenario.all.filter { access(inside(copy, $0.file), F_OK) != 0 }
     for page in missing {
       let path = inside(copy, page.file)
       try makeFolder(folder(of: path))
-      let file = try NewFile(path, isSession: true)
+      let file = try OutputFile(path, isSession: true)
       file.write(page.text)
       try file.finish()
     }
     var output = LineWriter()
-    let others = CarriedPage.all.count - missing.count
+    let others = BuiltInScenario.all.count - missing.count
     output.write(
       "\(missing.count) demos written" + (others == 0 ? "" : ", \(others) already existed"))
-    if let first = CarriedPage.all.first {
+    if let first = BuiltInScenario.all.first {
       output.write("open one: pbftscope \(shellWord(inside(copy, first.file)))")
     }
     try output.finish()
@@ -44,7 +44,7 @@ struct DemosCommand: ParsableCommand {
 
   /// A terminal gets headings, and a pipe one line for each demo that ends with its topic.
   private func list() throws {
-    let pages: [CarriedPage] = CarriedPage.all
+    let pages: [BuiltInScenario] = BuiltInScenario.all
     let demos: [DemoFile] = pages.map(DemoFile.init)
     let hasHeadings: Bool = isatty(STDOUT_FILENO) == 1
     var output = LineWriter()

@@ -17,10 +17,10 @@ struct Diff: ParsableCommand {
 
   @Argument(
     help: "The first run.",
-    completion: .page, transform: placeOfPage)
+    completion: .page, transform: resolveScenarioPath)
   var a: String
 
-  @Argument(help: "The second run.", completion: .page, transform: placeOfPage)
+  @Argument(help: "The second run.", completion: .page, transform: resolveScenarioPath)
   var b: String
 
   @Option(
@@ -31,7 +31,7 @@ struct Diff: ParsableCommand {
     let limit = try checkedLimit(historyLimit)
     var (one, other) = (try DiffSide("A", a, limit), try DiffSide("B", b, limit))
     var lines = DiffReport.worlds(one, other).map { [$0] } ?? []
-    let parting = try Parting(&one, &other)
+    let parting = try FirstDifference(&one, &other)
     let report = DiffReport(one, other, parting)
     let difference = report.difference ?? report.branches
     if let difference {
@@ -44,8 +44,8 @@ struct Diff: ParsableCommand {
   }
 }
 
-/// Where two runs part.
-struct Parting {
+/// The first point at which two runs differ.
+struct FirstDifference {
   /// What each does there; nil where it has ended.
   private(set) var one: DiffSide.Entry?
   private(set) var other: DiffSide.Entry?

@@ -5,9 +5,9 @@ internal import Language
 struct DiffReport {
   let one: DiffSide
   let other: DiffSide
-  let parting: Parting
+  let parting: FirstDifference
 
-  init(_ one: DiffSide, _ other: DiffSide, _ parting: Parting) {
+  init(_ one: DiffSide, _ other: DiffSide, _ parting: FirstDifference) {
     self.one = one
     self.other = other
     self.parting = parting
@@ -102,7 +102,9 @@ struct DiffReport {
   /// The branches that only one of two sessions has, or that go on in another way; nil where all are the same.
   var branches: [String]? {
     guard let ours = one.branches, let theirs = other.branches else { return nil }
-    func missing(_ some: [Playback.Twig], in others: [Playback.Twig]) -> String {
+    func missing(
+      _ some: [ScenarioPlayback.ComparedBranch], in others: [ScenarioPlayback.ComparedBranch]
+    ) -> String {
       some.map(\.name).filter { name in !others.contains { $0.name == name } }
         .joined(separator: ", ")
     }
@@ -121,7 +123,7 @@ struct DiffReport {
     ]
   }
 
-  private static func tell(_ branch: Playback.Twig) -> String {
+  private static func tell(_ branch: ScenarioPlayback.ComparedBranch) -> String {
     "runs from step \(branch.fork) to \(branch.end) and ends in state \(branch.hash)"
   }
 }

@@ -14,7 +14,7 @@ struct DiffSide {
 
   private enum Source {
     case trace(LineReader)
-    case page(Playback)
+    case page(ScenarioPlayback)
   }
 
   /// One line of the trace, and where it comes from.
@@ -33,7 +33,7 @@ struct DiffSide {
     self.name = name
     self.path = path
     // What the program carries is a page.
-    let isCarried: Bool = access(path, F_OK) != 0 && CarriedPage(named: path) != nil
+    let isCarried: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
     let input: (file: InputFile, isJSON: Bool)? = isCarried ? nil : try Self.open(path)
     if let input, input.isJSON {
       let reader: LineReader = LineReader(input.file, longestLine: TextLimits.traceLineLength)
@@ -41,13 +41,14 @@ struct DiffSide {
       source = .trace(reader)
       return
     }
-    let playback = try Playback(try readScript(path, from: input?.file), path: path, limit: limit)
+    let playback = try ScenarioPlayback(
+      try readScenario(path, from: input?.file), path: path, limit: limit)
     header = try TraceFields(parsing: Array(playback.header.utf8))
     source = .page(playback)
   }
 
   private static func open(_ path: String) throws -> (file: InputFile, isJSON: Bool) {
-    do throws(Mistake) {
+    do throws(FileError) {
       let file: InputFile = try InputFile(path, expected: "a scenario or a trace")
       let line: String = FileKind.firstLine(of: try file.beginning()) ?? ""
       return (file, ["{", "["].contains(Typography.tidied(line).unicodeScalars.first))
@@ -89,9 +90,9 @@ struct DiffSide {
       }
       return Entry(bytes: bytes, step: step, line: reader.number, telling: nil, parsed: fields)
     case .page(var playback):
-      let happening = playback.next()
+      let traceEvent = playback.next()
       source = .page(playback)
-      return happening.map {
+      return traceEvent.map {
         Entry(
           bytes: Array(Trace.line($0).utf8), step: $0.step, line: playback.line(of: $0.step),
           telling: playback.telling($0))
@@ -133,7 +134,7 @@ struct DiffSide {
   var steps: Int? { if case .page(let playback) = source { playback.steps } else { nil } }
 
   /// Its branches; nil for a trace, which has one line.
-  var branches: [Playback.Twig]? {
+  var branches: [ScenarioPlayback.ComparedBranch]? {
     if case .page(let playback) = source { playback.branches } else { nil }
   }
 

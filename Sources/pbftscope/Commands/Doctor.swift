@@ -15,7 +15,7 @@ struct Doctor: ParsableCommand {
       """)
 
   func run() throws {
-    let survey = Survey()
+    let survey = TerminalInfo()
     var output = LineWriter()
     for finding in Self.lines(survey, ProcessInfo.processInfo.environment) {
       output.write("\(finding.isMissing ? "!" : " ") \(finding.subject.padded(10)) \(finding.text)")
@@ -24,8 +24,8 @@ struct Doctor: ParsableCommand {
     if survey.error != nil { throw ExitCode(1) }
   }
 
-  /// One line: whether something is missing, of what it speaks, and what was found.
-  private struct Finding {
+  /// One line of the report: its subject, what was found, and whether something is missing.
+  private struct Diagnostic {
     var isMissing = false
     let subject, text: String
 
@@ -34,11 +34,12 @@ struct Doctor: ParsableCommand {
     }
   }
 
-  private static func lines(_ survey: Survey, _ environment: [String: String]) -> [Finding] {
-    [Finding("program", PBFTScope.fullVersion), Finding("system", system), terminal(survey)]
+  private static func lines(_ survey: TerminalInfo, _ environment: [String: String]) -> [Diagnostic]
+  {
+    [Diagnostic("program", PBFTScope.fullVersion), Diagnostic("system", system), terminal(survey)]
       + (survey.error == nil ? screen(survey, environment) : [])
       + settings(environment)
-      + [state(environment), Finding("demos", "\(CarriedPage.all.count) built in")]
+      + [state(environment), Diagnostic("demos", "\(BuiltInScenario.all.count) built in")]
   }
 
   private static var system: String {
@@ -50,18 +51,20 @@ struct Doctor: ParsableCommand {
     return "\(text(names.sysname)) \(text(names.release)) \(text(names.machine))"
   }
 
-  private static func terminal(_ survey: Survey) -> Finding {
+  private static func terminal(_ survey: TerminalInfo) -> Diagnostic {
     if let error = survey.error {
       let advice = error.description.replacing("\n", with: "; ")
-      return Finding("terminal", "\(advice); or `pbftscope --plain`", isMissing: true)
+      return Diagnostic("terminal", "\(advice); or `pbftscope --plain`", isMissing: true)
     }
     var text = "TERM=\(survey.name)"
     if let relative = survey.relative { text += ", treated as \(relative)" }
     if survey.isCarried { text += "; using a built-in description because the system has none" }
-    return Finding("terminal", text)
+    return Diagnostic("terminal", text)
   }
 
-  private static func screen(_ survey: Survey, _ environment: [String: String]) -> [Finding] {
+  private static func screen(_ survey: TerminalInfo, _ environment: [String: String])
+    -> [Diagnostic]
+  {
     let size = survey.size
     let isTold = size.columns > 0 && size.rows > 0
     let isSmall = isTold && (size.columns < leastSize.columns || size.rows < leastSize.rows)
@@ -71,44 +74,44 @@ struct Doctor: ParsableCommand {
     let locale = ["LC_ALL", "LC_CTYPE", "LANG"].first { !environment[$0, default: ""].isEmpty }
     let chosen = locale.map { "\($0)=\(environment[$0, default: ""])" } ?? "no locale is set"
     return [
-      Finding(
+      Diagnostic(
         "size",
         isTold
           ? "\(size.columns)x\(size.rows)" + (isSmall ? least : "")
           : "not reported by the terminal",
         isMissing: isSmall),
-      Finding("colours", "\(survey.colours)" + noColour),
-      Finding("characters", "\(survey.letters.rawValue); \(chosen)"),
-      Finding("mouse", survey.hasMouse ? "supported" : "not supported by this terminal"),
+      Diagnostic("colours", "\(survey.colours)" + noColour),
+      Diagnostic("characters", "\(survey.letters.rawValue); \(chosen)"),
+      Diagnostic("mouse", survey.hasMouse ? "supported" : "not supported by this terminal"),
     ]
   }
 
-  private static func settings(_ environment: [String: String]) -> [Finding] {
+  private static func settings(_ environment: [String: String]) -> [Diagnostic] {
     let file = SettingsFile(environment)
     guard file.problems.isEmpty else {
-      return file.problems.map { Finding("settings", $0, isMissing: true) }
+      return file.problems.map { Diagnostic("settings", $0, isMissing: true) }
     }
     let nowhere = "no file: neither XDG_CONFIG_HOME nor HOME names a folder"
     return [
-      Finding(
+      Diagnostic(
         "settings", file.name.map { $0 + (file.isThere ? "" : " (does not exist)") } ?? nowhere)
     ]
   }
 
   /// Where sessions are written down, and whether they can be.
-  private static func state(_ environment: [String: String]) -> Finding {
+  private static func state(_ environment: [String: String]) -> Diagnostic {
     guard let folder = StateFolder(environment) else {
-      return Finding(
+      return Diagnostic(
         "sessions", "not saved: neither XDG_STATE_HOME nor HOME names a folder", isMissing: true)
     }
-    do throws(Mistake) {
+    do throws(FileError) {
       try folder.make()
       try folder.checkReadable()
     } catch {
-      return Finding("sessions", "not saved: \(error.line)", isMissing: true)
+      return Diagnostic("sessions", "not saved: \(error.line)", isMissing: true)
     }
     guard access(folder.path, W_OK) == 0 else {
-      return Finding(
+      return Diagnostic(
         "sessions", "not saved: \(shortPath(folder.path, environment)) cannot be written to",
         isMissing: true)
     }
@@ -116,7 +119,7 @@ struct Doctor: ParsableCommand {
     let isKnown = statvfs(folder.path, &system) == 0
     let free = isKnown ? Int(system.f_bavail) * Int(system.f_frsize) / 1_000_000 : 0
     let count = folder.entries.count
-    return Finding(
+    return Diagnostic(
       "sessions",
       "\(count) saved in \(shortPath(folder.path, environment))"
         + (isKnown ? ", \(free) MB free" : ""),

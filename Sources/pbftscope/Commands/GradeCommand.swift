@@ -26,7 +26,7 @@ struct GradeCommand: ParsableCommand {
 
   @Argument(
     help: "An exercise file, or the name of a built-in exercise.", completion: .page,
-    transform: placeOfPage)
+    transform: resolveScenarioPath)
   var exercise: String
 
   @Argument(
@@ -48,7 +48,7 @@ struct GradeCommand: ParsableCommand {
   var output: String?
 
   func run() throws {
-    let script: Script = try readScript(exercise)
+    let scenario: Scenario = try readScenario(exercise)
     var roster: Roster = try Roster(submissions, ignoring: [exercise, output].compactMap { $0 })
     tell(roster.notes)
     guard !roster.students.isEmpty else {
@@ -57,11 +57,12 @@ struct GradeCommand: ParsableCommand {
     let start: Int = Self.milliseconds
     let shared: Exercise
     do throws(LanguageError) {
-      shared = try Exercise(script, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.named($0) })
+      shared = try Exercise(
+        scenario, seed: seedFrom.flatMap { $0 == "file" ? nil : Seed.named($0) })
     } catch { throw fail("\(exercise): \(error)") }
     if try mustBeOneStudent(roster.students, shared) { roster.merge() }
     let students: [Student] = roster.students
-    let seeded: Script? = seedFrom == "file" ? script : nil
+    let seeded: Scenario? = seedFrom == "file" ? scenario : nil
     let results: [Result] = [Int].concurrently(students.count) {
       Self.grade(students[$0], shared, seeding: seeded)
     }
@@ -69,13 +70,13 @@ struct GradeCommand: ParsableCommand {
     let report: GradeReport = GradeReport(
       exercise: shared.title, grades: results.map(\.grade), start: start, stop: Self.milliseconds)
     try write(report, labels: results.map(\.label))
-    if format != .exercism, !report.grades.allSatisfy(\.isWhole) { throw ExitCode(1) }
+    if format != .exercism, !report.grades.allSatisfy(\.hasFullMarks) { throw ExitCode(1) }
   }
 
   private static var milliseconds: Int { Int(Date().timeIntervalSince1970 * 1_000) }
 
   private func tell(_ notes: [String]) {
-    Standard.tell(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
+    StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
   }
 
   /// Whether only one result can be written, so that all files are taken for one student's upload.
@@ -99,14 +100,14 @@ struct GradeCommand: ParsableCommand {
   }
 
   /// Grades one student; with a script, in a cluster whose seed comes from the file's name.
-  private static func grade(_ student: Student, _ shared: Exercise, seeding script: Script?)
+  private static func grade(_ student: Student, _ shared: Exercise, seeding scenario: Scenario?)
     -> Result
   {
     let choice: Student.Choice = student.choose(for: shared)
     var grade: Grade
     do throws(LanguageError) {
       var exercise: Exercise = shared
-      if let script { exercise = try Exercise(script, seed: Seed.named(choice.label)) }
+      if let scenario { exercise = try Exercise(scenario, seed: Seed.named(choice.label)) }
       grade = exercise.grade(choice.submission)
     } catch {
       let problem: String = "the exercise does not run with this submission's seed: \(error)"
@@ -125,8 +126,8 @@ struct GradeCommand: ParsableCommand {
       in: output, labels: labels, students: report.grades.map { $0.student ?? $0.name })
     var failures: [String] = []
     for (index, grade) in report.grades.enumerated() {
-      do throws(Mistake) {
-        try names.withPath(index) { path throws(Mistake) in
+      do throws(FileError) {
+        try names.withPath(index) { path throws(FileError) in
           try write(GradeReport(exercise: report.exercise, grades: [grade]), to: path)
         }
       } catch { failures.append(error.line) }
@@ -139,17 +140,17 @@ struct GradeCommand: ParsableCommand {
     path.hasSuffix("/") || isFolder(path)
   }
 
-  private func write(_ report: GradeReport, to path: String?) throws(Mistake) {
+  private func write(_ report: GradeReport, to path: String?) throws(FileError) {
     let text: String = report.text(format, context: context)
     // CSV has made its fields safe already, and its lines must end in CR LF.
     let safe: String = format == .csv ? text : visibleLines(text)
     guard let path else {
-      guard let problem = Standard.write(Array(safe.utf8), to: STDOUT_FILENO) else { return }
-      throw Mistake("stdout: the output is incomplete: \(problem)")
+      guard let problem = StandardStreams.write(Array(safe.utf8), to: STDOUT_FILENO) else { return }
+      throw FileError("stdout: the output is incomplete: \(problem)")
     }
-    let file: NewFile = try NewFile(path, sparing: [exercise] + submissions)
+    let file: OutputFile = try OutputFile(path, sparing: [exercise] + submissions)
     file.write(safe)
-    try file.finishTelling()
+    try file.finishAndReport()
   }
 
   /// What the runner of Classroom 50 says of the submission.

@@ -2,8 +2,9 @@ internal import ArgumentParser
 internal import Cells
 internal import Screens
 
-/// How the screen is to look, and what it may take; what is not said here the settings file may say.
-struct Looks: ParsableArguments {
+/// The command-line options for the display and the mouse; the settings file supplies those that
+/// are not given.
+struct DisplayOptions: ParsableArguments {
   @Option(
     help: "dark, light, high-contrast or mono. Default: match the terminal's background.",
     completion: .theme)
@@ -19,20 +20,20 @@ struct Looks: ParsableArguments {
   var motion: Bool?
 
   /// What is said here, and for the rest what the settings file says.
-  func preferences() throws -> Preferences {
+  func preferences() throws -> ResolvedPreferences {
     let file = SettingsFile()
-    var wishes = file.wishes
+    var displayPreferences = file.displayPreferences
     if let theme {
       guard let named = Themes.named(theme) else {
         throw ValidationError(
           "there is no theme \"\(theme)\"; the themes are "
             + Themes.all.map(\.name).joined(separator: ", "))
       }
-      wishes.theme = named
+      displayPreferences.theme = named
     }
-    wishes.ascii = ascii ?? wishes.ascii
-    wishes.mouse = mouse ?? wishes.mouse
-    wishes.motion = motion ?? wishes.motion
-    return Preferences(wishes: wishes, problems: file.problems)
+    displayPreferences.ascii = ascii ?? displayPreferences.ascii
+    displayPreferences.mouse = mouse ?? displayPreferences.mouse
+    displayPreferences.motion = motion ?? displayPreferences.motion
+    return ResolvedPreferences(displayPreferences: displayPreferences, problems: file.problems)
   }
 }

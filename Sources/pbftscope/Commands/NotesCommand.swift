@@ -42,7 +42,7 @@ struct NotesCommand: ParsableCommand {
         let minutes = Int(began.duration(to: .now).components.seconds) / 60
         let plan = notes.minutes.map { " of \($0)" } ?? ""
         // The cursor goes home, and what was there is cleared: nothing scrolls.
-        if Standard.send(
+        if StandardStreams.send(
           "\u{1b}[H\u{1b}[2J\(visibleLines(shown))\n\n\(minutes)\(plan) minutes\n",
           on: STDOUT_FILENO) != nil
         {
@@ -61,7 +61,7 @@ struct NotesCommand: ParsableCommand {
     do throws(LanguageError) {
       var page = opened.page
       page.session = nil
-      return (SpeakerNotes(try Outline(page), at: place).text, page.about.minutes)
+      return (SpeakerNotes(try LessonOutline(page), at: place).text, page.about.minutes)
     } catch {
       throw fail("\(path): \(error)")
     }
@@ -70,15 +70,15 @@ struct NotesCommand: ParsableCommand {
 
 /// What a teacher reads at a stop.
 struct SpeakerNotes {
-  let outline: Outline
+  let outline: LessonOutline
   /// The stop that was passed last, counted from zero; nil before the first.
   let place: Int?
 
-  init(_ outline: Outline, at place: Int?) { (self.outline, self.place) = (outline, place) }
+  init(_ outline: LessonOutline, at place: Int?) { (self.outline, self.place) = (outline, place) }
 
   var text: String {
     let count = outline.stops.count
-    var lines = [outline.script.title ?? "A lesson"]
+    var lines = [outline.scenario.title ?? "A lesson"]
     if let place, place < count {
       lines.append("stop \(place + 1) of \(count)")
       lines += tell(outline.stops[place])
@@ -94,7 +94,7 @@ struct SpeakerNotes {
     return lines.joined(separator: "\n")
   }
 
-  private func tell(_ stop: Outline.Stop) -> [String] {
+  private func tell(_ stop: LessonOutline.Stop) -> [String] {
     var lines = stop.text.isEmpty ? [] : ["\"\(stop.text)\""]
     lines += stop.notes.map { "* \($0)" }
     if let question = stop.question {

@@ -5,8 +5,8 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// `pbftscope [FILE]`: the screen.
-struct Open: ParsableCommand {
+/// `pbftscope [FILE]`: opens the interactive screen.
+struct OpenCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "open",
     abstract: "Open a scenario, a session or a new cluster.",
@@ -21,7 +21,7 @@ struct Open: ParsableCommand {
 
   @Argument(
     help: "A scenario file, the name or number of a demo, or a saved session.",
-    completion: .page, transform: placeOfPage)
+    completion: .page, transform: resolveScenarioPath)
   var file: String?
 
   @Option(help: "Load the session file up to, but not including, this line.")
@@ -47,23 +47,23 @@ struct Open: ParsableCommand {
 
   @Option(
     name: [.long, .customLong("page")],
-    help: ArgumentHelp("The tab to start on: \(Page.words)."), completion: .screen)
+    help: ArgumentHelp("The tab to start on: \(Tab.words)."), completion: .screen)
   var tab: String?
 
-  @OptionGroup var looks: Looks
-  @OptionGroup var keeping: Keeping
+  @OptionGroup var looks: DisplayOptions
+  @OptionGroup var keeping: HistoryOptions
 
   func run() throws {
     let preferences = try looks.preferences()
-    let tab = try self.tab.map(Page.init(option:))
+    let tab = try self.tab.map(Tab.init(option:))
     let limit = try keeping.limit()
     // As it is before it is read: what somebody writes there meanwhile is not ours.
-    let files = OwnFiles([file].compactMap { $0 }.map(SessionFile.place))
+    let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.place))
     let story = try makeStory(limit, preferences)
     let page = file.map(shellWord) ?? "1-normal-case"
     if !plain {
       let plainly = "pbftscope --plain" + (file.map { " " + shellWord($0) } ?? "")
-      try preferences.needTerminal(
+      try preferences.requireTerminal(
         "`\(plainly)`, `pbftscope run \(page) --plain` or `pbftscope shot \(page)`")
     }
     var model = Model(history: story.history, lesson: story.lesson, theme: preferences.theme)
@@ -72,23 +72,23 @@ struct Open: ParsableCommand {
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
     if let tab { model.start(on: tab) }
     let journal = folder.map { Journal(of: model, from: story, in: $0) }
-    model.isKept = folder != nil
+    model.isAutosaved = folder != nil
     if keeping.journal, folder == nil {
       model.refuse("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
     model.show(report: story.report.lines)
-    var sitting = Sitting(
+    var eventLoop = EventLoop(
       model, on: story.page, journal: journal, limit: limit, opened: file,
-      ownFiles: story.isWhole && toLine == nil ? files : OwnFiles())
+      ownFiles: story.isWhole && toLine == nil ? files : OverwritableFiles())
     if plain {
-      try sitting.converse(telling: preferences.problems)
+      try eventLoop.runPlainMode(telling: preferences.problems)
     } else {
-      try sitting.show(preferences)
+      try eventLoop.run(preferences)
     }
   }
 
   private func makeStory(
-    _ limit: Int, _ preferences: Preferences
+    _ limit: Int, _ preferences: ResolvedPreferences
   ) throws -> SessionFile.Opened {
     if let toLine, toLine < 1 {
       throw fail("--to-line \(toLine): expected a line number, such as 56")
@@ -98,7 +98,7 @@ struct Open: ParsableCommand {
         throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
       }
       if !without.isEmpty { return try pageWithout(file, limit) }
-      do throws(Mistake) {
+      do throws(FileError) {
         return try SessionFile.load(file, limit: limit, toLine: toLine) {
           reader throws(SessionProblem) in
           try plain ? readAtOnce(&reader) : preferences.read(&reader, of: file)
@@ -118,17 +118,17 @@ struct Open: ParsableCommand {
         throw fail("--world: \(error.message)")
       }
     }
-    try configuration.takeAway(without)
+    try configuration.disableRules(without)
     return try SessionFile.waitingRequest(configuration, limit)
   }
 
   /// A page some of whose rules are off from the start.
   private func pageWithout(_ file: String, _ limit: Int) throws -> SessionFile.Opened {
-    var script = try readScript(file)
-    guard script.session == nil else {
+    var scenario = try readScenario(file)
+    guard scenario.session == nil else {
       throw fail("--without: \(file) is a saved session, so its rules cannot be changed")
     }
-    try script.configuration.takeAway(without)
-    return SessionFile.Opened(History(script.configuration, limit: limit), script)
+    try scenario.configuration.disableRules(without)
+    return SessionFile.Opened(History(scenario.configuration, limit: limit), scenario)
   }
 }

@@ -18,7 +18,8 @@ struct OutlineCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, or the name of a lesson.", completion: .page, transform: placeOfPage)
+    help: "A scenario file, or the name of a lesson.", completion: .page,
+    transform: resolveScenarioPath)
   var lesson: String?
 
   @Flag(help: "Print HTML instead of Markdown.")
@@ -33,18 +34,19 @@ struct OutlineCommand: ParsableCommand {
       }
       return Self.course.markdown
     }
-    let script = try readScript(lesson)
+    let scenario = try readScenario(lesson)
     do throws(LanguageError) {
-      let outline = try Outline(script)
+      let outline = try LessonOutline(scenario)
       return html ? outline.html : outline.markdown
     } catch { throw fail("\(lesson): \(error)") }
   }
 
   /// What the program carries.
-  static var course: Course {
-    func read(_ pages: [CarriedPage]) -> [(String, Script)] {
-      pages.compactMap { page in (try? Script(parsing: page.text)).map { (page.word, $0) } }
+  static var course: CourseIndex {
+    func read(_ pages: [BuiltInScenario]) -> [(String, Scenario)] {
+      pages.compactMap { page in (try? Scenario(parsing: page.text)).map { (page.word, $0) } }
     }
-    return Course(lessons: read(CarriedPage.lessons), exercises: read(CarriedPage.exercises))
+    return CourseIndex(
+      lessons: read(BuiltInScenario.lessons), exercises: read(BuiltInScenario.exercises))
   }
 }

@@ -34,7 +34,7 @@ struct PBFTScope: ParsableCommand {
     groupedSubcommands: [
       CommandGroup(
         name: "Exploring",
-        subcommands: [Open.self, Resume.self, DemosCommand.self, RulesCommand.self]),
+        subcommands: [OpenCommand.self, Resume.self, DemosCommand.self, RulesCommand.self]),
       CommandGroup(
         name: "Teaching",
         subcommands: [
@@ -44,25 +44,25 @@ struct PBFTScope: ParsableCommand {
       CommandGroup(name: "Scripting", subcommands: [Run.self, Shot.self, Diff.self, Soak.self]),
       CommandGroup(name: "Diagnostic", subcommands: [Doctor.self, Bench.self]),
     ],
-    defaultSubcommand: Open.self)
+    defaultSubcommand: OpenCommand.self)
 
   /// Does what the arguments say, and ends with the exit code of what went wrong, whether that can be told or not.
   static func main() {
-    Standard.prepare()
+    StandardStreams.prepare()
     do {
       var command = try parseAsRoot()
       try command.run()
-    } catch let mistake as Mistake {
+    } catch let mistake as FileError {
       Platform.exit(fail(mistake.line).rawValue)
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
       // What was asked for has to arrive; a mistake has its exit code all the same.
       // Whole, however long a line is: a shell may read it.
-      if code.isSuccess, let problem = Standard.send(text + "\n", on: STDOUT_FILENO) {
+      if code.isSuccess, let problem = StandardStreams.send(text + "\n", on: STDOUT_FILENO) {
         Platform.exit(fail("stdout: the output is incomplete: \(problem)").rawValue)
       }
-      if !code.isSuccess { Standard.tell(text) }
+      if !code.isSuccess { StandardStreams.writeMessage(text) }
       Platform.exit(code.rawValue)
     }
   }

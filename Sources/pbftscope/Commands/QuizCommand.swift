@@ -23,7 +23,7 @@ struct QuizCommand: ParsableCommand {
 
   @Argument(
     help: "The scenario to ask about. Default: the built-in lessons.",
-    completion: .page, transform: placeOfPage)
+    completion: .page, transform: resolveScenarioPath)
   var file: String?
 
   @Option(
@@ -41,7 +41,7 @@ struct QuizCommand: ParsableCommand {
   var count = 10
 
   @Option(help: "Export the questions instead of asking them.")
-  var export: Sheet.Format?
+  var export: QuizSheet.Format?
 
   @Flag(help: "Add an answer key to a Markdown or HTML export.")
   var key = false
@@ -71,14 +71,14 @@ struct QuizCommand: ParsableCommand {
     if items.count < count { reportShortfall(items.count) }
     guard let export else { return try ask(items) }
     let name = seedFrom.map { "for \($0.visible)" } ?? "seed \(seed)"
-    let sheet = Sheet(title: "Questions on PBFT, \(name)", items: items, hasKey: key)
+    let sheet = QuizSheet(title: "Questions on PBFT, \(name)", items: items, hasKey: key)
     try write(sheet, as: export)
   }
 
   private func reportShortfall(_ found: Int) {
     let questions: String = found == 1 ? "question" : "questions"
     let advice: String = kind.isEmpty ? "ask about another scenario" : "add kinds to --kind"
-    Standard.tell(
+    StandardStreams.writeMessage(
       "pbftscope: --count \(count): found only \(found) distinct \(questions); for more, \(advice)")
   }
 
@@ -95,11 +95,11 @@ struct QuizCommand: ParsableCommand {
 
   private func items(_ quiz: inout Quiz, _ seed: UInt64) throws -> [QuizItem] {
     if let file {
-      let history = try Self.played(try readScript(file), file)
+      let history = try Self.played(try readScenario(file), file)
       if let obstacle = Quiz.obstacle(in: history.world) { throw fail("\(file): \(obstacle)") }
       return quiz.items(count, about: history)
     }
-    let lessons = CarriedPage.lessons
+    let lessons = BuiltInScenario.lessons
     var histories: [String: History] = [:]
     var items: [QuizItem] = []
     // One after the other, so that a few questions are about many things.
@@ -107,7 +107,7 @@ struct QuizCommand: ParsableCommand {
     while items.count < count, turn < count * 4 || turn - lastFind < Quiz.patience {
       defer { turn += 1 }
       let page = lessons[(turn + Int(seed % 1_000)) % lessons.count]
-      let history = try histories[page.path] ?? Self.played(readScript(page.path), page.path)
+      let history = try histories[page.path] ?? Self.played(readScenario(page.path), page.path)
       histories[page.path] = history
       for item in quiz.items(1, about: history, patience: 0)
       where !items.contains(where: { $0.question.text == item.question.text }) {
@@ -118,11 +118,11 @@ struct QuizCommand: ParsableCommand {
     return items
   }
 
-  private static func played(_ script: Script, _ path: String) throws -> History {
-    var script = script
+  private static func played(_ scenario: Scenario, _ path: String) throws -> History {
+    var scenario = scenario
     // Nobody sees the signatures, and they take most of the time.
-    script.configuration.scheme = .ideal
-    var player = Player(script)
+    scenario.configuration.scheme = .ideal
+    var player = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch { throw fail("\(path): \(error)") }
     return player.history
   }
@@ -132,13 +132,13 @@ struct QuizCommand: ParsableCommand {
     path.lowercased().hasSuffix(".zip") && !isFolder(path)
   }
 
-  private func write(_ sheet: Sheet, as format: Sheet.Format) throws {
+  private func write(_ sheet: QuizSheet, as format: QuizSheet.Format) throws {
     if format == .qti, let output, Self.isArchive(output) {
-      let target: NewFile = try NewFile(output)
+      let target: OutputFile = try OutputFile(output)
       target.write(bytes: sheet.archive(format))
-      return try target.finishTelling()
+      return try target.finishAndReport()
     }
-    let files: [Sheet.File] = sheet.files(format)
+    let files: [QuizSheet.File] = sheet.files(format)
     guard let output else { return try LineWriter.print(text: files[0].text.dropLast()) }
     if files.count > 1 {
       if let there = try? FileManager.default.contentsOfDirectory(atPath: output), !there.isEmpty {
@@ -147,9 +147,9 @@ struct QuizCommand: ParsableCommand {
       try makeFolder(output)
     }
     for file in files {
-      let target = try NewFile(files.count == 1 ? output : inside(output, file.name))
+      let target = try OutputFile(files.count == 1 ? output : inside(output, file.name))
       target.write(file.text)
-      try target.finishTelling()
+      try target.finishAndReport()
     }
   }
 
@@ -164,7 +164,7 @@ struct QuizCommand: ParsableCommand {
       for choice in item.question.listedChoices { output.write("  \(choice)") }
       while true {
         output.flush()
-        if isTyped { Standard.send("answer> ", on: STDOUT_FILENO) }
+        if isTyped { StandardStreams.send("answer> ", on: STDOUT_FILENO) }
         guard let line = try input.nextText() else { break asking }
         do throws(LanguageError) {
           let guess = try item.question.guess(
@@ -188,7 +188,7 @@ struct QuizCommand: ParsableCommand {
   }
 }
 
-extension Sheet.Format: ExpressibleByArgument {}
+extension QuizSheet.Format: ExpressibleByArgument {}
 
 /// The seed that belongs to a name: FNV-1a of its bytes.
 enum Seed {

@@ -32,7 +32,7 @@ struct Resume: ParsableCommand {
   @Flag(help: "Read commands and print plain text, for screen readers, dumb terminals and pipes.")
   var plain = false
 
-  @OptionGroup var looks: Looks
+  @OptionGroup var looks: DisplayOptions
 
   func run() throws {
     guard let folder = StateFolder() else {
@@ -44,7 +44,7 @@ struct Resume: ParsableCommand {
     if list {
       try LineWriter.print(folder.list)
       if folder.list.isEmpty {
-        Standard.tell("pbftscope: there are no autosaved sessions yet")
+        StandardStreams.writeMessage("pbftscope: there are no autosaved sessions yet")
       }
       return
     }
@@ -55,12 +55,12 @@ struct Resume: ParsableCommand {
       guard let session = recovery.opened.session else { throw nothingToGoOnWith(journal.path) }
       if !plain {
         let plainly = "pbftscope resume --plain" + (file.map { " " + shellWord($0) } ?? "")
-        try preferences.needTerminal(
+        try preferences.requireTerminal(
           "`\(plainly)` or `pbftscope run \(shellWord(journal.path)) --plain`")
       }
       let opened = recovery.opened
       var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
-      model.tell("resumed the last session; you can quit with q and resume it again")
+      model.showNotice("resumed the last session; you can quit with q and resume it again")
       folder.prune()
       let writer: Journal
       if recovery.isAppendable {
@@ -72,29 +72,30 @@ struct Resume: ParsableCommand {
           report: recovery.warnings + ["the file is unchanged, and new steps go into a new journal"]
         )
       }
-      var sitting = Sitting(model, on: opened.page, journal: writer, limit: limit)
+      var eventLoop = EventLoop(model, on: opened.page, journal: writer, limit: limit)
       if plain {
-        try sitting.converse(telling: preferences.problems)
+        try eventLoop.runPlainMode(telling: preferences.problems)
       } else {
-        try sitting.show(preferences)
+        try eventLoop.run(preferences)
       }
-    } catch let mistake as Mistake {
+    } catch let mistake as FileError {
       throw fail(mistake.line)
     }
   }
 
-  private func nothingToGoOnWith(_ path: String) -> Mistake {
-    Mistake(
+  private func nothingToGoOnWith(_ path: String) -> FileError {
+    FileError(
       "\(path): this file holds no session to resume; open it with `pbftscope \(shellWord(path))`")
   }
 
   /// The journal that is to go on, and what is in it; of the newest that cannot, the one before is named.
   private func recovered(
-    _ folder: StateFolder, _ limit: Int, _ preferences: Preferences
-  ) throws(Mistake) -> (JournalFile, Recovery) {
+    _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
+  ) throws(FileError) -> (JournalFile, RecoveredSession) {
     let journal = try chosen(folder)
-    do throws(Mistake) {
-      let recovery = try Recovery(of: journal, limit: limit) { reader throws(SessionProblem) in
+    do throws(FileError) {
+      let recovery = try RecoveredSession(of: journal, limit: limit) {
+        reader throws(SessionProblem) in
         try plain ? readAtOnce(&reader) : preferences.read(&reader, of: journal.path)
       }
       return (journal, recovery)
@@ -103,34 +104,34 @@ struct Resume: ParsableCommand {
       // Only what has been read to its end is promised.
       let before = folder.entries.drop { $0.path != journal.path }.dropFirst().first { entry in
         guard let older = try? JournalFile(appendingTo: entry.path) else { return false }
-        return (try? Recovery(of: older, limit: limit))?.opened.session != nil
+        return (try? RecoveredSession(of: older, limit: limit))?.opened.session != nil
       }
       let offer =
         before.map { "resume the previous session with `pbftscope resume \(shellWord($0.path))`" }
         ?? "there is no other session to resume in \(folder.path)"
-      throw Mistake("\(error.line); \(offer)")
+      throw FileError("\(error.line); \(offer)")
     }
   }
 
   /// The journal that is to go on; no other program takes it meanwhile.
-  private func chosen(_ folder: StateFolder) throws(Mistake) -> JournalFile {
+  private func chosen(_ folder: StateFolder) throws(FileError) -> JournalFile {
     if let file {
       let journal = try JournalFile(appendingTo: SessionFile.place(of: file))
       if let kind = FileKind(at: journal.path) {
         throw kind.misplaced(file, expected: "a session from `pbftscope resume --list`")
       }
-      guard try Recovery.hasSession(journal) else { throw nothingToGoOnWith(file) }
+      guard try RecoveredSession.hasSession(journal) else { throw nothingToGoOnWith(file) }
       return journal
     }
     for entry in folder.entries {
       // Where a power cut has left nothing of what was done, the one before goes on.
       if let journal = try? JournalFile(appendingTo: entry.path),
-        (try? Recovery.hasSession(journal)) == true
+        (try? RecoveredSession.hasSession(journal)) == true
       {
         return journal
       }
     }
-    throw Mistake(
+    throw FileError(
       folder.entries.contains { JournalFile.isHeld($0.path) }
         ? "there is nothing to resume: every session in \(folder.path) is open in a running program"
         : "there is nothing to resume in \(folder.path)")

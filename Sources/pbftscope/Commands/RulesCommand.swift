@@ -20,7 +20,7 @@ struct RulesCommand: ParsableCommand {
   var name: String?
 
   func run() throws {
-    let lines = try name.map { RulesPage.entry(of: try rule($0)) } ?? RulesPage.overview
+    let lines = try name.map { RuleCatalogue.entry(of: try rule($0)) } ?? RuleCatalogue.overview
     try LineWriter.print(lines)
   }
 

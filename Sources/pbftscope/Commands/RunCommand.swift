@@ -22,7 +22,7 @@ struct Run: ParsableCommand {
 
   @Argument(
     help: "Scenario files, or the names of demos.", completion: .page,
-    transform: placeOfPage)
+    transform: resolveScenarioPath)
   var files: [String]
 
   @Flag(help: "Print one line per event, in fixed columns.")
@@ -71,31 +71,31 @@ struct Run: ParsableCommand {
   }
 
   private func play(_ file: String, _ limit: Int) throws {
-    var script = try readScript(file)
-    try script.configuration.takeAway(without)
-    let tracedProtocol: ReplicationProtocol = try protocolToTrace(in: script, file)
-    let traceFile = try trace.map { try NewFile($0, sparing: [file]) }
+    var scenario = try readScenario(file)
+    try scenario.configuration.disableRules(without)
+    let tracedProtocol: ReplicationProtocol = try protocolToTrace(in: scenario, file)
+    let traceFile = try trace.map { try OutputFile($0, sparing: [file]) }
     // A trace that goes to stdout is alone there.
     var output = LineWriter(traceFile?.isStandardOutput == true ? STDERR_FILENO : STDOUT_FILENO)
-    var player = Player(script, withRules: withRules, limit: limit, keepingPast: false)
+    var player = ScenarioPlayer(scenario, withRules: withRules, limit: limit, keepingPast: false)
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.playing(tracedProtocol), program: PBFTScope.version) + "\n")
     // A trace is one line of time: of a page that goes back, the one on which it ends.
-    let tracesAtOnce = !script.needsPast
-    var letters = Letterer(configuration)
+    let tracesAtOnce = !scenario.needsHistory
+    var letters = DigestLabeller(configuration)
     var commented = 0
     let result = Result {
-      try player.play { line, happenings in
+      try player.play { line, traceEvents in
         if plain, line.number != commented, let text = Self.comment(line.statement) {
           output.write("# \(text)")
         }
         commented = line.number
-        for happening in happenings {
-          if tracesAtOnce { traceFile?.write(Trace.line(happening) + "\n") }
+        for traceEvent in traceEvents {
+          if tracesAtOnce { traceFile?.write(Trace.line(traceEvent) + "\n") }
           guard plain else { continue }
-          letters.note(happening)
-          output.write(letters.speaker.plain(happening))
+          letters.note(traceEvent)
+          output.write(letters.formatter.plain(traceEvent))
         }
       }
     }
@@ -103,47 +103,51 @@ struct Run: ParsableCommand {
     let traced = Result {
       guard let traceFile, case .success = result else { return }
       if !tracesAtOnce {
-        var retelling = Retelling(try history(of: tracedProtocol, beside: player.history))
-        while let happening = retelling.next() { traceFile.write(Trace.line(happening) + "\n") }
+        var retelling = Replay(try history(of: tracedProtocol, beside: player.history))
+        while let traceEvent = retelling.next() { traceFile.write(Trace.line(traceEvent) + "\n") }
       }
-      try traceFile.finishTelling()
+      try traceFile.finishAndReport()
     }
     for skipped in player.skipped {
       output.write(
-        Standard.readable(
+        StandardStreams.readable(
           "\(file): line \(skipped.line): `\(skipped.text)` skipped: \(skipped.failure ?? "")"))
     }
-    for outcome in player.outcomes where !outcome.held {
+    for outcome in player.outcomes where !outcome.passed {
       output.write(
-        Standard.readable(
+        StandardStreams.readable(
           "\(file): line \(outcome.line): `\(outcome.text)` failed: \(outcome.failure ?? "")"))
-      for reason in outcome.reasons { output.write("  " + Standard.readable(reason)) }
+      for reason in outcome.reasons { output.write("  " + StandardStreams.readable(reason)) }
     }
-    for line in player.report.lines { output.write(Standard.readable("\(file): \(line)")) }
-    if !player.held || (try? result.get()) == nil {
-      for line in player.upgradeAdvice() { output.write(Standard.readable("\(file): \(line)")) }
+    for line in player.report.lines { output.write(StandardStreams.readable("\(file): \(line)")) }
+    if !player.passed || (try? result.get()) == nil {
+      for line in player.upgradeAdvice() {
+        output.write(StandardStreams.readable("\(file): \(line)"))
+      }
     }
     if case .success = result {
-      let held = player.outcomes.count(where: \.held)
+      let held = player.outcomes.count(where: \.passed)
       if withRules, player.outcomes.isEmpty {
         output.write("\(file): the scenario has no `control` lines to check")
       }
       output.write(
-        "\(script.title ?? file)\(withRules ? ", with every rule" : ""): \(held) of \(player.outcomes.count) expectations held, "
-          + "\(player.history.step) steps, \(Speaker.seconds(player.history.world.now))")
+        "\(scenario.title ?? file)\(withRules ? ", with every rule" : ""): \(held) of \(player.outcomes.count) expectations held, "
+          + "\(player.history.step) steps, \(EventFormatter.seconds(player.history.world.now))")
     }
     try output.finish()
     if case .failure(let error) = result { throw fail("\(file): \(error)") }
     try traced.get()
-    guard player.held else { throw ExitCode(1) }
+    guard player.passed else { throw ExitCode(1) }
   }
 
-  private func protocolToTrace(in script: Script, _ file: String) throws -> ReplicationProtocol {
-    let all: [ReplicationProtocol] = [script.configuration.settings.protocol] + script.beside
+  private func protocolToTrace(in scenario: Scenario, _ file: String) throws -> ReplicationProtocol
+  {
+    let all: [ReplicationProtocol] =
+      [scenario.configuration.settings.protocol] + scenario.otherProtocols
     let names: String = all.map(\.rawValue).joined(separator: ", ")
     guard let traceProtocol else {
       if trace != nil, all.count > 1 {
-        Standard.tell(
+        StandardStreams.writeMessage(
           "pbftscope: tracing \(all[0].rawValue); --trace-protocol selects one of \(names)")
       }
       return all[0]
@@ -159,7 +163,8 @@ struct Run: ParsableCommand {
     guard traced != main.world.settings.protocol else { return main }
     var main: History = main
     main.seek(main.end)
-    var mirror: Companion = Companion(of: traced, beside: main.world.configuration)
+    var mirror: MirroredSimulation = MirroredSimulation(
+      of: traced, beside: main.world.configuration)
     mirror.follow(main)
     guard mirror.history.stepCount < mirror.history.limit else {
       throw fail(
@@ -167,14 +172,14 @@ struct Run: ParsableCommand {
           + "run it alone, with `world protocol=\(traced.rawValue)`")
     }
     for skipped in mirror.foreign {
-      Standard.tell(
+      StandardStreams.writeMessage(
         "pbftscope: \(traced.name) skips `\(skipped.command.text)`: \(skipped.refusal.reason)")
     }
     return mirror.history
   }
 
   /// What a line says besides what happens in it: its narration, or where in time it goes.
-  private static func comment(_ statement: Script.Statement) -> String? {
+  private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text
     case .time: statement.text

@@ -19,7 +19,7 @@ struct Shot: ParsableCommand {
 
   @Argument(
     help: "A scenario file, the name or number of a demo, or a saved session.", completion: .page,
-    transform: placeOfPage)
+    transform: resolveScenarioPath)
   var file: String
 
   @Option(help: "The step to draw, or `end`.")
@@ -33,7 +33,7 @@ struct Shot: ParsableCommand {
 
   @Option(
     name: [.long, .customLong("page")],
-    help: ArgumentHelp("The tab to draw: \(Page.words). Default: the tab that the lesson shows."),
+    help: ArgumentHelp("The tab to draw: \(Tab.words). Default: the tab that the lesson shows."),
     completion: .screen)
   var tab: String?
 
@@ -58,7 +58,7 @@ struct Shot: ParsableCommand {
   func run() throws {
     let format = try makeFormat()
     let size = try makeSize()
-    let chosen = try tab.map(Page.init(option:))
+    let chosen = try tab.map(Tab.init(option:))
     guard let theme = Themes.named(theme) else {
       throw fail(
         "--theme \(theme): there is no such theme; the themes are "
@@ -66,16 +66,16 @@ struct Shot: ParsableCommand {
     }
     let keys = try makeKeys()
     // Before the page is played, which may take long.
-    let target = try output.map { try NewFile($0, sparing: [file]) }
+    let target = try output.map { try OutputFile($0, sparing: [file]) }
     var model = try makeModel(theme)
     try goTo(&model)
-    model.show(chosen ?? model.page, at: size)
+    model.show(chosen ?? model.tab, at: size)
     for key in keys { _ = model.update(.key(key)) }
     model.lookUpAll()
     let text = PictureFile.text(of: model, size, format)
     guard let target else { return try LineWriter.print(text: text.dropLast()) }
     target.write(text)
-    try target.finishTelling()
+    try target.finishAndReport()
   }
 
   private func makeFormat() throws -> PictureFile.Format {
@@ -123,7 +123,7 @@ struct Shot: ParsableCommand {
   /// The story, played as far as it is wanted.
   private func makeModel(_ theme: Theme) throws -> Model {
     let opened = try SessionFile.whole(file)
-    for line in opened.report.lines { Standard.tell("pbftscope: \(file): \(line)") }
+    for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     var model = Model(
       history: opened.history, lesson: opened.lesson, theme: theme,
       glyphs: ascii ? .ascii : .unicode)
@@ -152,11 +152,11 @@ struct Shot: ParsableCommand {
   }
 }
 
-extension Page {
+extension Tab {
   /// The tab that `--tab` names.
   init(option word: String) throws {
-    guard let page = Page(word: word) else {
-      throw fail("--tab \(word): there is no such tab; the tabs are \(Page.words)")
+    guard let page = Tab(word: word) else {
+      throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.words)")
     }
     self = page
   }

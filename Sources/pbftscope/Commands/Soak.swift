@@ -74,14 +74,14 @@ struct Soak: ParsableCommand {
     if members, !known.hasReconfiguration {
       throw fail("--members: \(known.name) has no reconfiguration here; leave this flag out")
     }
-    if mixed, known.isBenign || members {
+    if mixed, known.toleratesOnlyCrashes || members {
       throw fail(
         members
           ? "--mixed includes reconfiguration; leave --members out"
           : "--mixed combines features that only PBFT has; leave it or --protocol out")
     }
     var configuration = Configuration(settings: Settings(of: known))
-    try configuration.takeAway(without)
+    try configuration.disableRules(without)
     let rulesOff = configuration.settings.rulesOff
     let start = ContinuousClock.now
     var campaign = Campaign(of: known, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
@@ -115,23 +115,23 @@ struct Soak: ParsableCommand {
 
   /// Says what went wrong, and keeps the shortest way to it that was found.
   private func report(
-    _ failure: Outcome, _ shortest: Outcome, to output: inout LineWriter
+    _ failure: WalkOutcome, _ shortest: WalkOutcome, to output: inout LineWriter
   ) throws {
     for complaint in shortest.complaints { output.write("seed \(failure.seed): \(complaint)") }
     output.write(
       "seed \(failure.seed): \(shortest.commands.count) of \(failure.commands.count) "
         + "commands reproduce the failure")
-    if print { return output.write(lines: String(shortest.script.text.dropLast())) }
+    if print { return output.write(lines: String(shortest.scenario.text.dropLast())) }
     // It reports the find even where it can write no file, and writes the file even where nobody reads the report.
     let page = Result {
-      try NewFile.create("soak-\(failure.seed)", in: ".", [(".pbft", shortest.script.text)])[0]
+      try OutputFile.create("soak-\(failure.seed)", in: ".", [(".pbft", shortest.scenario.text)])[0]
     }
     if let path = try? page.get() {
       output.write("saved the scenario as \(path); open it with: pbftscope \(path)")
     }
     try output.finish()
     if case .failure(let error) = page {
-      let reason = (error as? Mistake)?.line ?? "\(error)"
+      let reason = (error as? FileError)?.line ?? "\(error)"
       throw fail("\(reason); run the same seed with --print to get the scenario on stdout")
     }
   }
@@ -142,20 +142,20 @@ private struct Progress {
   private let isShown = isatty(STDERR_FILENO) == 1
   private var last = -1
 
-  mutating func show(_ tally: Tally, _ elapsed: Int, of seconds: Int) {
+  mutating func show(_ tally: WalkStatistics, _ elapsed: Int, of seconds: Int) {
     guard isShown, elapsed != last else { return }
     last = elapsed
     say("\(elapsed) of \(seconds) s: \(tally.worlds) simulations, \(tally.steps) steps")
   }
 
-  func say(_ text: String) { if isShown { Standard.send("\r\(text)\u{1b}[K") } }
+  func say(_ text: String) { if isShown { StandardStreams.send("\r\(text)\u{1b}[K") } }
 
-  func clear() { if isShown { Standard.send("\r\u{1b}[K") } }
+  func clear() { if isShown { StandardStreams.send("\r\u{1b}[K") } }
 }
 
 /// The figures of a search, one line each.
 enum SoakReport {
-  static func lines(_ tally: Tally, _ rulesOff: [Rule]) -> [String] {
+  static func lines(_ tally: WalkStatistics, _ rulesOff: [Rule]) -> [String] {
     var figures: [(String, String)] = []
     if !rulesOff.isEmpty {
       figures.append(("without", rulesOff.map(\.name).joined(separator: ", ")))

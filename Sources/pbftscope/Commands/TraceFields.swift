@@ -44,7 +44,7 @@ struct TraceFields {
     let rest: [String] = all.filter { !["step", "t", "kind"].contains($0.name) }
       .map { "\($0.name)=\(Self.short($0.value.text))" }
     let time: String =
-      number("t").map { ", " + Speaker.seconds(Instant(microseconds: $0)) } ?? ""
+      number("t").map { ", " + EventFormatter.seconds(Instant(microseconds: $0)) } ?? ""
     let head: String = "step \(number("step") ?? 0)\(time): \(text("kind") ?? "?")"
     return ([head] + rest).joined(separator: " ")
   }

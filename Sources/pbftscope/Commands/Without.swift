@@ -4,7 +4,7 @@ internal import Simulation
 
 extension Configuration {
   /// Switches these rules off, by name or by names with commas: what `--without` says.
-  mutating func takeAway(_ names: [String]) throws {
+  mutating func disableRules(_ names: [String]) throws {
     for name in names {
       do throws(LanguageError) {
         let other = try Configuration(parsing: "without=\(name)", base: self)

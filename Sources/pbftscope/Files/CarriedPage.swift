@@ -1,24 +1,24 @@
 internal import Platform
 internal import Screens
 
-/// A page that the program carries in itself, so that it can be opened from any folder.
+/// A scenario that is embedded in the executable, so that it can be opened from any folder.
 ///
-/// Those under `demos` in the project are put into `Embedded` when it is built.
-struct CarriedPage {
+/// The build puts the files under `demos` into `Embedded`.
+struct BuiltInScenario {
   /// What it is called below `demos`: `2-primary-crash.pbft`, `rules/committed.pbft`.
   let file: String
   let text: String
 
   /// Every one of them: the lessons first, then what each rule is for.
-  static let all: [CarriedPage] = {
-    let pages = Embedded.pages.map { CarriedPage(file: $0.path, text: $0.text) }
+  static let all: [BuiltInScenario] = {
+    let pages = Embedded.pages.map { BuiltInScenario(file: $0.path, text: $0.text) }
       .sorted { comesBefore($0.file, $1.file) }
     return DemoFile.Kind.allCases.flatMap { kind in pages.filter { $0.kind == kind } }
   }()
 
   /// The course, in its order.
-  static var lessons: [CarriedPage] { all.filter { $0.kind == .lesson } }
-  static var exercises: [CarriedPage] { all.filter { $0.kind == .exercise } }
+  static var lessons: [BuiltInScenario] { all.filter { $0.kind == .lesson } }
+  static var exercises: [BuiltInScenario] { all.filter { $0.kind == .exercise } }
 
   /// How it is opened: `2-primary-crash`, `rules/committed`.
   var word: String { String(file.dropLast(ending.count)) }
@@ -77,11 +77,12 @@ extension String {
   }
 }
 
-/// The place of a page that the user names: a file by its path, or a demo by its name or number.
+/// The path of a scenario that the user names: a file by its path, or a demo by its name or number.
 ///
-/// A file is preferred to what the program carries, and one here or in `demos` can be named as shortly.
-func placeOfPage(_ name: String) -> String {
+/// A file takes precedence over a built-in scenario, and a file in the current folder or in `demos`
+/// can be abbreviated in the same way.
+func resolveScenarioPath(_ name: String) -> String {
   let files = [name, name + ending, "demos/\(name)\(ending)"]
   if let file = files.first(where: { access($0, F_OK) == 0 }) { return file }
-  return (CarriedPage(named: name) ?? CarriedPage(numbered: name))?.path ?? name
+  return (BuiltInScenario(named: name) ?? BuiltInScenario(numbered: name))?.path ?? name
 }

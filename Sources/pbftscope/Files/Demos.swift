@@ -22,7 +22,7 @@ func findDemos(beside file: String?) -> [DemoFile] {
   if let beside, !isPart(beside), place(beside) != demos.map(place) {
     found += read(beside, .lesson)
   }
-  guard let demos else { return found + CarriedPage.all.map(DemoFile.init) }
+  guard let demos else { return found + BuiltInScenario.all.map(DemoFile.init) }
   return found
     + DemoFile.Kind.allCases.flatMap {
       read($0.folder.isEmpty ? demos : inside(demos, $0.folder), $0)
@@ -35,18 +35,18 @@ private func isPart(_ folder: String) -> Bool {
 }
 
 extension DemoFile {
-  init(_ page: CarriedPage) {
+  init(_ page: BuiltInScenario) {
     self.init(name: page.name, path: page.path, kind: page.kind, text: page.text)
   }
 
   /// What a text says of itself; nil is one that cannot be read.
   fileprivate init(name: String, path: String, kind: Kind, text: String?) {
-    let script = text.flatMap { try? Script(parsing: $0) }
-    let isPage = script.map { $0.session == nil } ?? false
+    let scenario = text.flatMap { try? Scenario(parsing: $0) }
+    let isPage = scenario.map { $0.session == nil } ?? false
     self.init(
-      name: name, path: path, title: script?.title ?? "",
-      stops: isPage ? script?.stopCount : nil, kind: kind, topics: script?.about.topics ?? [],
-      exercise: script.flatMap(ExerciseIdentity.init))
+      name: name, path: path, title: scenario?.title ?? "",
+      stops: isPage ? scenario?.stopCount : nil, kind: kind, topics: scenario?.about.topics ?? [],
+      exercise: scenario.flatMap(ExerciseIdentity.init))
   }
 }
 

@@ -43,13 +43,13 @@ enum FileKind {
   }
 
   /// What to say where something else is expected.
-  func misplaced(_ path: String, expected: String) -> Mistake {
+  func misplaced(_ path: String, expected: String) -> FileError {
     let way =
       switch self {
       case .trace: "compare it with `pbftscope diff \(shellWord(path)) OTHER`"
       case .svg: "open it in a browser"
       case .picture: "view it with `cat \(shellWord(path))`"
       }
-    return Mistake("\(path): expected \(expected), but this is \(name); \(way)")
+    return FileError("\(path): expected \(expected), but this is \(name); \(way)")
   }
 }

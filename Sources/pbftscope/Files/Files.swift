@@ -2,18 +2,18 @@ internal import Export
 internal import Language
 internal import Platform
 
-/// What is wrong with a file, in one line.
-struct Mistake: Error {
+/// An error in a file or in access to it, described in one line.
+struct FileError: Error {
   let line: String
 
   init(_ line: String) { self.line = line }
 }
 
 /// Reads a text from a file, or from a page that the program carries.
-func readText(_ path: String) throws(Mistake) -> String {
+func readText(_ path: String) throws(FileError) -> String {
   if access(path, F_OK) != 0 {
-    if let page = CarriedPage(named: path) { return page.text }
-    throw Mistake(
+    if let page = BuiltInScenario(named: path) { return page.text }
+    throw FileError(
       "\(path): there is no such file or demo; `pbftscope demos` lists the demos")
   }
   return try InputFile(path, expected: "a scenario").text()
@@ -37,14 +37,14 @@ func makeFolder(_ path: String) throws {
 }
 
 /// Reads a scenario from a file, or from what is open already; an error ends the program with exit code 2.
-func readScript(_ path: String, from file: InputFile? = nil) throws -> Script {
+func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
   do {
-    let script: Script = try Script(parsing: try file?.text() ?? readText(path))
-    if let ignored = script.session?.ignoredLine {
-      Standard.tell("pbftscope: \(path): \(ignored.warning)")
+    let scenario: Scenario = try Scenario(parsing: try file?.text() ?? readText(path))
+    if let ignored = scenario.session?.ignoredLine {
+      StandardStreams.writeMessage("pbftscope: \(path): \(ignored.warning)")
     }
-    return script
-  } catch let mistake as Mistake {
+    return scenario
+  } catch let mistake as FileError {
     throw fail(mistake.line)
   } catch let error as LanguageError {
     throw fail("\(path): \(error.description)")

@@ -16,16 +16,16 @@ final class InputFile {
   private static let beginningLength: Int = 1_000
 
   /// Opens a file; `expected` says what it should hold: `a scenario`.
-  init(_ path: String, expected: String) throws(Mistake) {
+  init(_ path: String, expected: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else {
-      throw Mistake("\(path): there is no such file; expected \(expected)")
+      throw FileError("\(path): there is no such file; expected \(expected)")
     }
     guard status.st_mode & S_IFMT != S_IFDIR else {
-      throw Mistake("\(path): this is a folder; expected \(expected)")
+      throw FileError("\(path): this is a folder; expected \(expected)")
     }
     let descriptor: Int32 = open(path, O_RDONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw Mistake("\(path): cannot be read; check its permissions") }
+    guard descriptor >= 0 else { throw FileError("\(path): cannot be read; check its permissions") }
     (name, self.descriptor) = (path, descriptor)
     size = Int(status.st_size)
   }
@@ -37,7 +37,7 @@ final class InputFile {
   deinit { if descriptor != STDIN_FILENO { close(descriptor) } }
 
   /// The first bytes, which stay available for reading.
-  func beginning() throws(Mistake) -> [UInt8] {
+  func beginning() throws(FileError) -> [UInt8] {
     while peeked.count < Self.beginningLength {
       let piece: [UInt8] = try readPiece()
       if piece.isEmpty { break }
@@ -47,15 +47,15 @@ final class InputFile {
   }
 
   /// The next bytes that are available; none at the end.
-  func nextPiece() throws(Mistake) -> [UInt8] {
+  func nextPiece() throws(FileError) -> [UInt8] {
     defer { peeked = [] }
     return peeked.isEmpty ? try readPiece() : peeked
   }
 
   /// The whole text of a scenario or session.
-  func text() throws(Mistake) -> String {
+  func text() throws(FileError) -> String {
     if let kind = FileKind(try beginning()) { throw kind.misplaced(name, expected: "a scenario") }
-    let tooLong: Mistake = Mistake.tooLong(name, expected: "a scenario")
+    let tooLong: FileError = FileError.tooLong(name, expected: "a scenario")
     guard size <= TextLimits.fileSize else { throw tooLong }
     var bytes: [UInt8] = []
     bytes.reserveCapacity(size)
@@ -66,7 +66,7 @@ final class InputFile {
     return try DecodedText(bytes, of: name).text
   }
 
-  private func readPiece() throws(Mistake) -> [UInt8] {
+  private func readPiece() throws(FileError) -> [UInt8] {
     var piece: [UInt8] = [UInt8](repeating: 0, count: Self.pieceLength)
     while true {
       let count: Int = read(descriptor, &piece, piece.count)
@@ -74,22 +74,23 @@ final class InputFile {
       // A terminal that has hung up, or a closed standard input, has simply ended.
       if descriptor == STDIN_FILENO, errno != EINTR { return [] }
       guard errno == EINTR else {
-        throw Mistake("\(name): cannot be read completely: \(lastSystemError)")
+        throw FileError("\(name): cannot be read completely: \(lastSystemError)")
       }
     }
   }
 }
 
-extension Mistake {
-  static func tooLong(_ path: String, expected: String) -> Mistake {
+extension FileError {
+  static func tooLong(_ path: String, expected: String) -> FileError {
     let megabytes: Int = TextLimits.fileSize / 1_000_000
-    return Mistake("\(path): the file is too long; expected \(expected) of at most \(megabytes) MB")
+    return FileError(
+      "\(path): the file is too long; expected \(expected) of at most \(megabytes) MB")
   }
 }
 
 extension DecodedText {
   /// Decodes the bytes of a file, which an error names.
-  init(_ bytes: [UInt8], of path: String) throws(Mistake) {
-    do throws(TextProblem) { try self.init(bytes) } catch { throw Mistake("\(path): \(error)") }
+  init(_ bytes: [UInt8], of path: String) throws(FileError) {
+    do throws(TextProblem) { try self.init(bytes) } catch { throw FileError("\(path): \(error)") }
   }
 }

@@ -46,7 +46,7 @@ final class LineReader {
       }
     } catch let problem as TextProblem {
       throw fail("\(path): \(problem)")
-    } catch let mistake as Mistake {
+    } catch let mistake as FileError {
       throw fail(mistake.line)
     }
   }

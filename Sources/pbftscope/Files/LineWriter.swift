@@ -3,10 +3,10 @@ internal import Platform
 
 /// What a command answers, line by line on stdout; no line can steer a terminal or be taken for two.
 struct LineWriter {
-  private var pieces: PieceWriter
+  private var pieces: BufferedWriter
 
   /// Lines for stdout, or for stderr where stdout has something else to carry.
-  init(_ stream: Int32 = STDOUT_FILENO) { pieces = PieceWriter(stream) }
+  init(_ stream: Int32 = STDOUT_FILENO) { pieces = BufferedWriter(stream) }
 
   mutating func write(_ line: String) { pieces.write(line.visible + "\n") }
 
@@ -24,29 +24,29 @@ struct LineWriter {
   var isWhole: Bool { pieces.problem == nil }
 
   /// Writes what is left, and says so if anything could not be written.
-  mutating func finish() throws(Mistake) {
+  mutating func finish() throws(FileError) {
     flush()
     // How a command ends does not hang on whether anybody can be told.
     if let problem = pieces.problem, pieces.descriptor == STDOUT_FILENO {
-      throw Mistake("stdout: the output is incomplete: \(problem)")
+      throw FileError("stdout: the output is incomplete: \(problem)")
     }
   }
 
   /// Writes lines to stdout and finishes.
-  static func print(_ lines: [String]) throws(Mistake) {
+  static func print(_ lines: [String]) throws(FileError) {
     var output: LineWriter = LineWriter()
     for line in lines { output.write(line) }
     try output.finish()
   }
 
   /// Writes a text to stdout, adds a line break and finishes.
-  static func print(text: some StringProtocol) throws(Mistake) {
+  static func print(text: some StringProtocol) throws(FileError) {
     try print(text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) })
   }
 }
 
-/// Text that is collected and written in large pieces.
-struct PieceWriter {
+/// Buffers text and writes it in large blocks.
+struct BufferedWriter {
   let descriptor: Int32
   private var buffer: [UInt8] = []
   /// Why something could not be written; then nothing more is.
@@ -63,7 +63,7 @@ struct PieceWriter {
   }
 
   mutating func flush() {
-    if problem == nil { problem = Standard.write(buffer, to: descriptor) }
+    if problem == nil { problem = StandardStreams.write(buffer, to: descriptor) }
     buffer.removeAll(keepingCapacity: true)
   }
 }

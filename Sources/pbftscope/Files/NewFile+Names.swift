@@ -1,18 +1,18 @@
 internal import Platform
 
 /// Files that replace nothing, whatever there is.
-extension NewFile {
+extension OutputFile {
   /// Writes texts into files with the same name but for their endings, and returns the names: a number is added where
   /// one of them is taken.
   ///
   /// All are written, or none.
   static func create(
     _ name: String, in folder: String, _ texts: [(ending: String, text: String)]
-  ) throws(Mistake) -> [String] {
+  ) throws(FileError) -> [String] {
     let names = try freeNames(name, texts.map(\.ending), in: folder)
-    do throws(Mistake) {
+    do throws(FileError) {
       for (name, (_, text)) in zip(names, texts) {
-        let file = try NewFile("\(folder)/\(name)")
+        let file = try OutputFile("\(folder)/\(name)")
         file.write(text)
         try file.finish()
       }
@@ -26,7 +26,7 @@ extension NewFile {
   /// Names that nothing has yet; empty files hold them.
   private static func freeNames(
     _ name: String, _ endings: [String], in folder: String
-  ) throws(Mistake) -> [String] {
+  ) throws(FileError) -> [String] {
     var number = 1
     while true {
       let names = endings.map { name + (number == 1 ? "" : "-\(number)") + $0 }

@@ -1,15 +1,17 @@
 internal import Platform
 
-/// A file that is being written: the only way in which the program writes one, but for its journal.
+/// A file that is written atomically; apart from the journal, the program writes files in no other
+/// way.
 ///
-/// It is written beside its place and moved there when it is whole, so that whatever ends the program before leaves
-/// what was there. Links are followed; pipes, devices and what a shell has opened for the program already are
-/// written through. What the program reads, and the journal of a running one, is never replaced.
-final class NewFile {
+/// It is written beside its destination and renamed when it is complete, so that the old file
+/// survives if the program ends early. Links are followed; pipes, devices and files that the shell
+/// has already opened for the program are written directly. A file that the program reads, or the
+/// journal of a running instance, is never replaced.
+final class OutputFile {
   let path: String
   /// What is replaced, in a few words; nil where nothing is.
   let replaced: String?
-  private var writer: PieceWriter
+  private var writer: BufferedWriter
   /// Where it is written, and where it goes at last; nil for what is written through.
   private var move: (from: String, to: String)?
   /// There was nothing in its place.
@@ -20,9 +22,9 @@ final class NewFile {
   /// Only a session takes the place of a page or a session.
   init(
     _ path: String, isSession: Bool = false, sparing inputs: [String] = []
-  ) throws(Mistake) {
+  ) throws(FileError) {
     self.path = path
-    guard !path.isEmpty else { throw Mistake("the file name is empty; give a name") }
+    guard !path.isEmpty else { throw FileError("the file name is empty; give a name") }
     var old = stat()
     let isPage = Self.target(of: path).lowercased().hasSuffix(".pbft")
     guard stat(path, &old) == 0 else {
@@ -36,26 +38,26 @@ final class NewFile {
     isNew = false
     switch old.st_mode & S_IFMT {
     case S_IFREG: break
-    case S_IFDIR: throw Mistake("\(path): this is a folder; expected the name of a file")
+    case S_IFDIR: throw FileError("\(path): this is a folder; expected the name of a file")
     default:
       replaced = nil
       let descriptor = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY)
       guard descriptor >= 0 else { throw Self.refused(path) }
-      writer = PieceWriter(descriptor)
+      writer = BufferedWriter(descriptor)
       return
     }
     for input in inputs where FileIdentity(of: input) == FileIdentity(old) {
       let name = input == path ? "the input file" : "the same file as the input \(input)"
-      throw Mistake("\(path): this is \(name); choose another name")
+      throw FileError("\(path): this is \(name); choose another name")
     }
     guard !JournalFile.isHeld(path) else {
-      throw Mistake(
+      throw FileError(
         "\(path): this is the journal of a running pbftscope; choose another name")
     }
     guard isSession || old.st_size == 0 || !isPage else { throw Self.misnamed(path) }
     if let stream = Self.stream(to: old) {
       replaced = nil
-      writer = PieceWriter(stream)
+      writer = BufferedWriter(stream)
       return
     }
     guard access(path, W_OK) == 0 else { throw Self.refused(path) }
@@ -63,15 +65,15 @@ final class NewFile {
     (writer, move) = try Self.beside(path, old)
   }
 
-  private static func misnamed(_ path: String) -> Mistake {
-    Mistake(
+  private static func misnamed(_ path: String) -> FileError {
+    FileError(
       "\(path): the extension .pbft is reserved for scenarios and sessions; choose another name, such as x.jsonl or x.svg"
     )
   }
 
   deinit {
     close(writer.descriptor)
-    if let move { Unfinished.remove(move.from) }
+    if let move { PartialFileCleanup.remove(move.from) }
   }
 
   /// Whether what is written goes where answers go.
@@ -86,35 +88,35 @@ final class NewFile {
   func write(bytes: [UInt8]) { writer.write(bytes: bytes) }
 
   /// Writes what is left, and puts the file in its place.
-  func finish() throws(Mistake) {
+  func finish() throws(FileError) {
     writer.flush()
     if let problem = writer.problem {
-      throw Mistake("\(path): the output is incomplete: \(problem)")
+      throw FileError("\(path): the output is incomplete: \(problem)")
     }
     guard let move else { return }
     // Else a power cut could leave the new name with nothing in it.
     guard JournalFile.sync(writer.descriptor) else { throw Self.refused(path) }
     self.move = nil
-    Unfinished.forget()
+    PartialFileCleanup.forget()
     var other = stat()
     let isTaken = isNew && lstat(move.to, &other) == 0
     guard !isTaken, rename(move.from, move.to) == 0 else {
       let reason = isTaken ? "another file now has this name" : lastSystemError
-      throw Mistake("\(path): \(reason); the output is in \(move.from)")
+      throw FileError("\(path): \(reason); the output is in \(move.from)")
     }
     JournalFile.syncFolder(folder(of: move.to))
   }
 
   /// Ends it, and says on stderr what it has replaced.
-  func finishTelling() throws(Mistake) {
+  func finishAndReport() throws(FileError) {
     try finish()
-    if let replaced { Standard.tell("pbftscope: \(path) replaced \(replaced)") }
+    if let replaced { StandardStreams.writeMessage("pbftscope: \(path) replaced \(replaced)") }
   }
 
   /// A new file in the folder of another, to take its place with the same owner and mode.
   private static func beside(
     _ path: String, _ old: stat?
-  ) throws(Mistake) -> (PieceWriter, (from: String, to: String)?) {
+  ) throws(FileError) -> (BufferedWriter, (from: String, to: String)?) {
     let end = target(of: path)
     var number = 0
     while true {
@@ -123,18 +125,18 @@ final class NewFile {
       let descriptor = open(new, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
       if descriptor < 0, errno == EEXIST { continue }
       guard descriptor >= 0 else { throw refused(path) }
-      Unfinished.remember(new)
+      PartialFileCleanup.remember(new)
       if let old {
         // Only some may give a file away; the mode comes after, for this may change it.
         _ = fchown(descriptor, old.st_uid, old.st_gid)
         fchmod(descriptor, old.st_mode & 0o7777)
       }
-      return (PieceWriter(descriptor), (new, end))
+      return (BufferedWriter(descriptor), (new, end))
     }
   }
 
-  static func refused(_ path: String) -> Mistake {
-    Mistake(
+  static func refused(_ path: String) -> FileError {
+    FileError(
       "\(path): cannot be written: \(lastSystemError); choose a folder that you can write to")
   }
 

@@ -1,7 +1,8 @@
 internal import Platform
 
-/// The files that a session came from or went to, as they were then: only such a one is written over.
-struct OwnFiles {
+/// The files that a session was loaded from or saved to, as they were then; only these may be
+/// overwritten.
+struct OverwritableFiles {
   private struct Stamp: Equatable {
     let number, size, seconds, nanoseconds: Int
 

@@ -29,20 +29,20 @@ enum PictureFile {
   /// Saves what is on the screen as SVG and as text, and returns the names of both files.
   ///
   /// What is there already is never written over: a number is added to the name.
-  static func save(_ model: Model, _ size: Size, in folder: String) throws(Mistake) -> [String] {
+  static func save(_ model: Model, _ size: Size, in folder: String) throws(FileError) -> [String] {
     let texts = Format.allCases.map { (".\($0.rawValue)", text(of: model, size, $0)) }
-    do throws(Mistake) {
-      return try NewFile.create(model.pictureName, in: folder, texts)
+    do throws(FileError) {
+      return try OutputFile.create(model.pictureName, in: folder, texts)
     } catch {
-      throw Mistake("the screenshot was not saved: \(error.line)")
+      throw FileError("the screenshot was not saved: \(error.line)")
     }
   }
 }
 
-extension Sitting {
+extension EventLoop {
   /// What is on the screen, in two files in the present folder.
   mutating func savePicture(of size: Size) {
-    do throws(Mistake) {
+    do throws(FileError) {
       var whole = model
       whole.lookUpAll()
       // Who holds the key down does not mean thirty files a second.
@@ -50,12 +50,12 @@ extension Sitting {
       if let saved = savedPicture, saved.svg == svg,
         saved.names.allSatisfy(FileManager.default.fileExists)
       {
-        model.tell("already saved: \(saved.names.joined(separator: " and "))")
+        model.showNotice("already saved: \(saved.names.joined(separator: " and "))")
         return
       }
       let names = try PictureFile.save(whole, size, in: ".")
       savedPicture = (svg, names)
-      model.tell(
+      model.showNotice(
         "saved: \(names.joined(separator: " and ")), in \(FileManager.default.currentDirectoryPath)"
       )
     } catch {

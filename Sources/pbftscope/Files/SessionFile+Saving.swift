@@ -15,20 +15,20 @@ extension SessionFile {
   ///
   /// What is there already is written over only by the session that came from there or went there.
   static func save(
-    _ model: Model, on page: Script, to path: String, mayReplace: Bool
-  ) throws(Mistake) {
+    _ model: Model, on page: Scenario, to path: String, mayReplace: Bool
+  ) throws(FileError) {
     var status = stat()
     if stat(path, &status) == 0 {
       guard status.st_mode & S_IFMT == S_IFREG else {
-        throw Mistake("\(path) is not a regular file; save under another name")
+        throw FileError("\(path) is not a regular file; save under another name")
       }
       // Of a journal that is held there is more to say than that it is there.
       guard mayReplace || JournalFile.isHeld(path) else {
-        throw Mistake(
+        throw FileError(
           "\(path) already exists with other content; save under another name")
       }
     }
-    let file = try NewFile(path, isSession: true)
+    let file = try OutputFile(path, isSession: true)
     file.write(text(of: model, on: page))
     try file.finish()
   }

@@ -11,7 +11,7 @@ enum SessionFile {
   struct Opened {
     let history: History
     /// The page; it may be nothing but a world.
-    let page: Script
+    let page: Scenario
     let lesson: Lesson?
     /// What was read of it beside the page, where there was anything.
     let session: Session?
@@ -20,9 +20,9 @@ enum SessionFile {
     let report: ReplayReport
 
     /// A page on which nothing was done, or only what leads to the first picture.
-    init(_ history: History, _ page: Script? = nil) {
+    init(_ history: History, _ page: Scenario? = nil) {
       self.history = history
-      self.page = page ?? Script(configuration: history.world.configuration, lines: [])
+      self.page = page ?? Scenario(configuration: history.world.configuration, lines: [])
       lesson = page.map { Lesson($0) }
       session = nil
       isWhole = false
@@ -31,8 +31,8 @@ enum SessionFile {
 
     init(_ loaded: SessionReader.Loaded) {
       history = loaded.history
-      session = loaded.script.session
-      page = loaded.script
+      session = loaded.scenario.session
+      page = loaded.scenario
       isWhole =
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
         && loaded.report.matches
@@ -46,7 +46,7 @@ enum SessionFile {
 
   /// Reads a page or session to its end; a mistake ends the program with one line and exit code 2.
   static func whole(_ path: String) throws -> Opened {
-    do throws(Mistake) {
+    do throws(FileError) {
       return try load(path, limit: History.ordinaryLimit, toLine: nil) {
         "`pbftscope \(shellWord(path)) --to-line \($0)`"
       }
@@ -57,9 +57,9 @@ enum SessionFile {
   ///
   /// One line reports what is wrong with it, what can still be loaded, and by `way` how.
   static func load(
-    _ path: String, limit: Int, toLine line: Int?, by read: ReadingToEnd = readAtOnce,
+    _ path: String, limit: Int, toLine line: Int?, by read: SessionReadDriver = readAtOnce,
     way: (Int) -> String
-  ) throws(Mistake) -> Opened {
+  ) throws(FileError) -> Opened {
     var reader = SessionReader(try readText(path), limit: limit, upTo: line)
     do throws(SessionProblem) {
       if try read(&reader) { return Opened(reader.loaded) }
@@ -70,12 +70,13 @@ enum SessionFile {
   }
 
   /// The user did not want to wait for the end.
-  static func stopped(_ path: String) -> Mistake {
-    Mistake("\(path): loading was cancelled, and nothing has changed")
+  static func stopped(_ path: String) -> FileError {
+    FileError("\(path): loading was cancelled, and nothing has changed")
   }
 
   /// A world of one's own: a request of alice's is on its way to the primary.
-  static func waitingRequest(_ configuration: Configuration, _ limit: Int) throws(Refusal) -> Opened
+  static func waitingRequest(_ configuration: Configuration, _ limit: Int) throws(CommandError)
+    -> Opened
   {
     var history = History(configuration, limit: limit)
     _ = try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -83,23 +84,23 @@ enum SessionFile {
   }
 
   /// A pipe would hold up the screen until somebody writes to it, and a device for ever.
-  static func checkHasEnd(_ path: String) throws(Mistake) {
+  static func checkHasEnd(_ path: String) throws(FileError) {
     var status = stat()
     guard stat(path, &status) == 0, ![S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT) else {
       return
     }
-    throw Mistake("\(path): this is not a regular file; expected a scenario")
+    throw FileError("\(path): this is not a regular file; expected a scenario")
   }
 
   static func mistake(
     _ path: String, _ problem: SessionProblem, _ way: (Int) -> String
-  ) -> Mistake {
+  ) -> FileError {
     let offer = problem.loaded == nil ? "" : ": \(way(problem.upTo))"
-    return Mistake("\(path): \(problem.description)\(offer)")
+    return FileError("\(path): \(problem.description)\(offer)")
   }
 
   /// The whole session.
-  static func text(of model: Model, on page: Script) -> String {
+  static func text(of model: Model, on page: Scenario) -> String {
     SessionWriter.file(
       page, model.history, reached: model.reachedStops, program: PBFTScope.version)
   }

@@ -7,7 +7,7 @@ struct SettingsFile {
   /// Where it would lie, as it would be typed; nil where the environment names no place.
   let name: String?
   let isThere: Bool
-  let wishes: Wishes
+  let displayPreferences: DisplayPreferences
   /// What is wrong with it, each in one line.
   let problems: [String]
 
@@ -22,31 +22,31 @@ struct SettingsFile {
     name = path.map { shortPath($0, environment) }
     let place = name ?? ""
     if let path {
-      do throws(Mistake) { text = try Self.read(path) } catch {
+      do throws(FileError) { text = try Self.read(path) } catch {
         problems.append("\(place): \(error.line)")
       }
     }
-    wishes = Wishes(parsing: text)
-    self.problems = problems + wishes.mistakes.map { "\(place): \($0.description)" }
+    displayPreferences = DisplayPreferences(parsing: text)
+    self.problems = problems + displayPreferences.mistakes.map { "\(place): \($0.description)" }
   }
 
-  private static func read(_ path: String) throws(Mistake) -> String {
+  private static func read(_ path: String) throws(FileError) -> String {
     var status = stat()
     guard stat(path, &status) == 0 else {
       if errno == ENOENT || errno == ENOTDIR { return "" }
-      throw Mistake("the file cannot be read: \(lastSystemError)")
+      throw FileError("the file cannot be read: \(lastSystemError)")
     }
     guard status.st_mode & S_IFMT != S_IFDIR else {
-      throw Mistake("this is a folder; expected a file with lines such as `theme light`")
+      throw FileError("this is a folder; expected a file with lines such as `theme light`")
     }
     guard let bytes = readPiece(of: path, from: 0, count: longest + 1) else {
-      throw Mistake("the file cannot be read; check its permissions")
+      throw FileError("the file cannot be read; check its permissions")
     }
     guard bytes.count <= longest else {
-      throw Mistake("the file is too long; expected at most \(longest / 1_000) kB")
+      throw FileError("the file is too long; expected at most \(longest / 1_000) kB")
     }
     do throws(TextProblem) {
       return try DecodedText(bytes).text
-    } catch { throw Mistake(error.description) }
+    } catch { throw FileError(error.description) }
   }
 }

@@ -1,7 +1,7 @@
 internal import Platform
 
-/// The file that is not whole yet: a signal that ends the program takes it away.
-enum Unfinished {
+/// Deletes the partly written file if a signal ends the program.
+enum PartialFileCleanup {
   private nonisolated(unsafe) static var path: UnsafeMutablePointer<CChar>?
 
   static func remember(_ name: String) {
@@ -11,7 +11,7 @@ enum Unfinished {
       var before = sigaction()
       sigaction(number, nil, &before)
       let handler = signal(number) { number in
-        if let path = Unfinished.path { unlink(path) }
+        if let path = PartialFileCleanup.path { unlink(path) }
         signal(number, SIG_DFL)
         raise(number)
       }

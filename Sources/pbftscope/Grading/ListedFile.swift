@@ -75,15 +75,15 @@ struct ListedFile: Sendable {
   }
 
   /// The bytes of a regular file.
-  func read(atMost limit: Int) throws(Mistake) -> [UInt8] {
-    let unreadable: Mistake = Mistake("the file cannot be read; check its permissions")
+  func read(atMost limit: Int) throws(FileError) -> [UInt8] {
+    let unreadable: FileError = FileError("the file cannot be read; check its permissions")
     let descriptor: Int32 = Self.withPath(bytes) { open($0, O_RDONLY | O_CLOEXEC | O_NONBLOCK) }
     guard descriptor >= 0 else { throw unreadable }
     defer { close(descriptor) }
     var status: stat = stat()
     guard fstat(descriptor, &status) == 0 else { throw unreadable }
     guard status.st_size <= limit else {
-      throw Mistake("the file is too long; expected at most \(limit / 1_000_000) MB")
+      throw FileError("the file is too long; expected at most \(limit / 1_000_000) MB")
     }
     var content: [UInt8] = [UInt8](repeating: 0, count: Int(status.st_size))
     let count: Int = pread(descriptor, &content, Int(status.st_size), 0)

@@ -22,7 +22,9 @@ struct ResultNames {
   }
 
   /// Calls `write` with a path that no other result has had or will want.
-  mutating func withPath(_ index: Int, _ write: (String) throws(Mistake) -> Void) throws(Mistake) {
+  mutating func withPath(_ index: Int, _ write: (String) throws(FileError) -> Void)
+    throws(FileError)
+  {
     var (name, number): (String, Int) = (wanted[index], 1)
     while FileIdentity(of: path(name)).map(written.contains) == true
       || (number > 1 && reserved.contains(name.lowercased()))

@@ -12,7 +12,7 @@ struct Student: Sendable {
   /// The file that is graded, and why.
   struct Choice: Sendable {
     let submission: Submission
-    let likeness: Exercise.Likeness
+    let likeness: Exercise.Resemblance
     let label: String
     /// One line for each other file.
     let notes: [String]
@@ -67,10 +67,10 @@ struct Student: Sendable {
 
   /// Takes the first file that looks like an answer, so that handing in many attempts gains nothing.
   func choose(for exercise: Exercise) -> Choice {
-    var best: (file: File, submission: Submission, likeness: Exercise.Likeness)?
+    var best: (file: File, submission: Submission, likeness: Exercise.Resemblance)?
     for file in files.filter({ !$0.entry.isAccompanying }) + files.filter(\.entry.isAccompanying) {
       let submission: Submission = Self.read(file.entry, for: exercise)
-      var likeness: Exercise.Likeness = exercise.likeness(of: submission)
+      var likeness: Exercise.Resemblance = exercise.resemblance(of: submission)
       // Why `answer.docx` cannot be read says more than the first line of a README.
       if file.entry.isAccompanying, likeness != .answer { likeness = .unreadable }
       if best.map({ likeness > $0.likeness }) ?? true { best = (file, submission, likeness) }
@@ -96,7 +96,7 @@ struct Student: Sendable {
     guard !file.isWebPage else {
       return Submission(file.path, unreadable: "this is a web page; hand in a plain text file")
     }
-    do throws(Mistake) {
+    do throws(FileError) {
       return Submission(
         file.path, bytes: try file.read(atMost: Submission.longest), in: exercise.history.world)
     } catch { return Submission(file.path, unreadable: error.line) }

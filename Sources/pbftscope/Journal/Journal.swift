@@ -12,8 +12,8 @@ internal import Screens
 /// To wait for the disk took 0.2 ms where it was
 /// idle and 4 ms where it was busy; `pbftscope bench --only journal` measures both.
 struct Journal {
-  /// What there is to tell of it.
-  enum News {
+  /// A change in whether the journal can be written, to be reported to the user.
+  enum StatusChange {
     /// It cannot be written, and why; it is tried again and again.
     case stopped(String)
     /// It can be written again, and nothing is missing.
@@ -22,7 +22,7 @@ struct Journal {
 
   private let folder: StateFolder
   private var writer = SessionWriter()
-  private var page: Script
+  private var page: Scenario
   /// What stands before all that is done from now on, until there is a file.
   private var beginning: String?
   private var file: JournalFile?
@@ -47,7 +47,7 @@ struct Journal {
 
   /// A journal that appends to the file from which a session was read.
   init(
-    of model: Model, on page: Script, continuing session: Session, in file: JournalFile,
+    of model: Model, on page: Scenario, continuing session: Session, in file: JournalFile,
     _ folder: StateFolder
   ) {
     self.folder = folder
@@ -85,14 +85,14 @@ struct Journal {
   /// Writes down everything done since the last call.
   ///
   /// What cannot be written waits, and is tried again once a second and at the end: a full disk may have room soon.
-  mutating func record(_ model: Model, isLast: Bool = false) -> News? {
+  mutating func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
     if file?.isGone == true {
       // Somebody has removed the file: a new one gets everything.
       startNewFile()
     }
     waiting += lines(model)
     if problem != nil, !isLast, lastTry.duration(to: .now) < .seconds(1) { return nil }
-    do throws(Mistake) {
+    do throws(FileError) {
       if !waiting.isEmpty { try append(waiting) }
       waiting = []
       try sync(unlessRunning: model.tickInterval != nil)
@@ -105,14 +105,14 @@ struct Journal {
     }
   }
 
-  private mutating func append(_ lines: [String]) throws(Mistake) {
+  private mutating func append(_ lines: [String]) throws(FileError) {
     if let file {
       try file.append(Self.text(lines))
     } else {
       try folder.make()
       let file = try folder.newJournal()
       folder.prune()
-      do throws(Mistake) {
+      do throws(FileError) {
         try file.append((beginning ?? "") + Self.text(lines))
       } catch {
         // With nothing in it, it would take the place of one that can be resumed.
@@ -125,7 +125,7 @@ struct Journal {
     isUnsure = true
   }
 
-  private mutating func sync(unlessRunning isRunning: Bool) throws(Mistake) {
+  private mutating func sync(unlessRunning isRunning: Bool) throws(FileError) {
     guard isUnsure, let file else { return }
     let now = ContinuousClock.now
     if isRunning, lastSync.duration(to: now) < .seconds(1) { return }

@@ -13,36 +13,36 @@ final class JournalFile {
   var lacksLineBreak: Bool = false
 
   /// A new file, which only its owner may read.
-  init(creating path: String) throws(Mistake) {
+  init(creating path: String) throws(FileError) {
     self.path = path
     length = 0
     descriptor = open(path, O_RDWR | O_APPEND | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-    guard descriptor >= 0 else { throw Mistake("\(path) cannot be created: \(lastSystemError)") }
+    guard descriptor >= 0 else { throw FileError("\(path) cannot be created: \(lastSystemError)") }
     try lock()
   }
 
   /// A file that is there.
-  init(appendingTo path: String) throws(Mistake) {
+  init(appendingTo path: String) throws(FileError) {
     self.path = path
     length = 0
     // A link could lead anywhere by now; who names one has it followed before.
     descriptor = open(path, O_RDWR | O_APPEND | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK)
-    guard descriptor >= 0 else { throw Mistake("\(path) cannot be opened: \(lastSystemError)") }
+    guard descriptor >= 0 else { throw FileError("\(path) cannot be opened: \(lastSystemError)") }
     try lock()
     var status = stat()
     guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
-      throw Mistake("\(path) is not a regular file")
+      throw FileError("\(path) is not a regular file")
     }
     length = Int(status.st_size)
   }
 
   deinit { if descriptor >= 0 { close(descriptor) } }
 
-  private func lock() throws(Mistake) {
+  private func lock() throws(FileError) {
     guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
       throw errno == EWOULDBLOCK
-        ? Mistake("\(path) is open in a running pbftscope")
-        : Mistake("\(path) cannot be locked: \(lastSystemError)")
+        ? FileError("\(path) is open in a running pbftscope")
+        : FileError("\(path) cannot be locked: \(lastSystemError)")
     }
   }
 
@@ -55,37 +55,37 @@ final class JournalFile {
   }
 
   /// What is in it, up to so many bytes or a few more.
-  func contents(most: Int) throws(Mistake) -> [UInt8] {
+  func contents(most: Int) throws(FileError) -> [UInt8] {
     var bytes: [UInt8] = []
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while true {
       if bytes.count >= most { return bytes }
       let count = pread(descriptor, &piece, piece.count, off_t(bytes.count))
       if count < 0, errno == EINTR { continue }
-      guard count >= 0 else { throw Mistake("\(path) cannot be read: \(lastSystemError)") }
+      guard count >= 0 else { throw FileError("\(path) cannot be read: \(lastSystemError)") }
       if count == 0 { return bytes }
       bytes += piece[..<count]
     }
   }
 
   /// Appends in one write; what could be written only in part is taken back.
-  func append(_ text: String) throws(Mistake) {
+  func append(_ text: String) throws(FileError) {
     let bytes = Array(((lacksLineBreak ? "\n" : "") + text).utf8)
     guard length + bytes.count <= TextLimits.fileSize else {
-      throw Mistake("\(path) is full: a journal holds at most 64 MB")
+      throw FileError("\(path) is full: a journal holds at most 64 MB")
     }
-    if let problem = Standard.write(bytes, to: descriptor) {
+    if let problem = StandardStreams.write(bytes, to: descriptor) {
       _ = ftruncate(descriptor, off_t(length))
-      throw Mistake("\(path) cannot be written: \(problem)")
+      throw FileError("\(path) cannot be written: \(problem)")
     }
     length += bytes.count
     lacksLineBreak = false
   }
 
   /// Waits until what was written would survive a power cut.
-  func sync() throws(Mistake) {
+  func sync() throws(FileError) {
     guard Self.sync(descriptor) else {
-      throw Mistake("\(path) cannot be flushed to disk: \(lastSystemError)")
+      throw FileError("\(path) cannot be flushed to disk: \(lastSystemError)")
     }
   }
 

@@ -1,8 +1,8 @@
 internal import ArgumentParser
 internal import Simulation
 
-/// How much of a session is kept, and where.
-struct Keeping: ParsableArguments {
+/// The command-line options for the history limit and the journal.
+struct HistoryOptions: ParsableArguments {
   @Option(
     help: "The maximum number of steps in the history, including alternatives that you tried.")
   var historyLimit = History.ordinaryLimit

@@ -4,7 +4,7 @@ internal import Screens
 internal import Simulation
 
 /// A journal or saved session that is to be resumed, read up to its last complete line.
-struct Recovery {
+struct RecoveredSession {
   let opened: SessionFile.Opened
   /// What the user should know about the file.
   let warnings: [String]
@@ -13,9 +13,10 @@ struct Recovery {
   /// If not, the file stays as it is and they go into a new journal.
   let isAppendable: Bool
 
-  init(of file: JournalFile, limit: Int, by read: ReadingToEnd = readAtOnce) throws(Mistake) {
+  init(of file: JournalFile, limit: Int, by read: SessionReadDriver = readAtOnce) throws(FileError)
+  {
     guard file.length <= TextLimits.fileSize else {
-      throw Mistake.tooLong(file.path, expected: "a session")
+      throw FileError.tooLong(file.path, expected: "a session")
     }
     let decoded: DecodedText = try DecodedText(
       try file.contents(most: TextLimits.fileSize), of: file.path)
@@ -49,7 +50,7 @@ struct Recovery {
   /// Whether a file has a whole `session` line.
   ///
   /// Without one, appended steps would join the scenario.
-  static func hasSession(_ file: JournalFile) throws(Mistake) -> Bool {
+  static func hasSession(_ file: JournalFile) throws(FileError) -> Bool {
     // Nearly always it stands at the beginning, however long the rest is.
     for most in [1 << 16, TextLimits.fileSize] {
       let bytes: [UInt8] = try file.contents(most: most)
@@ -58,7 +59,7 @@ struct Recovery {
       } catch .binary {
         // A power cut can leave a new journal with nothing but zeros.
         return false
-      } catch { throw Mistake("\(file.path): \(error)") }
+      } catch { throw FileError("\(file.path): \(error)") }
       if bytes.count < most { break }
     }
     return false

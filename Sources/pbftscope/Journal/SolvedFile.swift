@@ -6,7 +6,7 @@ internal import Screens
 struct SolvedFile {
   private let path: String
   /// What is in the file.
-  private var known: Solved
+  private var known: SolvedExercises
   /// Why it is left as it is: a later version may know more.
   private(set) var problem: String?
 
@@ -17,7 +17,7 @@ struct SolvedFile {
   /// Reads the file; that there is none is no problem.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
-    known = Solved()
+    known = SolvedExercises()
     guard let bytes = readPiece(of: path, from: 0, count: Self.longest) else { return }
     let lines: [String] = TextLines((try? DecodedText(bytes).text) ?? "").filter { !$0.isEmpty }
     let head = lines.first?.split(separator: " ") ?? []
@@ -40,17 +40,17 @@ struct SolvedFile {
     }
   }
 
-  var solved: Solved { known }
+  var solved: SolvedExercises { known }
 
   /// Writes down what has been solved since; returns why it cannot be.
-  mutating func keep(_ solved: Solved, in folder: StateFolder) -> String? {
+  mutating func keep(_ solved: SolvedExercises, in folder: StateFolder) -> String? {
     guard solved != known else { return nil }
     known = solved
     if let problem { return "your solved exercises are not saved: \(problem)" }
     let lines = solved.fewest.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
-    do throws(Mistake) {
+    do throws(FileError) {
       try folder.make()
-      let file = try NewFile(path)
+      let file = try OutputFile(path)
       file.write((["solved \(Self.version)"] + lines).map { $0 + "\n" }.joined())
       try file.finish()
       return nil

@@ -23,7 +23,7 @@ extension StateFolder.Entry {
     // A page that is longer than what was read is taken to be right.
     if let heading = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
-        _ = try Script(parsing: lines[...heading].joined(separator: "\n"))
+        _ = try Scenario(parsing: lines[...heading].joined(separator: "\n"))
       } catch {
         return "unreadable: \(error)"
       }

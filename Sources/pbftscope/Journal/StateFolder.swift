@@ -15,7 +15,7 @@ struct StateFolder {
   }
 
   /// Makes the folder where it is missing; nobody else may look into it.
-  func make() throws(Mistake) {
+  func make() throws(FileError) {
     var folder = ""
     for part in path.split(separator: "/") {
       folder += "/\(part)"
@@ -25,15 +25,15 @@ struct StateFolder {
       var status = stat()
       // Where nothing may be made, the folder may be there all the same.
       guard stat(folder, &status) == 0 else {
-        throw Mistake("\(folder) cannot be created: \(String(cString: strerror(reason)))")
+        throw FileError("\(folder) cannot be created: \(String(cString: strerror(reason)))")
       }
     }
   }
 
   /// Without the right to read the folder it would seem empty.
-  func checkReadable() throws(Mistake) {
+  func checkReadable() throws(FileError) {
     if access(path, R_OK | X_OK) != 0, errno != ENOENT {
-      throw Mistake("\(path) cannot be read: \(lastSystemError)")
+      throw FileError("\(path) cannot be read: \(lastSystemError)")
     }
   }
 
@@ -73,7 +73,7 @@ struct StateFolder {
   }
 
   /// A new journal of this process.
-  func newJournal() throws(Mistake) -> JournalFile {
+  func newJournal() throws(FileError) -> JournalFile {
     let name = "\(path)/\(Self.text(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
     // Who loads one session after the other may have several in a second.
     var number = 1

@@ -1,10 +1,12 @@
 internal import Platform
 internal import Scenarios
 
-/// Ctrl-C in the linear mode: it ends what is under way, and at the prompt the program.
+/// Handles Ctrl-C in plain mode: it cancels the running command, and at the prompt it ends the
+/// program.
 ///
-/// While something is done the signal waits, and is asked for now and then; so nothing is cut off in its middle.
-enum Interruption {
+/// While a command runs, the signal is blocked and polled, so that no operation is cut off in the
+/// middle.
+enum InterruptHandler {
   private static var signals: sigset_t {
     var signals = sigset_t()
     sigemptyset(&signals)

@@ -2,19 +2,19 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Gives digests their letters while a run is printed line by line, as the world itself does.
-struct Letterer {
-  private(set) var speaker: Speaker
+/// Assigns letters to digests while a run is printed line by line, in the same way as `World`.
+struct DigestLabeller {
+  private(set) var formatter: EventFormatter
 
   init(_ configuration: Configuration) {
-    speaker = Speaker(cluster: configuration.settings.cluster)
+    formatter = EventFormatter(cluster: configuration.settings.cluster)
   }
 
-  mutating func note(_ happening: Happening) {
-    if case .observed(.replica, .epoch(let members)) = happening.kind { speaker.follow(members) }
-    guard case .send(_, .prePrepare(let prePrepare, _), _, _, _) = happening.kind,
+  mutating func note(_ traceEvent: TraceEvent) {
+    if case .observed(.replica, .epoch(let members)) = traceEvent.kind { formatter.follow(members) }
+    guard case .send(_, .prePrepare(let prePrepare, _), _, _, _) = traceEvent.kind,
       prePrepare.digest != Batch.null.digest
     else { return }
-    speaker.digests.insert(prePrepare.digest)
+    formatter.digests.insert(prePrepare.digest)
   }
 }

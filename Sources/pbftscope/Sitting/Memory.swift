@@ -1,7 +1,7 @@
 internal import Platform
 
-/// How much memory this process uses.
-enum Memory {
+/// The memory use of this process.
+enum MemoryUsage {
   /// The bytes that are resident now; nil where the system does not tell in a file.
   static var resident: Int? {
     guard let status = try? String(contentsOfFile: "/proc/self/status", encoding: .utf8),

@@ -47,7 +47,7 @@ internal import Platform
       environment["XDG_STATE_HOME"] = state
       environment["XDG_CONFIG_HOME"] = state
       environment.merge(changes) { $1 }
-      let spawning = Spawning(arguments, of: program, environment: environment)
+      let spawning = ProcessLauncher(arguments, of: program, environment: environment)
       guard let process = spawning.start(&actions, &attributes) else {
         close(master)
         return nil

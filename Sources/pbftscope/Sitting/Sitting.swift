@@ -7,11 +7,14 @@ internal import Screens
 internal import Simulation
 internal import Terminal
 
-/// What the screen shows, and the files that belong to it.
-struct Sitting {
+/// The application's event loop, which owns the model and the files of the session.
+///
+/// It reads input, updates the model, performs each `UpdateEffect`, writes the journal and draws
+/// the next frame.
+struct EventLoop {
   var model: Model
   /// The page on which everything is done.
-  private var page: Script
+  private var page: Scenario
   private var journal: Journal?
   /// The file that the program was started with; the demos are looked for beside it.
   private let opened: String?
@@ -23,15 +26,15 @@ struct Sitting {
   private var ended: ContinuousClock.Instant?
   /// The signal that asked the program to end while it was reading a file.
   private var quitReason: QuitReason?
-  private var ownFiles: OwnFiles
+  private var ownFiles: OverwritableFiles
   private let folder: StateFolder?
   private var solvedFile: SolvedFile?
   /// The picture that was saved last, as SVG, and the names of its files.
   var savedPicture: (svg: String, names: [String])?
 
   init(
-    _ model: Model, on page: Script, journal: Journal?, limit: Int, opened: String? = nil,
-    ownFiles: OwnFiles = OwnFiles()
+    _ model: Model, on page: Scenario, journal: Journal?, limit: Int, opened: String? = nil,
+    ownFiles: OverwritableFiles = OverwritableFiles()
   ) {
     self.opened = opened
     self.model = model
@@ -45,31 +48,31 @@ struct Sitting {
     if let problem = solvedFile?.problem { self.model.refuse(problem) }
   }
 
-  /// Shows the screen until the user quits; a signal that asks for it ends the process.
-  mutating func show(_ preferences: Preferences) throws {
+  /// Runs the screen until the user quits; a signal that asks the program to quit ends the process.
+  mutating func run(_ preferences: ResolvedPreferences) throws {
     do throws(ConsoleError) {
       var console = try preferences.makeConsole()
       model.glyphs = preferences.glyphs(of: console)
-      model.follow(preferences.wishes)
+      model.applyPreferences(preferences.displayPreferences)
       if let notice = preferences.notice {
         let refused = model.notice.flatMap { $0.isRefusal ? $0.text + "; " : nil } ?? ""
         model.refuse(refused + notice, isQuoting: true)
       }
-      model.worksInPieces = true
+      model.runsWorkInSlices = true
       let reason = loop(&console)
       // What is said meanwhile waits until there is a place to read it.
-      recordAll()
+      flushJournal()
       console.close()
       reason?.die()
     } catch {
-      preferences.tellProblems()
+      preferences.printProblems()
       throw fail(
         error.description.replacing("\n", with: "; ") + "; or `pbftscope --plain`")
     }
   }
 
-  /// Comes to know which demos there are; to read forty pages takes longer than to draw the first picture.
-  mutating func lookForDemos() {
+  /// Loads the list of demos; reading forty scenarios takes longer than drawing the first frame.
+  mutating func loadDemoList() {
     model.demos = findDemos(beside: opened)
     model.openFile = opened.map { demoPath(of: $0, among: model.demos) }
   }
@@ -83,7 +86,7 @@ struct Sitting {
     // A terminal that is near has told its background by now, and the first picture has the right colours.
     if let background = console.takeBackground() { _ = model.update(background) }
     console.present(picture, theme: model.theme)
-    lookForDemos()
+    loadDemoList()
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.theme)
@@ -96,31 +99,31 @@ struct Sitting {
       for input in console.wait(milliseconds: wait) {
         // Ctrl-C ends first what is under way, and then the program.
         if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
-          if reason == .interrupt, comesTooLate() { continue }
-          record()
+          if reason == .interrupt, isLateInterrupt() { continue }
+          writeJournal()
           return reason
         }
         let wasWorking = model.isWorking
         if !wasWorking { began = .now }
-        if !carryOut(model.update(input), on: &console) { return quitReason }
+        if !perform(model.update(input), on: &console) { return quitReason }
         // What nobody notices to take time is over before the next key is looked at.
-        if !wasWorking, !goOn(for: unnoticed, on: &console) { return quitReason }
+        if !wasWorking, !continueWork(for: progressDelay, on: &console) { return quitReason }
       }
-      if !goOn(for: frameTime, on: &console) { return quitReason }
-      record()
+      if !continueWork(for: frameTime, on: &console) { return quitReason }
+      writeJournal()
     }
   }
 
   /// Whether a Ctrl-C was meant for what has just been done.
-  private mutating func comesTooLate() -> Bool {
+  private mutating func isLateInterrupt() -> Bool {
     guard let ended, ended.duration(to: .now) < .seconds(1) else { return false }
     self.ended = nil
-    model.tell("the command had already finished; press Ctrl-C again to quit")
+    model.showNotice("the command had already finished; press Ctrl-C again to quit")
     return true
   }
 
   /// Continues long work for some milliseconds; false if the user has quit.
-  private mutating func goOn(for milliseconds: Int, on console: inout Console) -> Bool {
+  private mutating func continueWork(for milliseconds: Int, on console: inout Console) -> Bool {
     guard model.isWorking else { return true }
     let began = began
     func clock() -> PBFT.Duration {
@@ -128,39 +131,41 @@ struct Sitting {
     }
     let limit = Duration(microseconds: clock().microseconds + milliseconds * 1_000)
     let response = model.proceed(until: limit, clock: clock)
-    ended = !model.isWorking && clock().microseconds > unnoticed * 1_000 ? .now : nil
-    return carryOut(response, on: &console)
+    ended = !model.isWorking && clock().microseconds > progressDelay * 1_000 ? .now : nil
+    return perform(response, on: &console)
   }
 
   /// Does what an input has left to the program; false if that is to end.
-  private mutating func carryOut(_ response: Response, on console: inout Console) -> Bool {
+  private mutating func perform(_ response: UpdateEffect, on console: inout Console) -> Bool {
     switch response {
     case .none: break
     case .redraw: console.redraw()
     case .save(let path): save(path)
     case .load(let path, let line):
-      watch(path, on: &console) { sitting, read in sitting.load(path, toLine: line, by: read) }
+      loadWithProgress(path, on: &console) { eventLoop, read in
+        eventLoop.load(path, toLine: line, by: read)
+      }
     case .open(let path):
-      watch(path, on: &console) { sitting, read in sitting.open(path, by: read) }
+      loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
     case .begin(let configuration): begin(configuration)
     case .picture: savePicture(of: console.size)
     case .mouse(let isOurs): console.setMouse(isOurs)
     case .quit:
-      record()
+      writeJournal()
       return false
     }
     return quitReason == nil
   }
 
-  /// Has a file read that may be long.
-  private mutating func watch(
-    _ path: String, on console: inout Console, _ open: (inout Sitting, ReadingToEnd) -> Void
+  /// Reads a file that may be long, showing the progress.
+  private mutating func loadWithProgress(
+    _ path: String, on console: inout Console, _ open: (inout EventLoop, SessionReadDriver) -> Void
   ) {
     let model = model
     var reason: QuitReason?
     open(&self) { reader throws(SessionProblem) in
-      if try Watching.read(&reader, for: unnoticed) { return true }
-      switch try Watching.read(&reader, of: path, on: &console, like: model) {
+      if try SessionLoadingScreen.read(&reader, for: progressDelay) { return true }
+      switch try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model) {
       case .read: return true
       case .stopped, .quit(.interrupt): return false
       case .quit(let signal):
@@ -168,19 +173,19 @@ struct Sitting {
         return false
       }
     }
-    if reason != nil { record() }
+    if reason != nil { writeJournal() }
     quitReason = reason
   }
 
   /// Writes new commands to the journal; says so when that fails, and when it works again.
-  mutating func record() {
+  mutating func writeJournal() {
     switch journal?.record(model) {
     case .stopped(let problem):
-      model.isKept = false
+      model.isAutosaved = false
       model.refuse("autosave is paused: \(problem)")
     case .whole:
-      model.isKept = true
-      model.tell("autosave works again, and no steps were lost")
+      model.isAutosaved = true
+      model.showNotice("autosave works again, and no steps were lost")
     case nil: break
     }
     if let folder, let problem = solvedFile?.keep(model.solved, in: folder) {
@@ -189,20 +194,20 @@ struct Sitting {
   }
 
   /// Writes down the rest; reports a failure once the terminal is back to normal.
-  mutating func recordAll() {
+  mutating func flushJournal() {
     _ = journal?.record(model, isLast: true)
     if let problem = journal?.problem {
-      Standard.tell("pbftscope: the latest steps were not autosaved: \(problem)")
+      StandardStreams.writeMessage("pbftscope: the latest steps were not autosaved: \(problem)")
     }
   }
 
   mutating func save(_ path: String) {
     let place = SessionFile.place(of: path)
-    do throws(Mistake) {
+    do throws(FileError) {
       try SessionFile.save(model, on: page, to: place, mayReplace: ownFiles.contains(place))
       ownFiles.note(place)
       let steps = model.history.stepCount
-      model.tell(
+      model.showNotice(
         "saved: \(path), \(pluralised(steps, "step")); pbftscope \(shellWord(path)) opens it"
       )
     } catch {
@@ -211,18 +216,18 @@ struct Sitting {
   }
 
   mutating func load(
-    _ path: String, toLine line: Int?, by read: ReadingToEnd = readAtOnce
+    _ path: String, toLine line: Int?, by read: SessionReadDriver = readAtOnce
   ) {
     guard let (fate, report) = take(path, toLine: line, by: read) else { return }
-    model.tell("loaded: \(path), step \(model.history.step) of \(model.history.end)\(fate)")
+    model.showNotice("loaded: \(path), step \(model.history.step) of \(model.history.end)\(fate)")
     model.show(report: report.lines)
   }
 
   /// A page or a session from its start, in the place of what is open.
-  mutating func open(_ name: String, by read: ReadingToEnd = readAtOnce) {
-    let path = placeOfPage(name)
+  mutating func open(_ name: String, by read: SessionReadDriver = readAtOnce) {
+    let path = resolveScenarioPath(name)
     guard
-      access(SessionFile.place(of: path), F_OK) == 0 || CarriedPage(named: path) != nil
+      access(SessionFile.place(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
         || name.contains(where: "./~".contains)
     else {
       return model.refuse(
@@ -230,7 +235,7 @@ struct Sitting {
     }
     guard let (fate, report) = take(path, toLine: nil, by: read) else { return }
     let next = model.lesson == nil ? "" : "; \(model.hint(.nextStop))"
-    model.tell("opened: \(path)\(next)\(fate)")
+    model.showNotice("opened: \(path)\(next)\(fate)")
     model.show(report: report.lines)
   }
 
@@ -238,19 +243,19 @@ struct Sitting {
   mutating func begin(_ configuration: Configuration) {
     do {
       let opened = try SessionFile.waitingRequest(configuration, limit)
-      let fate = leaveStory()
+      let fate = closeJournal()
       show(opened, from: nil)
-      ownFiles = OwnFiles()
-      model.tell("new cluster: \(configuration.text)\(fate)")
+      ownFiles = OverwritableFiles()
+      model.showNotice("new cluster: \(configuration.text)\(fate)")
     } catch {
       model.refuse("cannot start this cluster: \(error.description)")
     }
   }
 
   /// Ends the journal of what is open, and returns what has become of it.
-  private mutating func leaveStory() -> String {
+  private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
-    if let journal { model.isKept = journal.problem == nil }
+    if let journal { model.isAutosaved = journal.problem == nil }
     if let problem = journal?.problem { return "; the latest steps were not autosaved: \(problem)" }
     return journal?.isKept == true
       ? "; the previous session is saved (pbftscope resume --list)" : ""
@@ -260,20 +265,20 @@ struct Sitting {
   ///
   /// Nil where it cannot be, and then nothing changes.
   private mutating func take(
-    _ path: String, toLine line: Int?, by read: ReadingToEnd
+    _ path: String, toLine line: Int?, by read: SessionReadDriver
   ) -> (fate: String, report: ReplayReport)? {
     let place = SessionFile.place(of: path)
     let source = access(place, F_OK) == 0 ? place : path
-    do throws(Mistake) {
+    do throws(FileError) {
       try SessionFile.checkHasEnd(place)
-      let file = OwnFiles([place])
+      let file = OverwritableFiles([place])
       let opened = try SessionFile.load(source, limit: limit, toLine: line, by: read) {
         FileCommand.load(path, toLine: $0).text
       }
-      let fate = leaveStory()
+      let fate = closeJournal()
       show(opened, from: path)
       // A part of a session does not replace the whole, nor what was done on a page the page.
-      ownFiles = opened.isWhole && line == nil ? file : OwnFiles()
+      ownFiles = opened.isWhole && line == nil ? file : OverwritableFiles()
       return (fate, opened.report)
     } catch {
       model.refuse(error.line)

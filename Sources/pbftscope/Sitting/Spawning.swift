@@ -1,7 +1,7 @@
 internal import Platform
 
-/// How a program is started beside this one.
-struct Spawning {
+/// Starts a child process with the given arguments and environment.
+struct ProcessLauncher {
   let program: String
   let arguments: [String]
   let environment: [String: String]

@@ -2,8 +2,8 @@ internal import ArgumentParser
 internal import Language
 internal import Platform
 
-/// The streams that a program is started with, for whatever is said to people.
-enum Standard {
+/// Writes messages for the user to the standard streams.
+enum StandardStreams {
   /// Makes sure that nothing that cannot be written ends the program by itself, and that signals do.
   static func prepare() {
     // Who was started by a thread that takes no signals would take none either.
@@ -23,7 +23,7 @@ enum Standard {
 
   /// Says something in one line or several; where it cannot be said, all else goes on, and the reason is returned.
   @discardableResult
-  static func tell(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
+  static func writeMessage(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     guard !text.isEmpty else { return nil }
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
     return send(lines.map { readable(String($0)).visible + "\n" }.joined(), on: stream)
@@ -72,6 +72,6 @@ enum Standard {
 
 /// Says in one line on stderr what is wrong; the exit code is 2.
 func fail(_ line: String) -> ExitCode {
-  Standard.tell("pbftscope: \(line)")
+  StandardStreams.writeMessage("pbftscope: \(line)")
   return ExitCode(2)
 }

@@ -5,14 +5,14 @@ internal import Screens
 internal import Simulation
 internal import Terminal
 
-/// How many milliseconds something may take before the screen tells of it and looks for keys: fewer than anybody
-/// notices.
-let unnoticed = 100
+/// The milliseconds that work may take before the screen shows progress and polls for keys; too
+/// short for a user to notice.
+let progressDelay = 100
 /// And from then on how many before it does so again.
 let frameTime = 25
 
-/// Reads a session to its end; false if the user has stopped it.
-typealias ReadingToEnd = (inout SessionReader) throws(SessionProblem) -> Bool
+/// A function that reads a session to its end; it returns false if the user has cancelled.
+typealias SessionReadDriver = (inout SessionReader) throws(SessionProblem) -> Bool
 
 /// Reads without looking up.
 func readAtOnce(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
@@ -20,8 +20,8 @@ func readAtOnce(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
   return true
 }
 
-/// A long session is watched while it is read, and can be stopped.
-enum Watching {
+/// Shows the progress of a long session while it is read, and lets the user cancel.
+enum SessionLoadingScreen {
   enum End {
     case read
     case stopped
@@ -65,22 +65,22 @@ enum Watching {
     model.open(reader.history, nil)
     _ = model.update(.resize(size))
     let name = URL(fileURLWithPath: path).lastPathComponent
-    model.tell(
+    model.showNotice(
       "reading \(name): line \(reader.position.grouped) of \(reader.lineCount.grouped), "
         + "step \(reader.history.step.grouped); Esc cancels")
     return model
   }
 }
 
-extension Preferences {
+extension ResolvedPreferences {
   /// Reads a session before there is a screen; for a long one there is a screen meanwhile.
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
-    if try Watching.read(&reader, for: unnoticed) { return true }
+    if try SessionLoadingScreen.read(&reader, for: progressDelay) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()
     else { return try readAtOnce(&reader) }
     var model = Model(history: reader.history, theme: theme, glyphs: glyphs(of: console))
-    model.follow(wishes)
-    let end = try Watching.read(&reader, of: path, on: &console, like: model)
+    model.applyPreferences(displayPreferences)
+    let end = try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model)
     console.close()
     switch end {
     case .read: return true

@@ -6,20 +6,20 @@ import Scenarios
 import Simulation
 import Testing
 
-/// The results in `Stories/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
+/// The results in `ScenarioCorpus/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
 @Suite struct `Features in combination` {
   private static let folder = "Tests/HouseTests/Stories/Combined"
 
-  private func play(text: String) throws -> Player {
-    var script = try Script(parsing: text)
-    script.configuration.scheme = .ideal
-    var player = Player(script)
+  private func play(text: String) throws -> ScenarioPlayer {
+    var scenario = try Scenario(parsing: text)
+    scenario.configuration.scheme = .ideal
+    var player = ScenarioPlayer(scenario)
     try player.play()
     return player
   }
 
-  private func play(_ name: String) throws -> Player {
-    try play(text: House.text(of: "\(Self.folder)/\(name).pbft"))
+  private func play(_ name: String) throws -> ScenarioPlayer {
+    try play(text: RepositoryFiles.text(of: "\(Self.folder)/\(name).pbft"))
   }
 
   @Test(arguments: [
@@ -44,7 +44,7 @@ import Testing
   ) throws {
     var world = try play(name).history.world
     let waiting = try #require(world.progress().first)
-    let text = world.speaker.sentence(waiting)
+    let text = world.formatter.sentence(waiting)
     #expect(right.allSatisfy { text.contains($0) } && !text.contains(wrong), "\(text)")
     let remedy = try #require(waiting.reason.remedies.first)
     #expect(remedy.text.hasPrefix("heal"))
@@ -64,7 +64,7 @@ import Testing
     name: String, replica: Int, n: Int, remedy: String, cause: String
   ) throws {
     let world = try play(name).history.world
-    let lines = world.speaker.answer(
+    let lines = world.formatter.answer(
       .cell(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
     #expect(lines[0].hasSuffix(remedy) && lines[1].contains(cause), "\(lines)")
   }
@@ -80,15 +80,16 @@ import Testing
     #expect(right.allSatisfy { screen.contains($0) } && !screen.contains(wrong), "\(screen)")
   }
 
-  private func afterFailover(_ name: String, then more: String = "") throws -> Player {
+  private func afterFailover(_ name: String, then more: String = "") throws -> ScenarioPlayer {
     try play(text: "world protocol=\(name)\ncrash R0\nrequest alice append x a\nrun 10s\n" + more)
   }
 
   @Test func `a VR lesson asks for a view`() throws {
     let player = try play("vr-answer")
-    #expect(player.held && player.solutions.count == 1)
+    #expect(player.passed && player.solutions.count == 1)
     #expect(
-      try Expression.gauge(Gauge(ReplicaID(1), .view)).value(in: player.history.world) == .number(0)
+      try AnswerExpression.watchExpression(WatchExpression(ReplicaID(1), .view)).value(
+        in: player.history.world) == .number(0)
     )
   }
 
@@ -101,15 +102,18 @@ import Testing
   ) throws {
     let history = try afterFailover(name, then: "watch R1 view\n").history
     let (r1, n1) = (ReplicaID(1), SequenceNumber(1))
-    let gauges = [Gauge.Quantity.view, .status, .executed, .phase(n1), .value(key: "x")].map {
-      Expression.gauge(Gauge(r1, $0))
+    let watchExpressions = [
+      WatchExpression.Quantity.view, .status, .executed, .phase(n1), .value(key: "x"),
+    ].map {
+      AnswerExpression.watchExpression(WatchExpression(r1, $0))
     }
-    let answers = try (gauges + [.digest(r1, n1), .votes(r1, vote, n1), .lack(r1, vote, n1)]).map {
-      try $0.value(in: history.world)
-    }
+    let answers = try
+      (watchExpressions + [.digest(r1, n1), .votes(r1, vote, n1), .lack(r1, vote, n1)]).map {
+        try $0.value(in: history.world)
+      }
     #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", votes, "0"])
-    #expect(try Fact(parsing: view, as: .number, in: Vocabulary()) == answers[0])
-    var course = Course(history.watched)
+    #expect(try AnswerValue(parsing: view, as: .number, in: Vocabulary()) == answers[0])
+    var course = WatchHistory(history.watched)
     course.follow(history)
     #expect(course.past(of: 0, in: history).map(\.value.text) == [view, "0"])
   }
@@ -134,7 +138,7 @@ import Testing
   /// Snapshots share their logs; a full copy in each would exceed the limit.
   @Test(arguments: ["vr", "paxos"])
   func `a long history fits in little memory`(name: String) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let path = try scratch.file(
       "world protocol=\(name) scheme=ideal\nload 300ms\nrun 6000s\nback 1\nexpect executed 19000\n")
     let result = try Program.shell("(ulimit -d 250000; '\(Program.path)' run \(path))")

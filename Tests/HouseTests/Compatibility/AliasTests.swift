@@ -9,12 +9,12 @@ import Testing
     let shot = try Program.run("shot 30-alike --stop 1 --tab \(name)")
     #expect(shot.status == 0 && shot.output.contains("Multi-Paxos,"), "\(shot.output)")
     #expect(try Program.run("shot 30-alike --stop 1 --page \(name)").output == shot.output)
-    #expect(Page(word: name) == .beside)
+    #expect(Tab(word: name) == .compare)
   }
 
   @Test func `keep their abbreviations and keys`() throws {
-    #expect(Page(word: "c") == .cluster)
-    #expect(Page.beside.title == "Compare" && Page.beside.letter == "B")
+    #expect(Tab(word: "c") == .cluster)
+    #expect(Tab.compare.title == "Compare" && Tab.compare.letter == "B")
     for flag in ["--tab", "--page"] {
       #expect(try Program.run("\(flag) ladder --plain --no-journal").status == 0)
       #expect(try Program.run("\(flag) nothing --plain --no-journal").status == 2)
@@ -30,18 +30,18 @@ import Testing
   }
 
   @Test func `work in scenarios, and are what a session stores`() throws {
-    let old = try Script(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
-    let new = try Script(parsing: "compare pbft vr paxos\nworld f=1\nshow compare\n")
-    #expect(new.beside.count == 2 && new.text == old.text)
+    let old = try Scenario(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
+    let new = try Scenario(parsing: "compare pbft vr paxos\nworld f=1\nshow compare\n")
+    #expect(new.otherProtocols.count == 2 && new.text == old.text)
     #expect(new.text.contains("beside pbft vr paxos") && new.text.contains("show beside"))
   }
 
   @Test func `name the same key actions in the settings file`() throws {
-    let released = try House.text(of: "Tests/Released/07f9d94/key-actions.txt")
+    let released = try RepositoryFiles.text(of: "Tests/Released/07f9d94/key-actions.txt")
       .split(separator: "\n").map(String.init)
     #expect(released.count > 70)
     for name in released {
-      #expect(Wishes(parsing: "key F9 \(name)").mistakes == [], "\(name)")
+      #expect(DisplayPreferences(parsing: "key F9 \(name)").mistakes == [], "\(name)")
     }
   }
 }

@@ -9,8 +9,8 @@ import Testing
   @Test func `stands for the events of every lesson`() throws {
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
-    for demo in try House.demos() {
-      var player = Player(try Script(parsing: House.text(of: demo)))
+    for demo in try RepositoryFiles.demos() {
+      var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
       try player.play()
       text += "\(StateHash(bits: player.history.eventHash(at: player.history.moment))) \(demo)\n"
     }

@@ -7,7 +7,7 @@ import Testing
   private func run(_ text: String, _ command: String = "run") throws -> (
     status: Int32, output: String
   ) {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     return try withExtendedLifetime(scratch) { try Program.run("\(command) \(scratch.file(text))") }
   }
 
@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func `are told to switch reconnect off, which works`() throws {
-    let text = try House.text(of: "\(folder)/resend.pbft")
+    let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
     for command in ["run", "check"] {
       let result = try run(text, command)
       #expect(result.status == 1 && result.output.contains("write `without=resend,reconnect`"))
@@ -63,7 +63,8 @@ import Testing
   }
 
   @Test func `find every rule by its name`() throws {
-    let names = try House.text(of: "Tests/Released/07f9d94/rules.txt").split(separator: "\n")
+    let names = try RepositoryFiles.text(of: "Tests/Released/07f9d94/rules.txt").split(
+      separator: "\n")
     #expect(names.count > 100 && names.filter { Rule(name: String($0)) == nil } == [])
     #expect(Set(Rule.allCases.map(\.name)).count == Rule.allCases.count)
   }

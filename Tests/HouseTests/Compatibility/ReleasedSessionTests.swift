@@ -6,13 +6,14 @@ import Simulation
 import Testing
 
 @Suite struct `Sessions saved by a release` {
-  private static let releases = ((try? House.folders(in: "Tests/Released")) ?? []).filter {
+  private static let releases = ((try? RepositoryFiles.folders(in: "Tests/Released")) ?? []).filter
+  {
     $0.allSatisfy(\.isHexDigit)
   }
 
   private static func files(_ kind: String) -> [String] {
     releases.map { "Tests/Released/\($0)/\(kind)" }.flatMap { folder in
-      ((try? House.folders(in: folder)) ?? []).map { "\(folder)/\($0)" }
+      ((try? RepositoryFiles.folders(in: folder)) ?? []).map { "\(folder)/\($0)" }
     }
   }
 
@@ -21,19 +22,19 @@ import Testing
     let folder = "Tests/Released/\(release)"
     let replayed = try Program.shell(
       "Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
-    let recorded = try House.text(of: "\(folder)/events.txt").split(separator: "\n")
+    let recorded = try RepositoryFiles.text(of: "\(folder)/events.txt").split(separator: "\n")
     #expect(recorded.count > 10)
     #expect(Set(replayed.output.split(separator: "\n")).symmetricDifference(recorded) == [])
   }
 
   @Test(arguments: files("sessions") + files("corrected"))
   func `open whole and migrate to the current format`(file: String) throws {
-    let text = try House.text(of: file)
+    let text = try RepositoryFiles.text(of: file)
     let old = try SessionReader.read(text)
     #expect(old.report.matches == file.contains("/sessions/"), "\(old.report.lines)")
-    #expect(try old.linesPlayed == Script(parsing: text).session?.lines.count)
+    #expect(try old.linesPlayed == Scenario(parsing: text).session?.lines.count)
     let new = try SessionReader.read(
-      SessionWriter.file(old.script, old.history, reached: old.reached, program: "test"))
+      SessionWriter.file(old.scenario, old.history, reached: old.reached, program: "test"))
     #expect(new.report.lines == [])
     #expect(new.history.world == old.history.world && new.reached == old.reached)
     #expect(new.history.branches.map(\.name) == old.history.branches.map(\.name))
@@ -59,8 +60,9 @@ import Testing
   }
 
   @Test func `report a corrected result wherever they are opened`() throws {
-    let scratch = try Scratch()
-    let text = try House.text(of: "Tests/Released/4009fe6/corrected/demo-stable-checkpoint.pbft")
+    let scratch = try ScratchDirectory()
+    let text = try RepositoryFiles.text(
+      of: "Tests/Released/4009fe6/corrected/demo-stable-checkpoint.pbft")
     let path = try scratch.file(text)
     for (input, arguments, status) in [
       ("", "\(path) --plain", 0), ("request bob get x", "resume \(path) --plain", 0),
@@ -78,8 +80,8 @@ import Testing
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
   ])
   func `are resumed by appending, and only after a command`(name: String) throws {
-    let scratch = try Scratch()
-    let text = try House.text(of: "Tests/Released/\(name).pbft")
+    let scratch = try ScratchDirectory()
+    let text = try RepositoryFiles.text(of: "Tests/Released/\(name).pbft")
     let path = try scratch.file(text)
     func resume(_ input: String) throws -> String {
       #expect(
@@ -96,7 +98,7 @@ import Testing
 
   @Test func `keep branches and notes when their replay changes`() throws {
     // Another cluster size stands for a protocol fix.
-    let text = try House.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
+    let text = try RepositoryFiles.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
     let loaded = try SessionReader.read(text.replacing("n=5", with: "n=7"))
     #expect(loaded.history.branches.map(\.name) == ["main", "split"])
     #expect(loaded.history.note(at: loaded.history.end) == "healed")
@@ -104,6 +106,6 @@ import Testing
   }
 
   private func read(_ name: String) throws -> SessionReader.Loaded {
-    try SessionReader.read(House.text(of: "Tests/Released/\(name).pbft"))
+    try SessionReader.read(RepositoryFiles.text(of: "Tests/Released/\(name).pbft"))
   }
 }

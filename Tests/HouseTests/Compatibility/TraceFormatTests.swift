@@ -6,9 +6,9 @@ import Simulation
 import Testing
 
 @Suite struct `The trace format` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private func text(_ scenario: String, _ options: String = "") throws -> String {
     let result = try Program.run(
@@ -36,7 +36,7 @@ import Testing
   func `has all that a batch digest covers`(settings: String) throws {
     let scenario = "world \(settings)\nrequest alice get x\nstep\n"
     let line = try #require(trace(scenario).first { $0["type"] as? String == "PRE-PREPARE" })
-    var player = Player(try Script(parsing: scenario))
+    var player = ScenarioPlayer(try Scenario(parsing: scenario))
     try player.play()
     let request = try #require(player.history.world.clients[0].outstanding)
     #expect((line["clock"] == nil) == settings.isEmpty)
@@ -50,7 +50,7 @@ import Testing
     var views: [String: String] = [:]
     var checked: [String] = []
     var actor = ""
-    for line in try trace(House.text(of: "demos/rules/\(rule).pbft")) {
+    for line in try trace(RepositoryFiles.text(of: "demos/rules/\(rule).pbft")) {
       let view = line["view"].map { "\($0)" } ?? ""
       actor = line["replica"] as? String ?? actor
       if line["kind"] as? String == "view" { views[actor] = view }

@@ -38,9 +38,9 @@ import Testing
 
   private func answer(to page: String) throws -> String {
     do throws(LanguageError) {
-      var player = Player(try Script(parsing: page))
+      var player = ScenarioPlayer(try Scenario(parsing: page))
       try player.play()
-      return player.outcomes.last { !$0.held }?.failure ?? "it is taken as it stands"
+      return player.outcomes.last { !$0.passed }?.failure ?? "it is taken as it stands"
     } catch {
       return error.message
     }

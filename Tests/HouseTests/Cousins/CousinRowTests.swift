@@ -10,21 +10,23 @@ import Testing
   static let folder = "Tests/HouseTests/Stories/Cousins"
 
   static func pages() throws -> [String] {
-    try House.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map { "\(folder)/\($0)" }
+    try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map {
+      "\(folder)/\($0)"
+    }
   }
 
   @Test(arguments: try pages())
   func `do under each fault what the row says`(page: String) throws {
-    var script = try Script(parsing: House.text(of: page))
-    script.configuration.scheme = .ideal
-    var player = Player(script)
+    var scenario = try Scenario(parsing: RepositoryFiles.text(of: page))
+    scenario.configuration.scheme = .ideal
+    var player = ScenarioPlayer(scenario)
     try player.play()
-    for outcome in player.outcomes where !outcome.held {
+    for outcome in player.outcomes where !outcome.passed {
       Issue.record("\(page): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(player.outcomes.count >= 2)
     // A page that names several worlds is about what they make of it.
-    #expect(player.companions.count == script.beside.count)
+    #expect(player.mirrors.count == scenario.otherProtocols.count)
   }
 
   /// How many messages one request takes while nothing goes wrong, and how many more tell the followers.

@@ -8,16 +8,16 @@ import Testing
 @Suite struct `The trace of VR and Multi-Paxos` {
   @Test(
     arguments: try `The benign cousins beside PBFT`.pages().filter {
-      try !House.text(of: $0).contains("without=")
+      try !RepositoryFiles.text(of: $0).contains("without=")
     })
   func `proves every quorum that a replica claims`(page: String) throws {
-    var player = Player(try Script(parsing: House.text(of: page)))
+    var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: page)))
     try player.play()
     var checked = 0
-    for history in [player.history] + player.companions.map(\.history)
-    where history.world.settings.protocol.isBenign {
+    for history in [player.history] + player.mirrors.map(\.history)
+    where history.world.settings.protocol.toleratesOnlyCrashes {
       let (header, lines) = try `The trace`.trace(of: history)
-      var ballots = try Ballots(header)
+      var ballots = try TracedVotes(header)
       for line in lines {
         if let claim = ballots.read(line) {
           #expect(claim.votes >= claim.need, "\(page): \(line)")
@@ -29,8 +29,8 @@ import Testing
   }
 }
 
-/// What has reached the replicas, as the trace has it.
-private struct Ballots {
+/// The votes that have reached each replica, according to the trace.
+private struct TracedVotes {
   private let quorum: Int
   private var received: [`The trace`.Line] = []
 

@@ -2,10 +2,10 @@ import Foundation
 import Testing
 
 @Suite struct `Grading a class` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
   private static let exercise = "exercises/02-two-and-two"
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private func make(_ files: [String: String]) throws {
     for (name, text) in files {
@@ -133,7 +133,9 @@ import Testing
     let session = "Tests/Released/07f9d94/sessions/exercise-two-and-two.pbft"
     #expect(try Program.run("grade \(Self.exercise) \(session)").output.contains("5 of 5"))
     let opened = try Program.run("--plain \(session) < /dev/null").output
-    #expect(opened.contains("1 of \(try House.exercises().count) exercises solved"), "\(opened)")
+    #expect(
+      opened.contains("1 of \(try RepositoryFiles.exercises().count) exercises solved"), "\(opened)"
+    )
   }
 
   @Test func `takes a session and a journal from plain mode`() throws {

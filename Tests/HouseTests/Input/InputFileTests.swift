@@ -6,9 +6,9 @@ import Testing
 
 /// Files and pipes as other programs write them, read by the built program.
 @Suite struct `Files from other programs` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private func file(_ text: String, _ encoding: String.Encoding, _ name: String) throws -> String {
     let path = "\(scratch.path)/\(name)"
@@ -43,7 +43,7 @@ import Testing
     for encoding in [String.Encoding.utf8, .utf16] {
       #expect(try doctor("# mine\rtheme lihgt\r", encoding).contains("line 2, column 7"))
     }
-    #expect(Wishes(parsing: "# mine\rtheme light\r").theme?.name == "light")
+    #expect(DisplayPreferences(parsing: "# mine\rtheme light\r").theme?.name == "light")
   }
 
   @Test func `traces, and scenarios from a pipe, can be compared`() throws {
@@ -91,7 +91,7 @@ import Testing
     let path = try scratch.file(text)
     #expect(try resume(path, typing: "crash R2").contains("note: my last words"))
     #expect(try scratch.text(of: "page.pbft").hasPrefix(text + "\n"))
-    let lines = try #require(Script(parsing: scratch.text(of: "page.pbft")).session).text
+    let lines = try #require(Scenario(parsing: scratch.text(of: "page.pbft")).session).text
     #expect(lines.contains("note \"my last words\"") && lines.contains("crash R2"))
   }
 

@@ -38,14 +38,16 @@ import Testing
   }
 
   @Test func fuzzScenarios() throws {
-    let samples = try (House.demos() + House.exercises() + House.ablations()).map(House.text)
+    let samples = try
+      (RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ablations()).map(
+        RepositoryFiles.text)
     fuzz(samples, count: 120) { bytes, seed in
-      guard var script = try? Script(parsing: DecodedText(bytes).text) else { return false }
-      if (try? Script(parsing: script.text))?.statements != script.statements {
+      guard var scenario = try? Scenario(parsing: DecodedText(bytes).text) else { return false }
+      if (try? Scenario(parsing: scenario.text))?.statements != scenario.statements {
         fail("the scenario changes when it is written and read again", seed)
       }
-      script.configuration.scheme = .ideal
-      var player = Player(script, limit: 100)
+      scenario.configuration.scheme = .ideal
+      var player = ScenarioPlayer(scenario, limit: 100)
       try? player.play()
       return true
     }
@@ -53,8 +55,9 @@ import Testing
 
   /// The fuzzer found this: a replica follows an epoch's proof while it lacks the proof of its own.
   @Test func `an epoch that began without its proof can be left`() throws {
-    let demo = try House.text(of: "demos/rules/change-at-checkpoint.pbft")
-    var player = Player(try Script(parsing: demo.replacing("hold every COMMIT *>* n1", with: "")))
+    let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")
+    var player = ScenarioPlayer(
+      try Scenario(parsing: demo.replacing("hold every COMMIT *>* n1", with: "")))
     try player.play()
     #expect(player.outcomes.first?.reasons.joined().contains("not a member in epoch 1") == true)
   }
@@ -62,13 +65,15 @@ import Testing
   @Test func fuzzSessions() throws {
     let released = try ["4009fe6", "07f9d94"].flatMap { release in
       let folder = "Tests/Released/\(release)/sessions"
-      return try House.folders(in: folder).map { try House.text(of: "\(folder)/\($0)") }
+      return try RepositoryFiles.folders(in: folder).map {
+        try RepositoryFiles.text(of: "\(folder)/\($0)")
+      }
     }
     // Without real signatures, which would take nearly all of the time.
     var samples = released.map { $0.replacing("scheme=ed25519", with: "scheme=ideal") }
     for text in samples.prefix(12) {
       guard let loaded = try? SessionReader.read(text, limit: 300) else { continue }
-      samples.append(SessionWriter.file(loaded.script, loaded.history, program: "0.1"))
+      samples.append(SessionWriter.file(loaded.scenario, loaded.history, program: "0.1"))
     }
     try #require(samples.count > released.count, "some samples are in the current format")
     fuzz(samples, count: 120) { bytes, seed in
@@ -85,15 +90,19 @@ import Testing
 
   /// A trap here would leave a whole class without grades.
   @Test func fuzzSubmissions() throws {
-    let scripts = try House.exercises().map { try Script(parsing: House.text(of: $0)) }
+    let scenarios = try RepositoryFiles.exercises().map {
+      try Scenario(parsing: RepositoryFiles.text(of: $0))
+    }
     // Without the restrictions, so that every command is carried out.
-    let exercises = try scripts.map { script in
-      let lines = script.text.split(separator: "\n").filter {
+    let exercises = try scenarios.map { scenario in
+      let lines = scenario.text.split(separator: "\n").filter {
         !$0.hasPrefix("allow ") && !$0.hasPrefix("limit ")
       }
-      return try Exercise(Script(parsing: lines.joined(separator: "\n")))
+      return try Exercise(Scenario(parsing: lines.joined(separator: "\n")))
     }
-    let rules = try House.ablations().map { try Script(parsing: House.text(of: $0)).commands }
+    let rules = try RepositoryFiles.ablations().map {
+      try Scenario(parsing: RepositoryFiles.text(of: $0)).commands
+    }
     let samples =
       (exercises.map(\.assignment.solution) + rules).map {
         $0.prefix(6).map { $0.text + "\n" }.joined()
@@ -113,7 +122,7 @@ import Testing
     ]
     fuzz(samples, count: 300) { bytes, seed in
       guard let text = try? DecodedText(bytes).text else { return false }
-      let errors = Wishes(parsing: text).mistakes
+      let errors = DisplayPreferences(parsing: text).mistakes
       let lines = 1...max(1, Array(TextLines(text)).count)
       if !errors.allSatisfy({ lines.contains($0.line) }) { fail("a line does not exist", seed) }
       return errors.isEmpty
@@ -121,9 +130,9 @@ import Testing
   }
 
   @Test func fuzzTraces() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let original = "Tests/Released/07f9d94/short.jsonl"
-    let start = try House.text(of: original).split(separator: "\n").prefix(12)
+    let start = try RepositoryFiles.text(of: original).split(separator: "\n").prefix(12)
     fuzz([start.map { $0 + "\n" }.joined()], count: 100) { bytes, seed in
       // Starting the program is slow, so it compares only some of the files.
       if seed.isMultiple(of: 5) {

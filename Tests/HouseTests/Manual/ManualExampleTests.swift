@@ -12,7 +12,7 @@ import Testing
 
   @Test(arguments: try ManualPage.all().flatMap { $0.blocks("pbft") })
   func `scenarios pass their checks`(scenario: String) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let isSession = scenario.contains("\nsession ")
     let result = try Program.run("\(isSession ? "run" : "check") '\(try scratch.file(scenario))'")
     #expect(result.status == 0 && !result.output.contains("edited"), "\(result.output)")
@@ -22,7 +22,7 @@ import Testing
   /// A command that would open the screen runs in plain mode instead.
   @Test(arguments: try ManualPage.all().flatMap { $0.blocks("sh") })
   func `shell commands succeed`(block: String) throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let script = """
       pbftscope() {
         case "$* " in
@@ -51,9 +51,9 @@ import Testing
       let text = (isHeader ? [first, "request alice get x", "run 1s"] : [row.setUp] + row.lines)
         .joined(separator: "\n")
       #expect(throws: Never.self, "\(row.lines)") {
-        var player = Player(try Script(parsing: text))
+        var player = ScenarioPlayer(try Scenario(parsing: text))
         try player.play()
-        #expect(player.held && player.skipped.isEmpty, "\(row.lines)")
+        #expect(player.passed && player.skipped.isEmpty, "\(row.lines)")
       }
     }
   }
@@ -61,15 +61,15 @@ import Testing
   @Test func `interactive commands work at a stop of the example lesson or exercise`() throws {
     let page = try ManualPage("Scenario-language")
     var stops: [Model] = []
-    for script in try page.blocks("pbft").suffix(2).map({ try Script(parsing: $0) }) {
-      var model = Model(history: History(script.configuration), lesson: Lesson(script))
+    for scenario in try page.blocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
+      var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
       model.demos = [
         DemoFile(name: "2-primary-crash", path: "lesson", title: "", stops: 1, kind: .lesson),
         DemoFile(name: "example", path: "example", title: "", stops: 1, kind: .exercise),
       ]
       model.openFile = "example"
       _ = model.update(.resize(Size(columns: 80, rows: 24)))
-      for _ in 0..<script.stopCount {
+      for _ in 0..<scenario.stopCount {
         _ = model.update(.key(.character(" ")))
         stops.append(model)
       }
@@ -101,7 +101,7 @@ import Testing
   }
 
   @Test func `each picture of the tutorial shows the keys pressed so far`() throws {
-    let list = try House.text(of: "demos/pictures/list")
+    let list = try RepositoryFiles.text(of: "demos/pictures/list")
     var (keys, pictures) = ([String](), 0)
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {
       if line.hasPrefix("Press ") {

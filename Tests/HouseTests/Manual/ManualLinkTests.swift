@@ -6,7 +6,7 @@ import Testing
   private static func pages() throws -> [ManualPage] {
     try
       (["README.md"]
-      + FileManager.default.subpathsOfDirectory(atPath: House.path("Sources"))
+      + FileManager.default.subpathsOfDirectory(atPath: RepositoryFiles.path("Sources"))
       .filter { $0.hasSuffix(".md") }.map { "Sources/\($0)" })
       .map(ManualPage.init(path:))
   }
@@ -19,7 +19,8 @@ import Testing
         count += 1
         let parts = link.components(separatedBy: "#")
         let path = parts[0].isEmpty ? page.path : (folder + [parts[0][...]]).joined(separator: "/")
-        #expect(FileManager.default.fileExists(atPath: House.path(path)), "\(page): \(link)")
+        #expect(
+          FileManager.default.fileExists(atPath: RepositoryFiles.path(path)), "\(page): \(link)")
         if parts.count > 1 {
           #expect(try ManualPage(path: path).anchors.contains(parts[1]), "\(page): \(link)")
         }
@@ -29,7 +30,7 @@ import Testing
   }
 
   @Test func `resolve in the package`() throws {
-    let scratch = try Scratch()
+    let scratch = try ScratchDirectory()
     let result = try Program.shell(".ci/manual '\(scratch.path)'")
     #expect(result.status == 0, "\(result.output)")
     #expect(try scratch.text(of: "README.md").contains("](manual/Tutorial.md)"))
@@ -41,13 +42,14 @@ import Testing
     let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
     #expect(try ManualPage(path: "README.md").text.hasSuffix(table))
     let linked = try Set(ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
-    for name in try House.folders(in: ManualPage.folder) where name != "Manual.md" {
+    for name in try RepositoryFiles.folders(in: ManualPage.folder) where name != "Manual.md" {
       #expect(linked.contains(name), "\(name)")
     }
   }
 
   @Test func `name only source files that exist`() throws {
-    let files = try House.swiftFiles(in: "Sources") + House.swiftFiles(in: "Tests")
+    let files =
+      try RepositoryFiles.swiftFiles(in: "Sources") + RepositoryFiles.swiftFiles(in: "Tests")
     var named = 0
     for page in try Self.pages() {
       // `Slot.swift`, and `RestartTests` for short.

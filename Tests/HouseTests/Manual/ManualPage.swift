@@ -20,13 +20,15 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   init(path: String) throws {
     self.path = path
-    text = try House.text(of: path)
+    text = try RepositoryFiles.text(of: path)
   }
 
   init(_ name: String) throws { try self.init(path: "\(Self.folder)/\(name).md") }
 
   /// The README and the manual.
-  static func all() throws -> [ManualPage] { try House.manual().map(ManualPage.init(path:)) }
+  static func all() throws -> [ManualPage] {
+    try RepositoryFiles.manual().map(ManualPage.init(path:))
+  }
 
   var description: String { path }
 

@@ -4,13 +4,13 @@ import PBFT
 import Simulation
 
 /// Generates the rule catalogue of the manual.
-extension RulesPage {
+extension RuleCatalogue {
   /// The manual's Rules.md.
   ///
   /// `scripts` are the demos that show what happens without a rule.
-  static func markdown(_ examples: Examples, scripts: [String]) -> String {
+  static func markdown(_ examples: CatalogueExamples, scenarios: [String]) -> String {
     var lines: [String] = [introduction]
-    lines += rules(examples, scripts)
+    lines += rules(examples, scenarios)
     lines += invariants
     lines += reasons(examples)
     lines += misconducts
@@ -54,7 +54,7 @@ extension RulesPage {
     | Ignored | The message is a duplicate or arrived too late to matter |
     """
 
-  private static func rules(_ examples: Examples, _ scripts: [String]) -> [String] {
+  private static func rules(_ examples: CatalogueExamples, _ scenarios: [String]) -> [String] {
     var lines = ["", "## Rules"]
     for rule in Rule.allCases {
       lines += [
@@ -65,14 +65,14 @@ extension RulesPage {
       lines += Self.examples(of: rule, examples)
       if let reason = rule.cannotBeOff { lines.append("- Cannot be disabled because \(reason).") }
       if let belt = rule.belt { lines.append("- Redundant because \(belt).") }
-      for script in scripts where isAbout(rule, script) {
-        lines.append("- Demo without this rule: `\(script)`.")
+      for scenario in scenarios where isAbout(rule, scenario) {
+        lines.append("- Demo without this rule: `\(scenario)`.")
       }
     }
     return lines
   }
 
-  private static func examples(of rule: Rule, _ examples: Examples) -> [String] {
+  private static func examples(of rule: Rule, _ examples: CatalogueExamples) -> [String] {
     var lines: [String] = []
     if let kinds = kinds(passing: rule) { lines.append("- Applies to \(kinds).") }
     for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
@@ -95,7 +95,7 @@ extension RulesPage {
     return lines
   }
 
-  private static func reasons(_ examples: Examples) -> [String] {
+  private static func reasons(_ examples: CatalogueExamples) -> [String] {
     var lines = [
       "", "## Reasons for waiting", "",
       "PBFTScope gives these reasons when it explains why something has not happened yet.", "",
@@ -111,9 +111,9 @@ extension RulesPage {
       "", "## Byzantine behaviours", "",
       "Give a replica one of these behaviours with `misbehave`, as in `misbehave R0 wrong-digest`.",
     ]
-    for role in MisconductKind.Role.allCases {
+    for role in FaultKind.Role.allCases {
       lines += ["", "### \(heading(role))", ""]
-      for kind in MisconductKind.all(role) {
+      for kind in FaultKind.all(role) {
         lines.append("- `\(kind.word)`: The replica \(kind.sentence).")
       }
     }
@@ -121,7 +121,7 @@ extension RulesPage {
   }
 
   /// The heading above the behaviours that need this role.
-  private static func heading(_ role: MisconductKind.Role) -> String {
+  private static func heading(_ role: FaultKind.Role) -> String {
     switch role {
     case .primary: "As the primary"
     case .replica: "As any replica"
@@ -130,8 +130,8 @@ extension RulesPage {
   }
 
   /// `prepared.pbft` and `prepared-2.pbft` are about `prepared`, and `prepared-proofs.pbft` is not.
-  private static func isAbout(_ rule: Rule, _ script: String) -> Bool {
-    guard let file = script.split(separator: "/").last else { return false }
+  private static func isAbout(_ rule: Rule, _ scenario: String) -> Bool {
+    guard let file = scenario.split(separator: "/").last else { return false }
     let name = String(file.prefix { $0 != "." })
     guard name.hasPrefix(rule.name) else { return false }
     let rest = name.dropFirst(rule.name.count)

@@ -2,11 +2,11 @@ import Foundation
 import Testing
 
 @Suite struct `Exporting a quiz` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
   private let quiz: String
 
   init() throws {
-    scratch = try Scratch()
+    scratch = try ScratchDirectory()
     quiz = "quiz \(try scratch.file("request alice get x\n")) --kind tolerance"
   }
 

@@ -6,9 +6,9 @@ import Testing
 #endif
 
 @Suite struct `Users' text in reports and lesson plans` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
 
-  init() throws { scratch = try Scratch() }
+  init() throws { scratch = try ScratchDirectory() }
 
   private func report(
     _ format: String, of submission: String, named name: String = "answer.txt",

@@ -2,11 +2,11 @@ import Foundation
 import Testing
 
 @Suite struct `Traces that another tool has rewritten` {
-  private let scratch: Scratch
+  private let scratch: ScratchDirectory
   private let trace: String
 
   init() throws {
-    scratch = try Scratch()
+    scratch = try ScratchDirectory()
     let scenario = try scratch.file("request alice get x\nstep 3\n")
     try #require(try Program.run("run \(scenario) --trace \(scratch.path)/a.jsonl").status == 0)
     trace = try scratch.text(of: "a.jsonl")

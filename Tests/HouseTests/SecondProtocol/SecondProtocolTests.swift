@@ -15,7 +15,7 @@ import Testing
   private static let (alice, bob) = (ClientID(0), ClientID(1))
 
   private static func history(
-    seed: UInt64 = 1, playedBy guest: any Node.Type = TellingReplica<Kept>.self
+    seed: UInt64 = 1, playedBy guest: any Node.Type = SequencerReplica<Kept>.self
   ) -> History {
     History(Configuration(seed: seed, scheme: .ideal), playedBy: guest)
   }
@@ -51,7 +51,7 @@ import Testing
   func `what is lost and who crashes delays a leader that tells, and the judge finds nothing`(
     seed: UInt64
   ) throws {
-    let world = try Self.story(TellingReplica<Kept>.self, seed: seed).world
+    let world = try Self.story(SequencerReplica<Kept>.self, seed: seed).world
     #expect(world.violations.isEmpty, "seed \(seed)")
     for replica in world.cluster.replicas {
       #expect(world.lastExecuted(of: replica) == SequenceNumber(8), "seed \(seed): \(replica)")
@@ -63,13 +63,13 @@ import Testing
   @Test func `followers that ignore the order are found out by the judge of every service`() throws
   {
     let found = try (1...50).flatMap { seed in
-      try Self.story(TellingReplica<Ignored>.self, seed: seed).world.violations.map(\.invariant)
+      try Self.story(SequencerReplica<Ignored>.self, seed: seed).world.violations.map(\.invariant)
     }
     #expect(Set(found).isSuperset(of: [.agreement, .oneResult]))
   }
 
   @Test func `its time runs both ways, and its sessions lead to the same state`() throws {
-    var history = try Self.story(TellingReplica<Kept>.self, seed: 7)
+    var history = try Self.story(SequencerReplica<Kept>.self, seed: 7)
     let hashes = [10, 40, history.end].map {
       history.stateHash(at: Moment(branch: 0, step: $0))
     }
@@ -79,9 +79,9 @@ import Testing
     try history.perform(.run(.seconds(1)))
     #expect(history.branches.count == 2)
 
-    let page = Script(configuration: history.world.configuration, lines: [])
+    let page = Scenario(configuration: history.world.configuration, lines: [])
     let text = SessionWriter.file(page, history, program: "test")
-    let loaded = try SessionReader.read(text, playedBy: TellingReplica<Kept>.self)
+    let loaded = try SessionReader.read(text, playedBy: SequencerReplica<Kept>.self)
     #expect(loaded.history.world == history.world)
     #expect(
       [10, 40].map { loaded.history.stateHash(at: Moment(branch: 0, step: $0)) }
@@ -97,7 +97,7 @@ import Testing
       .runUntil(.view(View(1), .allCorrect), within: nil),
     ]
     for command in refused {
-      let refusal = #expect(throws: Refusal.self) { try world.perform(command) }
+      let refusal = #expect(throws: CommandError.self) { try world.perform(command) }
       #expect(refusal?.reason.contains("telling") == true)
     }
   }
@@ -108,7 +108,7 @@ import Testing
     var model = Model(history: history, lesson: nil)
     var told: [String] = []
     for line in ["where", "R1 view 0", "page quorums", "branches", "invariants"] {
-      _ = model.hear(line) { told.append($0) }
+      _ = model.handleLine(line) { told.append($0) }
     }
     let text = told.joined(separator: "\n")
     #expect(text.contains("1 faulty (R0 has crashed)"))
@@ -119,11 +119,11 @@ import Testing
 
   @Test func `its trace and its page are written as those of PBFT are`() throws {
     var history = Self.history()
-    var happenings: [Happening] = []
+    var traceEvents: [TraceEvent] = []
     let request = Command.request(Self.alice, .append(key: "x", value: "a"))
-    try history.perform(request) { happenings += $0 }
-    try history.perform(.run(.milliseconds(170))) { happenings += $0 }
-    let trace = happenings.map(Trace.line).joined(separator: "\n") + "\n"
+    try history.perform(request) { traceEvents += $0 }
+    try history.perform(.run(.milliseconds(170))) { traceEvents += $0 }
+    let trace = traceEvents.map(Trace.line).joined(separator: "\n") + "\n"
     try expectGolden(trace, at: "Tests/HouseTests/SecondProtocol/Golden/telling.jsonl")
 
     let model = Model(history: history, lesson: nil)
@@ -139,7 +139,7 @@ import Testing
     case 0:
       let configuration = Configuration(scheme: .ideal)
       return Model(
-        history: History(configuration, playedBy: TellingReplica<Kept>.self), lesson: nil)
+        history: History(configuration, playedBy: SequencerReplica<Kept>.self), lesson: nil)
     case 1, 2:
       let settings = Settings(of: seed % 4 == 1 ? .vr : .paxos)
       return Model(
@@ -147,8 +147,8 @@ import Testing
     default:
       let page =
         "beside vr pbft paxos\nworld f=1 scheme=ideal\nrequest alice append x a\nstop\nrun 9s"
-      let lesson = try Lesson(Script(parsing: page))
-      return Model(history: History(lesson.script.configuration), lesson: lesson)
+      let lesson = try Lesson(Scenario(parsing: page))
+      return Model(history: History(lesson.scenario.configuration), lesson: lesson)
     }
   }
 
@@ -158,7 +158,7 @@ import Testing
     func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
     var model = try Self.model(seed)
     let sizes = [(80, 24), (120, 36), (50, 17), (200, 60)]
-    let keys = Keys.table.filter { $0.action != .quit }.flatMap(\.keys)
+    let keys = KeyTable.table.filter { $0.action != .quit }.flatMap(\.keys)
     let lines = [
       "why", "replicas", "state R1", "log R1", "quorums 1", "view-change", "where", "messages",
       "page ladder", "R1 prepared 1", "watch R1 view", "crash R1", "step 5", "branches", "rules",
@@ -174,7 +174,7 @@ import Testing
       case 0:
         let place = Position(x: below(columns), y: below(rows))
         _ = model.update(.mouse(Mouse(below(2) == 0 ? .left : .wheelUp, at: place)))
-      case 1: _ = model.hear(lines[below(lines.count)]) { _ in }
+      case 1: _ = model.handleLine(lines[below(lines.count)]) { _ in }
       default: _ = model.update(.key(keys[below(keys.count)]))
       }
       #expect(draw(model, size).size == size, "seed \(seed)")
@@ -182,22 +182,22 @@ import Testing
   }
 }
 
-/// One of PBFT's own replicas, as if it followed another protocol.
-private struct Disguised: Node {
+/// A PBFT replica wrapped as a node of a custom protocol.
+private struct WrappedReplica: Node {
   static let protocolName = "PBFT in disguise"
 
   private var replica: Replica
 
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells
+    telling tells: ReportingOptions
   ) {
     replica = Replica(restoring: disk, as: id, settings: settings, signer: signer, telling: tells)
   }
 
   mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding { replica.receive(message, over: link, into: &effects) }
+  ) -> RuleResult { replica.receive(message, over: link, into: &effects) }
 
   mutating func step(_ event: Event, into effects: inout [Effect]) {
     replica.step(event, into: &effects)
@@ -213,10 +213,10 @@ private struct Disguised: Node {
 
   var executed: SequenceNumber { replica.lastExecuted }
   var state: Snapshot { replica.state }
-  var stand: Stand? { Stand(replica.view, isActive: replica.isActive) }
+  var stand: ViewStatus? { ViewStatus(replica.view, isActive: replica.isActive) }
 
-  var portrait: Portrait {
-    Portrait(
+  var portrait: NodeSummary {
+    NodeSummary(
       leads: replica.isPrimary, role: "", columns: [], numbers: [])
   }
 
@@ -239,6 +239,6 @@ private struct Disguised: Node {
     }
     let direct = try trace(playedBy: nil)
     #expect(direct.count > 500)
-    #expect(try trace(playedBy: Disguised.self) == direct)
+    #expect(try trace(playedBy: WrappedReplica.self) == direct)
   }
 }

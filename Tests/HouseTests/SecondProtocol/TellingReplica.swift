@@ -1,16 +1,17 @@
 import PBFT
 import Simulation
 
-/// Whether replicas keep to an order.
-protocol Order: Sendable { static var isKept: Bool { get } }
-enum Kept: Order { static let isKept = true }
-enum Ignored: Order { static let isKept = false }
+/// Whether replicas execute requests in the order that R0 assigns.
+protocol OrderingPolicy: Sendable { static var isKept: Bool { get } }
+enum Kept: OrderingPolicy { static let isKept = true }
+enum Ignored: OrderingPolicy { static let isKept = false }
 
-/// The smallest protocol that replicates a service: R0 tells the others what to execute, and everybody answers.
+/// A replica of the smallest protocol that replicates a service: R0 assigns the order, and every
+/// replica executes and replies.
 ///
-/// There are no votes and no views, so it bears neither a lie nor the end of R0. What was lost is told again once
-/// somebody asks R0 for it.
-struct TellingReplica<Execution: Order>: Node {
+/// There are no votes and no views, so it tolerates neither a Byzantine fault nor a crash of R0. R0
+/// resends a lost message on request.
+struct SequencerReplica<Execution: OrderingPolicy>: Node {
   static var protocolName: String { "telling" }
 
   private static var leader: ReplicaID { ReplicaID(0) }
@@ -35,7 +36,7 @@ struct TellingReplica<Execution: Order>: Node {
 
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: Tells
+    telling tells: ReportingOptions
   ) {
     (self.id, self.signer, self.settings) = (id, signer, settings)
     var forgotten: [Effect] = []
@@ -53,45 +54,45 @@ struct TellingReplica<Execution: Order>: Node {
   var executed: SequenceNumber { SequenceNumber(told.count) }
 
   /// It knows no views.
-  var stand: Stand? { nil }
+  var stand: ViewStatus? { nil }
 
   // MARK: Messages
 
   mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
-  ) -> Finding {
-    guard message.isAuthentic(for: id) else { return Finding(.authentic, .refused) }
+  ) -> RuleResult {
+    guard message.isAuthentic(for: id) else { return RuleResult(.authentic, .refused) }
     switch message {
     case .request(let request): return take(request, over: link, &effects)
     case .prePrepare(let prePrepare, let batch?) where prePrepare.replica == Self.leader:
       return take(batch, at: prePrepare.sequence, &effects)
     default:
-      return Finding(.fromPrimary, .refused, Values(.replica, id.index, .view, 0))
+      return RuleResult(.fromPrimary, .refused, Values(.replica, id.index, .view, 0))
     }
   }
 
   private mutating func take(
     _ request: Request, over link: Principal, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     if let last = state.replies[request.client], request.timestamp <= last.timestamp {
       switch link {
       case .client: reply(request, last.result, &effects)
       // Whoever passes on what is long executed has missed it.
       case .replica(let other): if isLeader { tellAll(other, &effects) }
       }
-      return Finding(
+      return RuleResult(
         .requestFresh, .accepted,
         Values(.timestamp, request.timestamp.number, .lastTimestamp, last.timestamp.number))
     }
     guard isLeader else {
       effects.append(.send(.request(request), to: .replica(Self.leader)))
-      return Finding(.relayRequest, .accepted, Values(.replica, Self.leader.index))
+      return RuleResult(.relayRequest, .accepted, Values(.replica, Self.leader.index))
     }
     let (n, batch) = (next, Batch([request]))
     effects.append(.write(.committed(proposal(batch, at: n), [], batch)))
     effects.append(.broadcast(.prePrepare(proposal(batch, at: n), batch)))
     execute(batch, &effects)
-    return Finding(.requestAtPrimary, .accepted, Values(.n, n.number))
+    return RuleResult(.requestAtPrimary, .accepted, Values(.n, n.number))
   }
 
   private func proposal(_ batch: Batch, at n: SequenceNumber) -> PrePrepare {
@@ -107,10 +108,10 @@ struct TellingReplica<Execution: Order>: Node {
 
   private mutating func take(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
-  ) -> Finding {
+  ) -> RuleResult {
     let values = Values(.n, n.number, .executed, told.count)
     guard n >= next, !early.contains(where: { $0.sequence == n }) else {
-      return Finding(.onePrePrepare, .nothingNew, Values(.n, n.number))
+      return RuleResult(.onePrePrepare, .nothingNew, Values(.n, n.number))
     }
     early.append(Early(sequence: n, batch: batch))
     let wait = early.count
@@ -119,11 +120,11 @@ struct TellingReplica<Execution: Order>: Node {
       effects.append(.write(.committed(proposal(batch, at: next), [], batch)))
       execute(batch, &effects)
     }
-    guard early.count == wait else { return Finding(.executeInOrder, .accepted, values) }
+    guard early.count == wait else { return RuleResult(.executeInOrder, .accepted, values) }
     // Something is missing: if it does not come by itself, R0 is asked for it.
     token += 1
     effects.append(.setTimer(.resend, token: token, after: .milliseconds(200)))
-    return Finding(.executeInOrder, .kept, values)
+    return RuleResult(.executeInOrder, .kept, values)
   }
 
   mutating func step(_ event: Event, into effects: inout [Effect]) {
@@ -157,14 +158,14 @@ struct TellingReplica<Execution: Order>: Node {
 
   // MARK: How it shows itself
 
-  var portrait: Portrait {
+  var portrait: NodeSummary {
     let executed = told.enumerated().map { index, batch in
-      Portrait.Number(SequenceNumber(index + 1), batch.digest, [.reached, .reached])
+      NodeSummary.LogRow(SequenceNumber(index + 1), batch.digest, [.reached, .reached])
     }
     let waiting = early.sorted { $0.sequence < $1.sequence }.map {
-      Portrait.Number($0.sequence, $0.batch.digest, [.reached, .empty])
+      NodeSummary.LogRow($0.sequence, $0.batch.digest, [.reached, .empty])
     }
-    return Portrait(
+    return NodeSummary(
       leads: isLeader, role: isLeader ? "tells" : "listens",
       columns: ["told", "executed"],
       numbers: executed + waiting)

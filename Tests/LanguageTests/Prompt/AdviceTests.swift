@@ -48,7 +48,7 @@ import Testing
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
   func `is an error in a file, with the line to write`(line: String, ending: String) {
-    let error = #expect(throws: LanguageError.self) { try Script(parsing: "step\n\(line)\n") }
+    let error = #expect(throws: LanguageError.self) { try Scenario(parsing: "step\n\(line)\n") }
     #expect(error?.line == 2 && error?.message.hasSuffix(ending) == true, "\(error as Any)")
   }
 
@@ -68,7 +68,7 @@ import Testing
     let world = try cluster(settings).world
     let lines = `Other wordings of a command`.wordings.flatMap(\.1).map { $0.split(separator: " ") }
     let words = lines.flatMap { $0 }
-    var generator = Generator(seed: 35)
+    var generator = SyntaxGenerator(seed: 35)
     var rejected = 0
     for _ in 0..<100 {
       var line = lines[generator.below(lines.count)]

@@ -141,9 +141,9 @@ import Testing
   ])
   func `keep keys and values`(word: String) throws {
     let world = try cluster().world
-    let expected = Script.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
-    #expect(try Script.Statement(typed: "put \(word) \(word)", in: world) == expected)
-    #expect(try Script.Statement(typed: "put \"\(word)\" \"\(word)\"", in: world) == expected)
+    let expected = Scenario.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
+    #expect(try Scenario.Statement(typed: "put \(word) \(word)", in: world) == expected)
+    #expect(try Scenario.Statement(typed: "put \"\(word)\" \"\(word)\"", in: world) == expected)
   }
 
   @Test func `follow the state of the cluster`() throws {
@@ -174,14 +174,14 @@ import Testing
   @Test func `are one statement in a submission`() throws {
     let world = try cluster().world
     #expect(
-      try Script.Statement(typed: "kill primary", in: world) == .command(.crash(ReplicaID(0))))
+      try Scenario.Statement(typed: "kill primary", in: world) == .command(.crash(ReplicaID(0))))
     let several = #expect(throws: LanguageError.self) {
-      try Script.Statement(typed: "crash 1 2", in: world)
+      try Scenario.Statement(typed: "crash 1 2", in: world)
     }
     #expect(several?.message.hasSuffix("on its own line: `crash R1`, `crash R2`") == true)
     for line in ["q", "theme light", "save lecture", "set n=7"] {
       #expect(throws: LanguageError.self, "\(line)") {
-        try Script.Statement(typed: line, in: world)
+        try Scenario.Statement(typed: line, in: world)
       }
     }
   }

@@ -54,7 +54,7 @@ import Testing
   {
     let bytes =
       Array("title \"é\" # ".utf8) + [0xff, 0x81, 0xc3] + Array("\nheal\n#".utf8) + [0x90]
-    #expect(try Script(parsing: DecodedText(bytes).text).title == "é")
+    #expect(try Scenario(parsing: DecodedText(bytes).text).title == "é")
   }
 
   /// Windows-1251, GBK, UTF-8 with a stray byte, and a byte that Windows-1252 leaves unassigned.
@@ -65,7 +65,7 @@ import Testing
     ] as [[UInt8]])
   func `name the encoding where a value is in doubt`(value: [UInt8]) throws {
     let text = try DecodedText(Array("heal\nrequest alice put x \"".utf8) + value + [0x22]).text
-    let error = #expect(throws: LanguageError.self) { try Script(parsing: text) }
+    let error = #expect(throws: LanguageError.self) { try Scenario(parsing: text) }
     #expect(error?.line == 2)
     #expect(error?.problem == "these bytes are not UTF-8, UTF-16 or Windows-1252")
   }

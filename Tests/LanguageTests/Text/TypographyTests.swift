@@ -4,8 +4,8 @@ import Simulation
 import Testing
 
 @Suite struct `Text from word processors and chat` {
-  private func statements(_ text: String) throws(LanguageError) -> [Script.Statement] {
-    try Script(parsing: text).lines.map(\.statement)
+  private func statements(_ text: String) throws(LanguageError) -> [Scenario.Statement] {
+    try Scenario(parsing: text).lines.map(\.statement)
   }
 
   @Test(arguments: [
@@ -47,13 +47,14 @@ import Testing
   }
 
   @Test func `is read in titles and world lines`() throws {
-    let script = try Script(parsing: "title “Crash”\nworld n＝7 latency=5ms…9ms\nheal")
-    #expect(script == (try Script(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
+    let scenario = try Scenario(parsing: "title “Crash”\nworld n＝7 latency=5ms…9ms\nheal")
+    #expect(
+      scenario == (try Scenario(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
   }
 
   @Test func `keeps its meaning in a session of format 1`() throws {
     let text = "session 1 \"0.1\"\nrequest alice put x “a”\u{a0}\ncrash\u{a0}R0\n"
-    let entries = try Script(parsing: text).session?.lines.map(\.entry.text)
+    let entries = try Scenario(parsing: text).session?.lines.map(\.entry.text)
     #expect(entries == ["request alice put x \"“a”\u{a0}\"", "crash R0"])
   }
 
@@ -79,7 +80,7 @@ import Testing
   func `a last line without a line break counts only if nothing can be missing`(
     line: String, counts: Bool
   ) throws {
-    let session = try #require(Script(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)
+    let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)
     #expect(session.lines.count == (counts ? 1 : 0))
     #expect(session.ignoredLine?.number == (counts ? nil : 3))
   }

@@ -12,35 +12,35 @@ import Testing
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
   func `are echoed, and do what the canonical command does`(line: String, echo: String) throws {
-    var (stage, strict) = (try Stage(), try Stage())
-    stage.command(line)
-    #expect(stage.model.overlay == nil && stage.model.notice?.text == echo && stage.shows(echo))
+    var (driver, strict) = (try ScreenDriver(), try ScreenDriver())
+    driver.command(line)
+    #expect(driver.model.overlay == nil && driver.model.notice?.text == echo && driver.shows(echo))
     let canonical = echo.replacing(" (3 times)", with: "")
     for _ in 0..<(canonical == echo ? 1 : 3) {
       for command in canonical.split(separator: "; ") { strict.command(String(command)) }
     }
-    #expect(stage.model.history.step == strict.model.history.step)
-    #expect(stage.model.world.description == strict.model.world.description)
+    #expect(driver.model.history.step == strict.model.history.step)
+    #expect(driver.model.world.description == strict.model.world.description)
     #expect(
-      stage.model.page == strict.model.page && stage.model.theme.name == strict.model.theme.name)
+      driver.model.tab == strict.model.tab && driver.model.theme.name == strict.model.theme.name)
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
   func `name the other meaning of a key action`(line: String, other: String) throws {
-    var stage = try Stage()
-    stage.command(line)
-    #expect(stage.shows(other))
+    var driver = try ScreenDriver()
+    driver.command(line)
+    #expect(driver.shows(other))
   }
 
   @Test func `run starts the clock even during the tour`() throws {
-    var stage = try Stage()
-    stage.command("tour")
-    stage.command("run")
-    #expect(stage.shows("running"))
+    var driver = try ScreenDriver()
+    driver.command("tour")
+    driver.command("run")
+    #expect(driver.shows("running"))
   }
 
   @Test func `are echoed in plain mode`() throws {
-    var talk = `The linear mode`.Conversation(try Stage())
+    var talk = `The linear mode`.Conversation(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
       ("crash 1 2", "crash R1; crash R2"), ("heal R0", "restart R0"),
@@ -48,104 +48,105 @@ import Testing
       let told = talk.hear(line).told
       #expect(told.first == "read as: \(echo)" && told.count > 1, "\(told)")
     }
-    let world = talk.stage.model.world
+    let world = talk.driver.model.world
     #expect(world.machines.filter(world.isCrashed) == [ReplicaID(1), ReplicaID(2)])
     #expect(talk.hear("R3 crashed").told == ["no: R3 crashed"])
     #expect(talk.hear(":q!").response == .quit)
   }
 
   @Test func `run all or nothing`() throws {
-    var stage = try Stage()
-    stage.command("crash R2")
-    stage.command("crash R1 R2")
-    #expect(stage.model.overlay == .palette && stage.shows("R2 has already crashed"))
-    #expect(!stage.model.world.isCrashed(ReplicaID(1)))
+    var driver = try ScreenDriver()
+    driver.command("crash R2")
+    driver.command("crash R1 R2")
+    #expect(driver.model.overlay == .palette && driver.shows("R2 has already crashed"))
+    #expect(!driver.model.world.isCrashed(ReplicaID(1)))
   }
 
   @Test func `undo and redo whole commands`() throws {
-    var stage = try Stage()
-    var steps = [stage.model.history.step]
+    var driver = try ScreenDriver()
+    var steps = [driver.model.history.step]
     for line in ["run 300ms", "force view change", "step 4"] {
-      stage.command(line)
-      steps.append(stage.model.history.step)
+      driver.command(line)
+      steps.append(driver.model.history.step)
     }
     for step in steps.dropLast().reversed() {
-      stage.command("undo")
-      #expect(stage.model.history.step == step)
+      driver.command("undo")
+      #expect(driver.model.history.step == step)
     }
     for step in steps.dropFirst() {
-      stage.command("redo")
-      #expect(stage.model.history.step == step && stage.model.history.branches.count == 1)
+      driver.command("redo")
+      #expect(driver.model.history.step == step && driver.model.history.branches.count == 1)
     }
   }
 
   @Test func `change the display`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     for line in [
       "theme light", "speed 2x", "ascii on", "ascii on", "set nomouse", "motion off", "big on",
       "select 2", "play", "play",
     ] {
-      stage.command(line)
+      driver.command(line)
     }
-    let model = stage.model
+    let model = driver.model
     #expect(model.theme.name == "light" && model.speed == .fast && model.glyphs.isASCII)
     #expect(!model.hasMouse && !model.hasMotion && model.isLarge && model.isRunning)
     #expect(model.replica == ReplicaID(2))
-    stage.command("stop")
-    stage.command("inspect primary")
-    #expect(!stage.model.isRunning && stage.shows("State of R0"))
+    driver.command("stop")
+    driver.command("inspect primary")
+    #expect(!driver.model.isRunning && driver.shows("State of R0"))
   }
 
   @Test func `reach every theme, pace and tab`() throws {
     #expect(ScreenCommand.themes == Themes.all.map(\.name))
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     for (word, speed) in zip(ScreenCommand.paces, Speed.allCases) {
-      stage.command("pace \(word)")
-      #expect(stage.model.speed == speed)
+      driver.command("pace \(word)")
+      #expect(driver.model.speed == speed)
     }
-    for page in Page.allCases.dropFirst().dropLast() {
-      stage.command("next tab")
-      #expect(stage.model.page == page)
+    for page in Tab.allCases.dropFirst().dropLast() {
+      driver.command("next tab")
+      #expect(driver.model.tab == page)
     }
   }
 
   @Test(arguments: [
-    ("q", Response.quit), (":q!", .quit), ("exit", .quit), ("save lecture", .save("lecture.pbft")),
+    ("q", UpdateEffect.quit), (":q!", .quit), ("exit", .quit),
+    ("save lecture", .save("lecture.pbft")),
     ("lesson 6", .open("6")), ("screenshot", .picture),
   ])
-  func `are handed to the program`(line: String, response: Response) throws {
-    var stage = try Stage()
-    stage.type(":" + line)
-    #expect(stage.press(.enter) == response)
+  func `are handed to the program`(line: String, response: UpdateEffect) throws {
+    var driver = try ScreenDriver()
+    driver.type(":" + line)
+    #expect(driver.press(.enter) == response)
   }
 
   @Test(arguments: [true, false]) func `wq quits only if nothing is lost`(isKept: Bool) throws {
-    var stage = try Stage()
-    stage.model.isKept = isKept
-    stage.type(":wq")
-    #expect((stage.press(.enter) == .quit) == isKept)
+    var driver = try ScreenDriver()
+    driver.model.isAutosaved = isKept
+    driver.type(":wq")
+    #expect((driver.press(.enter) == .quit) == isKept)
   }
 
   @Test func `do not give away the answer to a question`() throws {
-    var stage = try Stage()
-    stage.command("info")
-    #expect(stage.shows("waiting: "))
-    stage.press(.escape)
-    stage.command("run 200ms")
-    stage.command("ask")
-    stage.command("info")
-    #expect(stage.shows("last event: ") && !stage.shows("waiting: "), "\(stage.text)")
+    var driver = try ScreenDriver()
+    driver.command("info")
+    #expect(driver.shows("waiting: "))
+    driver.press(.escape)
+    driver.command("run 200ms")
+    driver.command("ask")
+    driver.command("info")
+    #expect(driver.shows("last event: ") && !driver.shows("waiting: "), "\(driver.text)")
   }
 
   @Test func `reset starts again outside an exercise`() throws {
-    var stage = try Stage()
-    stage.type(":reset")
-    #expect(stage.press(.enter) == .begin(stage.model.world.configuration))
+    var driver = try ScreenDriver()
+    driver.type(":reset")
+    #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
   }
 
   @Test(arguments: ["kill primary", "crash 1 and 2", "force view change", "heal all"])
   func `do not get past what a task allows`(line: String) throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         partition R0 R1 | R2 R3 alice
         request alice append x a
@@ -154,10 +155,10 @@ import Testing
         goal alice/1 accepted
         allow heal
         """)
-    var stage = try Stage(lesson: Lesson(script))
-    stage.press(.character(" "))
-    for line in [line, "heal all", "run 20 seconds"] { stage.command(line) }
-    #expect(stage.text.lowercased().contains("solved") == (line == "heal all"), "\(stage.text)")
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    driver.press(.character(" "))
+    for line in [line, "heal all", "run 20 seconds"] { driver.command(line) }
+    #expect(driver.text.lowercased().contains("solved") == (line == "heal all"), "\(driver.text)")
   }
 
   @Test(arguments: [
@@ -166,16 +167,16 @@ import Testing
     ("commands", "Network: delay, jitter"), ("crsh", "try `help crash`"),
   ])
   func `have help`(topic: String, text: String) throws {
-    var stage = try Stage()
-    stage.command("help \(topic)")
-    #expect(stage.shows(text), "\(stage.text)")
+    var driver = try ScreenDriver()
+    driver.command("help \(topic)")
+    #expect(driver.shows(text), "\(driver.text)")
   }
 
   @Test func `have help that fits a small screen`() throws {
     for guide in CommandGuide.all {
-      var stage = try Stage()
-      stage.command("help \(guide.name)")
-      #expect(stage.shows("example: \(guide.name)") && !stage.shows("↓ more"), "\(stage.text)")
+      var driver = try ScreenDriver()
+      driver.command("help \(guide.name)")
+      #expect(driver.shows("example: \(guide.name)") && !driver.shows("↓ more"), "\(driver.text)")
     }
   }
 }

@@ -9,20 +9,20 @@ import Testing
 @Suite struct `One style for one thing, and nothing done unseen` {
   @Test
   func `where only large panes have room they come by themselves, and go`() throws {
-    var stage = try Moment.changed.stage()
-    stage.press(.function(12))
-    var large = stage
+    var driver = try GoldenState.changed.driver()
+    driver.press(.function(12))
+    var large = driver
     large.press(.character("+"), .function(12))
-    for page in Page.allCases {
-      stage.press(.character(page.letter), .function(12))
+    for page in Tab.allCases {
+      driver.press(.character(page.letter), .function(12))
       large.press(.character(page.letter), .function(12))
       for (columns, rows) in [(44, 16), (59, 17), (59, 40), (200, 17)] {
-        #expect(stage.picture(columns, rows) == large.picture(columns, rows), "\(page)")
+        #expect(driver.picture(columns, rows) == large.picture(columns, rows), "\(page)")
       }
     }
-    stage.type("C")
+    driver.type("C")
     large.type("C")
-    #expect(stage.picture(60, 18) != large.picture(60, 18) && !stage.model.isBig)
+    #expect(driver.picture(60, 18) != large.picture(60, 18) && !driver.model.isBig)
   }
 
   /// What opens a window, and pages with lists.
@@ -40,10 +40,10 @@ import Testing
       + [":", "V", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
       + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
     for (place, keys) in lists.enumerated() {
-      var stage = try Moment.request.stage()
-      for key in keys { stage.press(key) }
+      var driver = try GoldenState.request.driver()
+      for key in keys { driver.press(key) }
       for (columns, rows) in [(80, 24), (120, 36)] {
-        let picture = stage.picture(columns, rows)
+        let picture = driver.picture(columns, rows)
         var rowsInReverse = 0
         for y in 2..<rows - 2 {
           let reversed = (0..<columns).filter { picture[$0, y].style.emphasis.contains(.reverse) }
@@ -61,7 +61,7 @@ import Testing
 
   @Test(arguments: openings.indices)
   func `no key does anything to the page behind a window`(_ index: Int) throws {
-    var start = try Stage()
+    var start = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
       start.command(line)
     }
@@ -69,50 +69,50 @@ import Testing
     let overlay = try #require(start.model.overlay)
     // Those of time, and those that move in lists or open what is chosen.
     let own: [Key] =
-      Keys.table.filter { $0.group == .time }.flatMap(\.keys) + [
+      KeyTable.table.filter { $0.group == .time }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
       ]
-    for key in Keys.table.flatMap(\.keys) where !own.contains(key) {
-      var stage = start
-      let response = stage.press(key)
-      let model = stage.model
-      #expect(model.page == start.model.page, "\(key) behind \(overlay)")
+    for key in KeyTable.table.flatMap(\.keys) where !own.contains(key) {
+      var driver = start
+      let response = driver.press(key)
+      let model = driver.model
+      #expect(model.tab == start.model.tab, "\(key) behind \(overlay)")
       #expect(
         model.history.branches.count == start.model.history.branches.count
           && model.history.end == start.model.history.end, "\(key) behind \(overlay)")
       #expect(
         model.overlay != overlay || model.notice != nil || response != .none
-          || stage.text != start.text, "\(key) behind \(overlay)")
+          || driver.text != start.text, "\(key) behind \(overlay)")
     }
   }
 
   @Test func `Backspace where nothing is typed leaves the line open`() throws {
-    var stage = try Stage()
-    stage.type(":ab")
-    stage.press(.backspace, times: 9)
-    #expect(stage.model.overlay == .palette && stage.model.prompt.text.isEmpty)
+    var driver = try ScreenDriver()
+    driver.type(":ab")
+    driver.press(.backspace, times: 9)
+    #expect(driver.model.overlay == .palette && driver.model.prompt.text.isEmpty)
   }
 
   @Test func `what a step of the tour asks for counts by whatever way it comes about`() throws {
-    var stage = try Stage()
-    stage.model.toggleTour()
-    stage.command("step 1")
-    #expect(stage.model.tour?.step == 1)
-    stage.type("N")
-    stage.command("run until R1 prepared 1")
-    #expect(stage.model.tour?.step == 2)
-    stage.type("Dl")
-    stage.press(.character("b"), .enter)
-    #expect(stage.model.tour?.step == 3 && stage.model.world.isCrashed(ReplicaID(0)))
-    stage.command("request bob append x b")
-    #expect(stage.model.tour?.step == 4)
-    _ = stage.model.update(.resize(Size(columns: 80, rows: 24)))
-    let bar = stage.text.split(separator: "\n")[1]
+    var driver = try ScreenDriver()
+    driver.model.toggleTour()
+    driver.command("step 1")
+    #expect(driver.model.tour?.step == 1)
+    driver.type("N")
+    driver.command("run until R1 prepared 1")
+    #expect(driver.model.tour?.step == 2)
+    driver.type("Dl")
+    driver.press(.character("b"), .enter)
+    #expect(driver.model.tour?.step == 3 && driver.model.world.isCrashed(ReplicaID(0)))
+    driver.command("request bob append x b")
+    #expect(driver.model.tour?.step == 4)
+    _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
+    let bar = driver.text.split(separator: "\n")[1]
     let x = try #require(bar.firstRange(of: "View change")).lowerBound
     let place = Position(x: bar.distance(from: bar.startIndex, to: x), y: 1)
-    _ = stage.model.update(.mouse(Mouse(.left, at: place)))
-    #expect(stage.model.page == .viewChange && stage.model.tour?.step == 4)
-    stage.command("run until R2 view 1")
-    #expect(stage.model.tour == nil)
+    _ = driver.model.update(.mouse(Mouse(.left, at: place)))
+    #expect(driver.model.tab == .viewChange && driver.model.tour?.step == 4)
+    driver.command("run until R2 view 1")
+    #expect(driver.model.tour == nil)
   }
 }

@@ -8,29 +8,29 @@ import Testing
 @Suite struct PictureTests {
   static let sizes = [(64, 20), (80, 24), (100, 28), (120, 36), (160, 45)]
 
-  @Test(arguments: Moment.allCases)
-  func `the cluster page`(_ moment: Moment) throws {
-    var stage = try moment.stage()
+  @Test(arguments: GoldenState.allCases)
+  func `the cluster page`(_ moment: GoldenState) throws {
+    var driver = try moment.driver()
     for (columns, rows) in Self.sizes.dropLast() {
       try expectGolden(
-        stage.picture(columns, rows), "cluster-\(moment.rawValue)-\(columns)x\(rows)")
+        driver.picture(columns, rows), "cluster-\(moment.rawValue)-\(columns)x\(rows)")
     }
-    stage.press(.character("i"))
-    let ascii = stage.picture(80, 24)
+    driver.press(.character("i"))
+    let ascii = driver.picture(80, 24)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "cluster-\(moment.rawValue)-80x24-ascii")
   }
 
   @Test(arguments: [7, 13])
   func `seven and thirteen replicas`(_ count: Int) throws {
-    var stage = try Stage(replicas: count)
-    stage.press(.step, times: 60)
-    stage.press(.character("5"))
-    try expectGolden(stage.picture(80, 24), "cluster-\(count)-80x24")
+    var driver = try ScreenDriver(replicas: count)
+    driver.press(.step, times: 60)
+    driver.press(.character("5"))
+    try expectGolden(driver.picture(80, 24), "cluster-\(count)-80x24")
   }
 
   @Test func `an equivocating primary, more faults than f, a lesson`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         title "An equivocating primary"
         equivocate R0
@@ -41,33 +41,33 @@ import Testing
         silence R3
         stop
         """)
-    var stage = try Stage(lesson: Lesson(script))
-    stage.press(.character(" "))
-    try expectGolden(stage.picture(80, 24), "lesson-80x24")
-    try expectGolden(stage.picture(64, 20), "lesson-64x20")
-    try expectGolden(stage.picture(120, 36), "lesson-120x36")
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    driver.press(.character(" "))
+    try expectGolden(driver.picture(80, 24), "lesson-80x24")
+    try expectGolden(driver.picture(64, 20), "lesson-64x20")
+    try expectGolden(driver.picture(120, 36), "lesson-120x36")
   }
 
   @Test func `the ladder page`() throws {
-    var stage = try Moment.changed.stage()
-    stage.press(.character("L"))
-    try expectGolden(stage.picture(100, 28), "ladder-100x28")
-    stage.press(.character("i"))
-    try expectGolden(stage.picture(80, 24), "ladder-80x24-ascii")
+    var driver = try GoldenState.changed.driver()
+    driver.press(.character("L"))
+    try expectGolden(driver.picture(100, 28), "ladder-100x28")
+    driver.press(.character("i"))
+    try expectGolden(driver.picture(80, 24), "ladder-80x24-ascii")
   }
 
   @Test func `what lies over a page`() throws {
-    var stage = try Moment.request.stage()
-    stage.press(.character("?"))
-    try expectGolden(stage.picture(100, 28), "help-100x28")
-    stage.press(.escape, .character("k"))
-    try expectGolden(stage.picture(80, 24), "state-80x24")
-    stage.press(.escape)
-    stage.type(":de")
-    try expectGolden(stage.picture(80, 24), "palette-80x24")
-    stage.type("loy")
-    stage.press(.enter)
-    try expectGolden(stage.picture(80, 24), "palette-mistake-80x24")
+    var driver = try GoldenState.request.driver()
+    driver.press(.character("?"))
+    try expectGolden(driver.picture(100, 28), "help-100x28")
+    driver.press(.escape, .character("k"))
+    try expectGolden(driver.picture(80, 24), "state-80x24")
+    driver.press(.escape)
+    driver.type(":de")
+    try expectGolden(driver.picture(80, 24), "palette-80x24")
+    driver.type("loy")
+    driver.press(.enter)
+    try expectGolden(driver.picture(80, 24), "palette-mistake-80x24")
   }
 
   @Test func `the menu of faults, the page of rules, the window of reasons`() throws {
@@ -76,20 +76,20 @@ import Testing
       ("why", [.escape, .character("y")]),
       ("rules", [.escape, .character("R"), .pageDown, .pageDown, .enter]),
     ]
-    var stage = try Moment.changing.stage()
+    var driver = try GoldenState.changing.driver()
     for window in windows {
-      for key in window.keys { stage.press(key) }
+      for key in window.keys { driver.press(key) }
       for (columns, rows) in [(64, 20), (80, 24), (100, 28)] {
-        try expectGolden(stage.picture(columns, rows), "\(window.name)-\(columns)x\(rows)")
+        try expectGolden(driver.picture(columns, rows), "\(window.name)-\(columns)x\(rows)")
       }
-      stage.press(.character("i"))
-      try expectGolden(stage.picture(80, 24), "\(window.name)-80x24-ascii")
-      stage.press(.character("i"))
+      driver.press(.character("i"))
+      try expectGolden(driver.picture(80, 24), "\(window.name)-80x24-ascii")
+      driver.press(.character("i"))
     }
   }
 
   @Test func `what is wrong is said at every size`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         title "Two faulty replicas of four"
         equivocate R0 alice/1>R1 bob/1>R2,R3 votes
@@ -104,25 +104,25 @@ import Testing
         run 300ms
         stop "What is left?"
         """)
-    var stage = try Stage(lesson: Lesson(script))
-    stage.press(.character(" "))
-    #expect(!stage.model.world.violations.isEmpty)
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    driver.press(.character(" "))
+    #expect(!driver.model.world.violations.isEmpty)
     for (columns, rows) in Self.sizes + [(60, 18)] {
-      let text = stage.picture(columns, rows).text
+      let text = driver.picture(columns, rows).text
       let header = text.split(separator: "\n")[0]
       #expect(header.contains("VIOLATED") && header.contains("2/1"), "at \(columns)x\(rows)")
       #expect(text.contains("agreement is violated at seq 1:"), "at \(columns)x\(rows)")
     }
-    try expectGolden(stage.picture(64, 20), "violated-64x20")
-    try expectGolden(stage.picture(80, 24), "violated-80x24")
+    try expectGolden(driver.picture(64, 20), "violated-64x20")
+    try expectGolden(driver.picture(80, 24), "violated-80x24")
   }
 
   @Test(arguments: [4, 7, 13])
   func `right at every size`(_ count: Int) throws {
-    var stage = try Stage(replicas: count)
-    stage.press(.step, times: 20)
-    stage.press(.character("c"))
-    var stages = [stage]
+    var driver = try ScreenDriver(replicas: count)
+    driver.press(.step, times: 20)
+    driver.press(.character("c"))
+    var drivers = [driver]
     for keys: [Key] in [
       [.character("L")], [.character("?")], [.character(":")], [.enter], [.character("k")],
       [.character("R")], [.character("R"), .down, .enter], [.character("b")],
@@ -131,53 +131,53 @@ import Testing
       [.character("T")], [.left, .character("c"), .character("T"), .up],
       [.left, .character("c"), .character("v"), .pageDown],
     ] {
-      var other = stage
+      var other = driver
       for key in keys { other.press(key) }
-      stages.append(other)
+      drivers.append(other)
     }
     for columns in stride(from: 0, through: 130, by: 7) {
       for rows in stride(from: 0, through: 50, by: 3) {
         // Each of them at every third of these sizes, and each size with every third of them.
-        for (place, stage) in stages.enumerated() where (columns + rows / 3 + place) % 3 == 0 {
-          let picture = stage.picture(columns, rows)
+        for (place, driver) in drivers.enumerated() where (columns + rows / 3 + place) % 3 == 0 {
+          let picture = driver.picture(columns, rows)
           #expect(picture.size == Size(columns: columns, rows: rows))
         }
       }
     }
-    #expect(stage.picture(43, 15).text.contains("44x16"))
-    #expect(stage.picture(300, 100).text.contains("quit"))
+    #expect(driver.picture(43, 15).text.contains("44x16"))
+    #expect(driver.picture(300, 100).text.contains("quit"))
   }
 
   @Test func `only ASCII where only ASCII is wanted`() throws {
-    var stage = try Moment.changed.stage()
-    stage.press(.character("i"))
+    var driver = try GoldenState.changed.driver()
+    driver.press(.character("i"))
     for keys: [Key] in [
       [], [.character("L")], [.character("R")], [.character("T")], [.character("p")],
       [.character("b")],
       [.character("b"), .character("y")],
       [.escape, .character("?")], [.escape, .character(":")],
     ] {
-      for key in keys { stage.press(key) }
+      for key in keys { driver.press(key) }
       for (columns, rows) in Self.sizes {
-        let text = stage.picture(columns, rows).text
+        let text = driver.picture(columns, rows).text
         #expect(text.unicodeScalars.allSatisfy { $0.isASCII }, "\(text.filter { !$0.isASCII })")
       }
     }
   }
 
   @Test func `the footer always tells how to get help and out`() throws {
-    let stage = try Moment.request.stage()
+    let driver = try GoldenState.request.driver()
     for columns in 60...200 {
-      let footer = stage.picture(columns, 24).text.split(separator: "\n").last ?? ""
+      let footer = driver.picture(columns, 24).text.split(separator: "\n").last ?? ""
       #expect(footer.contains("? help") && footer.contains("q quit"), "at \(columns)")
     }
   }
 
   @Test func `the last event and what is awaited are always there`() throws {
-    let stage = try Moment.changed.stage()
+    let driver = try GoldenState.changed.driver()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {
-        let text = stage.picture(columns, rows).text
+        let text = driver.picture(columns, rows).text
         #expect(
           text.contains("accepts the result") && text.contains(#/[Ww]aiting/#),
           "at \(columns)x\(rows)")
@@ -186,10 +186,10 @@ import Testing
   }
 
   @Test func `the help tells of every key`() throws {
-    var stage = try Stage()
-    stage.press(.character("?"))
-    let text = stage.picture(130, 300).text
-    for entry in Keys.table {
+    var driver = try ScreenDriver()
+    driver.press(.character("?"))
+    let text = driver.picture(130, 300).text
+    for entry in KeyTable.table {
       #expect(text.contains(entry.label) && text.contains(entry.help.prefix(30)), "\(entry.label)")
     }
   }

@@ -15,42 +15,44 @@ import Testing
   ]
 
   /// Visits moments of a run with random faults, also on branches and in the past, each at a random size.
-  private func walk(_ cluster: String, on tab: String, _ check: (Stage, String) throws -> Void)
+  private func walk(
+    _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
+  )
     throws
   {
     let seed = Seeds.chosen ?? UInt64(cluster.count)
-    var dice = Dice(seed: seed)
-    var stage = try Stage(cluster, "load 400ms")
-    if cluster.hasPrefix("spare") { stage.command("request admin members 0: +R4") }
-    stage.type(tab)
-    let count = stage.model.machineCount
+    var randomSource = SeededRandom(seed: seed)
+    var driver = try ScreenDriver(cluster, "load 400ms")
+    if cluster.hasPrefix("spare") { driver.command("request admin members 0: +R4") }
+    driver.type(tab)
+    let count = driver.model.machineCount
     for _ in 0..<80 {
-      let (one, other) = (dice.below(count), dice.below(count))
-      let id = stage.model.world.inFlight.last?.id ?? 1
-      stage.command(
-        dice.pick([
+      let (one, other) = (randomSource.below(count), randomSource.below(count))
+      let id = driver.model.world.inFlight.last?.id ?? 1
+      driver.command(
+        randomSource.pick([
           "crash R\(one / 2)", "restart R\(one / 2)", "equivocate R0", "delay R\(one)>* 300ms",
           "cut R\(one)>R\(other)",
           "lose R\(one)<>* 30%", "partition R0 | R1", "heal", "heal", "hold #\(id)", "drop #\(id)",
           "duplicate #\(id)",
           "back 9", "run 700ms", "fire R\(one) view-change",
         ]))
-      if stage.model.overlay != nil { stage.press(.escape) }
-      stage.press(.step, times: dice.below(4 * count))
-      stage.press(.tab, times: dice.below(3))
-      stage.resize(80 + dice.below(100), 24 + dice.below(30))
-      let context = "seed \(seed), step \(stage.model.history.step)"
-      try check(stage, context)
-      expectDisjoint(parts(of: stage.model, stage.size), stage.size, context)
+      if driver.model.overlay != nil { driver.press(.escape) }
+      driver.press(.step, times: randomSource.below(4 * count))
+      driver.press(.tab, times: randomSource.below(3))
+      driver.resize(80 + randomSource.below(100), 24 + randomSource.below(30))
+      let context = "seed \(seed), step \(driver.model.history.step)"
+      try check(driver, context)
+      expectDisjoint(parts(of: driver.model, driver.size), driver.size, context)
     }
   }
 
   @Test(arguments: clusters)
   func `phase words agree with the replicas`(_ cluster: String) throws {
     var seen: Set<String> = []
-    try walk(cluster, on: "") { stage, context in
-      let (world, n) = (stage.model.world, stage.scene.discussedSequence)
-      let (picture, all) = (draw(stage.model, stage.size), parts(of: stage.model, stage.size))
+    try walk(cluster, on: "") { driver, context in
+      let (world, n) = (driver.model.world, driver.scene.discussedSequence)
+      let (picture, all) = (draw(driver.model, driver.size), parts(of: driver.model, driver.size))
       let phases = Milestone.all(in: world.settings.protocol)
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
         var rows = picture.lines(of: try #require(all.first { $0.name == "\(id)" }).region)
@@ -81,9 +83,9 @@ import Testing
     _ cluster: String
   ) throws {
     var drawn = 0
-    try walk(cluster, on: "N") { stage, context in
+    try walk(cluster, on: "N") { driver, context in
       let (network, picture, world) = (
-        stage.network, draw(stage.model, stage.size), stage.model.world
+        driver.network, draw(driver.model, driver.size), driver.model.world
       )
       let ids = network.labels.flatMap(\.messages).map(\.id)
       let counted =
@@ -126,15 +128,15 @@ import Testing
     throws
   {
     var arrows = 0
-    try walk(cluster, on: "D") { stage, context in
-      let (history, diagram) = (stage.model.history, stage.model.shownDiagram)
+    try walk(cluster, on: "D") { driver, context in
+      let (history, diagram) = (driver.model.history, driver.model.shownDiagram)
       #expect(diagram.arrows == Model(history: history).shownDiagram.arrows, "\(context)")
       guard let start = diagram.arrows.first?.sent else { return }
-      var trace: [Int: [Happening]] = [:]
+      var trace: [Int: [TraceEvent]] = [:]
       history.visit(0...history.step) { event in
         guard let time = event.first?.time, time >= start else { return }
-        for happening in event {
-          if let id = happening.kind.copy?.id { trace[id, default: []].append(happening) }
+        for traceEvent in event {
+          if let id = traceEvent.kind.copy?.id { trace[id, default: []].append(traceEvent) }
         }
       }
       for arrow in diagram.arrows {
@@ -160,8 +162,8 @@ import Testing
   @Test(arguments: clusters.filter { $0 != "n=16" })
   func `housekeeping changes no protocol state`(_ cluster: String) throws {
     var passed = 0
-    try walk(cluster, on: "") { stage, context in
-      var history = stage.model.history
+    try walk(cluster, on: "") { driver, context in
+      var history = driver.model.history
       for _ in 0..<20 where history.world.next != nil {
         let before = history.world
         try history.advance()
@@ -173,7 +175,7 @@ import Testing
             $0.log == $1.log && $0.viewChanges == $1.viewChanges && $0.checkpoints == $1.checkpoints
               && $0.waiting.map(\.request) == $1.waiting.map(\.request)
           } && before.clients.map(\.replies) == history.world.clients.map(\.replies)
-        #expect(isSame, "\(context): \(history.recent.last?.map(before.speaker.plain) ?? [])")
+        #expect(isSame, "\(context): \(history.recent.last?.map(before.formatter.plain) ?? [])")
       }
     }
     #expect(passed > 10)

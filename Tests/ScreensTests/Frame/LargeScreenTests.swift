@@ -15,60 +15,60 @@ import Testing
     case start, request, changing, changed, equivocation, refused, left, seven, thirteen, earlier
     case troubled, stories, newView, forged, demos, crash, believed, sevenInViewOne
 
-    func stage() throws -> Stage {
+    func driver() throws -> ScreenDriver {
       switch self {
-      case .start: try Moment.start.stage()
-      case .request: try Moment.request.stage()
-      case .changing: try Moment.changing.stage()
-      case .changed: try Moment.changed.stage()
-      case .equivocation: try QuorumsPageTests.Sight.equivocation.stage()
-      case .refused: try QuorumsPageTests.Sight.refused.stage()
-      case .left: try QuorumsPageTests.Sight.left.stage()
+      case .start: try GoldenState.start.driver()
+      case .request: try GoldenState.request.driver()
+      case .changing: try GoldenState.changing.driver()
+      case .changed: try GoldenState.changed.driver()
+      case .equivocation: try QuorumsTabTests.Fixture.equivocation.driver()
+      case .refused: try QuorumsTabTests.Fixture.refused.driver()
+      case .left: try QuorumsTabTests.Fixture.left.driver()
       case .seven: try large(7, steps: 60)
       case .thirteen: try large(13, steps: 60)
       case .earlier: try large(13, steps: 40)
       case .troubled: try LadderPictureTests.troubled()
-      case .stories: try MessagePageTests.twoStories()
-      case .newView: try MessagePageTests.newView()
-      case .forged: try MessagePageTests.forged()
-      case .demos: try Stage.starting()
-      case .crash: try ViewChangePageTests.crash(stop: 6)
-      case .believed: try ViewChangePageTests.demo("rules/new-view-computed", stop: 4)
-      case .sevenInViewOne: try ViewChangePageTests.seven(until: "R1 view 1")
+      case .stories: try MessageTabTests.twoStories()
+      case .newView: try MessageTabTests.newView()
+      case .forged: try MessageTabTests.forged()
+      case .demos: try ScreenDriver.starting()
+      case .crash: try ViewChangeTabTests.crash(stop: 6)
+      case .believed: try ViewChangeTabTests.demo("rules/new-view-computed", stop: 4)
+      case .sevenInViewOne: try ViewChangeTabTests.seven(until: "R1 view 1")
       }
     }
 
-    private func large(_ replicas: Int, steps: Int) throws -> Stage {
-      var stage = try Stage(replicas: replicas)
-      stage.press(.step, times: steps)
-      stage.press(.character("5"))
-      return stage
+    private func large(_ replicas: Int, steps: Int) throws -> ScreenDriver {
+      var driver = try ScreenDriver(replicas: replicas)
+      driver.press(.step, times: steps)
+      driver.press(.character("5"))
+      return driver
     }
   }
 
   @Test(arguments: World.allCases)
   func `every page is sound, whole and in the legend`(_ world: World) throws {
-    let start = try world.stage()
+    let start = try world.driver()
     let known = LegendTests.known(start.model)
-    for page in Page.allCases {
+    for page in Tab.allCases {
       for look: Key? in [nil, .character("z"), .character("+")] {
-        var stage = start
-        if stage.model.page != page { stage.press(.character(page.letter)) }
-        if let look { stage.press(look) }
+        var driver = start
+        if driver.model.tab != page { driver.press(.character(page.letter)) }
+        if let look { driver.press(look) }
         // Takes away what was answered.
-        stage.press(.function(12))
+        driver.press(.function(12))
         for size in Self.sizes {
-          stage.resize(size.columns, size.rows)
-          stage.model.lookUpAll()
+          driver.resize(size.columns, size.rows)
+          driver.model.lookUpAll()
           let context = "\(world), \(page), \(look.map { "\($0)" } ?? "")"
-          expectSound(stage.model, size, context)
-          let picture = draw(stage.model, size)
+          expectValidLayout(driver.model, size, context)
+          let picture = draw(driver.model, size)
           let name = "\(context) at \(size.columns)x\(size.rows)"
           let unknown = Set(picture.text.unicodeScalars).filter {
             LegendTests.isMark($0) && !known.contains($0)
           }
           #expect(unknown.isEmpty, "\(name): not in the legend")
-          for row in picture.agreed.text.split(separator: "\n")
+          for row in picture.portable.text.split(separator: "\n")
           where String(row).columns > size.columns {
             Issue.record("\(name): a row is too wide: \(row)")
           }
@@ -76,7 +76,7 @@ import Testing
           let cut = page == .start && size.columns < 300 ? [] : cutShort(picture)
           #expect(cut.isEmpty, "\(name): there is room for more")
           guard look == nil else { continue }
-          let missing = missing(stage.model, size, picture)
+          let missing = missing(driver.model, size, picture)
           #expect(missing.isEmpty, "\(name):\n\(picture.text)")
         }
       }
@@ -95,7 +95,7 @@ import Testing
     let rows = picture.lines(of: picture.region)
     let replicas = world.replicas.map { "\($0.id)" }
     func absent(_ words: [String]) -> [String] { words.filter { !text.contains($0) } }
-    switch model.page {
+    switch model.tab {
     case .cluster: return world.replicas.flatMap { missing($0, model, size, picture) }
     case .ladder, .quorums:
       // Their columns stand under one heading.
@@ -104,7 +104,7 @@ import Testing
     case .viewChange:
       let first = Set(rows.map { row in String(row.dropFirst().split { $0 == " " }.first ?? "") })
       return replicas.filter { !first.contains($0) }
-    case .message: return absent(model.inspected.sending?.copies.map { "#\($0.id) " } ?? [])
+    case .message: return absent(model.messageTab.sending?.copies.map { "#\($0.id) " } ?? [])
     case .rules:
       // The lower screen scrolls.
       let hidden = absent(Rule.allCases.map { " \($0.name) " })
@@ -129,13 +129,13 @@ import Testing
     var wanted: [String] = []
     if isCrashed { wanted.append("✗") }
     if model.world.leads(id) { wanted.append("★") }
-    if !isCrashed, !model.world.misbehaviours(of: id).isEmpty {
+    if !isCrashed, !model.world.activeFaults(of: id).isEmpty {
       wanted.append(model.world.leads(id) ? "★" : "◆")
     }
     let marks = wanted.filter { !lines[0].contains($0) }
     // The first word of a row of the grid, behind the frame.
     let shown = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
-    let numbers = model.world.numbersInUse(at: replica).filter {
+    let numbers = model.world.slotsInUse(at: replica).filter {
       model.world.progress(of: $0.sequence, at: id).remark != .withheld
     }.map { "\($0.sequence.number)" }
     return (marks + numbers.filter { !shown.contains($0) }).map { "\(id) \($0)" }

@@ -14,16 +14,17 @@ import Testing
     ) throws
   {
     for round in 0..<4 {
-      var dice = Dice(seed: UInt64(count * 100 + round))
-      var stage = try RandomStage.make(replicas: count, &dice)
-      for page in Page.allCases {
-        for window in RandomStage.windows {
-          stage.model = RandomStage.opened(stage.model, page, window, &dice)
+      var randomSource = SeededRandom(seed: UInt64(count * 100 + round))
+      var driver = try RandomScreens.make(replicas: count, &randomSource)
+      for page in Tab.allCases {
+        for window in RandomScreens.windows {
+          driver.model = RandomScreens.opened(driver.model, page, window, &randomSource)
           for _ in 0..<2 {
             let size = Size(
-              columns: 1 + dice.below(120),
-              rows: dice.below(3) == 0 ? 1 + dice.below(17) : 18 + dice.below(33))
-            expectSound(stage.model, size, "n=\(count) round \(round) \(page) \(window)")
+              columns: 1 + randomSource.below(120),
+              rows: randomSource.below(3) == 0
+                ? 1 + randomSource.below(17) : 18 + randomSource.below(33))
+            expectValidLayout(driver.model, size, "n=\(count) round \(round) \(page) \(window)")
           }
         }
       }
@@ -34,30 +35,30 @@ import Testing
   @Test(arguments: [(4, 1), (4, 4), (5, 2), (12, 4)])
   func `the same while members change`(_ count: Int, _ spare: Int) throws {
     for round in 0..<3 {
-      var dice = Dice(seed: UInt64(count * 100 + spare * 10 + round))
-      var stage = try RandomStage.make(replicas: count, spare: spare, &dice)
-      for page in Page.allCases {
-        for window in RandomStage.windows {
-          let machine = dice.below(min(count + spare, 10))
-          stage.press(.character(Character("\(machine)")))
-          stage.model = RandomStage.opened(stage.model, page, window, &dice)
-          let size = Size(columns: 20 + dice.below(120), rows: 10 + dice.below(40))
-          expectSound(
-            stage.model, size, "n=\(count) spare=\(spare) round \(round) \(page) \(window)")
+      var randomSource = SeededRandom(seed: UInt64(count * 100 + spare * 10 + round))
+      var driver = try RandomScreens.make(replicas: count, spare: spare, &randomSource)
+      for page in Tab.allCases {
+        for window in RandomScreens.windows {
+          let machine = randomSource.below(min(count + spare, 10))
+          driver.press(.character(Character("\(machine)")))
+          driver.model = RandomScreens.opened(driver.model, page, window, &randomSource)
+          let size = Size(columns: 20 + randomSource.below(120), rows: 10 + randomSource.below(40))
+          expectValidLayout(
+            driver.model, size, "n=\(count) spare=\(spare) round \(round) \(page) \(window)")
         }
       }
     }
   }
 
-  @Test(arguments: Page.allCases)
-  func `a page at every single size from 1x1 to 120x50`(_ page: Page) throws {
+  @Test(arguments: Tab.allCases)
+  func `a page at every single size from 1x1 to 120x50`(_ page: Tab) throws {
     // Six worlds in turn, each after other faults.
     let models = try (0..<6).map { round in
-      var dice = Dice(seed: UInt64(700 + round))
-      let stage = try RandomStage.make(replicas: [4, 7, 13][round % 3], &dice)
-      return RandomStage.opened(stage.model, page, [], &dice)
+      var randomSource = SeededRandom(seed: UInt64(700 + round))
+      let driver = try RandomScreens.make(replicas: [4, 7, 13][round % 3], &randomSource)
+      return RandomScreens.opened(driver.model, page, [], &randomSource)
     }
-    let place = Page.allCases.firstIndex(of: page) ?? 0
+    let place = Tab.allCases.firstIndex(of: page) ?? 0
     for columns in 1...120 {
       // Every fifth row, others with the next column and on the next page: all pages together meet every size.
       for rows in 1...50 where (columns + 2 * rows + place) % 5 == 0 {
@@ -66,7 +67,7 @@ import Testing
         let name = "seed \(700 + round) \(page) \(columns)x\(rows)"
         // Each piece alone, and what must be seen, at every fourth of them.
         if (columns / 5 + rows) % 4 == 0 {
-          expectSound(model, size, name)
+          expectValidLayout(model, size, name)
         } else {
           #expect(draw(model, size).size == size, "\(name)")
           if size.columns >= leastSize.columns, size.rows >= leastSize.rows {
@@ -80,18 +81,18 @@ import Testing
   @Test(arguments: [(200, 60), (300, 100), (60, 18), (60, 100), (300, 18)])
   func `large screens`(_ columns: Int, _ rows: Int) throws {
     for count in [4, 10, 13] {
-      var dice = Dice(seed: UInt64(count))
-      let stage = try RandomStage.make(replicas: count, &dice)
-      for page in Page.allCases {
-        let model = RandomStage.opened(stage.model, page, [], &dice)
-        expectSound(model, Size(columns: columns, rows: rows), "n=\(count) \(page)")
+      var randomSource = SeededRandom(seed: UInt64(count))
+      let driver = try RandomScreens.make(replicas: count, &randomSource)
+      for page in Tab.allCases {
+        let model = RandomScreens.opened(driver.model, page, [], &randomSource)
+        expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(count) \(page)")
       }
     }
   }
 }
 
-/// Numbers that are the same every time.
-struct Dice {
+/// A deterministic random number generator.
+struct SeededRandom {
   private var source: SplitMix64
 
   init(seed: UInt64) { source = SplitMix64(seed) }
@@ -101,51 +102,56 @@ struct Dice {
   mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 }
 
-/// Worlds in which something has happened: faults, crashes, view changes, several clients.
-enum RandomStage {
+/// Builds drivers whose simulations have had random faults, crashes, view changes and several
+/// clients.
+enum RandomScreens {
   /// The keys that open what can lie over a page.
   static let windows: [[Key]] = [
     [], [.character("?")], [.character(":"), .character("a")], [.character("k")],
     [.character("b"), .pageDown], [.character("y")], [.character("p")], [.character("v")],
   ]
 
-  static func make(replicas: Int, spare: Int = 0, _ dice: inout Dice) throws -> Stage {
-    var stage = try Stage(replicas: replicas, spare: spare)
+  static func make(replicas: Int, spare: Int = 0, _ randomSource: inout SeededRandom) throws
+    -> ScreenDriver
+  {
+    var driver = try ScreenDriver(replicas: replicas, spare: spare)
     if spare > 0 {
-      stage.command("request admin members 0: +R\(replicas) -R\(dice.below(replicas))")
-      stage.command("run \(300 * (1 + dice.below(5)))ms")
+      driver.command("request admin members 0: +R\(replicas) -R\(randomSource.below(replicas))")
+      driver.command("run \(300 * (1 + randomSource.below(5)))ms")
     }
     let f = (replicas - 1) / 3
-    for _ in 0..<(3 + dice.below(5)) {
-      let replica = "R\(dice.below(replicas))"
-      let other = "R\(dice.below(replicas))"
-      stage.command(
-        dice.pick([
+    for _ in 0..<(3 + randomSource.below(5)) {
+      let replica = "R\(randomSource.below(replicas))"
+      let other = "R\(randomSource.below(replicas))"
+      driver.command(
+        randomSource.pick([
           "crash \(replica)", "restart \(replica)", "equivocate \(replica)", "silence \(replica)",
           "misbehave \(replica) wrong-digest", "hold \(replica)>\(other)", "cut \(replica)>*",
           "request bob append some-longer-key and-a-value", "request alice append x \(f)",
           "run until \(other) changing 1", "run 900ms", "load 200ms", "rule one-vote off",
           "note \"somebody has much to say about this moment, more than fits on one row\"",
         ]))
-      stage.press(.step, times: dice.below(25))
-      if dice.below(3) == 0 { stage.press(.character("w")) }
+      driver.press(.step, times: randomSource.below(25))
+      if randomSource.below(3) == 0 { driver.press(.character("w")) }
     }
-    if dice.below(2) == 0 { stage.press(.stepBack, times: 4) }
-    return stage
+    if randomSource.below(2) == 0 { driver.press(.stepBack, times: 4) }
+    return driver
   }
 
   /// The same, looking at a page, with a window over it, large or zoomed or neither.
-  static func opened(_ model: Model, _ page: Page, _ window: [Key], _ dice: inout Dice) -> Model {
+  static func opened(
+    _ model: Model, _ page: Tab, _ window: [Key], _ randomSource: inout SeededRandom
+  ) -> Model {
     var model = model
     func press(_ key: Key) { _ = model.update(.key(key)) }
     press(.escape)
     press(.escape)
     press(.character(page.letter))
-    for _ in 0..<dice.below(4) { press(.tab) }
-    if dice.below(3) == 0 { press(.down) }
-    if model.isBig != (dice.below(4) == 0) { press(.character(model.isBig ? "-" : "+")) }
-    if model.isZoomed != (dice.below(4) == 0) { press(.character("z")) }
-    if dice.below(2) == 0 { press(.function(12)) }
+    for _ in 0..<randomSource.below(4) { press(.tab) }
+    if randomSource.below(3) == 0 { press(.down) }
+    if model.isBig != (randomSource.below(4) == 0) { press(.character(model.isBig ? "-" : "+")) }
+    if model.isZoomed != (randomSource.below(4) == 0) { press(.character("z")) }
+    if randomSource.below(2) == 0 { press(.function(12)) }
     for key in window { press(key) }
     return model
   }

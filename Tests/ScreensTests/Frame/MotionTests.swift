@@ -6,19 +6,19 @@ import Testing
 @testable import Screens
 
 @Suite struct `Motion with meaning` {
-  private func running() throws -> Stage {
-    var stage = try Moment.request.stage()
-    stage.press(.home, .character("L"), .right)
-    stage.press(.step, times: 3)
-    stage.press(.character("."))
-    return stage
+  private func running() throws -> ScreenDriver {
+    var driver = try GoldenState.request.driver()
+    driver.press(.home, .character("L"), .right)
+    driver.press(.step, times: 3)
+    driver.press(.character("."))
+    return driver
   }
 
   /// The columns of what travels on each row of the ladder.
-  private func travellers(_ stage: Stage) -> [Int: [Int]] {
-    var still = stage
+  private func travellers(_ driver: ScreenDriver) -> [Int: [Int]] {
+    var still = driver
     still.model.hasMotion = false
-    let (moving, resting) = (stage.picture(160, 45), still.picture(160, 45))
+    let (moving, resting) = (driver.picture(160, 45), still.picture(160, 45))
     var places: [Int: [Int]] = [:]
     for y in 0..<45 {
       for x in 0..<160 where y > 0 && moving[x, y] != resting[x, y] {
@@ -30,16 +30,16 @@ import Testing
   }
 
   /// Where the messages on their way have to be by now.
-  private func expected(_ stage: Stage) throws -> [Int: Set<Int>] {
-    let scene = Scene(stage.model.shown(at: Size(columns: 160, rows: 45)))
-    let now = try #require(stage.model.shownInstant)
-    let body = Layout(Size(columns: 160, rows: 45)).body
-    let places = LadderPlaces(scene.strip(body).rest, hasHeading: false)
-    let sheet = scene.ladderSheet(places.rows.rows)
-    let lanes = scene.ladderLanes(places.rows, sheet.rungs)
+  private func expected(_ driver: ScreenDriver) throws -> [Int: Set<Int>] {
+    let scene = Scene(driver.model.shown(at: Size(columns: 160, rows: 45)))
+    let now = try #require(driver.model.shownInstant)
+    let body = ScreenLayout(Size(columns: 160, rows: 45)).body
+    let places = LadderLayout(scene.bodyLayout(body).rest, hasHeading: false)
+    let sheet = scene.visibleSequenceDiagram(places.rows.rows)
+    let lanes = scene.ladderLanes(places.rows, sheet.diagramRows)
     var expected: [Int: Set<Int>] = [:]
-    for (row, rung) in sheet.rungs.enumerated() {
-      for copy in rung.copies {
+    for (row, diagramRow) in sheet.diagramRows.enumerated() {
+      for copy in diagramRow.copies {
         guard let envelope = scene.inFlight.first(where: { $0.id == copy.id }),
           let due = envelope.due, let from = lanes.lane(of: envelope.from),
           let to = lanes.lane(of: envelope.to)
@@ -62,35 +62,35 @@ import Testing
   func `messages travel from their sender's lane to the recipient's, and nothing else changes`()
     throws
   {
-    var stage = try running()
+    var driver = try running()
     var seen: Set<[Int: [Int]]> = []
     for _ in 0..<40 {
-      if stage.model.shownInstant != nil {
-        let travellers = travellers(stage)
-        #expect(travellers.mapValues { Set($0) } == (try expected(stage)))
+      if driver.model.shownInstant != nil {
+        let travellers = travellers(driver)
+        #expect(travellers.mapValues { Set($0) } == (try expected(driver)))
         seen.insert(travellers)
       }
 
-      _ = stage.model.update(.tick)
+      _ = driver.model.update(.tick)
     }
     // Frame after frame something has moved.
     #expect(seen.count > 25)
   }
 
   @Test func `where a message is shown is how much of its way is behind it`() throws {
-    var stage = try running()
+    var driver = try running()
     var last: [Int: Int] = [:]
     for _ in 0..<40 {
-      let now = stage.model.shownInstant ?? stage.model.world.now
-      #expect(now >= stage.model.world.now)
-      if let next = stage.model.motion?.end { #expect(now <= next) }
-      for envelope in stage.model.world.inFlight {
+      let now = driver.model.shownInstant ?? driver.model.world.now
+      #expect(now >= driver.model.world.now)
+      if let next = driver.model.motion?.end { #expect(now <= next) }
+      for envelope in driver.model.world.inFlight {
         let gone = now.microseconds - envelope.sent.microseconds
         #expect(gone >= last[envelope.id] ?? 0)
         last[envelope.id] = gone
       }
-      _ = stage.model.update(.tick)
-      guard stage.model.run != nil else { break }
+      _ = driver.model.update(.tick)
+      guard driver.model.run != nil else { break }
     }
     #expect(last.count > 5)
   }
@@ -98,48 +98,49 @@ import Testing
   @Test(arguments: Speed.allCases)
   func `the pace is the same with and without motion`(_ speed: Speed) throws {
     let times = try [true, false].map { hasMotion in
-      var stage = try Stage("")
-      (stage.model.speed, stage.model.hasMotion) = (speed, hasMotion)
-      stage.type("Nc ")
-      return stage.seconds { $0.model.history.step >= 62 }
+      var driver = try ScreenDriver("")
+      (driver.model.speed, driver.model.hasMotion) = (speed, hasMotion)
+      driver.type("Nc ")
+      return driver.seconds { $0.model.history.step >= 62 }
     }
     #expect(times[0] > 0 && abs(times[0] - times[1]) < 0.01)
   }
 
   @Test func `a pause keeps every message where it is, and asks for no tick`() throws {
-    var stage = try Stage("", "step 1")
-    stage.model.hasMotion = true
-    stage.type("N ")
-    let start = stage.lines(of: "page")
+    var driver = try ScreenDriver("", "step 1")
+    driver.model.hasMotion = true
+    driver.type("N ")
+    let start = driver.lines(of: "page")
     for _ in 0..<10 {
-      #expect(stage.model.tickInterval == .milliseconds(33))
-      _ = stage.model.update(.tick)
+      #expect(driver.model.tickInterval == .milliseconds(33))
+      _ = driver.model.update(.tick)
     }
-    let moving = stage.lines(of: "page")
-    stage.type(" ")
-    #expect(moving != start && stage.lines(of: "page") == moving && stage.model.tickInterval == nil)
+    let moving = driver.lines(of: "page")
+    driver.type(" ")
+    #expect(
+      moving != start && driver.lines(of: "page") == moving && driver.model.tickInterval == nil)
   }
 
   @Test func `a step moves messages briefly, and the next key acts at once`() throws {
-    var (stage, still) = (try Stage("", "step 1"), try Stage("", "step 1"))
-    stage.model.hasMotion = true
+    var (driver, still) = (try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1"))
+    driver.model.hasMotion = true
     for key in [Key.character("N"), .right, .right, .right, .left] {
-      stage.press(key)
+      driver.press(key)
       still.press(key)
       #expect(
-        stage.model.history.step == still.model.history.step && still.model.tickInterval == nil)
+        driver.model.history.step == still.model.history.step && still.model.tickInterval == nil)
     }
-    #expect(stage.text != still.text)
-    #expect(stage.seconds { _ in false } < 0.25)
-    #expect(stage.text == still.text)
+    #expect(driver.text != still.text)
+    #expect(driver.seconds { _ in false } < 0.25)
+    #expect(driver.text == still.text)
   }
 
   @Test func `timer bars drain while a run passes an idle wait`() throws {
-    var stage = try Stage("", "crash R0", "run 1200ms")
-    stage.model.hasMotion = true
-    stage.type(" ")
+    var driver = try ScreenDriver("", "crash R0", "run 1200ms")
+    driver.model.hasMotion = true
+    driver.type(" ")
     var lengths: [Int] = []
-    let seconds = stage.seconds {
+    let seconds = driver.seconds {
       lengths.append($0.words(of: "R1").count { $0 == "■" })
       return $0.model.world.now > Instant(microseconds: 3_000_000)
     }
@@ -147,7 +148,7 @@ import Testing
   }
 
   @Test func `a run makes the same history as single steps`() throws {
-    var (running, stepped) = (try Stage("", "crash R0"), try Stage("", "crash R0"))
+    var (running, stepped) = (try ScreenDriver("", "crash R0"), try ScreenDriver("", "crash R0"))
     running.model.hasMotion = true
     running.type(" ")
     _ = running.seconds { $0.model.history.step >= 20 }

@@ -13,16 +13,16 @@ import Testing
   static let sizes = [(80, 24), (100, 28), (120, 36), (160, 45)]
 
   /// A line that puts some links out of order, or in order again; some concern one of R1's two copies.
-  private static func line(_ dice: inout Dice, _ replicas: Int) -> String {
+  private static func line(_ randomSource: inout SeededRandom, _ replicas: Int) -> String {
     func end() -> String {
-      let place = dice.below(replicas + 4)
+      let place = randomSource.below(replicas + 4)
       return place < replicas
         ? "R\(place)" : ["*", "alice", "bob", "R1'"][place - replicas]
     }
     var (from, to) = (end(), end())
     while from == to, from != "*" { to = end() }
-    let link = from + (dice.below(3) == 0 ? "<>" : ">") + to
-    switch dice.below(14) {
+    let link = from + (randomSource.below(3) == 0 ? "<>" : ">") + to
+    switch randomSource.below(14) {
     case 0: return "cut \(link)"
     case 1: return "hold \(link)"
     case 2: return "delay \(link) 300ms"
@@ -31,7 +31,7 @@ import Testing
     case 5: return "lose COMMIT \(link) 50%"
     case 6: return "delay PREPARE \(link) v0 n1..3 200ms"
     case 7: return "partition R0 R1 | R2 R3 bob"
-    case 8: return "timeout R\(dice.below(replicas)) \(1 + dice.below(4))s"
+    case 8: return "timeout R\(randomSource.below(replicas)) \(1 + randomSource.below(4))s"
     case 9: return "twin R1"
     case 10: return "honest R1"
     case 11: return "cut R1'>R0"
@@ -46,20 +46,20 @@ import Testing
       _ count: Int
     ) throws
   {
-    var dice = Dice(seed: UInt64(count))
-    var stage = try Stage(replicas: count)
+    var randomSource = SeededRandom(seed: UInt64(count))
+    var driver = try ScreenDriver(replicas: count)
     var seen: Set<[Bool]> = []
     for round in 0..<60 {
-      stage.command(Self.line(&dice, count))
+      driver.command(Self.line(&randomSource, count))
       // What cannot be done now is not done.
-      if stage.model.overlay != nil { stage.press(.escape) }
-      let faults = stage.model.world.networkFaults.flatMap(\.links)
-      let patient = stage.model.world.replicas.filter {
-        $0.settings.viewChangeTimeout != stage.model.world.settings.viewChangeTimeout
+      if driver.model.overlay != nil { driver.press(.escape) }
+      let faults = driver.model.world.networkFaults.flatMap(\.links)
+      let patient = driver.model.world.replicas.filter {
+        $0.settings.viewChangeTimeout != driver.model.world.settings.viewChangeTimeout
       }.map(\.id)
       seen.insert([faults.isEmpty, patient.isEmpty])
-      for (place, page) in Page.allCases.enumerated() {
-        var shown = stage
+      for (place, page) in Tab.allCases.enumerated() {
+        var shown = driver
         shown.press(.character(page.letter))
         if round % 2 == 1 { shown.press(.character("i")) }
         // Each page has every size in turn, with and without symbols.
@@ -69,8 +69,8 @@ import Testing
         #expect(header.contains(#/link|partition/#) == !faults.isEmpty, "round \(round): \(header)")
         #expect(header.contains(#/\bT\b/#) == !patient.isEmpty, "round \(round): \(header)")
       }
-      let scene = Scene(stage.model)
-      for replica in stage.model.world.replicas {
+      let scene = Scene(driver.model)
+      for replica in driver.model.world.replicas {
         let own = Principal.replica(replica.id)
         let isConcerned = faults.contains { $0.from == own || $0.to == own }
         #expect(scene.laneCell(own, atStep: 0).glyph == (isConcerned ? "┆" : "│"), "round \(round)")
@@ -87,14 +87,14 @@ import Testing
 
   @Test(arguments: [4, 7])
   func `what is said of the links names every faulty one and no other`(_ count: Int) throws {
-    var dice = Dice(seed: UInt64(90 + count))
-    var stage = try Stage(replicas: count)
+    var randomSource = SeededRandom(seed: UInt64(90 + count))
+    var driver = try ScreenDriver(replicas: count)
     var partitions = 0
     for round in 0..<400 {
-      stage.command(Self.line(&dice, count))
+      driver.command(Self.line(&randomSource, count))
       // What cannot be done now is not done.
-      if stage.model.overlay != nil { stage.press(.escape) }
-      let net = Net(stage.model.world)
+      if driver.model.overlay != nil { driver.press(.escape) }
+      let net = NetworkSummary(driver.model.world)
       if !net.groups.isEmpty { partitions += 1 }
       var named: Set<[String]> = []
       for (place, group) in net.groups.enumerated() {
@@ -104,7 +104,7 @@ import Testing
           }
         }
       }
-      let world = stage.model.world
+      let world = driver.model.world
       let names =
         world.cluster.replicas.map(\.description) + world.clients.map(\.id.description)
         + world.cluster.replicas.filter { world.twin(of: $0) != nil }.map { "\($0)'" }
@@ -139,23 +139,23 @@ import Testing
     var splits: Set<String> = []
     for number in 0..<min(count, 10) {
       for word in ["partition", "partition 2"] {
-        var stage = try Stage(replicas: count)
-        stage.press(.character(Character("\(number)")), .character("b"))
-        let place = try #require(stage.model.faultItems.firstIndex { $0.word == word })
-        stage.press(.down, times: place)
-        stage.press(.enter)
-        let net = Net(stage.model.world)
+        var driver = try ScreenDriver(replicas: count)
+        driver.press(.character(Character("\(number)")), .character("b"))
+        let place = try #require(driver.model.faultItems.firstIndex { $0.word == word })
+        driver.press(.down, times: place)
+        driver.press(.enter)
+        let net = NetworkSummary(driver.model.world)
         #expect(net.groups.count == 2 && net.rest.isEmpty, "\(word) of R\(number)")
-        splits.insert(net.told[1])
+        splits.insert(net.labels[1])
         // Neither side has a quorum.
         let most = net.groups.map { $0.count(where: \.isReplica) }.max() ?? count
-        #expect(most < stage.model.world.settings.needs.quorum)
-        stage.press(.character("b"))
-        #expect(stage.model.faultItems[place].isOn)
-        let heal = try #require(stage.model.faultItems.lastIndex { $0.word == "heal" })
-        stage.press(.down, times: heal)
-        stage.press(.enter)
-        #expect(stage.model.world.linkFaults.isEmpty)
+        #expect(most < driver.model.world.settings.needs.quorum)
+        driver.press(.character("b"))
+        #expect(driver.model.faultItems[place].isOn)
+        let heal = try #require(driver.model.faultItems.lastIndex { $0.word == "heal" })
+        driver.press(.down, times: heal)
+        driver.press(.enter)
+        #expect(driver.model.world.linkFaults.isEmpty)
       }
     }
     // Each way to part four in two pairs can be reached.
@@ -166,13 +166,13 @@ import Testing
   }
 
   @Test func `a partition stands in the header as it was typed`() throws {
-    var stage = try Stage()
-    stage.command("partition R0 R1 alice bob | R2 R3")
-    #expect(stage.picture(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
-    stage.command("heal")
-    stage.command("delay R2>* 500ms")
-    #expect(stage.shows("link R2>* +500ms  faulty 0/1") && stage.shows("+500ms to all"))
-    stage.command("heal R2>R0")
-    #expect(stage.picture(160, 45).text.contains("link R2>R1 +500ms, R2>R3 +500ms"))
+    var driver = try ScreenDriver()
+    driver.command("partition R0 R1 alice bob | R2 R3")
+    #expect(driver.picture(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
+    driver.command("heal")
+    driver.command("delay R2>* 500ms")
+    #expect(driver.shows("link R2>* +500ms  faulty 0/1") && driver.shows("+500ms to all"))
+    driver.command("heal R2>R0")
+    #expect(driver.picture(160, 45).text.contains("link R2>R1 +500ms, R2>R3 +500ms"))
   }
 }

@@ -9,16 +9,16 @@ import Testing
 @Suite struct `Every page at every size` {
   static let sizes = [(64, 20), (80, 24), (100, 28)]
 
-  @Test(arguments: Page.allCases)
-  func `every page as text, as meanings, without colour and in plain ASCII`(_ page: Page) throws {
-    var stage = try Moment.changed.stage()
-    stage.press(.character(page.letter), .function(12))
-    #expect(stage.model.page == page)
+  @Test(arguments: Tab.allCases)
+  func `every page as text, as meanings, without colour and in plain ASCII`(_ page: Tab) throws {
+    var driver = try GoldenState.changed.driver()
+    driver.press(.character(page.letter), .function(12))
+    #expect(driver.model.tab == page)
     for (columns, rows) in Self.sizes {
-      let picture = stage.picture(columns, rows)
-      stage.press(.character("i"), .function(12))
-      let ascii = stage.picture(columns, rows)
-      stage.press(.character("i"), .function(12))
+      let picture = driver.picture(columns, rows)
+      driver.press(.character("i"), .function(12))
+      let ascii = driver.picture(columns, rows)
+      driver.press(.character("i"), .function(12))
       #expect(ascii.isASCII)
       // The two differ in their characters alone.
       #expect(picture.size == ascii.size)
@@ -31,13 +31,13 @@ import Testing
     }
   }
 
-  @Test(arguments: Page.allCases)
-  func `a theme changes no character and no meaning`(_ page: Page) throws {
-    var stage = try Moment.changing.stage()
-    let first = stage.picture(100, 28)
+  @Test(arguments: Tab.allCases)
+  func `a theme changes no character and no meaning`(_ page: Tab) throws {
+    var driver = try GoldenState.changing.driver()
+    let first = driver.picture(100, 28)
     for _ in Themes.all {
-      stage.press(.character("t"), .function(12))
-      #expect(stage.picture(100, 28) == first)
+      driver.press(.character("t"), .function(12))
+      #expect(driver.picture(100, 28) == first)
     }
   }
 
@@ -47,14 +47,14 @@ import Testing
       atPath: Checkout.path("Sources/Screens/Pages"))
     #expect(
       folders.filter { !$0.hasSuffix(".swift") }.map { $0.lowercased() }.sorted()
-        == Page.allCases.map { $0.word.replacing("-", with: "") }.sorted())
+        == Tab.allCases.map { $0.word.replacing("-", with: "") }.sorted())
     let manual = try Checkout.text(of: "Sources/pbftscope/Manual.docc/Screen-and-keys.md")
     let told = manual.matches(of: #/\| `([A-Z])` \| ([\w ]+) \|/#).map {
       "\($0.output.1) \($0.output.2)"
     }
-    #expect(told == Page.allCases.map { "\($0.letter) \($0.title)" })
-    for page in Page.allCases {
-      let deeds = Keys.table.filter {
+    #expect(told == Tab.allCases.map { "\($0.letter) \($0.title)" })
+    for page in Tab.allCases {
+      let deeds = KeyTable.table.filter {
         if case .page = $0.group { false } else { $0.keys.contains(.character(page.letter)) }
       }
       #expect(deeds.map(\.action) == [.page(page)], "\(page.letter)")
@@ -75,7 +75,7 @@ extension CellBuffer {
 
   /// Several at once are one capital: B bold and reverse, U underlined and more.
   private static func letter(_ theme: Theme, _ style: Style) -> Character {
-    let emphasis = theme.ink(for: style, depth: .none).emphasis
+    let emphasis = theme.attributes(for: style, depth: .none).emphasis
     switch emphasis {
     case []: return " "
     case .bold: return "b"

@@ -8,55 +8,55 @@ import Simulation
 import Testing
 
 @Suite struct `Texts in every script` {
-  private func stage() throws -> Stage {
-    let script = try Script(parsing: Checkout.text(of: "Tests/ScreensTests/Golden/texts.pbft"))
-    var stage = try Stage(lesson: Lesson(script))
-    stage.model.demos = [
+  private func driver() throws -> ScreenDriver {
+    let scenario = try Scenario(parsing: Checkout.text(of: "Tests/ScreensTests/Golden/texts.pbft"))
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    driver.model.demos = [
       DemoFile(
-        name: "texts", path: "texts.pbft", title: script.title ?? "", stops: 2, kind: .lesson)
+        name: "texts", path: "texts.pbft", title: scenario.title ?? "", stops: 2, kind: .lesson)
     ]
-    stage.press(.character(" "))
-    return stage
+    driver.press(.character(" "))
+    return driver
   }
 
-  @Test(arguments: Page.allCases)
-  func `are whole on every page`(page: Page) throws {
-    var stage = try stage()
-    if stage.model.page != page { stage.press(.character(page.letter)) }
-    try expectGolden(stage.picture(80, 24), "texts-\(page.word)-80x24")
-    stage.press(.character(" "), .character("i"))
-    #expect(stage.picture(80, 24).isASCII)
-    stage.press(.character("i"))
+  @Test(arguments: Tab.allCases)
+  func `are whole on every page`(page: Tab) throws {
+    var driver = try driver()
+    if driver.model.tab != page { driver.press(.character(page.letter)) }
+    try expectGolden(driver.picture(80, 24), "texts-\(page.word)-80x24")
+    driver.press(.character(" "), .character("i"))
+    #expect(driver.picture(80, 24).isASCII)
+    driver.press(.character("i"))
     for columns in [60, 61, 83, 110] {
-      for row in stage.picture(columns, 30).agreed.text.split(separator: "\n") {
+      for row in driver.picture(columns, 30).portable.text.split(separator: "\n") {
         #expect(String(row).columns <= columns, "\(columns): \(row)")
       }
     }
   }
 
   @Test func `are typed and taken back character by character`() throws {
-    var stage = try stage()
-    stage.type(":note \"主é👨‍👩‍👧‍👦")
-    stage.press(.character("e"), .character("\u{301}"))
-    #expect(stage.shows(": note \"主é👨‍👩‍👧‍👦é█"))
+    var driver = try driver()
+    driver.type(":note \"主é👨‍👩‍👧‍👦")
+    driver.press(.character("e"), .character("\u{301}"))
+    #expect(driver.shows(": note \"主é👨‍👩‍👧‍👦é█"))
     for rest in ["主é👨‍👩‍👧‍👦", "主é", "主", ""] {
-      stage.press(.backspace)
-      #expect(stage.shows(": note \"\(rest)█"))
+      driver.press(.backspace)
+      #expect(driver.shows(": note \"\(rest)█"))
     }
-    stage.type(String(repeating: "节点", count: 50) + "尾")
-    #expect(stage.shows("节点节点尾█"))
-    stage.press(.enter)
-    #expect(stage.model.overlay == nil)
+    driver.type(String(repeating: "节点", count: 50) + "尾")
+    #expect(driver.shows("节点节点尾█"))
+    driver.press(.enter)
+    #expect(driver.model.overlay == nil)
   }
 
   @Test func `are no longer in the prompt than a line has room for`() throws {
-    var stage = try stage()
-    stage.type(":")
-    stage.press(.character("e"))
-    _ = stage.model.update(.paste("x" + String(repeating: "\u{301}", count: 500_000)))
-    #expect(stage.model.prompt.text == "e")
-    _ = stage.model.update(.paste(String(repeating: "\u{301}", count: 600)))
-    #expect(stage.model.prompt.text.utf8.count <= 1_100)
-    _ = stage.text
+    var driver = try driver()
+    driver.type(":")
+    driver.press(.character("e"))
+    _ = driver.model.update(.paste("x" + String(repeating: "\u{301}", count: 500_000)))
+    #expect(driver.model.prompt.text == "e")
+    _ = driver.model.update(.paste(String(repeating: "\u{301}", count: 600)))
+    #expect(driver.model.prompt.text.utf8.count <= 1_100)
+    _ = driver.text
   }
 }

@@ -10,20 +10,20 @@ import Testing
     `with details, step, branch, state hash and seed are on screen at every size, on every page, under every window`()
     throws
   {
-    var stage = try Moment.changing.stage()
-    stage.press(.stepBack, times: 7)
-    let (step, end) = (stage.model.history.step, stage.model.history.end)
-    stage.type("#")
-    let hash = stage.model.world.stateHash.short
+    var driver = try GoldenState.changing.driver()
+    driver.press(.stepBack, times: 7)
+    let (step, end) = (driver.model.history.step, driver.model.history.end)
+    driver.type("#")
+    let hash = driver.model.world.stateHash.short
     for keys: [Key] in [
       [], [.character("L")], [.character("R")], [.character("?")], [.escape, .character("p")],
       [.escape, .character("b")], [.escape, .character("y")], [.escape, .character("C"), .enter],
       [.escape, .character(":")],
     ] {
-      for key in keys { stage.press(key) }
+      for key in keys { driver.press(key) }
       for columns in stride(from: 60, through: 160, by: 20) {
         for rows in [18, 24, 45] {
-          let row = stage.timeline(columns, rows)
+          let row = driver.timeline(columns, rows)
           #expect(row.contains(" main ") && row.contains("\(step)/\(end) "), "\(keys): \(row)")
           #expect(row.contains(hash) && row.contains("seed 1"), "\(keys): \(row)")
           #expect(row.contains("├") && row.contains("●"), "\(keys): \(row)")
@@ -37,10 +37,10 @@ import Testing
     try history.perform(.load(every: .milliseconds(200)))
     try history.perform(.run(.seconds(40)))
     try history.perform(TimeCommand.name("a-name-that-is-too-long"))
-    var stage = try Stage()
-    stage.model = Model(history: history)
-    stage.type("#")
-    let row = stage.timeline(60, 18)
+    var driver = try ScreenDriver()
+    driver.model = Model(history: history)
+    driver.type("#")
+    let row = driver.timeline(60, 18)
     #expect(row.contains("s18446744073709551615") && row.contains(history.world.stateHash.short))
     #expect(row.contains("├━━━━") && row.contains(" a-name-th… "), "\(row)")
   }
@@ -48,84 +48,84 @@ import Testing
   @Test func `the bar paints what happened where it happened, and the present over it`()
     throws
   {
-    var stage = try Moment.changed.stage()
-    stage.press(.end)
-    let row = stage.timeline(160, 45)
+    var driver = try GoldenState.changed.driver()
+    driver.press(.end)
+    let row = driver.timeline(160, 45)
     // The crash, two view changes begun, view 1 entered, the end.
     #expect(row.firstMatch(of: #/├[━V]*✗[━V]*V[━V]*1[━V]*●/#) != nil, "\(row)")
-    stage.press(.home, .home)
-    #expect(stage.timeline(160, 45).firstMatch(of: #/●─*✗[─V]*V[─V]*1[─V]*┤/#) != nil)
-    stage.press(.character("i"))
-    let ascii = stage.timeline(160, 45)
+    driver.press(.home, .home)
+    #expect(driver.timeline(160, 45).firstMatch(of: #/●─*✗[─V]*V[─V]*1[─V]*┤/#) != nil)
+    driver.press(.character("i"))
+    let ascii = driver.timeline(160, 45)
     #expect(ascii.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(ascii)")
   }
 
   @Test func `where several things fall into one cell the gravest is seen`() throws {
-    var stage = try Stage()
-    stage.press(.step, times: 8)
-    stage.press(.stepBack, times: 4)
-    try stage.note("look here")
-    stage.press(.character("c"))
+    var driver = try ScreenDriver()
+    driver.press(.step, times: 8)
+    driver.press(.stepBack, times: 4)
+    try driver.note("look here")
+    driver.press(.character("c"))
     // A fork and a note after step 5, a fault at step 6.
-    stage.press(.home, .home)
-    let row = stage.timeline(60, 18)
+    driver.press(.home, .home)
+    let row = driver.timeline(60, 18)
     #expect(row.contains("\"") && !row.contains("┬"), "\(row)")
-    stage.press(.step, times: 5)
-    try stage.note("")
-    stage.press(.home, .home)
-    #expect(stage.timeline(60, 18).contains("┬"), "\(stage.timeline(60, 18))")
+    driver.press(.step, times: 5)
+    try driver.note("")
+    driver.press(.home, .home)
+    #expect(driver.timeline(60, 18).contains("┬"), "\(driver.timeline(60, 18))")
   }
 
   @Test(arguments: PictureTests.sizes + [(60, 18)])
   func `a click goes to the moment, and dragging scrubs`(_ columns: Int, _ rows: Int) throws {
-    var stage = try Moment.changed.stage()
-    stage.resize(columns, rows)
-    let end = stage.model.history.end
-    let (left, right) = try stage.barEnds(columns, rows)
-    stage.mouse(.press, right, rows - 2)
-    #expect(stage.model.history.step == end)
-    stage.mouse(.press, left, rows - 2)
-    #expect(stage.model.history.step == 0)
+    var driver = try GoldenState.changed.driver()
+    driver.resize(columns, rows)
+    let end = driver.model.history.end
+    let (left, right) = try driver.barEnds(columns, rows)
+    driver.mouse(.press, right, rows - 2)
+    #expect(driver.model.history.step == end)
+    driver.mouse(.press, left, rows - 2)
+    #expect(driver.model.history.step == 0)
     var last = 0
     for x in left...right {
-      stage.mouse(.drag, x, rows - 3)
-      #expect(stage.model.history.step >= last)
-      last = stage.model.history.step
+      driver.mouse(.drag, x, rows - 3)
+      #expect(driver.model.history.step >= last)
+      last = driver.model.history.step
     }
     #expect(last == end)
-    stage.mouse(.drag, left - 30, 0)
-    #expect(stage.model.history.step == 0)
-    stage.mouse(.release, left, rows - 2)
-    stage.mouse(.drag, right, rows - 2)
-    #expect(stage.model.history.step == 0, "nothing is held any more")
+    driver.mouse(.drag, left - 30, 0)
+    #expect(driver.model.history.step == 0)
+    driver.mouse(.release, left, rows - 2)
+    driver.mouse(.drag, right, rows - 2)
+    #expect(driver.model.history.step == 0, "nothing is held any more")
   }
 
   @Test
   func `only what began on the bar drags along it, also when the release was never told`() throws {
-    var stage = try Moment.changed.stage()
-    stage.resize(80, 24)
-    stage.press(.end)
-    let end = stage.model.history.end
-    let (left, right) = try stage.barEnds(80, 24)
-    stage.mouse(.press, 10, 5)
-    stage.mouse(.drag, left, 22)
-    #expect(stage.model.history.step == end)
-    stage.mouse(.press, right, 22)
+    var driver = try GoldenState.changed.driver()
+    driver.resize(80, 24)
+    driver.press(.end)
+    let end = driver.model.history.end
+    let (left, right) = try driver.barEnds(80, 24)
+    driver.mouse(.press, 10, 5)
+    driver.mouse(.drag, left, 22)
+    #expect(driver.model.history.step == end)
+    driver.mouse(.press, right, 22)
     // Behind the palette the release is not lost.
-    stage.press(.character(":"))
-    stage.mouse(.release, right, 22)
-    stage.press(.escape)
-    stage.mouse(.drag, left, 22)
-    #expect(stage.model.history.step == end)
-    stage.mouse(.press, right, 22)
-    stage.mouse(.press, 10, 5)
-    stage.mouse(.drag, left, 22)
-    #expect(stage.model.history.step == end)
+    driver.press(.character(":"))
+    driver.mouse(.release, right, 22)
+    driver.press(.escape)
+    driver.mouse(.drag, left, 22)
+    #expect(driver.model.history.step == end)
+    driver.mouse(.press, right, 22)
+    driver.mouse(.press, 10, 5)
+    driver.mouse(.drag, left, 22)
+    #expect(driver.model.history.step == end)
     // Over a window the bar is still a bar.
-    stage.press(.character("?"))
-    stage.mouse(.press, right, 22)
-    stage.mouse(.drag, left, 3)
-    #expect(stage.model.history.step == 0 && stage.model.overlay == .help(scroll: 0))
+    driver.press(.character("?"))
+    driver.mouse(.press, right, 22)
+    driver.mouse(.drag, left, 3)
+    #expect(driver.model.history.step == 0 && driver.model.overlay == .help(scroll: 0))
   }
 
   @Test(arguments: [(60, 18), (160, 45)])
@@ -133,31 +133,31 @@ import Testing
     _ columns: Int, _ rows: Int
   ) throws {
     for long in [false, true] {
-      var stage = long ? try Moment.changed.stage() : try Stage()
-      if !long { stage.press(.step, times: 5) }
-      stage.resize(columns, rows)
-      stage.press(.home, .home)
-      let end = stage.model.history.end
+      var driver = long ? try GoldenState.changed.driver() : try ScreenDriver()
+      if !long { driver.press(.step, times: 5) }
+      driver.resize(columns, rows)
+      driver.press(.home, .home)
+      let end = driver.model.history.end
       var seen = [0]
       while let last = seen.last, last < end {
-        stage.press(.character(">"))
-        try #require(stage.model.history.step > last)
-        seen.append(stage.model.history.step)
+        driver.press(.character(">"))
+        try #require(driver.model.history.step > last)
+        seen.append(driver.model.history.step)
       }
       #expect(long ? seen.count <= end : seen.count == end + 1)
-      stage.press(.character(">"))
-      #expect(stage.shows("this is the last step simulated so far"))
+      driver.press(.character(">"))
+      #expect(driver.shows("this is the last step simulated so far"))
       for step in seen.dropLast().reversed() {
-        stage.press(.character("<"))
-        #expect(stage.model.history.step == step)
+        driver.press(.character("<"))
+        #expect(driver.model.history.step == step)
       }
-      stage.press(.character("<"))
-      #expect(stage.shows("already at the first step"))
+      driver.press(.character("<"))
+      #expect(driver.shows("already at the first step"))
     }
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   mutating func resize(_ columns: Int, _ rows: Int) {
     size = Size(columns: columns, rows: rows)
     _ = model.update(.resize(size))

@@ -19,36 +19,37 @@ import Testing
     ("two branches", ["step 8", "crash R1", "step 5", "back 9", "crash R2", "step 3"]),
   ]
 
-  private func stage(_ lines: [String]) throws -> Stage {
-    var stage = try Stage()
-    _ = stage.model.update(.resize(Size(columns: 120, rows: 40)))
+  private func driver(_ lines: [String]) throws -> ScreenDriver {
+    var driver = try ScreenDriver()
+    _ = driver.model.update(.resize(Size(columns: 120, rows: 40)))
     for line in lines {
-      stage.command(line)
-      #expect(stage.model.overlay == nil, "\(line): \(stage.model.prompt)")
+      driver.command(line)
+      #expect(driver.model.overlay == nil, "\(line): \(driver.model.prompt)")
     }
-    return stage
+    return driver
   }
 
   @Test(arguments: 0..<7)
   func `every key on every page does something or says why not`(_ index: Int) throws {
     let scene = Self.scenes[index]
-    let start = try stage(scene.lines)
-    for page in Page.allCases {
+    let start = try driver(scene.lines)
+    for page in Tab.allCases {
       var shown = start
-      if page != shown.model.page {
+      if page != shown.model.tab {
         shown.press(.character(page.letter))
-        #expect(shown.model.page == page)
+        #expect(shown.model.tab == page)
       }
       let before = shown.picture(120, 40)
-      for entry in Keys.table {
+      for entry in KeyTable.table {
         // Escape leads out of things; where one is in nothing, it is harmless.
         for key in entry.keys where key != .escape {
-          var stage = shown
-          let response = stage.press(key)
+          var driver = shown
+          let response = driver.press(key)
           // The notice of what was done before goes with any key; that alone is no answer.
-          let isSame = stage.picture(120, 40) == before
+          let isSame = driver.picture(120, 40) == before
           #expect(
-            response != .none || stage.model.notice != nil || !isSame || stage.model.overlay != nil,
+            response != .none || driver.model.notice != nil || !isSame
+              || driver.model.overlay != nil,
             "\(key) (\(entry.hint)) on the page \(page), \(scene.name)")
         }
       }
@@ -58,20 +59,20 @@ import Testing
   @Test(arguments: 0..<7)
   func `the keys of a presenter's remote lose nothing`(_ index: Int) throws {
     let scene = Self.scenes[index]
-    var stage = try stage(scene.lines)
-    let known = stage.model.history.branches.map(\.end)
+    var driver = try driver(scene.lines)
+    let known = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
-    for page in Page.allCases {
-      stage.press(.escape, .escape, .character(page.letter))
+    for page in Tab.allCases {
+      driver.press(.escape, .escape, .character(page.letter))
       // Every pair of them, one after the other.
       for pair in 0..<keys.count * keys.count {
         let key = keys[pair.isMultiple(of: 2) ? pair / keys.count : pair % keys.count]
-        #expect(stage.press(key) != .quit)
-        _ = stage.model.update(.tick)
+        #expect(driver.press(key) != .quit)
+        _ = driver.model.update(.tick)
       }
     }
     // What was known is known still, and nothing was done but to let time go on.
-    let now = stage.model.history.branches.map(\.end)
+    let now = driver.model.history.branches.map(\.end)
     #expect(now.count == known.count && zip(known, now).allSatisfy { $0 <= $1 })
   }
 }

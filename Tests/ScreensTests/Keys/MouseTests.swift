@@ -7,42 +7,42 @@ import Testing
 @Suite struct `The mouse` {
   @Test(arguments: PictureTests.sizes)
   func `a click focuses the replica whose pane is there`(_ columns: Int, _ rows: Int) throws {
-    var stage = try Moment.changing.stage()
-    stage.resize(columns, rows)
+    var driver = try GoldenState.changing.driver()
+    driver.resize(columns, rows)
     for index in [2, 0, 3, 1] {
-      let place = try #require(stage.place(of: "R\(index)"))
-      stage.click(place)
-      #expect(stage.model.replica == ReplicaID(index) && stage.model.focus == .replicas)
+      let place = try #require(driver.place(of: "R\(index)"))
+      driver.click(place)
+      #expect(driver.model.replica == ReplicaID(index) && driver.model.focus == .replicas)
     }
   }
 
   @Test(arguments: PictureTests.sizes)
   func `a click selects a message on its way`(_ columns: Int, _ rows: Int) throws {
-    var stage = try Moment.request.stage()
-    stage.resize(columns, rows)
-    if rows < 44 { stage.type("#") }
-    for envelope in stage.model.world.inFlight.prefix(3).reversed() {
-      guard let place = stage.place(of: "#\(envelope.id) ") else { continue }
-      stage.click(place)
-      #expect(stage.model.focus == .messages && stage.model.message == envelope.id)
+    var driver = try GoldenState.request.driver()
+    driver.resize(columns, rows)
+    if rows < 44 { driver.type("#") }
+    for envelope in driver.model.world.inFlight.prefix(3).reversed() {
+      guard let place = driver.place(of: "#\(envelope.id) ") else { continue }
+      driver.click(place)
+      #expect(driver.model.focus == .messages && driver.model.message == envelope.id)
     }
-    #expect(stage.model.focus == .messages)
+    #expect(driver.model.focus == .messages)
   }
 
   @Test func `a click presses what the footer offers`() throws {
-    var stage = try Stage()
-    stage.resize(100, 24)
-    let step = stage.model.history.step
-    stage.click(try #require(stage.place(of: "step", row: 23)))
-    #expect(stage.model.history.step == step + 1)
-    stage.click(try #require(stage.place(of: "back", row: 23)))
-    #expect(stage.model.history.step == step)
-    let help = try #require(stage.place(of: "help", row: 23))
-    stage.click(help)
-    #expect(stage.model.overlay == .help(scroll: 0))
-    let quit = try #require(stage.place(of: "quit", row: 23))
-    #expect(stage.click(quit) == .none)
-    #expect(stage.click(quit) == .quit)
+    var driver = try ScreenDriver()
+    driver.resize(100, 24)
+    let step = driver.model.history.step
+    driver.click(try #require(driver.place(of: "step", row: 23)))
+    #expect(driver.model.history.step == step + 1)
+    driver.click(try #require(driver.place(of: "back", row: 23)))
+    #expect(driver.model.history.step == step)
+    let help = try #require(driver.place(of: "help", row: 23))
+    driver.click(help)
+    #expect(driver.model.overlay == .help(scroll: 0))
+    let quit = try #require(driver.place(of: "quit", row: 23))
+    #expect(driver.click(quit) == .none)
+    #expect(driver.click(quit) == .quit)
   }
 
   @Test func `a click anywhere else does nothing`() throws {
@@ -50,28 +50,28 @@ import Testing
       for keys: [Key] in [
         [], [.character("L")], [.character("?")], [.character(":")], [.character("k")],
       ] {
-        var stage = try Moment.request.stage()
-        stage.resize(columns, rows)
-        for key in keys { stage.press(key) }
-        let step = stage.model.history.step
+        var driver = try GoldenState.request.driver()
+        driver.resize(columns, rows)
+        for key in keys { driver.press(key) }
+        let step = driver.model.history.step
         for y in stride(from: -1, through: rows - 3, by: 3) {
           for x in stride(from: -1, through: columns + 1, by: 9) {
-            var clicked = stage
+            var clicked = driver
             let response = clicked.click(Position(x: x, y: y))
             #expect(
               response == .none && clicked.model.history.step == step,
-              "\(x),\(y) at \(columns)x\(rows) after \(keys): \(clicked.model.page)")
+              "\(x),\(y) at \(columns)x\(rows) after \(keys): \(clicked.model.tab)")
           }
         }
-        _ = stage.picture(columns, rows)
+        _ = driver.picture(columns, rows)
       }
     }
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   @discardableResult
-  fileprivate mutating func click(_ position: Position) -> Response {
+  fileprivate mutating func click(_ position: Position) -> UpdateEffect {
     model.update(.mouse(Mouse(.left, at: position)))
   }
 

@@ -9,16 +9,16 @@ import Testing
   func `one step back from the end of a window is seen`(_ columns: Int, _ rows: Int) throws {
     var scrolled: [String] = []
     for open in ["?", "k"] {
-      var stage = try Moment.changed.stage()
-      stage.resize(columns, rows)
-      stage.type(open)
-      let top = stage.picture(columns, rows).text
-      stage.press(.down, times: 700)
-      let end = stage.picture(columns, rows).text
+      var driver = try GoldenState.changed.driver()
+      driver.resize(columns, rows)
+      driver.type(open)
+      let top = driver.picture(columns, rows).text
+      driver.press(.down, times: 700)
+      let end = driver.picture(columns, rows).text
       guard end != top else { continue }
       scrolled.append(open)
-      stage.press(.up)
-      #expect(stage.picture(columns, rows).text != end, "\(open)")
+      driver.press(.up)
+      #expect(driver.picture(columns, rows).text != end, "\(open)")
     }
     // The help is longer than any of these screens, the state of a replica than all but the two highest.
     #expect(scrolled == (rows < 36 ? ["?", "k"] : ["?"]))

@@ -7,23 +7,24 @@ import Testing
 @testable import Screens
 
 @Suite struct `Answering in a lesson` {
-  private func stage(_ lines: String) throws -> Stage {
-    var stage = try Stage(
+  private func driver(_ lines: String) throws -> ScreenDriver {
+    var driver = try ScreenDriver(
       lesson: Lesson(
-        Script(parsing: "request alice append x a\n" + lines.replacing(";", with: "\n"))))
-    stage.type(" ")
-    return stage
+        Scenario(parsing: "request alice append x a\n" + lines.replacing(";", with: "\n"))))
+    driver.type(" ")
+    return driver
   }
 
   @Test(arguments: ["", "run 1s"])
   func `a digit is the value, not a label, and every answer is revealed at once`(_ between: String)
     throws
   {
-    var stage = try stage(
+    var driver = try driver(
       #"ask "Quorum?";choice "3";choice "4";choice "5";\#(between);answer quorum;reveal"#)
-    stage.type("3")
+    driver.type("3")
     #expect(
-      stage.model.posed?.answered.guess == .choice(0) && stage.model.posed?.isRevealed == true)
+      driver.model.activeQuestion?.answered.guess == .choice(0)
+        && driver.model.activeQuestion?.isRevealed == true)
   }
 
   @Test(arguments: [
@@ -34,18 +35,18 @@ import Testing
   func `a choice is picked by what it shows`(_ choices: [String], _ keys: String, _ place: Int)
     throws
   {
-    var stage = try stage(
+    var driver = try driver(
       #"ask "Which?";"# + choices.map { "choice \"\($0)\" right;" }.joined() + "reveal")
-    for key in keys { stage.press(key == "\n" ? .enter : .character(key)) }
-    #expect(stage.model.posed?.answered.guess == .choice(place))
+    for key in keys { driver.press(key == "\n" ? .enter : .character(key)) }
+    #expect(driver.model.activeQuestion?.answered.guess == .choice(place))
   }
 
   @Test func `an answer is typed without opening a line first`() throws {
-    var stage = try stage(#"ask "Who?";answer primary 1;reveal"#)
-    stage.type("R1")
-    stage.press(.enter)
-    #expect(stage.model.posed?.answered.guess == .fact(.replica(ReplicaID(1))))
-    #expect(stage.shows("✓ Answer: R1") && stage.model.page == .cluster)
+    var driver = try driver(#"ask "Who?";answer primary 1;reveal"#)
+    driver.type("R1")
+    driver.press(.enter)
+    #expect(driver.model.activeQuestion?.answered.guess == .fact(.replica(ReplicaID(1))))
+    #expect(driver.shows("✓ Answer: R1") && driver.model.tab == .cluster)
   }
 
   @Test(arguments: [
@@ -58,11 +59,11 @@ import Testing
   }
 
   @Test func `Space runs and pauses in an exercise`() throws {
-    var stage = try stage(#"task "Wait.";goal alice/1 accepted;solution run 1s"#)
-    stage.type("  ")
-    #expect(!stage.model.isRunning)
-    stage.type(" ")
-    _ = stage.seconds { _ in false }
-    #expect(stage.model.hasSolvedTask)
+    var driver = try driver(#"task "Wait.";goal alice/1 accepted;solution run 1s"#)
+    driver.type("  ")
+    #expect(!driver.model.isRunning)
+    driver.type(" ")
+    _ = driver.seconds { _ in false }
+    #expect(driver.model.hasSolvedTask)
   }
 }

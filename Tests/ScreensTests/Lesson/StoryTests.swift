@@ -7,142 +7,142 @@ import Testing
 
 @Suite struct `What people do, key by key, and what they see` {
   @Test func `a step forward and a step back`() throws {
-    var stage = try Stage()
-    stage.press(.right)
-    #expect(stage.shows("step 2/2 "))
-    let after = stage.text
-    stage.press(.pageUp, .character("l"))
-    #expect(stage.text == after)
-    stage.press(.left, .left, .left)
-    #expect(stage.shows("already at the first step"))
+    var driver = try ScreenDriver()
+    driver.press(.right)
+    #expect(driver.shows("step 2/2 "))
+    let after = driver.text
+    driver.press(.pageUp, .character("l"))
+    #expect(driver.text == after)
+    driver.press(.left, .left, .left)
+    #expect(driver.shows("already at the first step"))
   }
 
   @Test func `a request goes through its phases in a few presses, and back again`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     var pictures: [String] = []
-    while stage.model.world.clients[0].accepted == nil {
-      pictures.append(stage.page)
-      stage.press(.character("]"))
+    while driver.model.world.clients[0].accepted == nil {
+      pictures.append(driver.page)
+      driver.press(.character("]"))
       try #require(pictures.count < 12)
     }
     #expect((4...6).contains(pictures.count), "\(pictures.count) presses")
     // The request itself is no phase: the way back ends at the first.
     for picture in pictures.dropFirst().reversed() {
-      stage.press(.character("["))
-      #expect(stage.page == picture)
+      driver.press(.character("["))
+      #expect(driver.page == picture)
     }
-    stage.press(.character("["))
-    #expect(stage.shows("no matching event occurred before step"))
+    driver.press(.character("["))
+    #expect(driver.shows("no matching event occurred before step"))
   }
 
   @Test func `crash and restart with one key`() throws {
-    var stage = try Stage()
-    stage.press(.character("2"), .character("c"))
-    #expect(stage.shows("R2 ✗ CRASHED") && stage.shows("faulty 1/1"))
-    stage.press(.character("3"), .character("c"))
-    #expect(stage.shows("faulty 2/1: no guarantee"))
-    stage.press(.character("c"), .character("c"), .character("r"))
-    #expect(stage.shows("R3 ✗ CRASHED") == false)
-    stage.press(.character("r"))
-    #expect(stage.shows("R3 is running; run `crash R3` first"))
+    var driver = try ScreenDriver()
+    driver.press(.character("2"), .character("c"))
+    #expect(driver.shows("R2 ✗ CRASHED") && driver.shows("faulty 1/1"))
+    driver.press(.character("3"), .character("c"))
+    #expect(driver.shows("faulty 2/1: no guarantee"))
+    driver.press(.character("c"), .character("c"), .character("r"))
+    #expect(driver.shows("R3 ✗ CRASHED") == false)
+    driver.press(.character("r"))
+    #expect(driver.shows("R3 is running; run `crash R3` first"))
   }
 
   @Test func `acting in the past keeps the old future`() throws {
-    var stage = try Stage()
-    stage.press(.step, times: 8)
-    stage.press(.stepBack, times: 4)
-    stage.press(.character("c"))
+    var driver = try ScreenDriver()
+    driver.press(.step, times: 8)
+    driver.press(.stepBack, times: 4)
+    driver.press(.character("c"))
     #expect(
-      stage.shows(" crash-R0 step 6/6 ") && stage.shows("on a new branch, keeping the old one"))
-    stage.press(.character("o"))
-    #expect(stage.shows("main: branch 1 of 2") && stage.shows(" main step 9/9 "))
-    #expect(stage.model.history.end == 9)
+      driver.shows(" crash-R0 step 6/6 ") && driver.shows("on a new branch, keeping the old one"))
+    driver.press(.character("o"))
+    #expect(driver.shows("main: branch 1 of 2") && driver.shows(" main step 9/9 "))
+    #expect(driver.model.history.end == 9)
   }
 
   @Test
   func `what was done here before is not called new, and a run says where it stopped`() throws {
-    var stage = try Stage()
-    stage.press(.step, times: 8)
-    stage.press(.stepBack, times: 4)
-    stage.press(.character("c"), .left)
-    #expect(stage.model.history.branches.count == 2)
-    stage.command("goto 5 of main")
-    stage.press(.character("c"))
-    #expect(stage.model.history.branches.count == 2 && stage.model.history.branch == 1)
-    #expect(stage.shows("crash R0 (already on branch crash-R0)"), "\(stage.text)")
-    stage.command("goto 1 of main")
-    stage.command("run 130ms")
-    #expect(stage.shows("run 130ms (already on branch main)"), "\(stage.text)")
-    stage.command("goto 1")
-    stage.command("break R1 prepared 1")
-    stage.command("run until alice/1 accepted")
-    #expect(stage.shows("stopped at a breakpoint: R1 prepared 1"), "\(stage.text)")
-    #expect(stage.model.world.clients[0].accepted == nil)
+    var driver = try ScreenDriver()
+    driver.press(.step, times: 8)
+    driver.press(.stepBack, times: 4)
+    driver.press(.character("c"), .left)
+    #expect(driver.model.history.branches.count == 2)
+    driver.command("goto 5 of main")
+    driver.press(.character("c"))
+    #expect(driver.model.history.branches.count == 2 && driver.model.history.branch == 1)
+    #expect(driver.shows("crash R0 (already on branch crash-R0)"), "\(driver.text)")
+    driver.command("goto 1 of main")
+    driver.command("run 130ms")
+    #expect(driver.shows("run 130ms (already on branch main)"), "\(driver.text)")
+    driver.command("goto 1")
+    driver.command("break R1 prepared 1")
+    driver.command("run until alice/1 accepted")
+    #expect(driver.shows("stopped at a breakpoint: R1 prepared 1"), "\(driver.text)")
+    #expect(driver.model.world.clients[0].accepted == nil)
   }
 
   @Test func `a message is selected, inspected and dropped`() throws {
-    var stage = try Stage()
-    stage.press(.right, .down, .down, .enter)
-    #expect(stage.model.page == .message && stage.shows("PRE-PREPARE v0 seq 1"))
-    #expect(stage.picture(80, 40).text.contains("is signed with R0's key"))
-    stage.press(.escape, .character("x"))
-    #expect(stage.model.world.inFlight.count == 2)
-    stage.press(.character("g"))
-    #expect(stage.model.world.inFlight.count > 2 || stage.shows("deliver"))
+    var driver = try ScreenDriver()
+    driver.press(.right, .down, .down, .enter)
+    #expect(driver.model.tab == .message && driver.shows("PRE-PREPARE v0 seq 1"))
+    #expect(driver.picture(80, 40).text.contains("is signed with R0's key"))
+    driver.press(.escape, .character("x"))
+    #expect(driver.model.world.inFlight.count == 2)
+    driver.press(.character("g"))
+    #expect(driver.model.world.inFlight.count > 2 || driver.shows("deliver"))
   }
 
   @Test func `the palette completes, explains and tells what was wrong`() throws {
-    var stage = try Stage()
-    stage.type(":cra")
-    #expect(stage.shows("crash"))
-    stage.press(.tab)
-    #expect(stage.shows(": crash "))
-    stage.type("R9")
-    stage.press(.enter)
-    #expect(stage.shows("R9"))
-    stage.press(.backspace)
-    stage.type("1")
-    stage.press(.enter)
-    #expect(stage.shows("R1 ✗ CRASHED"))
-    stage.type(":q")
-    #expect(stage.press(.escape) == .none)
+    var driver = try ScreenDriver()
+    driver.type(":cra")
+    #expect(driver.shows("crash"))
+    driver.press(.tab)
+    #expect(driver.shows(": crash "))
+    driver.type("R9")
+    driver.press(.enter)
+    #expect(driver.shows("R9"))
+    driver.press(.backspace)
+    driver.type("1")
+    driver.press(.enter)
+    #expect(driver.shows("R1 ✗ CRASHED"))
+    driver.type(":q")
+    #expect(driver.press(.escape) == .none)
   }
 
   @Test func `Esc never quits; q closes a window first`() throws {
-    var stage = try Stage()
-    #expect(stage.press(.escape) == .none)
-    stage.press(.character("?"))
-    #expect(stage.press(.character("q")) == .none)
-    #expect(stage.press(.character("q")) == .quit)
-    #expect(stage.press(.control("c")) == .quit)
+    var driver = try ScreenDriver()
+    #expect(driver.press(.escape) == .none)
+    driver.press(.character("?"))
+    #expect(driver.press(.character("q")) == .none)
+    #expect(driver.press(.character("q")) == .quit)
+    #expect(driver.press(.control("c")) == .quit)
   }
 
   @Test func `nothing is burnt while nothing moves`() throws {
-    var stage = try Stage()
-    #expect(stage.model.tickInterval == nil)
-    stage.press(.character("."))
-    #expect(stage.model.tickInterval != nil)
-    let step = stage.model.history.step
-    stage.tickToNextEvent()
-    #expect(stage.model.history.step == step + 1)
-    stage.press(.character(" "))
-    #expect(stage.model.tickInterval == nil)
+    var driver = try ScreenDriver()
+    #expect(driver.model.tickInterval == nil)
+    driver.press(.character("."))
+    #expect(driver.model.tickInterval != nil)
+    let step = driver.model.history.step
+    driver.tickToNextEvent()
+    #expect(driver.model.history.step == step + 1)
+    driver.press(.character(" "))
+    #expect(driver.model.tickInterval == nil)
   }
 
   @Test func `a key that does nothing says so, and a paste is not keys`() throws {
-    var stage = try Stage()
-    stage.press(.character("%"))
-    #expect(stage.shows("\"%\" does nothing"))
-    let before = stage.text
-    #expect(stage.model.update(.paste("qqq")) == .none)
-    #expect(stage.text == before)
-    for key: Key in [.function(12), .insertLike, .delete, .control("z")] { stage.press(key) }
-    stage.press(.character("9"))
-    #expect(stage.shows("there is no R9"))
+    var driver = try ScreenDriver()
+    driver.press(.character("%"))
+    #expect(driver.shows("\"%\" does nothing"))
+    let before = driver.text
+    #expect(driver.model.update(.paste("qqq")) == .none)
+    #expect(driver.text == before)
+    for key: Key in [.function(12), .insertLike, .delete, .control("z")] { driver.press(key) }
+    driver.press(.character("9"))
+    #expect(driver.shows("there is no R9"))
   }
 
   @Test func `space leads through a lesson, and Backspace back`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         title "The normal case"
         say "A request arrives."
@@ -155,34 +155,34 @@ import Testing
         expect executed 1
         say "Done."
         """)
-    var stage = try Stage(lesson: Lesson(script))
-    #expect(stage.shows("The normal case. Press space to begin."))
-    stage.press(.character(" "))
-    #expect(stage.shows("1/3 A request arrives."))
-    stage.press(.character(" "))
-    #expect(stage.shows("2/3 The primary proposes it. Look at R0."))
-    stage.press(.character(" "))
-    #expect(stage.shows("3/3 Done.") && stage.shows("got the result"))
-    stage.press(.character(" "))
-    #expect(stage.shows("the lesson is over"))
-    stage.press(.backspace)
-    #expect(stage.shows("2/3 The primary"))
-    stage.press(.character(" "))
-    #expect(stage.shows("3/3 Done."))
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    #expect(driver.shows("The normal case. Press space to begin."))
+    driver.press(.character(" "))
+    #expect(driver.shows("1/3 A request arrives."))
+    driver.press(.character(" "))
+    #expect(driver.shows("2/3 The primary proposes it. Look at R0."))
+    driver.press(.character(" "))
+    #expect(driver.shows("3/3 Done.") && driver.shows("got the result"))
+    driver.press(.character(" "))
+    #expect(driver.shows("the lesson is over"))
+    driver.press(.backspace)
+    #expect(driver.shows("2/3 The primary"))
+    driver.press(.character(" "))
+    #expect(driver.shows("3/3 Done."))
 
     // Another story has passed only the stops before it parted; the lesson goes on where it was told.
-    stage.press(.backspace)
-    stage.press(.left)
-    stage.press(.character("c"))
-    #expect(stage.shows("1/3 A request arrives.") && stage.model.history.branch == 1)
-    stage.press(.backspace)
-    #expect(stage.shows("1/3 A request arrives.") && stage.model.history.step == 1)
-    stage.press(.character(" "))
-    #expect(stage.shows("2/3 The primary proposes it.") && stage.model.history.branch == 0)
+    driver.press(.backspace)
+    driver.press(.left)
+    driver.press(.character("c"))
+    #expect(driver.shows("1/3 A request arrives.") && driver.model.history.branch == 1)
+    driver.press(.backspace)
+    #expect(driver.shows("1/3 A request arrives.") && driver.model.history.step == 1)
+    driver.press(.character(" "))
+    #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
   @Test func `a lesson goes on beside what was done at its stop, and says so`() throws {
-    let script = try Script(
+    let scenario = try Scenario(
       parsing: """
         say "One."
         request alice append x a
@@ -191,64 +191,64 @@ import Testing
         say "Two."
         stop "Three."
         """)
-    var stage = try Stage(lesson: Lesson(script))
-    stage.press(.character(" "))
-    stage.press(.right)
-    stage.press(.character(" "))
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    driver.press(.character(" "))
+    driver.press(.right)
+    driver.press(.character(" "))
     #expect(
-      stage.text.told(
+      driver.text.told(
         "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
-    #expect(stage.shows("2/2 Two. Three.") && stage.model.history.branches.count == 2)
+    #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
     // Stops that share a moment are told apart by which was gone to.
-    stage.press(.backspace)
-    #expect(stage.shows("1/2 One.") && stage.model.history.step == 1)
-    stage.press(.character(" "))
-    #expect(stage.shows("2/2 Two. Three.") && stage.model.history.branch == 1)
+    driver.press(.backspace)
+    #expect(driver.shows("1/2 One.") && driver.model.history.step == 1)
+    driver.press(.character(" "))
+    #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branch == 1)
   }
 
   @Test
   func `Esc leads back to the page Cluster, and the help keeps keys from acting behind it`() throws
   {
-    var stage = try Stage()
-    stage.press(.character("T"))
-    #expect(stage.model.page == .timeline)
-    stage.press(.character("?"))
-    let world = stage.model.world
+    var driver = try ScreenDriver()
+    driver.press(.character("T"))
+    #expect(driver.model.tab == .timeline)
+    driver.press(.character("?"))
+    let world = driver.model.world
     for key: Key in [.character("c"), .character(" "), .right, .character("x")] {
-      stage.press(key)
-      #expect(stage.model.world == world && stage.model.overlay == .help(scroll: 0))
+      driver.press(key)
+      #expect(driver.model.world == world && driver.model.overlay == .help(scroll: 0))
     }
-    stage.press(.escape)
-    #expect(stage.model.overlay == nil && stage.model.page == .timeline)
-    stage.press(.escape)
-    #expect(stage.model.page == .cluster)
+    driver.press(.escape)
+    #expect(driver.model.overlay == nil && driver.model.tab == .timeline)
+    driver.press(.escape)
+    #expect(driver.model.tab == .cluster)
   }
 
   @Test func `a note need not be closed, and says what it takes the place of`() throws {
-    var stage = try Stage()
-    stage.press(.right)
+    var driver = try ScreenDriver()
+    driver.press(.right)
     for text in ["first", "second"] {
-      stage.press(.character("\""))
-      for character in text { stage.press(.character(character)) }
-      stage.press(.enter)
-      #expect(stage.model.history.note(at: stage.model.history.step) == text)
+      driver.press(.character("\""))
+      for character in text { driver.press(.character(character)) }
+      driver.press(.enter)
+      #expect(driver.model.history.note(at: driver.model.history.step) == text)
     }
-    #expect(stage.shows("replaced the note \"first\""))
+    #expect(driver.shows("replaced the note \"first\""))
   }
 
   @Test func `every key at every moment does no harm`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     for round in 0..<6 {
-      for entry in Keys.table where entry.action != .quit {
+      for entry in KeyTable.table where entry.action != .quit {
         for key in entry.keys {
-          stage.press(key)
-          if stage.model.overlay == .palette { stage.press(.escape) }
-          _ = stage.picture(60 + round * 13, 18 + round * 5)
+          driver.press(key)
+          if driver.model.overlay == .palette { driver.press(.escape) }
+          _ = driver.picture(60 + round * 13, 18 + round * 5)
         }
       }
     }
-    stage.press(.escape)
-    #expect(stage.shows("q quit"))
+    driver.press(.escape)
+    #expect(driver.shows("q quit"))
   }
 }
 

@@ -8,7 +8,7 @@ import Testing
 @Suite struct `The answers of the linear mode` {
   private func talk(_ demo: String, stops: Int) throws -> `The linear mode`.Conversation {
     var talk = `The linear mode`.Conversation(
-      try Stage(lesson: `The linear mode`.lesson(demo)))
+      try ScreenDriver(lesson: `The linear mode`.lesson(demo)))
     for _ in 0..<stops { talk.hear("") }
     return talk
   }
@@ -18,11 +18,11 @@ import Testing
   {
     var talk = try talk("4-equivocation.pbft", stops: 3)
     let told = talk.hear("quorums 1").told
-    let world = talk.stage.model.world
+    let world = talk.driver.model.world
     for replica in world.replicas {
       let slot = try #require(replica.log[SequenceNumber(1)])
       let accepted = try #require(slot.prePrepare)
-      let letter = Speaker(digests: world.letters).name(of: accepted.digest)
+      let letter = EventFormatter(digests: world.letters).name(of: accepted.digest)
       let phase = replica.phase(of: SequenceNumber(1)).word
       #expect(told.contains("\(replica.id) in view 0: \(phase), accepted \(letter)"))
       let prepares = slot.matchingPrepares(in: world.settings)
@@ -57,7 +57,7 @@ import Testing
   @Test func `view-change tells each VIEW-CHANGE with its proofs, and each number of O`() throws {
     var talk = try talk("2-primary-crash.pbft", stops: 6)
     let told = talk.hear("view-change").told
-    let world = talk.stage.model.world
+    let world = talk.driver.model.world
     let newView = try #require(world.replicas[1].newView)
     for change in newView.viewChanges {
       let own = told.filter { $0.hasPrefix("VIEW-CHANGE from \(change.replica): ") }
@@ -68,7 +68,7 @@ import Testing
     let rows = told.filter { $0.hasPrefix("O has ") }
     #expect(rows.count == newView.prePrepares.count)
     for (row, proposal) in zip(rows, newView.prePrepares) {
-      let letter = Speaker(digests: world.letters).name(of: proposal.digest)
+      let letter = EventFormatter(digests: world.letters).name(of: proposal.digest)
       #expect(
         row.hasPrefix(
           "O has \(letter) at seq \(proposal.sequence.number) (certificates \(letter) v0 "))
@@ -91,9 +91,9 @@ import Testing
   }
 
   @Test func `a request that waits for the one before is told as one to come`() throws {
-    var talk = `The linear mode`.Conversation(try Stage())
+    var talk = `The linear mode`.Conversation(try ScreenDriver())
     let told = talk.hear("request alice append x b").told
-    #expect(talk.stage.model.world.clients[0].queue.count == 1)
+    #expect(talk.driver.model.world.clients[0].queue.count == 1)
     #expect(
       told == [
         "step 2, 0.00 s: alice will request append x b once its previous request is answered."
@@ -102,7 +102,7 @@ import Testing
 
   @Test func `a page of a long history is told whole`() throws {
     var talk = try talk("rules/back-off.pbft", stops: 2)
-    let view = try #require(talk.stage.model.world.replicas.map(\.view.number).max())
+    let view = try #require(talk.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)
     let page = talk.hear("page view-change 100x28").told
     #expect(page.contains { $0.contains("VIEW CHANGE \(view - 1) > \(view)") })

@@ -12,19 +12,19 @@ import Testing
 @Suite struct `The linear mode` {
   /// A conversation: what was typed behind `> `, and what was told.
   struct Conversation {
-    var stage: Stage
+    var driver: ScreenDriver
     private(set) var lines: [String] = []
 
-    init(_ stage: Stage) {
-      self.stage = stage
-      _ = self.stage.model.update(.resize(Size(columns: 80, rows: 24)))
-      self.stage.model.greet { lines.append($0) }
+    init(_ driver: ScreenDriver) {
+      self.driver = driver
+      _ = self.driver.model.update(.resize(Size(columns: 80, rows: 24)))
+      self.driver.model.printGreeting { lines.append($0) }
     }
 
     @discardableResult
-    mutating func hear(_ line: String) -> (told: [String], response: Response) {
+    mutating func hear(_ line: String) -> (told: [String], response: UpdateEffect) {
       var told: [String] = []
-      let response = stage.model.hear(line) { told.append($0) }
+      let response = driver.model.handleLine(line) { told.append($0) }
       lines += ["> " + line] + told
       return (told, response)
     }
@@ -41,7 +41,7 @@ import Testing
   // MARK: Transcripts
 
   @Test func `a request is stepped, asked about and taken back`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     for line in [
       "", "step", "run until R3 prepared 1", "R3 prepared 1", "executed 1", "why R3 executed 1",
       "quorums 1", "replicas", "messages", "back 2", "where", "crash R0", "branches",
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test func `a lesson leads from stop to stop`() throws {
-    var talk = Conversation(try Stage(lesson: Self.lesson("2-primary-crash.pbft")))
+    var talk = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     for line in ["", "", "", "next", "previous", "", "", "view-change", "log R1 5", "state R1"] {
       talk.hear(line)
     }
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test func `what cannot be done is told with its place and what helps`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     for line in [
       "crsh R0", "R9 prepared 1", "R3 preprared 1", "crash R9", "restart R0", "run until",
       "quorums", "quorums x", "message", "message #99", "state", "state R7", "log", "page",
@@ -68,13 +68,13 @@ import Testing
       let (told, response) = talk.hear(line)
       #expect(!told.isEmpty, "\(line)")
       #expect(response == .none, "\(line)")
-      #expect(talk.stage.model.history.step == 1, "\(line)")
+      #expect(talk.driver.model.history.step == 1, "\(line)")
     }
     try expectTranscript(talk.lines, "linear-mistakes")
   }
 
   @Test func `the help tells all words, and each of them answers`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     try expectTranscript(talk.hear("help").told, "linear-help")
     let words = talk.hear("help").told.dropFirst().prefix { $0.hasPrefix("  ") }
     #expect(words.count > 20)
@@ -90,23 +90,23 @@ import Testing
   // MARK: The same as on the screen
 
   @Test func `every happening of every step passed is told once, in order`() throws {
-    var talk = Conversation(try Stage(lesson: Self.lesson("2-primary-crash.pbft")))
+    var talk = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     var told: [String] = []
     talk.hear("full")
     for line in ["", "", "", "step 3", "run 50ms", "next phase", "event", "run 1s"] {
       told += talk.hear(line).told.filter { $0.hasPrefix("  ") }
     }
-    let history = talk.stage.model.history
-    let speaker = Speaker(digests: history.world.letters)
+    let history = talk.driver.model.history
+    let formatter = EventFormatter(digests: history.world.letters)
     var known: [String] = []
-    history.visit(1...history.step) { known += $0.map(speaker.plain) }
+    history.visit(1...history.step) { known += $0.map(formatter.plain) }
     // Digests get their letters on the way; the columns before them are the same.
     #expect(told.map { $0.prefix(40) } == known.map { $0.prefix(40) })
     #expect(told.count > 100)
   }
 
   @Test func `every step is one line with its sentence, unless all is asked for`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     let told = talk.hear("step 12").told
     #expect(told.count == 12)
     for (line, step) in zip(told, 2...) { #expect(line.hasPrefix("step \(step), ")) }
@@ -120,25 +120,25 @@ import Testing
   @Test(arguments: ["2-primary-crash.pbft", "4-equivocation.pbft", "5-what-if.pbft"])
   func `the lines of a page lead where they lead in the palette`(demo: String) throws {
     let lesson = try Self.lesson(demo)
-    var stage = try Stage(lesson: lesson)
-    var talk = Conversation(try Stage(lesson: lesson))
-    for line in lesson.script.lines {
+    var driver = try ScreenDriver(lesson: lesson)
+    var talk = Conversation(try ScreenDriver(lesson: lesson))
+    for line in lesson.scenario.lines {
       switch line.statement {
       case .command, .time:
-        stage.command(line.statement.text)
+        driver.command(line.statement.text)
         talk.hear(line.statement.text)
       default: break
       }
-      #expect(talk.stage.model.world == stage.model.world, "line \(line.number)")
-      #expect(talk.stage.model.before == stage.model.before, "line \(line.number)")
+      #expect(talk.driver.model.world == driver.model.world, "line \(line.number)")
+      #expect(talk.driver.model.before == driver.model.before, "line \(line.number)")
     }
-    #expect(talk.stage.model.history.step > 20)
+    #expect(talk.driver.model.history.step > 20)
     #expect(
-      talk.stage.model.history.branches.map(\.name) == stage.model.history.branches.map(\.name))
+      talk.driver.model.history.branches.map(\.name) == driver.model.history.branches.map(\.name))
   }
 
   @Test func `who goes back is told where that is, in one line`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     talk.hear("step 12")
     let back = talk.hear("back 2").told
     #expect(back.count == 1)
@@ -149,20 +149,20 @@ import Testing
   }
 
   @Test func `conditions are answered as the world has them`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     for _ in 0..<30 {
       talk.hear("")
       for text in ["R1 prepared 1", "executed 1 at all correct", "not idle", "alice/1 accepted"] {
         let condition = try Condition(
-          parsing: text, in: Vocabulary(talk.stage.model.world.configuration))
-        let answer = talk.stage.model.world.holds(condition) ? "yes" : "no"
+          parsing: text, in: Vocabulary(talk.driver.model.world.configuration))
+        let answer = talk.driver.model.world.holds(condition) ? "yes" : "no"
         #expect(talk.hear(text).told == ["\(answer): \(condition.text)"])
       }
     }
   }
 
   @Test func `files, pictures and the end are left to the program`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     #expect(talk.hear("save \"x y.pbft\"").response == .save("x y.pbft"))
     #expect(talk.hear("load \"a.pbft\" to line 7").response == .load("a.pbft", toLine: 7))
     #expect(talk.hear("open demos/A b.pbft").response == .open("demos/A b.pbft"))
@@ -174,8 +174,8 @@ import Testing
   // MARK: What is advised can be typed
 
   @Test func `no command is explained by pressing a key`() throws {
-    var talk = Conversation(try Stage())
-    for command in Keys.table.compactMap(\.command) {
+    var talk = Conversation(try ScreenDriver())
+    for command in KeyTable.table.compactMap(\.command) {
       let word = String(command.prefix { $0 != " " })
       let told = talk.hear("help \(word)").told.joined(separator: "\n")
       #expect(!told.isEmpty && !told.lowercased().contains("press"), "\(word)")
@@ -183,11 +183,11 @@ import Testing
   }
 
   @Test func `a stop on a forgotten branch is reached again as the answer says`() throws {
-    var talk = Conversation(try Stage(lesson: Self.lesson("2-primary-crash.pbft")))
-    talk.stage.model.openFile = "2-primary-crash"
+    var talk = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
+    talk.driver.model.openFile = "2-primary-crash"
     // By hand past the first stop: the lesson goes on beside that, on a branch that can be forgotten.
     for line in ["", "crash R2", "step", ""] { talk.hear(line) }
-    let branch = try #require(talk.stage.model.history.branches.last?.name)
+    let branch = try #require(talk.driver.model.history.branches.last?.name)
     for line in ["goto 0 of main", "forget \(branch)", ""] { talk.hear(line) }
     let told = talk.hear("").told.joined(separator: "\n")
     #expect(told.contains("open again"), "\(told)")
@@ -195,16 +195,16 @@ import Testing
   }
 
   @Test func `who listens goes on listening when another page is opened`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     talk.hear("where")
-    talk.stage.model.open(History(Configuration(scheme: .ideal)), nil)
-    #expect(talk.stage.model.hint(.nextStop).hasPrefix("press Enter"))
+    talk.driver.model.open(History(Configuration(scheme: .ideal)), nil)
+    #expect(talk.driver.model.hint(.nextStop).hasPrefix("press Enter"))
   }
 
   // MARK: Nothing but text
 
   @Test func `no escape code and no control character is ever told`() throws {
-    var talk = Conversation(try Stage())
+    var talk = Conversation(try ScreenDriver())
     let hostile = "\u{1b}[31m\u{7}\u{9b}2J\r\t\u{0}\u{7f}"
     for line in [
       "note \"\(hostile)\"", hostile, "request alice \"append x \(hostile)\"", "name \(hostile)",
@@ -219,23 +219,23 @@ import Testing
 
   @Test(arguments: ["cluster", "ladder", "quorums", "view-change", "rules", "timeline", "start"])
   func `a page is told as it is drawn, in ASCII`(name: String) throws {
-    var talk = Conversation(try Moment.changed.stage())
+    var talk = Conversation(try GoldenState.changed.driver())
     let rows = talk.hear("page \(name) 100x28").told
     #expect(rows.count == 28)
     #expect(rows.joined().unicodeScalars.allSatisfy { $0.isASCII })
-    var model = talk.stage.model
+    var model = talk.driver.model
     model.glyphs = .ascii
-    model.show(try #require(Page(word: name)), at: Size(columns: 100, rows: 28))
+    model.show(try #require(Tab(word: name)), at: Size(columns: 100, rows: 28))
     #expect(draw(model, Size(columns: 100, rows: 28)).text == rows.joined(separator: "\n"))
     // It is looked at, not gone to.
-    #expect(talk.stage.model.page == .cluster)
+    #expect(talk.driver.model.tab == .cluster)
   }
 
   @Test func `a page has a name that is typed, or its beginning`() {
-    for page in Page.allCases { #expect(Page(word: page.word) == page) }
-    #expect(Page(word: "lad") == .ladder)
-    #expect(Page(word: "V") == .viewChange)
-    #expect(Page(word: "") == nil)
-    #expect(Page(word: "x") == nil)
+    for page in Tab.allCases { #expect(Tab(word: page.word) == page) }
+    #expect(Tab(word: "lad") == .ladder)
+    #expect(Tab(word: "V") == .viewChange)
+    #expect(Tab(word: "") == nil)
+    #expect(Tab(word: "x") == nil)
   }
 }

@@ -25,21 +25,21 @@ import Testing
 
   @Test(arguments: 0..<stories.count)
   func `every mark that a page draws is in the legend`(_ index: Int) throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     for line in Self.stories[index] {
       // The newest copy on its way stands for any.
-      let newest = stage.model.world.inFlight.map(\.id).max() ?? 0
-      stage.command(line.replacing("#?", with: "#\(newest)"))
-      #expect(stage.model.overlay == nil, "\(line): \(stage.text)")
+      let newest = driver.model.world.inFlight.map(\.id).max() ?? 0
+      driver.command(line.replacing("#?", with: "#\(newest)"))
+      #expect(driver.model.overlay == nil, "\(line): \(driver.text)")
     }
-    let known = Self.known(stage.model)
+    let known = Self.known(driver.model)
     for size in [Size(columns: 64, rows: 20), Size(columns: 160, rows: 45)] {
-      _ = stage.model.update(.resize(size))
-      for page in Page.allCases {
+      _ = driver.model.update(.resize(size))
+      for page in Tab.allCases {
         for keys: [Key] in [
           [], [.character("z")], [.character("+")], [.character("/")], [.up, .up],
         ] {
-          var shown = stage
+          var shown = driver
           shown.press(.character(page.letter))
           for key in keys { shown.press(key) }
           for scalar in draw(shown.model, size).text.unicodeScalars where Self.isMark(scalar) {
@@ -55,7 +55,8 @@ import Testing
   // In ASCII there are not enough characters for that; there the place tells too.
   @Test
   func `no two meanings of one chapter have the same mark`() throws {
-    for chapter in Scene(try Stage().model).legend where !chapter.title.hasPrefix("Letters") {
+    for chapter in Scene(try ScreenDriver().model).legend where !chapter.title.hasPrefix("Letters")
+    {
       let marks = chapter.lines.map(\.mark.text)
       let twice = marks.filter { mark in marks.count { $0 == mark } > 1 }
       #expect(twice.isEmpty, "\(chapter.title): \(twice)")

@@ -8,7 +8,7 @@ import Testing
   func `every role can be read in 256 colours`(_ name: String) throws {
     let theme = try #require(Themes.named(name))
     for (meaning, role) in Role.named where role != .frame {
-      let ink = theme.ink(for: Style(role), depth: .indexed256)
+      let ink = theme.attributes(for: Style(role), depth: .indexed256)
       guard case .index(let text) = ink.foreground, case .index(let paper) = ink.background else {
         Issue.record("\(name): \(meaning) has no fixed colours")
         continue
@@ -22,23 +22,23 @@ import Testing
   @Test func `without colour no colour is used`() throws {
     for theme in Themes.all {
       for (_, role) in Role.named {
-        let ink = theme.ink(for: Style(role), depth: .none)
+        let ink = theme.attributes(for: Style(role), depth: .none)
         #expect(ink.foreground == .standard && ink.background == .standard)
       }
     }
-    let ink = Themes.mono.ink(for: Style(.fault), depth: .indexed256)
+    let ink = Themes.mono.attributes(for: Style(.fault), depth: .indexed256)
     #expect(ink.foreground == .standard && ink.emphasis == .bold)
   }
 
   @Test func `t goes through all themes and back`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     var seen: [String] = []
     for _ in Themes.all {
-      seen.append(stage.model.theme.name)
-      stage.press(.character("t"))
+      seen.append(driver.model.theme.name)
+      driver.press(.character("t"))
     }
     #expect(seen == ["dark", "light", "high-contrast", "mono"])
-    #expect(stage.model.theme.name == "dark")
+    #expect(driver.model.theme.name == "dark")
   }
 
   @Test(arguments: ["dark", "light", "high-contrast"])
@@ -46,7 +46,7 @@ import Testing
     throws
   {
     for (roles, least) in [(Self.phases, 15.0), (Self.digests, 20)] {
-      for sight in Sight.allCases {
+      for sight in ColourVision.allCases {
         let seen = try roles.map { ($0.name, Lab(try fixedColour($0.role, name), as: sight)) }
         for (place, one) in seen.enumerated() {
           for other in seen[(place + 1)...] {
@@ -62,7 +62,8 @@ import Testing
   /// The colour of a role in a theme; it must be one that looks the same everywhere.
   private func fixedColour(_ role: Role, _ name: String) throws -> RGB {
     let theme = try #require(Themes.named(name))
-    guard case .index(let index) = theme.ink(for: Style(role), depth: .indexed256).foreground else {
+    guard case .index(let index) = theme.attributes(for: Style(role), depth: .indexed256).foreground
+    else {
       throw Missing(what: "\(name): role \(role.rawValue) has no fixed colour")
     }
     return RGB(paletteIndex: index)
@@ -83,7 +84,9 @@ import Testing
     }
     #expect(Self.digests.count == 4)
     let (red, green) = (RGB(paletteIndex: 167), RGB(paletteIndex: 136))
-    func apart(_ sight: Sight) -> Double { Lab(red, as: sight).distance(to: Lab(green, as: sight)) }
+    func apart(_ sight: ColourVision) -> Double {
+      Lab(red, as: sight).distance(to: Lab(green, as: sight))
+    }
     #expect(apart(.normal) > 25 && apart(.deuteranope) < apart(.normal) / 2)
   }
 
@@ -91,23 +94,23 @@ import Testing
   func `with sixteen colours each role has one of the first eight, and no two phases look alike`() {
     for theme in Themes.all {
       for (meaning, role) in Role.named {
-        let ink = theme.ink(for: Style(role), depth: .sixteen)
+        let ink = theme.attributes(for: Style(role), depth: .sixteen)
         // The paper is the user's, and a colour above seven is not everywhere.
         #expect(ink.background == .standard, "\(theme.name): \(meaning)")
         if case .index(let index) = ink.foreground {
           #expect(index < 8, "\(theme.name): \(meaning)")
         }
       }
-      let phases = Self.phases.map { theme.ink(for: Style($0.role), depth: .sixteen) }
+      let phases = Self.phases.map { theme.attributes(for: Style($0.role), depth: .sixteen) }
       if theme.name != "mono" { #expect(Set(phases).count == phases.count) }
     }
   }
 
   @Test func `without colour what must be seen stands out from plain text`() {
     for theme in Themes.all {
-      let plain = theme.ink(for: .plain, depth: .none)
+      let plain = theme.attributes(for: .plain, depth: .none)
       for role: Role in [.alarm, .fault, .focus, .key, .header, .notice] {
-        #expect(theme.ink(for: Style(role), depth: .none) != plain)
+        #expect(theme.attributes(for: Style(role), depth: .none) != plain)
       }
     }
   }

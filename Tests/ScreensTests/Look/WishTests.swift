@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `The settings file` {
   @Test func `says how the screen looks, how fast runs go and what keys do`() {
-    let wishes = Wishes(
+    let wishes = DisplayPreferences(
       parsing: """
         \u{FEFF}# for lectures
         theme light # a projector
@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test func `leaves to the program what it does not say`() {
-    let wishes = Wishes(parsing: "")
+    let wishes = DisplayPreferences(parsing: "")
     #expect(wishes.theme == nil && wishes.ascii == nil && wishes.motion == nil)
     #expect(wishes.mouse == nil && wishes.pace == nil && wishes.keys.isStandard)
   }
@@ -55,7 +55,7 @@ import Testing
   func `tells a mistake with its place, and the other lines count`(
     text: String, column: Int, words: String
   ) throws {
-    let wishes = Wishes(parsing: "motion off\n\(text)\npace x6")
+    let wishes = DisplayPreferences(parsing: "motion off\n\(text)\npace x6")
     let mistake = try #require(wishes.mistakes.first)
     #expect(wishes.mistakes.count == 1, "\(wishes.mistakes)")
     #expect(mistake.line == 1 + text.split(separator: "\n").count && mistake.column == column)
@@ -65,145 +65,146 @@ import Testing
   }
 
   @Test func `names everything that a key can do once`() {
-    #expect(Set(KeyMap.deeds).count == KeyMap.deeds.count)
-    for name in KeyMap.deeds {
+    #expect(Set(KeyMap.bindableActions).count == KeyMap.bindableActions.count)
+    for name in KeyMap.bindableActions {
       #expect(name.allSatisfy { $0.isASCII && ($0.isLetter || $0 == "-") }, "\(name)")
-      #expect(Wishes(parsing: "key F12 \(name)").mistakes.isEmpty, "\(name)")
+      #expect(DisplayPreferences(parsing: "key F12 \(name)").mistakes.isEmpty, "\(name)")
     }
   }
 
   @Test func `knows a deed by the words that the palette shows`() {
-    for entry in Keys.table where entry.group.page == nil && entry.name?.contains("-") == true {
+    for entry in KeyTable.table where entry.group.page == nil && entry.name?.contains("-") == true {
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
       else { continue }
-      let wishes = Wishes(parsing: "key F12 \(entry.hint)")
+      let wishes = DisplayPreferences(parsing: "key F12 \(entry.hint)")
       #expect(wishes.keys.action(for: .function(12)) == entry.action, "\(entry.hint)")
     }
   }
 
   @Test func `gives back in a later line what an earlier one took`() {
-    #expect(Wishes(parsing: "key k up\nkey K state").mistakes.isEmpty)
-    #expect(Wishes(parsing: "key K state\nkey k up").mistakes.isEmpty)
+    #expect(DisplayPreferences(parsing: "key k up\nkey K state").mistakes.isEmpty)
+    #expect(DisplayPreferences(parsing: "key K state\nkey k up").mistakes.isEmpty)
   }
 }
 
 @Suite struct `Keys of one's own` {
-  private func stage(_ lines: String) throws -> Stage {
-    var stage = try Stage()
-    _ = stage.model.update(.resize(stage.size))
-    stage.model.follow(Wishes(parsing: lines))
-    return stage
+  private func driver(_ lines: String) throws -> ScreenDriver {
+    var driver = try ScreenDriver()
+    _ = driver.model.update(.resize(driver.size))
+    driver.model.applyPreferences(DisplayPreferences(parsing: lines))
+    return driver
   }
 
   @Test func `do it, and stand in the footer, in the help and in the palette`() throws {
-    var stage = try stage("key F6 forward")
-    #expect(stage.shows("F6 step") && !stage.shows("→ step"))
-    let step = stage.model.history.step
-    stage.press(.function(6), .right, .character("l"))
-    #expect(stage.model.history.step == step + 3)
-    stage.press(.character("?"))
-    #expect(stage.shows("F6 →"))
-    stage.press(.escape)
-    stage.type(":forward")
-    #expect(stage.text.contains(#/forward +F6/#))
+    var driver = try driver("key F6 forward")
+    #expect(driver.shows("F6 step") && !driver.shows("→ step"))
+    let step = driver.model.history.step
+    driver.press(.function(6), .right, .character("l"))
+    #expect(driver.model.history.step == step + 3)
+    driver.press(.character("?"))
+    #expect(driver.shows("F6 →"))
+    driver.press(.escape)
+    driver.type(":forward")
+    #expect(driver.text.contains(#/forward +F6/#))
   }
 
   @Test func `do no more what they did`() throws {
-    var stage = try stage("key x step\nkey X drop")
-    let step = stage.model.history.step
-    stage.press(.character("x"))
-    #expect(stage.model.history.step == step + 1 && stage.picture(160, 40).text.contains("X drop"))
-    let inFlight = stage.model.world.inFlight.count
-    stage.press(.character("X"))
-    #expect(stage.model.world.inFlight.count == inFlight - 1)
+    var driver = try driver("key x step\nkey X drop")
+    let step = driver.model.history.step
+    driver.press(.character("x"))
+    #expect(
+      driver.model.history.step == step + 1 && driver.picture(160, 40).text.contains("X drop"))
+    let inFlight = driver.model.world.inFlight.count
+    driver.press(.character("X"))
+    #expect(driver.model.world.inFlight.count == inFlight - 1)
   }
 
   @Test func `that stand for an arrow do so in every list and window`() throws {
-    var stage = try stage("key k up\nkey K state")
-    stage.press(.character("R"), .down, .down, .character("k"))
-    #expect(stage.model.rule == 1)
-    stage.press(.character("b"), .down, .down, .character("k"))
-    #expect(stage.model.overlay == .faults(choice: 1))
+    var driver = try driver("key k up\nkey K state")
+    driver.press(.character("R"), .down, .down, .character("k"))
+    #expect(driver.model.rule == 1)
+    driver.press(.character("b"), .down, .down, .character("k"))
+    #expect(driver.model.overlay == .faults(choice: 1))
   }
 
   @Test func `are letters where something is typed`() throws {
-    var stage = try stage("key s up\nkey e quit\nkey A picture\nkey E equivocate")
-    stage.type(":se")
-    #expect(stage.model.prompt.text == "se")
+    var driver = try driver("key s up\nkey e quit\nkey A picture\nkey E equivocate")
+    driver.type(":se")
+    #expect(driver.model.prompt.text == "se")
   }
 
   @Test func `of one page leave the others as they are`() throws {
-    var stage = try stage("key c ladder-filter")
-    stage.press(.character("L"), .character("c"))
-    #expect(stage.model.overlay == .ladderFilter(choice: 0))
-    stage.press(.escape, .character("C"), .character("c"))
-    #expect(stage.model.world.isCrashed(ReplicaID(0)))
+    var driver = try driver("key c ladder-filter")
+    driver.press(.character("L"), .character("c"))
+    #expect(driver.model.overlay == .ladderFilter(choice: 0))
+    driver.press(.escape, .character("C"), .character("c"))
+    #expect(driver.model.world.isCrashed(ReplicaID(0)))
   }
 
   @Test func `cannot take the ways to the help and out`() throws {
     let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ?:/;.,"
     let lines = letters.map { "key \($0) step" } + (2...12).map { "key F\($0) step" }
-    var stage = try stage(lines.joined(separator: "\n"))
-    #expect(stage.shows("F1 help") && stage.shows("Ctrl-C quit"))
-    stage.press(.function(1))
-    #expect(stage.shows("Keys and legend"))
-    stage.press(.escape)
-    #expect(stage.model.overlay == nil && stage.press(.control("c")) == .quit)
+    var driver = try driver(lines.joined(separator: "\n"))
+    #expect(driver.shows("F1 help") && driver.shows("Ctrl-C quit"))
+    driver.press(.function(1))
+    #expect(driver.shows("Keys and legend"))
+    driver.press(.escape)
+    #expect(driver.model.overlay == nil && driver.press(.control("c")) == .quit)
   }
 
   @Test func `are in the sentences that tell of keys`() throws {
-    var stage = try stage("key n down\nkey N request\nkey ] step\nkey P phase")
-    stage.model.toggleTour()
-    stage.press(.character(" "), times: 2)
-    #expect(stage.text.replacing("▌", with: "").told("then P for the next phase"))
-    stage.press(.character(" "))
-    #expect(stage.text.told("Press c to crash") && stage.text.told("then N to send"))
-    let map = stage.model.keys
+    var driver = try driver("key n down\nkey N request\nkey ] step\nkey P phase")
+    driver.model.toggleTour()
+    driver.press(.character(" "), times: 2)
+    #expect(driver.text.replacing("▌", with: "").told("then P for the next phase"))
+    driver.press(.character(" "))
+    #expect(driver.text.told("Press c to crash") && driver.text.told("then N to send"))
+    let map = driver.model.keys
     #expect(
       map.translated("at n = 1, n = 2; n sends a new request")
         == "at n = 1, n = 2; N sends a new request"
     )
-    #expect(map.translated(stage.model.hint(.request)) == "press N to send a new request")
+    #expect(map.translated(driver.model.hint(.request)) == "press N to send a new request")
     #expect(KeyMap.standard.translated("n sends") == "n sends")
   }
 
   @Test func `stand below the windows in which they do something`() throws {
-    var stage = try stage("key : step\nkey F9 cmd\nkey n down\nkey N request")
-    #expect(stage.model.keys.translated(stage.model.hint(.hints)) == "F9 hint for help")
-    stage.press(.character("b"))
-    stage.choose("equivocate R0 alice/1>R1,R2 bob/1>R3")
-    #expect(stage.shows("Tab: edit") && stage.text.told("press N to send"), "\(stage.text)")
-    var tabbed: Stage = stage
+    var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
+    #expect(driver.model.keys.translated(driver.model.hint(.hints)) == "F9 hint for help")
+    driver.press(.character("b"))
+    driver.choose("equivocate R0 alice/1>R1,R2 bob/1>R3")
+    #expect(driver.shows("Tab: edit") && driver.text.told("press N to send"), "\(driver.text)")
+    var tabbed: ScreenDriver = driver
     tabbed.press(.tab)
     #expect(tabbed.model.overlay == .palette)
-    stage.press(.function(9))
-    #expect(stage.model.overlay == .palette)
+    driver.press(.function(9))
+    #expect(driver.model.overlay == .palette)
   }
 
   @Test func `stay when another page is opened`() throws {
-    var stage = try stage("key F6 forward\ntheme light")
-    stage.model.open(stage.model.history, nil)
-    #expect(stage.shows("F6 step") && stage.model.theme == Themes.light)
+    var driver = try driver("key F6 forward\ntheme light")
+    driver.model.open(driver.model.history, nil)
+    #expect(driver.shows("F6 step") && driver.model.theme == Themes.light)
   }
 }
 
 @Suite struct `The background of the terminal` {
   @Test func `chooses the theme until somebody does`() throws {
-    var stage = try Stage()
-    stage.model.follow(Wishes(parsing: ""))
-    _ = stage.model.update(.background(isLight: true))
-    #expect(stage.model.theme == Themes.light)
-    stage.press(.character("t"))
-    _ = stage.model.update(.background(isLight: false))
-    #expect(stage.model.theme == Themes.highContrast)
+    var driver = try ScreenDriver()
+    driver.model.applyPreferences(DisplayPreferences(parsing: ""))
+    _ = driver.model.update(.background(isLight: true))
+    #expect(driver.model.theme == Themes.light)
+    driver.press(.character("t"))
+    _ = driver.model.update(.background(isLight: false))
+    #expect(driver.model.theme == Themes.highContrast)
   }
 
   @Test func `changes nothing where a theme is wished for`() throws {
-    var stage = try Stage()
-    stage.model.follow(Wishes(parsing: "theme mono"))
-    _ = stage.model.update(.background(isLight: true))
-    #expect(stage.model.theme == Themes.mono)
+    var driver = try ScreenDriver()
+    driver.model.applyPreferences(DisplayPreferences(parsing: "theme mono"))
+    _ = driver.model.update(.background(isLight: true))
+    #expect(driver.model.theme == Themes.mono)
   }
 
   @Test(

@@ -8,82 +8,82 @@ import Testing
 
 /// What takes long goes on piece by piece, tells how far it is, and can be stopped.
 @Suite struct `While it computes` {
-  private func stage(lesson: Lesson? = nil) throws -> Stage {
-    var stage = try Stage(lesson: lesson)
-    stage.resize(80, 24)
-    stage.model.worksInPieces = true
-    return stage
+  private func driver(lesson: Lesson? = nil) throws -> ScreenDriver {
+    var driver = try ScreenDriver(lesson: lesson)
+    driver.resize(80, 24)
+    driver.model.runsWorkInSlices = true
+    return driver
   }
 
   @Test func `it tells how far it is, and nothing lies over the picture`() throws {
-    var stage = try stage()
-    stage.command("load 300ms")
-    stage.command("run 99999s")
-    #expect(stage.model.isWorking && stage.model.tickInterval == .seconds(0))
-    let steps = stage.model.history.step
-    stage.goOn(milliseconds: 50)
-    #expect(stage.model.history.step > steps && stage.model.overlay == nil)
-    let step = stage.model.history.step.grouped
-    #expect(stage.text.told("running: step \(step), "))
-    #expect(stage.text.told("of 99,999 s") && stage.text.told("Esc stops"))
+    var driver = try driver()
+    driver.command("load 300ms")
+    driver.command("run 99999s")
+    #expect(driver.model.isWorking && driver.model.tickInterval == .seconds(0))
+    let steps = driver.model.history.step
+    driver.goOn(milliseconds: 50)
+    #expect(driver.model.history.step > steps && driver.model.overlay == nil)
+    let step = driver.model.history.step.grouped
+    #expect(driver.text.told("running: step \(step), "))
+    #expect(driver.text.told("of 99,999 s") && driver.text.told("Esc stops"))
     // What is drawn is where it is.
-    #expect(stage.text.told("step \(stage.model.history.step)/"))
+    #expect(driver.text.told("step \(driver.model.history.step)/"))
     // That is the work of half a second.
-    let rate = stage.model.effort * 1_000 / 51
-    #expect(stage.text.told("\(rate.grouped) steps/s; Esc stops") && rate > 1_000)
+    let rate = driver.model.effort * 1_000 / 51
+    #expect(driver.text.told("\(rate.grouped) steps/s; Esc stops") && rate > 1_000)
     for (columns, rows) in [(60, 18), (200, 60)] {
-      #expect(stage.picture(columns, rows).text.contains("Esc"))
+      #expect(driver.picture(columns, rows).text.contains("Esc"))
     }
-    stage.model.glyphs = .ascii
-    #expect(stage.text.told("Esc stops"))
-    stage.model.isLarge = true
-    #expect(stage.picture(44, 16).text.contains("running: step"))
+    driver.model.glyphs = .ascii
+    #expect(driver.text.told("Esc stops"))
+    driver.model.isLarge = true
+    #expect(driver.picture(44, 16).text.contains("running: step"))
   }
 
   @Test(arguments: [Input.key(.escape), .key(.control("c")), .quit(.interrupt)])
   func `it is stopped where it is, and is then a shorter run`(input: Input) throws {
-    var stage = try stage()
-    stage.command("load 300ms")
-    stage.command("run 99999s")
-    stage.goOn(milliseconds: 20)
-    let steps = stage.model.history.step
-    #expect(stage.model.update(input) == .none)
-    #expect(!stage.model.isWorking && stage.model.history.step == steps)
-    #expect(stage.text.told("stopped at step \(steps.grouped), "))
+    var driver = try driver()
+    driver.command("load 300ms")
+    driver.command("run 99999s")
+    driver.goOn(milliseconds: 20)
+    let steps = driver.model.history.step
+    #expect(driver.model.update(input) == .none)
+    #expect(!driver.model.isWorking && driver.model.history.step == steps)
+    #expect(driver.text.told("stopped at step \(steps.grouped), "))
     let rest = try #require(
-      stage.model.notice?.text.firstMatch(of: #/type `(run .+s)` to continue/#)?.output.1)
-    var shorter = try self.stage()
-    shorter.model.worksInPieces = false
+      driver.model.notice?.text.firstMatch(of: #/type `(run .+s)` to continue/#)?.output.1)
+    var shorter = try self.driver()
+    shorter.model.runsWorkInSlices = false
     shorter.command("load 300ms")
     shorter.command("step \(steps - 2)")
-    #expect(shorter.model.world == stage.model.world)
-    #expect(shorter.model.history.branches.map(\.end) == stage.model.history.branches.map(\.end))
+    #expect(shorter.model.world == driver.model.world)
+    #expect(shorter.model.history.branches.map(\.end) == driver.model.history.branches.map(\.end))
     // What is offered ends where the run was to end.
-    let left = 99_999_000_000 - stage.model.world.now.microseconds
+    let left = 99_999_000_000 - driver.model.world.now.microseconds
     #expect(String(rest) == Command.run(Duration(microseconds: left)).text)
     // Where nothing is under way it quits as ever.
-    #expect(stage.model.update(input) == (input == .key(.escape) ? .none : .quit))
+    #expect(driver.model.update(input) == (input == .key(.escape) ? .none : .quit))
   }
 
   @Test func `keys, clicks and pastes do nothing, now or afterwards; a new size does`() throws {
-    var stage = try stage()
-    stage.command("load 300ms")
-    stage.command("run 20s")
-    var other = stage
-    for character in "nq c?LT:crash R0" { stage.press(.character(character)) }
-    stage.press(.enter, .up, .pageDown, .backspace)
-    _ = stage.model.update(.paste("crash R1\ncrash R2\n"))
-    _ = stage.model.update(.mouse(Mouse(.left, at: Position(x: 70, y: 23))))
-    _ = stage.model.update(.tick)
-    #expect(stage.model.update(.resize(Size(columns: 100, rows: 30))) == .redraw)
-    #expect(stage.press(.control("l")) == .redraw)
-    #expect(stage.model.isWorking && stage.model.size.columns == 100)
-    stage.finish()
+    var driver = try driver()
+    driver.command("load 300ms")
+    driver.command("run 20s")
+    var other = driver
+    for character in "nq c?LT:crash R0" { driver.press(.character(character)) }
+    driver.press(.enter, .up, .pageDown, .backspace)
+    _ = driver.model.update(.paste("crash R1\ncrash R2\n"))
+    _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 70, y: 23))))
+    _ = driver.model.update(.tick)
+    #expect(driver.model.update(.resize(Size(columns: 100, rows: 30))) == .redraw)
+    #expect(driver.press(.control("l")) == .redraw)
+    #expect(driver.model.isWorking && driver.model.size.columns == 100)
+    driver.finish()
     other.finish()
-    #expect(stage.model.history.world == other.model.history.world)
+    #expect(driver.model.history.world == other.model.history.world)
     other.resize(100, 30)
-    #expect(stage.picture(100, 30) == other.picture(100, 30))
-    #expect(stage.text.told("run 20s"))
+    #expect(driver.picture(100, 30) == other.picture(100, 30))
+    #expect(driver.text.told("run 20s"))
   }
 
   /// Lines that take long, or are wrong only at their end.
@@ -94,9 +94,9 @@ import Testing
   ]
 
   @Test func `in pieces everything comes out as at once`() throws {
-    var sliced = try stage()
+    var sliced = try driver()
     var whole = sliced
-    whole.model.worksInPieces = false
+    whole.model.runsWorkInSlices = false
     for line in ["load 300ms"] + Self.lines {
       whole.command(line)
       sliced.command(line)
@@ -125,48 +125,49 @@ import Testing
       expect executed 20 at all correct
       stop "two"
       """
-    var stage = try stage(lesson: Lesson(Script(parsing: page)))
-    var whole = stage
-    whole.model.worksInPieces = false
-    stage.press(.character(" "))
-    stage.finish()
-    let first = stage.model.history.step
-    stage.command("break executed 40 at R1")
+    var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
+    var whole = driver
+    whole.model.runsWorkInSlices = false
+    driver.press(.character(" "))
+    driver.finish()
+    let first = driver.model.history.step
+    driver.command("break executed 40 at R1")
     whole.press(.character(" "))
     whole.command("break executed 40 at R1")
 
-    stage.press(.character(" "))
-    stage.goOn(milliseconds: 3)
-    #expect(stage.model.isWorking)
-    stage.press(.escape)
-    #expect(stage.text.told("interrupted before the lesson's next stop"))
-    #expect(stage.model.history.step == first && stage.model.history.breakpoints.count == 1)
-    #expect(stage.model.lesson?.reached.count == 1)
+    driver.press(.character(" "))
+    driver.goOn(milliseconds: 3)
+    #expect(driver.model.isWorking)
+    driver.press(.escape)
+    #expect(driver.text.told("interrupted before the lesson's next stop"))
+    #expect(driver.model.history.step == first && driver.model.history.breakpoints.count == 1)
+    #expect(driver.model.lesson?.reached.count == 1)
 
-    stage.press(.character(" "))
-    stage.finish()
+    driver.press(.character(" "))
+    driver.finish()
     whole.press(.character(" "))
-    #expect(stage.text == whole.text && stage.text.told("stopped at a breakpoint"))
-    #expect(stage.model.lesson?.reached.count == 2 && stage.model.history.branches.count == 1)
+    #expect(driver.text == whole.text && driver.text.told("stopped at a breakpoint"))
+    #expect(driver.model.lesson?.reached.count == 2 && driver.model.history.branches.count == 1)
   }
 
   @Test func `who turns back on the way to a stop has the breakpoints that there were`() throws {
     let page =
       "load 200ms\nbreak R1 crashed\nstop \"one\"\nbreak off\nbreak R2 crashed\nrun 90s\nstop \"two\""
-    var stage = try stage(lesson: Lesson(Script(parsing: page)))
-    stage.press(.character(" "))
-    stage.finish()
-    stage.command("break R3 crashed")
-    let breakpoints = stage.model.history.breakpoints
+    var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
+    driver.press(.character(" "))
+    driver.finish()
+    driver.command("break R3 crashed")
+    let breakpoints = driver.model.history.breakpoints
     #expect(breakpoints.count == 2)
-    stage.press(.character(" "))
-    stage.goOn(milliseconds: 3)
-    stage.press(.escape)
-    #expect(stage.text.told("interrupted before") && stage.model.history.breakpoints == breakpoints)
-    stage.press(.character(" "))
-    stage.finish()
-    #expect(stage.model.lesson?.reached.count == 2)
-    #expect(stage.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
+    driver.press(.character(" "))
+    driver.goOn(milliseconds: 3)
+    driver.press(.escape)
+    #expect(
+      driver.text.told("interrupted before") && driver.model.history.breakpoints == breakpoints)
+    driver.press(.character(" "))
+    driver.finish()
+    #expect(driver.model.lesson?.reached.count == 2)
+    #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
   @Test func `a lesson that forgets a branch leads back to its stops on the others`() throws {
@@ -182,24 +183,24 @@ import Testing
       forget crash-R3
       stop "two"
       """
-    var stage = try stage(lesson: Lesson(Script(parsing: page)))
-    stage.press(.character(" "))
-    stage.finish()
-    let moment = stage.model.history.moment
-    #expect(stage.model.history.branches.map(\.name) == ["main", "crash-R3", "crash-R2"])
-    stage.press(.character(" "))
-    stage.finish()
-    #expect(stage.model.history.branches.map(\.name) == ["main", "crash-R2"])
+    var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
+    driver.press(.character(" "))
+    driver.finish()
+    let moment = driver.model.history.moment
+    #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R3", "crash-R2"])
+    driver.press(.character(" "))
+    driver.finish()
+    #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R2"])
     #expect(
-      stage.model.lesson?.reachedMoments == [
+      driver.model.lesson?.reachedMoments == [
         Simulation.Moment(branch: 1, step: moment.step),
-        Simulation.Moment(branch: 0, step: stage.model.history.step),
+        Simulation.Moment(branch: 0, step: driver.model.history.step),
       ])
   }
 
   @Test func `what is short leaves no trace of having been under way`() throws {
-    var stage = try stage()
-    stage.command("run 100ms")
-    #expect(!stage.model.isWorking && stage.text.told("run 100ms"))
+    var driver = try driver()
+    driver.command("run 100ms")
+    #expect(!driver.model.isWorking && driver.text.told("run 100ms"))
   }
 }

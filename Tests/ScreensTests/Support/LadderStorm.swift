@@ -4,8 +4,9 @@ import Simulation
 
 @testable import Screens
 
-/// A world in which much goes wrong, by chance; and what became of every message in it, found out the long way.
-struct LadderStorm {
+/// A simulation with many random faults, and a brute-force reference for what happened to every
+/// message in it.
+struct SequenceDiagramFuzzer {
   var history: History
   private var source: SplitMix64
 
@@ -17,7 +18,7 @@ struct LadderStorm {
     source = SplitMix64(seed)
     _ = try history.perform(.load(every: .milliseconds(60)))
     while history.step < steps {
-      if below(12) == 0 { mishap() } else { try history.perform(.step) }
+      if below(12) == 0 { injectRandomFault() } else { try history.perform(.step) }
     }
   }
 
@@ -26,7 +27,7 @@ struct LadderStorm {
   private mutating func replica() -> ReplicaID { ReplicaID(below(history.world.replicas.count)) }
 
   /// One thing that goes wrong or right again; what cannot be done is not.
-  mutating func mishap() {
+  mutating func injectRandomFault() {
     let link = LinkPattern(from: .replica(replica()), to: .replica(replica()))
     let inFlight = history.world.inFlight
     let message =
@@ -55,7 +56,7 @@ struct LadderStorm {
     let from: Principal
     let to: Principal
     let message: Message
-    var fate: CopyFate.Mark
+    var fate: DeliveryStatus.Category
     var time: Instant?
     var isOvertaken = false
     var repeats: Int?
@@ -69,23 +70,24 @@ struct LadderStorm {
   static func facts(of history: History) -> [Int: Fact] {
     var facts: [Int: Fact] = [:]
     var arrivals: [(id: Int, from: Principal, to: Principal)] = []
-    for happening in history.happenings(in: 1...max(history.step, 1)).prefix(history.step).joined()
+    for traceEvent in history.traceEvents(in: 1...max(history.step, 1)).prefix(history.step)
+      .joined()
     {
-      switch happening.kind.ofEither {
+      switch traceEvent.kind.ofEither {
       case .send(let id, let message, let from, let to, _):
         facts[id] = Fact(from: from, to: to, message: message, fate: .onItsWay)
       case .duplicate(let id, let other, let message, let from, let to, _):
         facts[id] = Fact(from: from, to: to, message: message, fate: .onItsWay, repeats: other)
       case .receive(let id, _, let from, let to, let finding):
         facts[id]?.fate = finding.mark
-        facts[id]?.time = happening.time
+        facts[id]?.time = traceEvent.time
         facts[id]?.isForLater = finding.rule == .higherViewKept && finding.verdict == .kept
         facts[id]?.isOvertaken = arrivals.contains { $0.id > id && $0.from == from && $0.to == to }
         arrivals.append((id, from, to))
       case .drop(let id, let message, let from, let to, let loss):
         if facts[id] == nil { facts[id] = Fact(from: from, to: to, message: message, fate: .lost) }
         facts[id]?.fate = loss == .withheld ? .withheld : .lost
-        facts[id]?.time = happening.time
+        facts[id]?.time = traceEvent.time
       case .observed(.replica(let replica), .judgedLater(let message, let finding)):
         // Which of several copies of it is judged makes no difference.
         for id in facts.keys.sorted() {
@@ -93,7 +95,7 @@ struct LadderStorm {
             fact.message == message
           else { continue }
           facts[id]?.fate = finding.mark
-          facts[id]?.time = happening.time
+          facts[id]?.time = traceEvent.time
           facts[id]?.isForLater = false
         }
       case .hold(let id, _, _, _): facts[id]?.fate = .held
@@ -107,14 +109,15 @@ struct LadderStorm {
 
 extension Model {
   /// The rungs on the page with what has become of their copies.
-  func seenOnLadder(_ rows: Int) -> [(rung: Rung, outcomes: [Outcome])] {
-    let sheet = Scene(self).ladderSheet(rows)
+  func seenOnLadder(_ rows: Int) -> [(diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome])]
+  {
+    let sheet = Scene(self).visibleSequenceDiagram(rows)
     let inFlight = Dictionary(world.inFlight.map { ($0.id, $0) }) { first, _ in first }
-    return sheet.rungs.map { rung in
+    return sheet.diagramRows.map { diagramRow in
       (
-        rung,
-        rung.copies.map {
-          sheet.pieces.outcome(of: $0, rung, upTo: world.step, inFlight: inFlight)
+        diagramRow,
+        diagramRow.copies.map {
+          sheet.pieces.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
         }
       )
     }

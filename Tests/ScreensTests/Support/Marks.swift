@@ -4,8 +4,8 @@ import GoldenSupport
 import Language
 import Screens
 
-/// Some cells side by side that are marked as changed.
-struct Mark: Hashable, CustomStringConvertible {
+/// A run of adjacent cells that are marked as changed.
+struct ChangeMark: Hashable, CustomStringConvertible {
   let x: Int
   let y: Int
   let text: String
@@ -15,11 +15,11 @@ struct Mark: Hashable, CustomStringConvertible {
 
 extension CellBuffer {
   /// What is marked as changed, row by row.
-  var marks: [Mark] { marks(in: region) }
+  var marks: [ChangeMark] { marks(in: region) }
 
   /// What is marked as changed within a region, row by row.
-  func marks(in region: Region) -> [Mark] {
-    var marks: [Mark] = []
+  func marks(in region: Region) -> [ChangeMark] {
+    var marks: [ChangeMark] = []
     for y in region.y..<region.endY {
       var text = ""
       for x in region.x...region.endX {
@@ -28,7 +28,7 @@ extension CellBuffer {
         {
           text.unicodeScalars.append(self[x, y].glyph)
         } else if !text.isEmpty {
-          marks.append(Mark(x: x - text.unicodeScalars.count, y: y, text: text))
+          marks.append(ChangeMark(x: x - text.unicodeScalars.count, y: y, text: text))
           text = ""
         }
       }
@@ -73,16 +73,16 @@ enum Demo: String, CaseIterable {
 
   /// A script among the demos, by its name without the ending, up to its first question.
   static func lesson(_ name: String) throws -> Lesson {
-    var script = try Script(parsing: Checkout.text(of: "demos/\(name).pbft"))
-    let ask = script.statements.firstIndex { if case .lesson(.ask) = $0 { true } else { false } }
-    script.lines = Array(script.lines[..<(ask ?? script.lines.endIndex)])
-    return Lesson(script)
+    var scenario = try Scenario(parsing: Checkout.text(of: "demos/\(name).pbft"))
+    let ask = scenario.statements.firstIndex { if case .lesson(.ask) = $0 { true } else { false } }
+    scenario.lines = Array(scenario.lines[..<(ask ?? scenario.lines.endIndex)])
+    return Lesson(scenario)
   }
 
   /// The demo, played to its end.
-  func played() throws -> Stage {
-    var stage = try Stage(lesson: lesson)
-    for _ in 0..<30 { stage.press(.character(" ")) }
-    return stage
+  func played() throws -> ScreenDriver {
+    var driver = try ScreenDriver(lesson: lesson)
+    for _ in 0..<30 { driver.press(.character(" ")) }
+    return driver
   }
 }

@@ -3,8 +3,8 @@ import PBFT
 import Screens
 import Simulation
 
-/// The page read back from its picture.
-struct QuorumView {
+/// The table of the Quorums tab, parsed back from the screen.
+struct ParsedQuorumsTab {
   private var cells: [String: String] = [:]
 
   init?(_ picture: CellBuffer) {

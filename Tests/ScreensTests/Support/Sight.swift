@@ -1,8 +1,8 @@
 import Cells
 import Foundation
 
-/// How people see colours: as most do, or without one of the three kinds of cones.
-enum Sight: CaseIterable {
+/// A kind of colour vision: normal, or lacking one of the three kinds of cone.
+enum ColourVision: CaseIterable {
   case normal, protanope, deuteranope, tritanope
 
   /// What of red, green and blue light is seen as red, green and blue: Machado, Oliveira and Fernandes
@@ -51,7 +51,7 @@ struct Lab {
   }
 
   /// As somebody sees it.
-  init(_ colour: RGB, as sight: Sight) {
+  init(_ colour: RGB, as sight: ColourVision) {
     let seen = sight.matrix.map { row in min(max(zip(row, colour.light).map(*).reduce(0, +), 0), 1)
     }
     let toXYZ = [

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 /// What holds for every picture: no two pieces of it overlap, none draws outside its place, and what must be seen is.
-func expectSound(
+func expectValidLayout(
   _ model: Model, _ size: Size, _ context: String, sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let picture = draw(model, size)
@@ -29,7 +29,7 @@ func expectSound(
   #expect(
     footer.contains("c crash  d delay  e equivocate"), "\(name): \(footer)",
     sourceLocation: sourceLocation)
-  if model.page == .cluster, !model.isZoomed {
+  if model.tab == .cluster, !model.isZoomed {
     let shown = all.filter { !$0.region.isEmpty }.map(\.name)
     #expect(
       model.world.machines.allSatisfy { shown.contains("\($0)") }, "\(name)",
@@ -39,7 +39,7 @@ func expectSound(
 
 /// The regions of the pieces lie inside the screen, and no two share a cell but where one is a window.
 func expectDisjoint(
-  _ all: [PicturePart], _ size: Size, _ name: String,
+  _ all: [ScreenPart], _ size: Size, _ name: String,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let screen = Region(size: size)
@@ -57,7 +57,7 @@ func expectDisjoint(
 
 /// A piece drawn alone leaves every cell outside its region as it was.
 private func expectInside(
-  _ part: PicturePart, _ size: Size, _ name: String, sourceLocation: SourceLocation
+  _ part: ScreenPart, _ size: Size, _ name: String, sourceLocation: SourceLocation
 ) {
   let untouched = Cell(" ", Style(Role(255)))
   var alone = CellBuffer(size: size, filledWith: untouched)

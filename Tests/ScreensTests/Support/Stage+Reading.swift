@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-extension Stage {
+extension ScreenDriver {
   /// The program as it starts, with these settings, after some commands.
   init(_ settings: String, _ commands: String...) throws {
     try self.init()
@@ -39,7 +39,9 @@ extension Stage {
 
   var scene: Scene { Scene(model) }
 
-  var network: NetworkPicture { scene.networkPicture(scene.strip(Layout(size).body).rest) }
+  var network: NetworkPicture {
+    scene.networkPicture(scene.bodyLayout(ScreenLayout(size).body).rest)
+  }
 
   /// Lets time run through the frames that lead to the next event.
   mutating func tickToNextEvent() {
@@ -48,7 +50,7 @@ extension Stage {
   }
 
   /// Lets time run until a condition holds; returns the real time that the ticks asked for.
-  mutating func seconds(until isDone: (Stage) -> Bool) -> Double {
+  mutating func seconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var total = 0
     while !isDone(self), let interval = model.tickInterval, total < 60_000_000 {
       total += interval.microseconds
@@ -60,10 +62,11 @@ extension Stage {
 
 extension Scene {
   /// The ladder of the whole run, built in one piece.
-  var wholeLadder: LadderSheet {
-    var piece = LadderPiece(from: 1)
+  var wholeLadder: SequenceDiagram {
+    var piece = SequenceDiagramChunk(from: 1)
     model.history.visit(1...world.step) { piece.append($0) }
-    return LadderSheet(
-      rungs: model.foldsStatus ? piece.rungs.withStatusFolded : piece.rungs, pieces: [piece])
+    return SequenceDiagram(
+      diagramRows: model.foldsStatus ? piece.diagramRows.withStatusFolded : piece.diagramRows,
+      pieces: [piece])
   }
 }

@@ -9,10 +9,10 @@ extension String {
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   /// Goes on by a clock that shows a millisecond more at every look.
   @discardableResult
-  mutating func goOn(milliseconds: Int) -> Response {
+  mutating func goOn(milliseconds: Int) -> UpdateEffect {
     var time = 0
     return model.proceed(until: .milliseconds(milliseconds)) {
       time += 1

@@ -5,13 +5,13 @@ import Screens
 import Simulation
 import Testing
 
-/// A screen to press keys on.
-struct Stage {
+/// Drives a `Model` in tests: presses keys, types commands and reads the screen.
+struct ScreenDriver {
   var model: Model
   var size = Size(columns: 80, rows: 24)
 
   init(replicas: Int = 4, spare: Int = 0, lesson: Lesson? = nil, request: Bool = true) throws {
-    var configuration = lesson?.script.configuration ?? Configuration(scheme: .ideal)
+    var configuration = lesson?.scenario.configuration ?? Configuration(scheme: .ideal)
     configuration.scheme = .ideal
     if lesson == nil {
       configuration.settings.cluster = try #require(Cluster(replicaCount: replicas))
@@ -25,8 +25,8 @@ struct Stage {
   }
 
   @discardableResult
-  mutating func press(_ keys: Key..., times: Int = 1) -> Response {
-    var effect = Response.none
+  mutating func press(_ keys: Key..., times: Int = 1) -> UpdateEffect {
+    var effect = UpdateEffect.none
     for _ in 0..<times { for key in keys { effect = model.update(.key(key)) } }
     return effect
   }
@@ -63,24 +63,24 @@ struct Stage {
   func shows(_ words: String) -> Bool { text.contains(words) }
 }
 
-/// The moments that the golden pictures show.
-enum Moment: String, CaseIterable {
+/// The states of the simulation that the golden screenshots show.
+enum GoldenState: String, CaseIterable {
   case start, request, changing, changed
 
-  func stage() throws -> Stage {
-    var stage = try Stage()
+  func driver() throws -> ScreenDriver {
+    var driver = try ScreenDriver()
     switch self {
     case .start: break
-    case .request: stage.press(.step, times: 12)
+    case .request: driver.press(.step, times: 12)
     case .changing, .changed:
       // The primary crashes; the next request brings view 1.
-      stage.press(.step, times: 12)
-      stage.command("crash R0")
-      stage.command("request bob append x b")
-      stage.command("run until " + (self == .changing ? "R1 changing 1" : "bob/1 accepted"))
-      stage.press(.character("1"))
+      driver.press(.step, times: 12)
+      driver.command("crash R0")
+      driver.command("request bob append x b")
+      driver.command("run until " + (self == .changing ? "R1 changing 1" : "bob/1 accepted"))
+      driver.press(.character("1"))
     }
-    return stage
+    return driver
   }
 }
 

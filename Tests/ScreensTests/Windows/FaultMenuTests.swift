@@ -6,112 +6,112 @@ import Testing
 
 @Suite struct `The menu of everything bad that can be done to the focused replica` {
   @Test func `b opens the menu, Enter does what is chosen, and the menu is gone`() throws {
-    var stage = try Stage()
-    stage.press(.character("2"), .character("b"))
-    #expect(stage.shows("Faults for R2") && stage.shows(": crash R2"))
-    stage.press(.enter)
-    #expect(stage.model.world.isCrashed(ReplicaID(2)))
-    #expect(stage.model.overlay == nil && stage.shows("R2 ✗ CRASHED"))
+    var driver = try ScreenDriver()
+    driver.press(.character("2"), .character("b"))
+    #expect(driver.shows("Faults for R2") && driver.shows(": crash R2"))
+    driver.press(.enter)
+    #expect(driver.model.world.isCrashed(ReplicaID(2)))
+    #expect(driver.model.overlay == nil && driver.shows("R2 ✗ CRASHED"))
   }
 
   @Test func `what cannot be done now says why, and Enter on it changes nothing`() throws {
-    var stage = try Stage()
-    stage.press(.character("b"), .down)
-    #expect(stage.shows("✗ restart") && stage.shows("unavailable: R0 is running"))
-    let step = stage.model.history.end
-    stage.press(.enter)
-    #expect(stage.model.history.end == step && stage.model.overlay == .faults(choice: 1))
-    #expect(stage.showsNotice && stage.shows("run `crash R0` first"))
+    var driver = try ScreenDriver()
+    driver.press(.character("b"), .down)
+    #expect(driver.shows("✗ restart") && driver.shows("unavailable: R0 is running"))
+    let step = driver.model.history.end
+    driver.press(.enter)
+    #expect(driver.model.history.end == step && driver.model.overlay == .faults(choice: 1))
+    #expect(driver.showsNotice && driver.shows("run `crash R0` first"))
   }
 
   @Test func `a digit turns the menu to another replica`() throws {
-    var stage = try Stage()
-    stage.press(.character("b"), .character("3"))
-    #expect(stage.shows("Faults for R3") && stage.shows(": crash R3"))
-    stage.press(.character("b"))
-    #expect(stage.model.overlay == nil)
+    var driver = try ScreenDriver()
+    driver.press(.character("b"), .character("3"))
+    #expect(driver.shows("Faults for R3") && driver.shows(": crash R3"))
+    driver.press(.character("b"))
+    #expect(driver.model.overlay == nil)
   }
 
   @Test(arguments: [Key.character(":"), .tab])
   func `a colon or Tab takes the command into the palette`(_ key: Key) throws {
-    var stage = try Stage()
-    stage.press(.character("1"), .character("b"), key)
-    #expect(stage.shows(": crash R1█"))
-    stage.press(.backspace)
-    stage.type("2")
-    stage.press(.enter)
-    #expect(stage.model.world.isCrashed(ReplicaID(2)))
+    var driver = try ScreenDriver()
+    driver.press(.character("1"), .character("b"), key)
+    #expect(driver.shows(": crash R1█"))
+    driver.press(.backspace)
+    driver.type("2")
+    driver.press(.enter)
+    #expect(driver.model.world.isCrashed(ReplicaID(2)))
   }
 
   @Test func `what is being done is marked, and honest ends it`() throws {
-    var stage = try Stage()
-    stage.press(.character("u"), .character("b"))
-    #expect(stage.picture(120, 50).text.contains("● silence"))
-    #expect(!stage.picture(120, 50).text.contains("✗ honest"))
-    stage.choose("honest R0")
-    stage.press(.enter, .character("b"))
-    #expect(stage.picture(120, 50).text.contains("✗ honest"))
+    var driver = try ScreenDriver()
+    driver.press(.character("u"), .character("b"))
+    #expect(driver.picture(120, 50).text.contains("● silence"))
+    #expect(!driver.picture(120, 50).text.contains("✗ honest"))
+    driver.choose("honest R0")
+    driver.press(.enter, .character("b"))
+    #expect(driver.picture(120, 50).text.contains("✗ honest"))
   }
 
   @Test
   func `every line can be reached at every size, with its command and the end of the list`() throws
   {
     for (columns, rows) in PictureTests.sizes {
-      var stage = try Stage()
-      stage.press(.step, times: 9)
-      stage.press(.character("b"))
+      var driver = try ScreenDriver()
+      driver.press(.step, times: 9)
+      driver.press(.character("b"))
       var seen: Set<String> = []
       for _ in 0..<200 {
-        let text = stage.picture(columns, rows).text
+        let text = driver.picture(columns, rows).text
         let command = text.split(separator: "\n").first { $0.contains("┃ : ") }
         let line = try #require(command, "at \(columns)x\(rows):\n\(text)")
         #expect(text.contains("┃►"))
         if !seen.insert(String(line)).inserted { break }
-        stage.press(.down)
+        driver.press(.down)
       }
-      stage.press(.end)
-      #expect(stage.model.overlay == .faults(choice: seen.count - 1), "at \(columns)x\(rows)")
-      stage.press(.home)
-      #expect(stage.model.overlay == .faults(choice: 0))
-      stage.press(.up)
-      #expect(stage.model.overlay == .faults(choice: 0))
+      driver.press(.end)
+      #expect(driver.model.overlay == .faults(choice: seen.count - 1), "at \(columns)x\(rows)")
+      driver.press(.home)
+      #expect(driver.model.overlay == .faults(choice: 0))
+      driver.press(.up)
+      #expect(driver.model.overlay == .faults(choice: 0))
     }
   }
 
-  @Test(arguments: Moment.allCases)
-  func `every line either acts or says why not, at every moment`(_ moment: Moment) throws {
+  @Test(arguments: GoldenState.allCases)
+  func `every line either acts or says why not, at every moment`(_ moment: GoldenState) throws {
     for replica in 0..<4 {
-      var stage = try moment.stage()
-      stage.press(.character(Character(String(replica))), .character("b"))
+      var driver = try moment.driver()
+      driver.press(.character(Character(String(replica))), .character("b"))
       var last: Overlay?
-      while stage.model.overlay != last {
-        last = stage.model.overlay
-        var other = stage
+      while driver.model.overlay != last {
+        last = driver.model.overlay
+        var other = driver
         other.press(.enter)
         let note = other.model.notice?.text ?? ""
         #expect(
           other.model.overlay == nil || !note.isEmpty, "R\(replica), \(String(describing: last))")
         if replica == 1 { #expect(other.showsNotice) }
-        stage.press(.down)
+        driver.press(.down)
       }
     }
   }
 
   @Test func `a click chooses a line`() throws {
-    var stage = try Stage()
-    stage.size = Size(columns: 80, rows: 24)
-    _ = stage.model.update(.resize(stage.size))
-    stage.press(.character("b"), .down, .down, .down)
-    let rows = stage.text.split(separator: "\n", omittingEmptySubsequences: false)
+    var driver = try ScreenDriver()
+    driver.size = Size(columns: 80, rows: 24)
+    _ = driver.model.update(.resize(driver.size))
+    driver.press(.character("b"), .down, .down, .down)
+    let rows = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
     let y = try #require(rows.firstIndex { $0.contains("  delay") })
-    _ = stage.model.update(.mouse(Mouse(.left, at: Position(x: 30, y: y))))
-    #expect(stage.shows(": delay R0>*"))
-    _ = stage.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 30, y: y))))
-    #expect(!stage.shows(": delay R0>*"))
+    _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 30, y: y))))
+    #expect(driver.shows(": delay R0>*"))
+    _ = driver.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 30, y: y))))
+    #expect(!driver.shows(": delay R0>*"))
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   /// Down in the fault menu to the line with this command.
   mutating func choose(_ command: String) {
     press(.home)

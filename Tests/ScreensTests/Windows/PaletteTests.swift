@@ -6,73 +6,73 @@ import Testing
 
 @Suite struct `The line for commands` {
   @Test func `the palette offers what the keys do, and does it`() throws {
-    var stage = try Stage()
-    let step = stage.model.history.step
-    stage.type(":exactly")
-    #expect(stage.shows("Enter: run") && stage.shows("forward exactly one event"))
-    stage.press(.escape)
-    stage.type(":step")
-    stage.press(.down)
-    stage.press(.enter)
-    #expect(stage.model.overlay == nil && stage.model.history.step == step + 1)
+    var driver = try ScreenDriver()
+    let step = driver.model.history.step
+    driver.type(":exactly")
+    #expect(driver.shows("Enter: run") && driver.shows("forward exactly one event"))
+    driver.press(.escape)
+    driver.type(":step")
+    driver.press(.down)
+    driver.press(.enter)
+    #expect(driver.model.overlay == nil && driver.model.history.step == step + 1)
   }
 
   @Test
   func `an action's command names what is focused, and Tab takes it into the line`() throws {
-    var stage = try Stage()
-    stage.press(.character("2"))
-    stage.type(":cra")
-    stage.press(.down)
-    #expect(stage.shows("crash R2"))
-    stage.press(.tab)
-    #expect(stage.shows(": crash R2█"))
-    stage.press(.enter)
-    #expect(stage.shows("R2 ✗ CRASHED"))
+    var driver = try ScreenDriver()
+    driver.press(.character("2"))
+    driver.type(":cra")
+    driver.press(.down)
+    #expect(driver.shows("crash R2"))
+    driver.press(.tab)
+    #expect(driver.shows(": crash R2█"))
+    driver.press(.enter)
+    #expect(driver.shows("R2 ✗ CRASHED"))
   }
 
   @Test func `every action of the key table can be reached`() throws {
-    var stage = try Stage()
-    stage.type(":")
-    let onPages = Page.allCases.filter { $0 != .cluster }.map(KeyEntry.Group.page)
-    let offered = Keys.table.filter {
+    var driver = try ScreenDriver()
+    driver.type(":")
+    let onPages = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.page)
+    let offered = KeyTable.table.filter {
       $0.action != .palette && $0.action != .close && !onPages.contains($0.group)
     }
     for entry in offered {
-      stage.press(.down)
+      driver.press(.down)
       for (columns, rows) in PictureTests.sizes {
         #expect(
-          stage.picture(columns, rows).text.contains("┃►\(entry.hint)"),
+          driver.picture(columns, rows).text.contains("┃►\(entry.hint)"),
           "\(entry.hint) at \(columns)x\(rows)")
       }
     }
     // The words of the language come after them, or with one press to the right.
-    stage.press(.down, .tab)
-    #expect(stage.shows(": step "))
-    stage.press(.escape)
-    stage.type(":")
-    stage.press(.right, .enter)
-    #expect(stage.shows(": step "))
+    driver.press(.down, .tab)
+    #expect(driver.shows(": step "))
+    driver.press(.escape)
+    driver.type(":")
+    driver.press(.right, .enter)
+    #expect(driver.shows(": step "))
   }
 
   @Test func `quitting by the palette`() throws {
-    var stage = try Stage()
-    stage.type(":quit")
-    stage.press(.down)
-    #expect(stage.press(.enter) == .quit)
+    var driver = try ScreenDriver()
+    driver.type(":quit")
+    driver.press(.down)
+    #expect(driver.press(.enter) == .quit)
   }
 
   @Test func `what happens next calls digests by the letters that they will have`() throws {
-    var stage = try Stage()
-    stage.press(.character("n"), .character("n"))
+    var driver = try ScreenDriver()
+    driver.press(.character("n"), .character("n"))
     for _ in 0..<60 {
-      let text = stage.picture(160, 45).text
+      let text = driver.picture(160, 45).text
       let lines = text.split(separator: "\n").filter {
         $0.contains(" next ") || $0.contains(" why ")
       }
       for line in lines {
         #expect(line.firstMatch(of: #/ (?=[a-f]*[0-9])[0-9a-f]{4}\b(?!\.)/#) == nil, "\(line)")
       }
-      stage.press(.right)
+      driver.press(.right)
     }
   }
 }

@@ -1,12 +1,12 @@
 import PBFT
 import Testing
 
-/// A small world without time: replicas, and messages that may be delivered in any order.
+/// Explores every delivery order of the messages of a small cluster without timers.
 ///
-/// What a state is depends on which messages have been delivered, not on their order, except for the order
-/// of the votes in a log; so each set of delivered messages is visited once, and every way to reach it must
-/// come to the same phases.
-private struct EveryOrder {
+/// A state depends on which messages have been delivered and not on their order, apart from the
+/// order of votes in a log. So each set of delivered messages is visited once, and every path to it
+/// must reach the same phases.
+private struct DeliveryOrderExplorer {
   let faulty: Set<ReplicaID>
   private(set) var letters: [(message: Message, to: ReplicaID)] = []
   private var known: [String: Int] = [:]
@@ -122,8 +122,8 @@ extension Message {
       by: key(.client(client)))
   }
 
-  private var start: EveryOrder.State {
-    EveryOrder.State(
+  private var start: DeliveryOrderExplorer.State {
+    DeliveryOrderExplorer.State(
       replicas: settings.cluster.replicas.map {
         Replica($0, settings: settings, signer: key(.replica($0)))
       })
@@ -131,7 +131,7 @@ extension Message {
 
   @Test func `one request at three of four replicas executes in every order`() {
     // The fourth is silent, so that not one vote can be spared.
-    var orders = EveryOrder(faulty: [r3])
+    var orders = DeliveryOrderExplorer(faulty: [r3])
     var state = start
     let effects = state.replicas[0].step(
       .receive(.request(request(alice, "a")), link: .client(alice)))
@@ -146,7 +146,7 @@ extension Message {
   }
 
   @Test func `everything that can reach one backup, in every order`() {
-    var orders = EveryOrder(faulty: [r0, r1, r2])
+    var orders = DeliveryOrderExplorer(faulty: [r0, r1, r2])
     var state = start
     let batch = Batch([request(alice, "a")])
     let (view, n) = (View(0), SequenceNumber(1))
@@ -174,7 +174,7 @@ extension Message {
   }
 
   @Test func `A to two backups, B to one, and a COMMIT for each: no order forks`() {
-    var orders = EveryOrder(faulty: [r0])
+    var orders = DeliveryOrderExplorer(faulty: [r0])
     var state = start
     for (batch, backups) in [
       (Batch([request(alice, "a")]), [r1, r2]), (Batch([request(bob, "b")]), [r3]),

@@ -8,17 +8,17 @@ import Testing
 
 @Suite struct `Restarting from disk` {
   @Test func `all four restart at once, know what they knew, and go on`() throws {
-    var lab = Lab()
-    for text in ["a", "b", "c"] { try lab.request(alice, text) }
-    try lab.run(until: .accepted(alice, 3))
-    try lab.request(bob, "d")
-    try lab.run(until: .phase(.prepared, SequenceNumber(4), nil, .replica(r2)))
-    let before = lab.world.replicas
-    for replica in [r0, r1, r2, r3] { try lab.perform(.crash(replica)) }
-    try lab.run(200)
-    for replica in [r0, r1, r2, r3] { try lab.perform(.restart(replica)) }
+    var testCluster = TestCluster()
+    for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
+    try testCluster.run(until: .accepted(alice, 3))
+    try testCluster.request(bob, "d")
+    try testCluster.run(until: .phase(.prepared, SequenceNumber(4), nil, .replica(r2)))
+    let before = testCluster.world.replicas
+    for replica in [r0, r1, r2, r3] { try testCluster.perform(.crash(replica)) }
+    try testCluster.run(200)
+    for replica in [r0, r1, r2, r3] { try testCluster.perform(.restart(replica)) }
 
-    for (one, other) in zip(before, lab.world.replicas) {
+    for (one, other) in zip(before, testCluster.world.replicas) {
       #expect(one.state == other.state && one.lastExecuted == other.lastExecuted)
       #expect(one.low == other.low && one.stable == other.stable)
       #expect(one.view == other.view && one.isActive == other.isActive)
@@ -26,7 +26,9 @@ import Testing
       for slot in one.log.slots {
         let again = try #require(other.log[slot.sequence])
         #expect(again.prePrepare == slot.prePrepare)
-        let phases = (slot.phase(in: lab.world.settings), again.phase(in: lab.world.settings))
+        let phases = (
+          slot.phase(in: testCluster.world.settings), again.phase(in: testCluster.world.settings)
+        )
         // COMMITs that decided nothing yet may be asked for again; what prepared is known.
         #expect(phases.1 >= min(phases.0, .prepared) && again.batch == slot.batch)
         #expect(
@@ -37,41 +39,41 @@ import Testing
             == slot.commits.contains { $0.replica == one.id })
       }
     }
-    try lab.run(until: .and(.accepted(bob), .executed(4)))
-    #expect(lab.world.violations.isEmpty)
-    #expect(lab.world.replicas.allSatisfy { $0.state.store["x"] == "abcd" })
+    try testCluster.run(until: .and(.accepted(bob), .executed(4)))
+    #expect(testCluster.world.violations.isEmpty)
+    #expect(testCluster.world.replicas.allSatisfy { $0.state.store["x"] == "abcd" })
   }
 
   @Test func `a backup that changes view resends its VIEW-CHANGE, and knows its view`() throws {
-    var lab = Lab()
-    try lab.isolate(r3)
-    try lab.fire(r3)
-    try lab.perform(.crash(r3))
-    try lab.perform(.restart(r3))
-    #expect(lab.replica(r3).view == View(1) && !lab.replica(r3).isActive)
-    #expect(lab.sent(.viewChange, by: r3) == 6)
-    try lab.heal()
-    try lab.fire(r2)
-    try lab.run(until: .view(View(1), .allCorrect))
-    #expect(lab.world.violations.isEmpty)
+    var testCluster = TestCluster()
+    try testCluster.isolate(r3)
+    try testCluster.fire(r3)
+    try testCluster.perform(.crash(r3))
+    try testCluster.perform(.restart(r3))
+    #expect(testCluster.replica(r3).view == View(1) && !testCluster.replica(r3).isActive)
+    #expect(testCluster.sent(.viewChange, by: r3) == 6)
+    try testCluster.heal()
+    try testCluster.fire(r2)
+    try testCluster.run(until: .view(View(1), .allCorrect))
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `each write comes before the message that depends on it`() throws {
-    var lab = Lab()
-    for text in ["a", "b"] { try lab.request(alice, text) }
-    try lab.run(until: .executed(2))
-    for backup in [r1, r2, r3] { try lab.fire(backup) }
-    try lab.run(until: .view(View(1), .allCorrect))
-    try lab.request(bob, "c")
-    try lab.run(until: .executed(3))
+    var testCluster = TestCluster()
+    for text in ["a", "b"] { try testCluster.request(alice, text) }
+    try testCluster.run(until: .executed(2))
+    for backup in [r1, r2, r3] { try testCluster.fire(backup) }
+    try testCluster.run(until: .view(View(1), .allCorrect))
+    try testCluster.request(bob, "c")
+    try testCluster.run(until: .executed(3))
 
     var disks = [r0, r1, r2, r3].map { _ in StableStorage() }
     var checked = 0
-    for happening in lab.happenings {
-      if case .write(let replica, let record) = happening.kind {
+    for traceEvent in testCluster.traceEvents {
+      if case .write(let replica, let record) = traceEvent.kind {
         disks[replica.index].write(record)
       }
-      guard case .send(_, let message, .replica(let sender), _, _) = happening.kind,
+      guard case .send(_, let message, .replica(let sender), _, _) = traceEvent.kind,
         message.author == .replica(sender)
       else { continue }
       let disk = disks[sender.index]
@@ -104,9 +106,10 @@ import Testing
     }
     #expect(checked > 100)
     for replica in [r0, r1, r2, r3] {
-      #expect(disks[replica.index] == lab.world.disk(of: replica))
+      #expect(disks[replica.index] == testCluster.world.disk(of: replica))
       // A stable checkpoint cuts the disk as it cuts the log.
-      #expect(disks[replica.index].entries.allSatisfy { $0.sequence > lab.replica(replica).low })
+      #expect(
+        disks[replica.index].entries.allSatisfy { $0.sequence > testCluster.replica(replica).low })
     }
   }
 
@@ -140,9 +143,9 @@ import Testing
       fire R2 view-change
       expect not violated
       """
-    var player = Player(try Script(parsing: page))
+    var player = ScenarioPlayer(try Scenario(parsing: page))
     try player.play()
-    #expect(player.held)
+    #expect(player.passed)
     #expect(player.outcomes.count == 2)
   }
 
@@ -153,7 +156,7 @@ import Testing
     var restarts = 0
     var compared = 0
     for seed in Seeds.part(part, of: 4, outOf: 200) {
-      var storm = RestartStorm(seed: seed)
+      var storm = RandomRestartRun(seed: seed)
       storm.rage(rounds: 160)
       restarts += storm.restarts
       compared += storm.compared
@@ -165,9 +168,11 @@ import Testing
   }
 }
 
-/// Requests, losses, view changes, and crashes at random moments, with every word of every replica kept.
-private struct RestartStorm {
-  private struct Word: Hashable {
+/// A run with requests, losses, view changes and crashes at random moments, which records every
+/// statement of every replica.
+private struct RandomRestartRun {
+  /// Identifies a statement of a replica by its message kind, view and sequence number.
+  private struct StatementKey: Hashable {
     let kind: Message.Kind
     let replica: ReplicaID
     let view: View
@@ -178,29 +183,29 @@ private struct RestartStorm {
   private(set) var restarts = 0
   private(set) var compared = 0
   private(set) var complaint: String?
-  private var dice: Dice
-  private var said: [Word: Digest] = [:]
+  private var randomSource: RandomSource
+  private var said: [StatementKey: Digest] = [:]
   private var views: [ReplicaID: View] = [:]
   private var restarted: Set<ReplicaID> = []
 
   init(seed: UInt64) {
-    dice = Dice(seed &+ 77)
-    let interval = dice.one(of: [1, 2, 3])
+    randomSource = RandomSource(seed &+ 77)
+    let interval = randomSource.one(of: [1, 2, 3])
     world = World(
       Configuration(
         settings: Settings(
           checkpointInterval: interval, logSize: 2 * interval, assignAhead: 2,
-          batchSize: dice.one(of: [1, 2])),
+          batchSize: randomSource.one(of: [1, 2])),
         seed: seed, clientCount: 3, leastLatency: .milliseconds(1), scheme: .ideal))
   }
 
   mutating func rage(rounds: Int) {
     for _ in 0..<rounds where complaint == nil {
-      attempt(.run(.milliseconds(dice.number(0...60))))
-      let replica = dice.one(of: world.cluster.replicas)
-      switch dice.below(20) {
+      attempt(.run(.milliseconds(randomSource.number(0...60))))
+      let replica = randomSource.one(of: world.cluster.replicas)
+      switch randomSource.below(20) {
       case 0..<6:
-        let client = dice.one(of: world.clients).id
+        let client = randomSource.one(of: world.clients).id
         if world.clients[client.index].queue.isEmpty {
           attempt(.request(client, .append(key: "x", value: "\(client.index)")))
         }
@@ -209,7 +214,7 @@ private struct RestartStorm {
       case 9..<10: attempt(.fire(.replica(replica), .viewChange))
       case 10..<11: attempt(.lose(LinkPattern(from: .replica(replica), to: nil), percent: 40))
       case 11..<12: attempt(.heal(nil))
-      case 12..<13: attempt(.run(.milliseconds(dice.number(100...2_500))))
+      case 12..<13: attempt(.run(.milliseconds(randomSource.number(100...2_500))))
       case 13..<18: attempt(.crash(replica))
       default: for one in world.cluster.replicas { attempt(.restart(one)) }
       }
@@ -218,7 +223,7 @@ private struct RestartStorm {
 
   private mutating func attempt(_ command: Command) {
     let before = world.replicas
-    guard let happenings = try? world.perform(command) else { return }
+    guard let traceEvents = try? world.perform(command) else { return }
     if case .restart(let replica) = command {
       restarts += 1
       restarted.insert(replica)
@@ -230,8 +235,8 @@ private struct RestartStorm {
         complaint = "\(replica) restarts as another: \(world)"
       }
     }
-    for happening in happenings {
-      guard case .send(_, let message, .replica(let sender), _, _) = happening.kind,
+    for traceEvent in traceEvents {
+      guard case .send(_, let message, .replica(let sender), _, _) = traceEvent.kind,
         message.author == .replica(sender)
       else { continue }
       hear(message, from: sender)
@@ -265,7 +270,7 @@ private struct RestartStorm {
     _ message: Message, _ sender: ReplicaID, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) {
     goes(sender, to: view)
-    let word = Word(kind: message.kind, replica: sender, view: view, sequence: n)
+    let word = StatementKey(kind: message.kind, replica: sender, view: view, sequence: n)
     if let then = said[word] {
       if restarted.contains(sender) { compared += 1 }
       if then != digest { complaint = "\(sender) says two things: \(word)" }

@@ -6,150 +6,154 @@ import Testing
   @Test func `a replica whose memory is corrupted discards its state and fetches the others'`()
     throws
   {
-    var lab = Lab()
-    try lab.request(alice, "a")
-    try lab.run(until: .executed(1))
-    try lab.perform(.corruptState(r2))
-    #expect(lab.replica(r2).state.store["x"] == "a?")
-    #expect(lab.world.isFaulty(r2))
-    try lab.request(alice, "b")
-    try lab.run(until: .stable(SequenceNumber(2), .allCorrect))
+    var testCluster = TestCluster()
+    try testCluster.request(alice, "a")
+    try testCluster.run(until: .executed(1))
+    try testCluster.perform(.corruptState(r2))
+    #expect(testCluster.replica(r2).state.store["x"] == "a?")
+    #expect(testCluster.world.isFaulty(r2))
+    try testCluster.request(alice, "b")
+    try testCluster.run(until: .stable(SequenceNumber(2), .allCorrect))
     // R2 said otherwise, alone.
-    let digests = lab.checkpointDigests(at: 2)
+    let digests = testCluster.checkpointDigests(at: 2)
     #expect(digests[r2] != digests[r0] && digests[r1] == digests[r0] && digests[r3] == digests[r0])
 
-    try lab.run(1_000)
-    #expect(lab.held(.stateTransfer) == [r2])
-    #expect(lab.replica(r2).state == lab.replica(r0).state)
-    #expect(lab.replica(r2).low == SequenceNumber(2))
-    try lab.request(alice, "c")
-    try lab.run(until: .executed(3, by: r2))
-    #expect(lab.replica(r2).state.store["x"] == "abc")
-    #expect(lab.world.violations.isEmpty)
+    try testCluster.run(1_000)
+    #expect(testCluster.held(.stateTransfer) == [r2])
+    #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
+    #expect(testCluster.replica(r2).low == SequenceNumber(2))
+    try testCluster.request(alice, "c")
+    try testCluster.run(until: .executed(3, by: r2))
+    #expect(testCluster.replica(r2).state.store["x"] == "abc")
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `a corrupted replica that went on executing takes the newest checkpoint there is`()
     throws
   {
-    var lab = Lab()
-    try lab.request(alice, "a")
-    try lab.run(until: .executed(1))
-    try lab.perform(.corruptState(r2))
-    try lab.cut(from: r2)
-    for text in ["b", "c", "d"] { try lab.request(alice, text) }
-    for _ in 0..<200 where lab.replica(r2).lastExecuted < SequenceNumber(4) {
-      try lab.run(10)
-      for one in lab.checkpoints(to: r2) where !one.isHeld {
-        try lab.perform(.hold(.number(one.id)))
+    var testCluster = TestCluster()
+    try testCluster.request(alice, "a")
+    try testCluster.run(until: .executed(1))
+    try testCluster.perform(.corruptState(r2))
+    try testCluster.cut(from: r2)
+    for text in ["b", "c", "d"] { try testCluster.request(alice, text) }
+    for _ in 0..<200 where testCluster.replica(r2).lastExecuted < SequenceNumber(4) {
+      try testCluster.run(10)
+      for one in testCluster.checkpoints(to: r2) where !one.isHeld {
+        try testCluster.perform(.hold(.number(one.id)))
       }
     }
-    try lab.run(300)
+    try testCluster.run(300)
     for n in [2, 4] {
-      for one in lab.checkpoints(to: r2) where one.message.sequence == SequenceNumber(n) {
-        try lab.perform(.release(.number(one.id)))
+      for one in testCluster.checkpoints(to: r2) where one.message.sequence == SequenceNumber(n) {
+        try testCluster.perform(.release(.number(one.id)))
       }
-      try lab.run(300)
-      #expect(lab.replica(r2).transfer?.sequence == SequenceNumber(2))
+      try testCluster.run(300)
+      #expect(testCluster.replica(r2).transfer?.sequence == SequenceNumber(2))
     }
     // Nobody has the state of 2 any more.
-    #expect([r0, r1, r3].allSatisfy { lab.replica($0).low == SequenceNumber(4) })
-    try lab.heal()
-    try lab.run(10_000)
-    #expect(lab.replica(r2).state == lab.replica(r0).state)
-    #expect(lab.replica(r2).lastExecuted == SequenceNumber(4))
+    #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
+    try testCluster.heal()
+    try testCluster.run(10_000)
+    #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
+    #expect(testCluster.replica(r2).lastExecuted == SequenceNumber(4))
   }
 
   @Test func `an empty store is corrupted with a bogus key`() throws {
-    var lab = Lab()
-    try lab.perform(.corruptState(r2))
-    #expect(lab.replica(r2).state.store["bogus"] == "?")
-    for text in ["a", "b"] { try lab.request(alice, text) }
-    try lab.run(until: .executed(2))
-    try lab.run(1_000)
-    #expect(lab.replica(r2).state == lab.replica(r0).state)
+    var testCluster = TestCluster()
+    try testCluster.perform(.corruptState(r2))
+    #expect(testCluster.replica(r2).state.store["bogus"] == "?")
+    for text in ["a", "b"] { try testCluster.request(alice, text) }
+    try testCluster.run(until: .executed(2))
+    try testCluster.run(1_000)
+    #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
   }
 
   /// R3 has missed everything up to a stable checkpoint above its H, and hears of it now.
-  private func leftBehind() throws -> Lab {
-    var lab = Lab()
-    try lab.isolate(r3)
-    for text in ["a", "b", "c", "d", "e", "f"] { try lab.request(alice, text) }
-    try lab.run(until: .accepted(alice, 6))
-    try lab.run(500)
-    try lab.heal()
-    return lab
+  private func leftBehind() throws -> TestCluster {
+    var testCluster = TestCluster()
+    try testCluster.isolate(r3)
+    for text in ["a", "b", "c", "d", "e", "f"] { try testCluster.request(alice, text) }
+    try testCluster.run(until: .accepted(alice, 6))
+    try testCluster.run(500)
+    try testCluster.heal()
+    return testCluster
   }
 
   /// Runs until R3 asks for a state, and returns whom it asks.
-  private func asks(_ lab: inout Lab) throws -> (source: ReplicaID, n: SequenceNumber) {
-    for text in ["g", "h"] { try lab.request(alice, text) }
-    for _ in 0..<400 where lab.replica(r3).transfer == nil { try lab.run(10) }
-    let transfer = try #require(lab.replica(r3).transfer)
+  private func asks(_ testCluster: inout TestCluster) throws -> (
+    source: ReplicaID, n: SequenceNumber
+  ) {
+    for text in ["g", "h"] { try testCluster.request(alice, text) }
+    for _ in 0..<400 where testCluster.replica(r3).transfer == nil { try testCluster.run(10) }
+    let transfer = try #require(testCluster.replica(r3).transfer)
     return (transfer.source, transfer.sequence)
   }
 
   @Test func `a state that does not fit the digest is refused, and the next replica asked`()
     throws
   {
-    var lab = try leftBehind()
-    let (liar, n) = try asks(&lab)
-    try lab.perform(.silence(liar))
-    try lab.forge(liar, r3, .dataState(n))
-    try lab.run(100)
-    #expect(lab.dismissals(.dataDigest, by: r3) == 1)
-    #expect(lab.replica(r3).lastExecuted == .zero)
+    var testCluster = try leftBehind()
+    let (liar, n) = try asks(&testCluster)
+    try testCluster.perform(.silence(liar))
+    try testCluster.forge(liar, r3, .dataState(n))
+    try testCluster.run(100)
+    #expect(testCluster.dismissals(.dataDigest, by: r3) == 1)
+    #expect(testCluster.replica(r3).lastExecuted == .zero)
 
-    try lab.run(until: .executed(n.number, by: r3))
+    try testCluster.run(until: .executed(n.number, by: r3))
     let honest = try #require([r0, r1, r2].first { $0 != liar })
-    #expect(lab.replica(r3).state == lab.replica(honest).state)
-    #expect(lab.asked(by: r3).count >= 2)
-    #expect(lab.asked(by: r3)[0] == liar && lab.asked(by: r3)[1] != liar)
-    #expect(lab.world.violations.isEmpty)
+    #expect(testCluster.replica(r3).state == testCluster.replica(honest).state)
+    #expect(testCluster.asked(by: r3).count >= 2)
+    #expect(testCluster.asked(by: r3)[0] == liar && testCluster.asked(by: r3)[1] != liar)
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test
   func `a replica that crashes before it sends the state is passed over after a resend period`()
     throws
   {
-    var lab = try leftBehind()
-    let (source, n) = try asks(&lab)
-    let asked = lab.world.now
-    try lab.perform(.crash(source))
-    try lab.run(until: .executed(n.number, by: r3))
-    #expect(lab.asked(by: r3)[0] == source)
-    #expect(lab.asked(by: r3)[1] != source)
-    #expect(lab.world.now.microseconds - asked.microseconds >= 1_000_000)
-    #expect(lab.world.violations.isEmpty)
+    var testCluster = try leftBehind()
+    let (source, n) = try asks(&testCluster)
+    let asked = testCluster.world.now
+    try testCluster.perform(.crash(source))
+    try testCluster.run(until: .executed(n.number, by: r3))
+    #expect(testCluster.asked(by: r3)[0] == source)
+    #expect(testCluster.asked(by: r3)[1] != source)
+    #expect(testCluster.world.now.microseconds - asked.microseconds >= 1_000_000)
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `a slow transfer starts again at the newer checkpoint when the others move on`()
     throws
   {
-    var lab = try leftBehind()
-    let (source, n) = try asks(&lab)
+    var testCluster = try leftBehind()
+    let (source, n) = try asks(&testCluster)
     // What R3 asks is on its way for very long.
-    try lab.hold(.fetch, r3, source)
-    let asked = try #require(lab.world.inFlight.first { $0.message.kind == .fetch })
-    for text in ["i", "j", "k", "l", "m", "n"] { try lab.request(alice, text) }
-    try lab.run(until: .accepted(alice, 14))
-    try lab.run(until: .executed(12, by: r3))
-    let wanted = lab.statesWanted(by: r3)
+    try testCluster.hold(.fetch, r3, source)
+    let asked = try #require(testCluster.world.inFlight.first { $0.message.kind == .fetch })
+    for text in ["i", "j", "k", "l", "m", "n"] { try testCluster.request(alice, text) }
+    try testCluster.run(until: .accepted(alice, 14))
+    try testCluster.run(until: .executed(12, by: r3))
+    let wanted = testCluster.statesWanted(by: r3)
     #expect(wanted.first == n && (wanted.last ?? .zero) > n)
-    #expect(lab.replica(r3).state.store["x"]?.hasPrefix("abcdefghijkl") == true)
+    #expect(testCluster.replica(r3).state.store["x"]?.hasPrefix("abcdefghijkl") == true)
     // The old question arrives at last: the state it asks for is gone.
-    try lab.perform(.release(.number(asked.id)))
-    try lab.run(200)
-    #expect(lab.dismissals(.dataHeld, by: source) > 0)
-    #expect(lab.world.violations.isEmpty)
+    try testCluster.perform(.release(.number(asked.id)))
+    try testCluster.run(200)
+    #expect(testCluster.dismissals(.dataHeld, by: source) > 0)
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `a forged state for what nobody asked for is a mistake of the person`() throws {
-    var lab = Lab()
-    #expect(throws: Refusal.self) { try lab.forge(r0, r3, .dataState(SequenceNumber(2))) }
+    var testCluster = TestCluster()
+    #expect(throws: CommandError.self) {
+      try testCluster.forge(r0, r3, .dataState(SequenceNumber(2)))
+    }
   }
 }
 
-extension Lab {
+extension TestCluster {
   /// The CHECKPOINTs on their way to a replica.
   fileprivate func checkpoints(to replica: ReplicaID) -> [Envelope] {
     world.inFlight.filter { $0.message.kind == .checkpoint && $0.to == .replica(replica) }
@@ -157,8 +161,8 @@ extension Lab {
 
   /// What each replica says of the checkpoint at n.
   fileprivate func checkpointDigests(at n: Int) -> [ReplicaID: Digest] {
-    happenings.reduce(into: [:]) { digests, happening in
-      if case .send(_, .checkpoint(let own), .replica(let sender), _, _) = happening.kind,
+    traceEvents.reduce(into: [:]) { digests, traceEvent in
+      if case .send(_, .checkpoint(let own), .replica(let sender), _, _) = traceEvent.kind,
         own.replica == sender, own.sequence.number == n, digests[sender] == nil
       {
         digests[sender] = own.digest
@@ -168,7 +172,7 @@ extension Lab {
 
   /// The checkpoints whose state a replica asked for, in order.
   fileprivate func statesWanted(by replica: ReplicaID) -> [SequenceNumber] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .send(_, .fetch(let fetch), .replica(replica), _, _) = $0.kind,
         case .state(let n, _) = fetch.item
       {

@@ -4,14 +4,14 @@ import Testing
 
 @Suite struct `Timers that tie, and timers that run out one after another` {
   /// A primary that is down, a request that every backup has heard of, and so n - 1 timers that are set.
-  private func waiting(_ cluster: Cluster = .four) throws -> Lab {
-    var lab = Lab(cluster: cluster, latency: 10...90)
-    try lab.perform(.crash(r0))
-    try lab.request(alice, "a")
+  private func waiting(_ cluster: Cluster = .four) throws -> TestCluster {
+    var testCluster = TestCluster(cluster: cluster, latency: 10...90)
+    try testCluster.perform(.crash(r0))
+    try testCluster.request(alice, "a")
     // The client asks everybody after a second.
-    try lab.run(1_200)
-    #expect(lab.timers.count == cluster.replicaCount - 1)
-    return lab
+    try testCluster.run(1_200)
+    #expect(testCluster.timers.count == cluster.replicaCount - 1)
+    return testCluster
   }
 
   @Test(arguments: [4, 7])
@@ -19,20 +19,20 @@ import Testing
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
-    var lab = try waiting(cluster)
-    let before = lab.timers
+    var testCluster = try waiting(cluster)
+    let before = testCluster.timers
     #expect(Set(before.map(\.due)).count > 1)
-    try lab.perform(.spreadTimers(by: .seconds(0)))
+    try testCluster.perform(.spreadTimers(by: .seconds(0)))
     let last = try #require(before.map(\.due).max())
-    #expect(lab.timers.map(\.due) == before.map { _ in last })
-    #expect(lab.world.areTimersSpread(by: .seconds(0)))
+    #expect(testCluster.timers.map(\.due) == before.map { _ in last })
+    #expect(testCluster.world.areTimersSpread(by: .seconds(0)))
 
-    try lab.run(until: .accepted(alice))
-    try lab.run(1_000)
-    let fired = lab.fired.prefix(cluster.replicaCount - 1)
+    try testCluster.run(until: .accepted(alice))
+    try testCluster.run(1_000)
+    let fired = testCluster.fired.prefix(cluster.replicaCount - 1)
     #expect(fired.map(\.time) == fired.map { _ in last })
     #expect(fired.map(\.replica) == cluster.replicas.dropFirst().map { $0 })
-    try lab.expectViewOne(cluster)
+    try testCluster.expectViewOne(cluster)
   }
 
   @Test(arguments: [4, 7])
@@ -40,10 +40,10 @@ import Testing
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
-    var lab = try waiting(cluster)
-    let before = lab.timers
-    try lab.perform(.spreadTimers(by: .milliseconds(300)))
-    let after = lab.timers
+    var testCluster = try waiting(cluster)
+    let before = testCluster.timers
+    try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
+    let after = testCluster.timers
     for (earlier, later) in zip(after, after.dropFirst()) {
       #expect(later.due.microseconds - earlier.due.microseconds == 300_000)
     }
@@ -51,44 +51,44 @@ import Testing
     #expect(zip(before, after).allSatisfy { $0.due <= $1.due })
     #expect(zip(before, after).contains { $0.due == $1.due })
 
-    try lab.run(until: .accepted(alice))
-    try lab.run(1_000)
+    try testCluster.run(until: .accepted(alice))
+    try testCluster.run(1_000)
     // f + 1 time out by themselves; the VIEW-CHANGEs of those reach the others before their own time comes.
     let weak = cluster.faultsTolerated + 1
-    #expect(lab.fired.prefix(weak).map(\.replica) == (1...weak).map { ReplicaID($0) })
-    #expect(!lab.held(.join).isEmpty)
-    #expect(lab.held(.join).allSatisfy { $0.index > weak })
-    try lab.expectViewOne(cluster)
+    #expect(testCluster.fired.prefix(weak).map(\.replica) == (1...weak).map { ReplicaID($0) })
+    #expect(!testCluster.held(.join).isEmpty)
+    #expect(testCluster.held(.join).allSatisfy { $0.index > weak })
+    try testCluster.expectViewOne(cluster)
   }
 
   @Test func `what is spread already stays as it is, and is told only where something changes`()
     throws
   {
-    var lab = try waiting()
-    try lab.perform(.spreadTimers(by: .milliseconds(300)))
-    let (timers, told) = (lab.timers, lab.happenings.count)
-    try lab.perform(.spreadTimers(by: .milliseconds(300)))
-    #expect(lab.timers == timers)
+    var testCluster = try waiting()
+    try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
+    let (timers, told) = (testCluster.timers, testCluster.traceEvents.count)
+    try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
+    #expect(testCluster.timers == timers)
     #expect(
-      lab.happenings.dropFirst(told).map(\.kind) == [
+      testCluster.traceEvents.dropFirst(told).map(\.kind) == [
         .command(.spreadTimers(by: .milliseconds(300))),
         .fault(.spreadTimers(by: .milliseconds(300))),
       ])
-    try lab.perform(.spreadTimers(by: .seconds(0)))
-    #expect(Set(lab.timers.map(\.due)) == [timers[2].due])
-    let set = lab.happenings.suffix(2).map(\.kind)
+    try testCluster.perform(.spreadTimers(by: .seconds(0)))
+    #expect(Set(testCluster.timers.map(\.due)) == [timers[2].due])
+    let set = testCluster.traceEvents.suffix(2).map(\.kind)
     #expect(set == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
   @Test func `both copies of a replica are moved to the same instant`() throws {
-    var lab = try waiting()
-    try lab.perform(.twin(r3, []))
-    try lab.perform(.spreadTimers(by: .milliseconds(300)))
-    let timers = lab.timers
+    var testCluster = try waiting()
+    try testCluster.perform(.twin(r3, []))
+    try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
+    let timers = testCluster.timers
     #expect(timers.map(\.owner) == [r1, r2, r3, r3].map { .replica($0) })
     #expect(timers.map(\.isTwin) == [false, false, false, true])
     #expect(timers[2].due == timers[3].due)
-    let last = lab.happenings.last?.kind
+    let last = testCluster.traceEvents.last?.kind
     if case .ofTwin(.timerSet(.replica(r3), .viewChange, _)) = last {
     } else {
       Issue.record("nothing about the second copy: \(String(describing: last))")
@@ -96,16 +96,17 @@ import Testing
   }
 
   @Test func `one timer alone can neither tie nor be spread`() throws {
-    var lab = Lab(latency: 10...90)
+    var testCluster = TestCluster(latency: 10...90)
     #expect(
-      lab.refusal(.spreadTimers(by: .seconds(0)))?.reason == "no view-change timer is running")
-    try lab.perform(.misbehaveClient(alice, .onlyTo(r2)))
-    try lab.request(alice, "a")
-    try lab.run(30)
-    while lab.timers.isEmpty { try lab.perform(.step) }
+      testCluster.refusal(.spreadTimers(by: .seconds(0)))?.reason
+        == "no view-change timer is running")
+    try testCluster.perform(.misbehaveClient(alice, .onlyTo(r2)))
+    try testCluster.request(alice, "a")
+    try testCluster.run(30)
+    while testCluster.timers.isEmpty { try testCluster.perform(.step) }
     #expect(
-      lab.refusal(.spreadTimers(by: .seconds(1)))?.reason
-        == "only \(lab.timers[0].owner)'s view-change timer is running")
+      testCluster.refusal(.spreadTimers(by: .seconds(1)))?.reason
+        == "only \(testCluster.timers[0].owner)'s view-change timer is running")
     var waiting = try waiting()
     #expect(waiting.refusal(.spreadTimers(by: .seconds(3_601))) != nil)
     try waiting.perform(.crash(r1))
@@ -133,17 +134,17 @@ import Testing
   }
 }
 
-extension Lab {
+extension TestCluster {
   /// The view-change timers that are set, by replica.
-  fileprivate var timers: [Alarm] {
-    world.alarms.filter { $0.name == .viewChange }.sorted {
+  fileprivate var timers: [PendingTimer] {
+    world.pendingTimers.filter { $0.name == .viewChange }.sorted {
       ("\($0.owner)", $0.isTwin ? 1 : 0) < ("\($1.owner)", $1.isTwin ? 1 : 0)
     }
   }
 
   /// The view-change timers that have run out, in order.
   fileprivate var fired: [(replica: ReplicaID, time: Instant)] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .timerFired(.replica(let replica), .viewChange) = $0.kind {
         (replica, $0.time)
       } else {
@@ -152,12 +153,12 @@ extension Lab {
     }
   }
 
-  fileprivate mutating func refusal(_ command: Command) -> Refusal? {
+  fileprivate mutating func refusal(_ command: Command) -> CommandError? {
     do {
       try perform(command)
       return nil
     } catch {
-      return error as? Refusal
+      return error as? CommandError
     }
   }
 

@@ -9,9 +9,9 @@ import Testing
   @Test(arguments: 0..<4)
   func `every lamp and every tally is what has happened`(_ part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
-      var storm = QuorumStorm(seed)
+      var storm = RandomQuorumRun(seed)
       for _ in 0..<30 {
-        storm.rage()
+        storm.injectFaults()
         if let complaint = storm.complaint {
           fail(complaint, seed)
           return
@@ -24,15 +24,15 @@ import Testing
     throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 6) {
-      var storm = QuorumStorm(seed)
-      var strays = Recollection(of: .strayVotes)
-      var spending = Spending()
+      var storm = RandomQuorumRun(seed)
+      var strays = EventArchive(of: .strayVotes)
+      var spending = MessageCostTracker()
       for round in 0..<12 {
-        storm.rage()
+        storm.injectFaults()
         if round % 3 == 2 { storm.goBack() }
         strays.follow(storm.history)
         spending.follow(storm.history)
-        let all = Array(storm.history.happenings(in: 1...max(storm.history.step, 1)).joined())
+        let all = Array(storm.history.traceEvents(in: 1...max(storm.history.step, 1)).joined())
           .filter { $0.step <= storm.history.step }
         let world = storm.history.world
         for n in QuorumTable.numbers(in: world).prefix(12) {
@@ -47,10 +47,10 @@ import Testing
 
   /// The cost of each request is a plain count of what was sent.
   private func check(
-    _ spending: Spending, _ all: [Happening], _ history: History, _ seed: UInt64
+    _ spending: MessageCostTracker, _ all: [TraceEvent], _ history: History, _ seed: UInt64
   ) {
-    let sent = all.compactMap { happening in
-      if case .send(_, let message, _, _, _) = happening.kind { message } else { nil }
+    let sent = all.compactMap { traceEvent in
+      if case .send(_, let message, _, _, _) = traceEvent.kind { message } else { nil }
     }
     var names: [RequestName] = []
     for message in sent {
@@ -90,34 +90,34 @@ import Testing
   @Test(arguments: [4, 7, 13])
   func `one request without a fault costs what the paper's protocol sends`(_ count: Int) throws {
     let cluster = try #require(Cluster(replicaCount: count))
-    var lab = Lab(cluster: cluster)
-    try lab.request(alice, "a")
-    try lab.run(until: .accepted(alice))
-    try lab.run(200)
-    var spending = Spending()
-    spending.follow(lab.history)
-    let cost = spending.cost(of: request(alice), upTo: lab.history.step)
+    var testCluster = TestCluster(cluster: cluster)
+    try testCluster.request(alice, "a")
+    try testCluster.run(until: .accepted(alice))
+    try testCluster.run(200)
+    var spending = MessageCostTracker()
+    spending.follow(testCluster.history)
+    let cost = spending.cost(of: request(alice), upTo: testCluster.history.step)
     #expect(cost == Cost(ofOneRequestIn: cluster))
     #expect(count != 4 || cost.total == 29)
   }
 
   @Test func `an equivocating primary: each lamp of the classic picture`() throws {
-    var lab = Lab()
-    try lab.perform(
+    var testCluster = TestCluster()
+    try testCluster.perform(
       .equivocate(
         r0,
         Equivocation(shares: [
           .init(request(alice), [r1, r2]), .init(request(bob), [r3]),
         ])))
-    try lab.request(alice, "a")
-    try lab.request(bob, "b")
-    try lab.run(400)
-    let table = QuorumTable(n1, in: lab.world, strays: lab.happenings)
+    try testCluster.request(alice, "a")
+    try testCluster.request(bob, "b")
+    try testCluster.run(400)
+    let table = QuorumTable(n1, in: testCluster.world, strays: testCluster.traceEvents)
     #expect(table.digests.count == 2)
     let (a, b) = (table.digests[0], table.digests[1])
     #expect(table.columns.map(\.accepted) == [a, a, a, b])
-    func states(_ kind: VoteKind, _ sender: ReplicaID) -> [Lamp.State] {
-      table.block(kind).rows.first { $0.sender == sender }?.lamps.map(\.state) ?? []
+    func states(_ kind: VoteKind, _ sender: ReplicaID) -> [VoteStatus.State] {
+      table.block(kind).rows.first { $0.sender == sender }?.statuses.map(\.state) ?? []
     }
     #expect(states(.prepare, r1).suffix(3) == [.counts(1), .counts(1), .otherDigest])
     #expect(states(.prepare, r3).suffix(3) == [.otherDigest, .otherDigest, .counts(1)])
@@ -126,46 +126,46 @@ import Testing
   }
 
   @Test func `below h nothing is left but the proof of the checkpoint`() throws {
-    var lab = Lab()
+    var testCluster = TestCluster()
     for (round, client) in [alice, bob].enumerated() {
-      try lab.request(client, "\(round)")
-      try lab.run(until: .accepted(client))
+      try testCluster.request(client, "\(round)")
+      try testCluster.run(until: .accepted(client))
     }
-    try lab.run(1_000)
-    let table = QuorumTable(n1, in: lab.world, strays: lab.happenings)
+    try testCluster.run(1_000)
+    let table = QuorumTable(n1, in: testCluster.world, strays: testCluster.traceEvents)
     #expect(table.isDiscarded && table.checkpoint == SequenceNumber(2))
     #expect(table.columns.allSatisfy { $0.isStable && $0.checkpoints.isReached })
-    let counted = table.checkpoints.rows.flatMap(\.lamps).filter(\.state.isCounted)
+    let counted = table.checkpoints.rows.flatMap(\.statuses).filter(\.state.isCounted)
     #expect(counted.count == 4 * 3)
   }
 }
 
-/// A run in which messages get lost, doubled, held and made up.
-struct QuorumStorm {
+/// A random run in which messages are lost, duplicated, held and forged.
+struct RandomQuorumRun {
   private(set) var history: History
-  private var dice: Dice
-  private var plain: PlainVotes
+  private var randomSource: RandomSource
+  private var plain: ReferenceVoteTable
 
   init(_ seed: UInt64) {
-    dice = Dice(seed)
-    let cluster = dice.chance(25) ? Cluster(replicaCount: 7) ?? .four : .four
-    let interval = dice.one(of: [2, 3, 5])
+    randomSource = RandomSource(seed)
+    let cluster = randomSource.chance(25) ? Cluster(replicaCount: 7) ?? .four : .four
+    let interval = randomSource.one(of: [2, 3, 5])
     let settings = Settings(
       cluster: cluster, checkpointInterval: interval, logSize: interval * 2,
-      assignAhead: min(4, interval * 2), batchSize: dice.one(of: [1, 1, 3]),
-      viewChangeTimeout: .milliseconds(dice.one(of: [400, 2_000])))
+      assignAhead: min(4, interval * 2), batchSize: randomSource.one(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.one(of: [400, 2_000])))
     history = History(
       Configuration(
         settings: settings, seed: seed, clientCount: 2, leastLatency: .milliseconds(10),
-        mostLatency: .milliseconds(dice.one(of: [60, 200])), scheme: .ideal))
-    plain = PlainVotes(history.world)
-    let liar = ReplicaID(dice.below(cluster.replicaCount))
-    let kinds: [MisconductKind] = [
+        mostLatency: .milliseconds(randomSource.one(of: [60, 200])), scheme: .ideal))
+    plain = ReferenceVoteTable(history.world)
+    let liar = ReplicaID(randomSource.below(cluster.replicaCount))
+    let kinds: [FaultKind] = [
       .secondProposal, .wrongVotes, .repeatVotes, .withhold, .twoFaced, .wrongCheckpoints,
       .lieToClients, .usurp, .forgeSender, .wrongDigest,
     ]
-    switch dice.below(4) {
-    case 0: attempt(.misbehave(liar, Misconduct(dice.one(of: kinds))))
+    switch randomSource.below(4) {
+    case 0: attempt(.misbehave(liar, FaultSpecification(randomSource.one(of: kinds))))
     case 1: attempt(.equivocate(liar, Equivocation()))
     case 2: attempt(.silence(liar))
     default: break
@@ -173,21 +173,21 @@ struct QuorumStorm {
   }
 
   private mutating func attempt(_ command: Command) {
-    if let happenings = try? history.perform(command) { plain.take(happenings) }
+    if let traceEvents = try? history.perform(command) { plain.take(traceEvents) }
   }
 
-  /// Something goes wrong, and time goes on.
-  mutating func rage() {
+  /// Injects a random fault and advances time.
+  mutating func injectFaults() {
     let world = history.world
-    let client = dice.one(of: world.clients).id
-    let replica = ReplicaID(dice.below(world.replicas.count))
+    let client = randomSource.one(of: world.clients).id
+    let replica = ReplicaID(randomSource.below(world.replicas.count))
     let copies = world.inFlight
-    if dice.chance(50) {
-      attempt(.request(client, .append(key: "x", value: "\(dice.below(100))")))
+    if randomSource.chance(50) {
+      attempt(.request(client, .append(key: "x", value: "\(randomSource.below(100))")))
     }
     if !copies.isEmpty {
-      let copy = MessageReference.number(dice.one(of: copies).id)
-      switch dice.below(8) {
+      let copy = MessageReference.number(randomSource.one(of: copies).id)
+      switch randomSource.below(8) {
       case 0, 1: attempt(.drop(copy))
       case 2: attempt(.duplicate(copy))
       case 3: attempt(.hold(copy))
@@ -196,7 +196,7 @@ struct QuorumStorm {
       default: break
       }
     }
-    switch dice.below(30) {
+    switch randomSource.below(30) {
     case 0: attempt(.cut(LinkPattern(from: .replica(replica), to: nil)))
     case 1, 2, 3: attempt(.heal(nil))
     case 4: attempt(.lose(LinkPattern(from: nil, to: .replica(replica)), percent: 30))
@@ -205,19 +205,19 @@ struct QuorumStorm {
     case 7: attempt(.fire(.replica(replica), .viewChange))
     default: break
     }
-    for _ in 0..<dice.number(1...25) { attempt(.step) }
+    for _ in 0..<randomSource.number(1...25) { attempt(.step) }
   }
 
   /// Back to some moment, and on from there on another branch.
   mutating func goBack() {
-    history.seek(dice.number(0...history.step))
-    attempt(.request(ClientID(0), .append(key: "x", value: "b\(dice.below(1_000))")))
+    history.seek(randomSource.number(0...history.step))
+    attempt(.request(ClientID(0), .append(key: "x", value: "b\(randomSource.below(1_000))")))
   }
 
   /// What is wrong with a table now, or nil.
   var complaint: String? {
     let world = history.world
-    let all = Array(history.happenings(in: 1...max(history.step, 1)).joined())
+    let all = Array(history.traceEvents(in: 1...max(history.step, 1)).joined())
     for n in QuorumTable.numbers(in: world) {
       let table = QuorumTable(n, in: world, strays: all)
       for column in table.columns {
@@ -236,7 +236,7 @@ struct QuorumStorm {
     // The tallies are those of the replica's own predicates (§4.2).
     func counted(_ block: QuorumBlock) -> Int {
       block.rows.reduce(0) { sum, row in
-        if case .counts(let count) = row.lamps[own.id.index].state { sum + count } else { sum }
+        if case .counts(let count) = row.statuses[own.id.index].state { sum + count } else { sum }
       }
     }
     let prepares = slot?.matchingPrepares(in: history.world.settings) ?? 0
@@ -257,7 +257,7 @@ struct QuorumStorm {
     for block in blocks {
       for sender in history.world.cluster.replicas {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
-        let lamp = row.lamps[own.id.index]
+        let lamp = row.statuses[own.id.index]
         if let complaint = plain.complaint(about: lamp, table.sequence, at: own.id) {
           return "\(block.voteKind.message.rawValue) of \(sender): \(complaint)"
         }

@@ -16,9 +16,9 @@ import Testing
   func `whatever waits and whatever is empty has a reason`(part: Int) {
     var asked = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = Walk(seed: seed)
+      var storm = RandomWalk(seed: seed)
       for _ in 0..<4 {
-        storm.rage(rounds: 30)
+        storm.injectFaults(rounds: 30)
         asked += examine(storm.world, seed)
       }
     }
@@ -35,7 +35,7 @@ import Testing
       let commands = follow(&world, until: wanted)
       if !isAnswered(wanted, world) {
         fail(
-          "\(wanted) after \(commands.map(\.text)): \(world) \(world.progress().map(world.speaker.sentence))",
+          "\(wanted) after \(commands.map(\.text)): \(world) \(world.progress().map(world.formatter.sentence))",
           seed)
       }
     }
@@ -89,8 +89,8 @@ import Testing
   ) {
     var helped = 0
     for seed in UInt64(1)...120 {
-      var storm = BenignWalk(seed: seed, of: known)
-      storm.rage()
+      var storm = CrashTolerantWalk(seed: seed, of: known)
+      storm.injectFaults()
       var world = storm.world
       let wanted = world.clients.compactMap(\.outstanding)
       let waiting = world.progress()
@@ -129,8 +129,8 @@ import Testing
   func `doing what the chains say makes the waiting end`(part: Int) {
     var helped = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = Walk(seed: seed)
-      storm.rage(rounds: 120)
+      var storm = RandomWalk(seed: seed)
+      storm.injectFaults(rounds: 120)
       var world = storm.world
       // What a faulty client asks for may never be answered.
       let wanted = world.clients.compactMap(\.outstanding).filter { !world.isFaulty($0.client) }

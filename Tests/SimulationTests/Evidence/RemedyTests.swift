@@ -16,9 +16,9 @@ import Testing
   func `can be done, and changes the chain that names it`(part: Int) {
     var tried = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = Walk(seed: seed)
+      var storm = RandomWalk(seed: seed)
       for _ in 0..<3 {
-        storm.rage(rounds: 40)
+        storm.injectFaults(rounds: 40)
         tried += follow(storm.world, seed)
       }
     }
@@ -58,13 +58,13 @@ import Testing
     _ remedies: [Command], in world: World, _ question: String, _ seed: UInt64,
     ask: (World) -> Reason?
   ) -> Int {
-    let speaker = Speaker(world)
-    let before = ask(world).map(speaker.sentence)
+    let formatter = EventFormatter(world)
+    let before = ask(world).map(formatter.sentence)
     for remedy in remedies {
       var copy = world
       do {
         _ = try copy.perform(remedy)
-        if ask(copy).map(speaker.sentence) == before {
+        if ask(copy).map(formatter.sentence) == before {
           fail("\(question): \(remedy.text) changes nothing of: \(before ?? "")", seed)
         }
       } catch { fail("\(question): \(remedy.text) is refused: \(error)", seed) }

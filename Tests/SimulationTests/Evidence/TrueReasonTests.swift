@@ -23,7 +23,7 @@ import Testing
           for fact in facts(reason) {
             topics.insert(fact.topic)
             if !isTrue(fact, of: request, in: world) {
-              fail("\(fact) is false in \(world): \(world.speaker.sentence(reason))", seed)
+              fail("\(fact) is false in \(world): \(world.formatter.sentence(reason))", seed)
             }
           }
         }
@@ -50,7 +50,7 @@ import Testing
     case .primary(let id, let led, .elsewhere(let own, _)):
       return view(id) == own && (world.protocol != .pbft || own.epoch == led.epoch)
     case .elsewhere(let id, let own, let isActive):
-      return world.stand(of: id) == Stand(own, isActive: isActive)
+      return world.viewStatus(of: id) == ViewStatus(own, isActive: isActive)
     case .epochUnknown(.replica(let id), let epoch):
       return view(id).epoch < epoch && epoch <= world.members.epoch
     case .epochUnknown(.client(let id), let epoch):
@@ -69,7 +69,7 @@ import Testing
     case .fewActive(let wanted, let have, _):
       return have
         == world.members.replicas.count {
-          !world.isCrashed($0) && world.stand(of: $0) == Stand(wanted, isActive: true)
+          !world.isCrashed($0) && world.viewStatus(of: $0) == ViewStatus(wanted, isActive: true)
         }
     case .election(_, let wanted, let id, let have, let need):
       return view(id) == wanted && !world.summary(of: id).isActive && have < need
@@ -81,7 +81,7 @@ import Testing
       {
         return false
       }
-      return world.alarms.contains { $0.owner == owner && $0.name == name && $0.due == due }
+      return world.pendingTimers.contains { $0.owner == owner && $0.name == name && $0.due == due }
     case .noTimer(let owner, let name, _): return !world.holds(.timer(owner, name))
     case .message(let kind, _, let to, .copy(.onItsWay, let id)):
       guard let copy = world.inFlight.first(where: { $0.id == id }) else { return false }

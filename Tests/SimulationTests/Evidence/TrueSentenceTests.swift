@@ -19,9 +19,9 @@ import Testing
   func `is that of the plain facts`(part: Int) {
     var checked = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = Walk(seed: seed)
+      var storm = RandomWalk(seed: seed)
       for _ in 0..<3 {
-        storm.rage(rounds: 30)
+        storm.injectFaults(rounds: 30)
         checked += findings(after: storm.world, seed) + reasons(in: storm.world, seed)
       }
     }
@@ -33,13 +33,13 @@ import Testing
     var (world, checked) = (start, 0)
     for _ in 0..<80 {
       let before = world
-      guard let happenings = try? world.perform(.step) else { break }
-      let speaker = Speaker(digests: world.letters, cluster: world.cluster)
-      for happening in happenings {
-        guard case .receive(_, let message, _, .replica(let id), let finding) = happening.kind
+      guard let traceEvents = try? world.perform(.step) else { break }
+      let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+      for traceEvent in traceEvents {
+        guard case .receive(_, let message, _, .replica(let id), let finding) = traceEvent.kind
         else { continue }
-        let facts = PlainArrival(message, at: before.replicas[id.index], before.settings)
-        checked += judge(speaker.sentence(finding), facts.claims, seed)
+        let facts = ArrivalOracle(message, at: before.replicas[id.index], before.settings)
+        checked += judge(formatter.sentence(finding), facts.claims, seed)
       }
     }
     return checked
@@ -47,8 +47,8 @@ import Testing
 
   /// The sentences about everything that waits.
   private func reasons(in world: World, _ seed: UInt64) -> Int {
-    let speaker = Speaker(digests: world.letters, cluster: world.cluster)
-    let claims = PlainState(world).claims
+    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+    let claims = StateOracle(world).claims
     var reasons = world.progress().map(\.reason)
     for replica in world.replicas {
       for milestone in Milestone.all(in: .pbft) {
@@ -57,10 +57,10 @@ import Testing
         }
       }
     }
-    return reasons.flatMap(speaker.lines).reduce(0) { $0 + judge($1, claims, seed) }
+    return reasons.flatMap(formatter.lines).reduce(0) { $0 + judge($1, claims, seed) }
   }
 
-  private func judge(_ sentence: String, _ claims: [PlainClaim], _ seed: UInt64) -> Int {
+  private func judge(_ sentence: String, _ claims: [PhraseCheck], _ seed: UInt64) -> Int {
     var checked = 0
     for claim in claims {
       for match in sentence.matches(of: patterns[claim.pattern]) {
@@ -75,8 +75,9 @@ import Testing
   }
 }
 
-/// A kind of phrase, and what is the matter with its numbers, or nil.
-private struct PlainClaim {
+/// A pattern for one kind of phrase, and a check that returns what is wrong with its numbers, or
+/// nil.
+private struct PhraseCheck {
   /// A regular expression.
   let pattern: String
   let truth: ([String]) -> String?
@@ -103,9 +104,9 @@ private final class Patterns {
   }
 }
 
-/// What is known of a message at its arrival.
-private struct PlainArrival {
-  let claims: [PlainClaim]
+/// The phrase checks for one message at its arrival.
+private struct ArrivalOracle {
+  let claims: [PhraseCheck]
 
   init(_ message: Message, at own: Replica, _ settings: Settings) {
     let f = (settings.cluster.replicaCount - 1) / 3
@@ -130,46 +131,46 @@ private struct PlainArrival {
     }
     let needs = ["PREPAREs": 2 * f, "COMMITs": 2 * f + 1, "CHECKPOINTs": 2 * f + 1]
     claims = [
-      PlainClaim(
+      PhraseCheck(
         #"(\d+) of (\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) needed"#
       ) {
-        PlainClaim.equal($0[0], votes($0[2]), "the number of its \($0[2])")
-          ?? PlainClaim.equal($0[1], needs[$0[2]] ?? 0, "what it takes")
+        PhraseCheck.equal($0[0], votes($0[2]), "the number of its \($0[2])")
+          ?? PhraseCheck.equal($0[1], needs[$0[2]] ?? 0, "what it takes")
       },
-      PlainClaim(
+      PhraseCheck(
         #"(\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) = (\d+) needed"#
       ) {
-        PlainClaim.equal($0[0], votes($0[1]), "the number of its \($0[1])")
-          ?? PlainClaim.equal($0[2], needs[$0[1]] ?? 0, "what it takes")
+        PhraseCheck.equal($0[0], votes($0[1]), "the number of its \($0[1])")
+          ?? PhraseCheck.equal($0[2], needs[$0[1]] ?? 0, "what it takes")
       },
-      PlainClaim(#"(\d+) of (\d+) VIEW-CHANGEs for view (\d+)[^(]*\(2f \+ 1 needed"#) { words in
+      PhraseCheck(#"(\d+) of (\d+) VIEW-CHANGEs for view (\d+)[^(]*\(2f \+ 1 needed"#) { words in
         var senders = Set(
           own.viewChanges.filter { "\($0.view.number)" == words[2] }.map(\.replica))
         if let sender { senders.insert(sender) }
-        return PlainClaim.equal(words[0], senders.count, "the number of VIEW-CHANGEs")
-          ?? PlainClaim.equal(words[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.equal(words[0], senders.count, "the number of VIEW-CHANGEs")
+          ?? PhraseCheck.equal(words[1], 2 * f + 1, "what it takes")
       },
-      PlainClaim(#"seq (-?\d+) is above the high watermark \(H = (\d+)\)"#) {
-        PlainClaim.equal($0[0], message.sequence?.number ?? -1, "n")
-          ?? PlainClaim.equal($0[1], own.low.number + settings.logSize, "h + L")
+      PhraseCheck(#"seq (-?\d+) is above the high watermark \(H = (\d+)\)"#) {
+        PhraseCheck.equal($0[0], message.sequence?.number ?? -1, "n")
+          ?? PhraseCheck.equal($0[1], own.low.number + settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[1]) ?? 0) ? nil : "it is not above")
       },
-      PlainClaim(#"seq (-?\d+) is not above the low watermark \(h = (\d+)\)"#) {
-        PlainClaim.equal($0[0], message.sequence?.number ?? -1, "n")
-          ?? PlainClaim.equal($0[1], own.stable.sequence.number, "the stable checkpoint")
+      PhraseCheck(#"seq (-?\d+) is not above the low watermark \(h = (\d+)\)"#) {
+        PhraseCheck.equal($0[0], message.sequence?.number ?? -1, "n")
+          ?? PhraseCheck.equal($0[1], own.stable.sequence.number, "the stable checkpoint")
           ?? ((Int($0[0]) ?? 0) <= (Int($0[1]) ?? 0) ? nil : "it is above")
       },
-      PlainClaim(#"the receiver is (?:already|still) in view (\d+), not view (-?\d+)"#) {
-        PlainClaim.equal($0[1], message.view?.number ?? -1, "the view of the message")
-          ?? PlainClaim.equal($0[0], own.view.number, "its own view")
+      PhraseCheck(#"the receiver is (?:already|still) in view (\d+), not view (-?\d+)"#) {
+        PhraseCheck.equal($0[1], message.view?.number ?? -1, "the view of the message")
+          ?? PhraseCheck.equal($0[0], own.view.number, "its own view")
       },
     ]
   }
 }
 
-/// What is known of a world at one moment.
-private struct PlainState {
-  let claims: [PlainClaim]
+/// The phrase checks for the state of a simulation at one moment.
+private struct StateOracle {
+  let claims: [PhraseCheck]
 
   init(_ world: World) {
     let f = (world.cluster.replicaCount - 1) / 3
@@ -211,59 +212,59 @@ private struct PlainState {
       }.max() ?? 0
     }
     claims = [
-      PlainClaim(#"(R\d+) has (\d+) of (\d+) required (PREPARE|COMMIT|CHECKPOINT)s for seq (\d+)"#)
+      PhraseCheck(#"(R\d+) has (\d+) of (\d+) required (PREPARE|COMMIT|CHECKPOINT)s for seq (\d+)"#)
       {
-        PlainClaim.equal($0[1], votes($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
-          ?? PlainClaim.equal($0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
+        PhraseCheck.equal($0[1], votes($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
+          ?? PhraseCheck.equal($0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
       },
-      PlainClaim(#"(R\d+), the primary of view (\d+), has (\d+) of (\d+) required VIEW-CHANGEs"#) {
+      PhraseCheck(#"(R\d+), the primary of view (\d+), has (\d+) of (\d+) required VIEW-CHANGEs"#) {
         words in
         let held = replica(words[0]).viewChanges.filter { "\($0.view.number)" == words[1] }
-        return PlainClaim.equal(
+        return PhraseCheck.equal(
           words[2], Set(held.map(\.replica)).count, "the number of VIEW-CHANGEs")
-          ?? PlainClaim.equal(words[3], 2 * f + 1, "what it takes")
+          ?? PhraseCheck.equal(words[3], 2 * f + 1, "what it takes")
       },
-      PlainClaim(#"(\d+) of (\d+) required replicas (?:is|are) active in view (\d+)"#) { words in
+      PhraseCheck(#"(\d+) of (\d+) required replicas (?:is|are) active in view (\d+)"#) { words in
         let those = world.replicas.filter {
           $0.isActive && "\($0.view.number)" == words[2] && !world.isCrashed($0.id)
         }
-        return PlainClaim.equal(words[0], those.count, "how many work there")
-          ?? PlainClaim.equal(words[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.equal(words[0], those.count, "how many work there")
+          ?? PhraseCheck.equal(words[1], 2 * f + 1, "what it takes")
       },
-      PlainClaim(#"seq (\d+) is above (R\d+)'s high watermark \(H = (\d+)\)"#) {
-        PlainClaim.equal(
+      PhraseCheck(#"seq (\d+) is above (R\d+)'s high watermark \(H = (\d+)\)"#) {
+        PhraseCheck.equal(
           $0[2], replica($0[1]).stable.sequence.number + world.settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[2]) ?? 0) ? nil : "it is not above")
       },
-      PlainClaim(#"(R\d+) cannot propose .* its window \(W = (\d+)\) ends at seq (\d+)"#) {
+      PhraseCheck(#"(R\d+) cannot propose .* its window \(W = (\d+)\) ends at seq (\d+)"#) {
         let window = world.settings.assignAhead
-        return PlainClaim.equal($0[1], window, "W")
-          ?? PlainClaim.equal($0[2], replica($0[0]).lastExecuted.number + window, "its end")
+        return PhraseCheck.equal($0[1], window, "W")
+          ?? PhraseCheck.equal($0[2], replica($0[0]).lastExecuted.number + window, "its end")
       },
-      PlainClaim("the link faults prevent any new request from committing") { _ in
+      PhraseCheck("the link faults prevent any new request from committing") { _ in
         // Faults of some messages only are left out here.
         let isWhole = world.networkFaults.allSatisfy { fault in
           !Message.Kind.allCases.contains { fault.command.text.contains($0.rawValue) }
         }
         return isWhole && mostCommits > 2 * f ? "it gets \(mostCommits) COMMITs" : nil
       },
-      PlainClaim(#"(R\d+) has crashed"#) { world.isCrashed(replica($0[0]).id) ? nil : "it runs" },
-      PlainClaim(
+      PhraseCheck(#"(R\d+) has crashed"#) { world.isCrashed(replica($0[0]).id) ? nil : "it runs" },
+      PhraseCheck(
         #"(R\d+) has discarded seq (\d+), so R\d+ needs the state of \1's stable checkpoint at seq (\d+)"#
       ) {
-        PlainClaim.equal($0[2], replica($0[0]).stable.sequence.number, "its stable checkpoint")
+        PhraseCheck.equal($0[2], replica($0[0]).stable.sequence.number, "its stable checkpoint")
           ?? ((Int($0[1]) ?? 0) <= (Int($0[2]) ?? 0) ? nil : "that does not cover it")
       },
-      PlainClaim(#"(R\d+)'s view-change timer is not running"#) { words in
-        let isSet = world.alarms.contains {
+      PhraseCheck(#"(R\d+)'s view-change timer is not running"#) { words in
+        let isSet = world.pendingTimers.contains {
           $0.owner.description == words[0] && $0.name == .viewChange && !$0.isTwin
         }
         return isSet ? "it runs" : nil
       },
-      PlainClaim(#"(R\d+)'s view-change timer is not running: no request is waiting"#) {
+      PhraseCheck(#"(R\d+)'s view-change timer is not running: no request is waiting"#) {
         replica($0[0]).waiting.isEmpty ? nil : "one waits"
       },
-      PlainClaim("has not been set since a rule was toggled") { _ in "none was" },
+      PhraseCheck("has not been set since a rule was toggled") { _ in "none was" },
     ]
   }
 }

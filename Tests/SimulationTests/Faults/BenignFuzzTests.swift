@@ -17,19 +17,19 @@ import Testing
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
       // Its numbers and views are near those of a cluster of PBFT, or far from all.
-      var fuzzer = Fuzzer(Lab().world, as: r1, Dice(seed))
+      var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.benign()
-        let victim = Int(seed) % world.guests.count
+        let victim = Int(seed) % world.nodes.count
         var effects: [Effect] = []
-        let finding = world.guests[victim].node.receive(
+        let finding = world.nodes[victim].node.receive(
           .benign(message), over: .replica(message.replica), into: &effects)
         verdicts.insert(finding.verdict)
         let events: [Event] =
           [TimerName.viewChange, .resend, .idle].map { .timer($0, token: Replica.forcedToken) }
           + [.restart]
-        if fuzzer.dice.chance(20) {
-          world.guests[victim].node.step(fuzzer.dice.one(of: events), into: &effects)
+        if fuzzer.randomSource.chance(20) {
+          world.nodes[victim].node.step(fuzzer.randomSource.one(of: events), into: &effects)
         }
       }
       for replica in world.machines {

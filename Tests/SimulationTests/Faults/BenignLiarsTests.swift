@@ -5,19 +5,19 @@ import Testing
 /// Every misbehaviour that a replica of Viewstamped Replication or Multi-Paxos can be given.
 @Suite struct `A liar among replicas that trust one another` {
   private static let cases = [ReplicationProtocol.vr, .paxos].flatMap { known in
-    MisconductKind.all(in: known).map { (known, $0) }
+    FaultKind.all(in: known).map { (known, $0) }
   }
 
   /// The primary of the first view crashes, or lies, and so another view begins; R1 becomes its primary.
   private static func sent(
-    in known: ReplicationProtocol, by liar: ReplicaID, _ kind: MisconductKind?
+    in known: ReplicationProtocol, by liar: ReplicaID, _ kind: FaultKind?
   ) throws -> [Message] {
     var world = World(
       Configuration(settings: Settings(of: known), clientCount: 2, scheme: .ideal))
     var sent: [Message] = []
     func perform(_ command: Command) throws {
-      for happening in try world.perform(command) {
-        if case .send(_, let message, .replica(liar), _, _) = happening.kind {
+      for traceEvent in try world.perform(command) {
+        if case .send(_, let message, .replica(liar), _, _) = traceEvent.kind {
           sent.append(message)
         }
       }
@@ -25,7 +25,7 @@ import Testing
     if let kind {
       #expect(kind.obstacle(for: liar, in: world) == nil)
       try perform(kind.suggestion(for: liar, in: world))
-      #expect(world.misbehaviours(of: liar).map(\.word) == [kind.word])
+      #expect(world.activeFaults(of: liar).map(\.word) == [kind.word])
       #expect(world.isFaulty(liar))
     }
     try perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -39,7 +39,7 @@ import Testing
 
   @Test(arguments: cases)
   func `says something that no honest replica would have said there, or keeps it back`(
-    known: ReplicationProtocol, kind: MisconductKind
+    known: ReplicationProtocol, kind: FaultKind
   ) throws {
     // What is done by hand waits for a person.
     guard kind != .byHand else { return }

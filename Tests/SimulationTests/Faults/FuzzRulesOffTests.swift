@@ -15,15 +15,15 @@ import Testing
   @Test(arguments: 0..<parts)
   func `whatever arrives, and whichever rules are missing`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
-      var dice = Dice(seed ^ 0xF0F0)
+      var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
-      for _ in 0..<dice.number(1...4) { rulesOff.insert(dice.one(of: Self.all)) }
-      var storm = Walk(seed: seed, rulesOff: rulesOff)
-      storm.rage(rounds: storm.dice.number(5...40))
+      for _ in 0..<randomSource.number(1...4) { rulesOff.insert(randomSource.one(of: Self.all)) }
+      var storm = RandomWalk(seed: seed, rulesOff: rulesOff)
+      storm.injectFaults(rounds: storm.randomSource.number(5...40))
       var world = storm.world
       let victim = try world.surroundOne(seed)
       let judged = try world.besiege(
-        victim, rounds: Self.rounds, each: Self.perRound, &storm.dice)
+        victim, rounds: Self.rounds, each: Self.perRound, &storm.randomSource)
       // It restarts from a disk that has seen all this.
       _ = try world.perform(.crash(victim))
       _ = try world.perform(.restart(victim))
@@ -35,9 +35,11 @@ import Testing
 
   /// A world in which only R0 is correct, and what the three others sign.
   private func forsaken(without rulesOff: RuleSet) throws -> (World, [Fuzzer]) {
-    var lab = Lab(rulesOff: rulesOff)
-    for liar in [r1, r2, r3] { try lab.perform(.silence(liar)) }
-    return (lab.world, [r1, r2, r3].map { Fuzzer(lab.world, as: $0, Dice(1)) })
+    var testCluster = TestCluster(rulesOff: rulesOff)
+    for liar in [r1, r2, r3] { try testCluster.perform(.silence(liar)) }
+    return (
+      testCluster.world, [r1, r2, r3].map { Fuzzer(testCluster.world, as: $0, RandomSource(1)) }
+    )
   }
 
   @Test(arguments: [0, 1, 2, 3, 4, 5])
@@ -111,14 +113,14 @@ import Testing
   }
 
   @Test func `a proof of a checkpoint that is padded costs nobody time or memory`() throws {
-    var lab = Lab()
-    try lab.isolate(r3)
-    for text in ["a", "b"] { try lab.request(alice, text) }
+    var testCluster = TestCluster()
+    try testCluster.isolate(r3)
+    for text in ["a", "b"] { try testCluster.request(alice, text) }
     for replica in [r0, r1, r2] {
-      try lab.run(until: .stable(SequenceNumber(2), .replica(replica)))
+      try testCluster.run(until: .stable(SequenceNumber(2), .replica(replica)))
     }
-    try lab.perform(.silence(r1))
-    var world = lab.world
+    try testCluster.perform(.silence(r1))
+    var world = testCluster.world
     let keys = world.replicas.map(\.signer)
     let stable = world.replicas[0].stable
     // R1 adds a thousand CHECKPOINTs of replicas that do not exist, and of R0 in its own hand.
@@ -136,7 +138,7 @@ import Testing
     }
     let newView = NewView(
       view: View(1), viewChanges: viewChanges, prePrepares: [], replica: r1, by: keys[1])
-    Fuzzer(world, as: r1, Dice(1)).deliver(.newView(newView), to: .replica(r3), in: &world)
+    Fuzzer(world, as: r1, RandomSource(1)).deliver(.newView(newView), to: .replica(r3), in: &world)
     #expect(world.replicas[3].view == View(1))
     #expect(world.replicas[3].stable.checkpoints.count == 3)
     #expect(world.replicas[3].transfer?.sources.sorted() == [r0, r1, r2])

@@ -13,8 +13,8 @@ import Testing
   @Test(arguments: 0..<parts)
   func `whatever arrives, correct replicas answer and stay in agreement`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
-      var storm = Walk(seed: seed)
-      storm.rage(rounds: storm.dice.number(5...60))
+      var storm = RandomWalk(seed: seed)
+      storm.injectFaults(rounds: storm.randomSource.number(5...60))
       var world = storm.world
       let faulty = storm.faulty.isEmpty ? [world.cluster.replicas[Int(seed % 4)]] : storm.faulty
       for replica in faulty where !world.isFaulty(replica) {
@@ -25,9 +25,9 @@ import Testing
       var judged = 0
       for _ in 0..<Self.rounds {
         // What it has heard changes as the world goes on.
-        var fuzzer = Fuzzer(world, as: storm.dice.one(of: faulty), storm.dice)
+        var fuzzer = Fuzzer(world, as: storm.randomSource.one(of: faulty), storm.randomSource)
         for _ in 0..<Self.perRound where fuzzer.deliver(in: &world) { judged += 1 }
-        storm.dice = fuzzer.dice
+        storm.randomSource = fuzzer.randomSource
         for _ in 0..<4 { _ = try? world.perform(.step) }
       }
       #expect(judged > 0, "seed \(seed)")
@@ -43,24 +43,24 @@ import Testing
   @Test(arguments: 0..<parts)
   func `nor does anything trap when more than f send it`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs / 2) {
-      var storm = Walk(seed: seed)
-      storm.rage(rounds: storm.dice.number(5...60))
+      var storm = RandomWalk(seed: seed)
+      storm.injectFaults(rounds: storm.randomSource.number(5...60))
       var world = storm.world
       let victim = try world.surroundOne(seed)
       let judged = try world.besiege(
-        victim, rounds: Self.rounds, each: Self.perRound, &storm.dice)
+        victim, rounds: Self.rounds, each: Self.perRound, &storm.randomSource)
       #expect(judged == Self.rounds * Self.perRound, "seed \(seed)")
     }
   }
 
   @Test func `the highest view there can be is joined and left without a trap`() throws {
-    var lab = Lab()
+    var testCluster = TestCluster()
     for liar in [r1, r2, r3] {
-      try lab.perform(.silence(liar))
-      try lab.perform(.honest(liar))
+      try testCluster.perform(.silence(liar))
+      try testCluster.perform(.honest(liar))
     }
-    var world = lab.world
-    var happenings: [Happening] = []
+    var world = testCluster.world
+    var traceEvents: [TraceEvent] = []
     // Of the epoch that there is.
     let highest = View(1 << 40 - 1)
     for liar in [r1, r2, r3] {
@@ -70,10 +70,10 @@ import Testing
       world.deliver(
         Envelope(
           message: .viewChange(viewChange), id: 0, from: .replica(liar), to: .replica(r0),
-          sent: world.now, due: world.now, heldByLink: false), &happenings)
+          sent: world.now, due: world.now, heldByLink: false), &traceEvents)
     }
     #expect(world.replicas[0].view == highest)
-    for _ in 0..<2 { happenings += try world.perform(.fire(.replica(r0), .viewChange)) }
+    for _ in 0..<2 { traceEvents += try world.perform(.fire(.replica(r0), .viewChange)) }
     #expect(world.replicas[0].view == highest)
   }
 }

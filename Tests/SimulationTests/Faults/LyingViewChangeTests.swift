@@ -4,117 +4,120 @@ import Testing
 
 @Suite struct `A replica that lies in its VIEW-CHANGE (§4.4)` {
   /// A is prepared at R0, R1 and R3 and executed at R3 only, which then speaks to nobody any more.
-  private func executedAtR3() throws -> Lab {
-    var lab = Lab(clientTimeout: .seconds(100))
-    try lab.perform(.cut(LinkPattern(from: .replica(r3), to: nil)))
-    try lab.request(alice, "a")
+  private func executedAtR3() throws -> TestCluster {
+    var testCluster = TestCluster(clientTimeout: .seconds(100))
+    try testCluster.perform(.cut(LinkPattern(from: .replica(r3), to: nil)))
+    try testCluster.request(alice, "a")
     // Up to the moment at which the COMMITs are on their way.
-    try lab.run(190)
-    for message in lab.world.inFlight
+    try testCluster.run(190)
+    for message in testCluster.world.inFlight
     where message.message.kind == .commit && message.to != .replica(r3) {
-      try lab.perform(.drop(.number(message.id)))
+      try testCluster.perform(.drop(.number(message.id)))
     }
-    try lab.run(70)
-    return lab
+    try testCluster.run(70)
+    return testCluster
   }
 
   @Test func `what one hides another member of V has`() throws {
-    var lab = try executedAtR3()
-    #expect(lab.executed(by: r3) == ["1:alice/1"])
-    #expect([r0, r1, r2].allSatisfy { lab.executed(by: $0).isEmpty })
-    try lab.misbehave(r2, .hideProofs)
-    try lab.isolate(r3)
-    for replica in [r0, r1, r2] { try lab.fire(replica) }
-    try lab.run(until: .view(View(1), .replica(r0)))
+    var testCluster = try executedAtR3()
+    #expect(testCluster.executed(by: r3) == ["1:alice/1"])
+    #expect([r0, r1, r2].allSatisfy { testCluster.executed(by: $0).isEmpty })
+    try testCluster.misbehave(r2, .hideProofs)
+    try testCluster.isolate(r3)
+    for replica in [r0, r1, r2] { try testCluster.fire(replica) }
+    try testCluster.run(until: .view(View(1), .replica(r0)))
     // R2 proves nothing, and R0 and R1 prove A.
-    #expect(lab.proofs(of: r2, for: 1) == [])
-    let row = try #require(lab.selections(of: 1).first?.first)
+    #expect(testCluster.proofs(of: r2, for: 1) == [])
+    let row = try #require(testCluster.selections(of: 1).first?.first)
     #expect(row == "1:alice/1 v0 R0 R1")
-    try lab.run(1_000)
-    #expect(lab.executed(by: r0) == ["1:alice/1"])
-    #expect(lab.executed(by: r1) == ["1:alice/1"])
-    #expect(lab.world.violations.isEmpty)
+    try testCluster.run(1_000)
+    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+    #expect(testCluster.executed(by: r1) == ["1:alice/1"])
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `an invented proof fails validation, and its VIEW-CHANGE is discarded`() throws {
-    var lab = try executedAtR3()
-    try lab.misbehave(r2, .inventProofs)
-    try lab.heal()
-    for replica in [r0, r1, r2, r3] { try lab.fire(replica) }
-    try lab.run(until: .view(View(1), .replica(r0)))
+    var testCluster = try executedAtR3()
+    try testCluster.misbehave(r2, .inventProofs)
+    try testCluster.heal()
+    for replica in [r0, r1, r2, r3] { try testCluster.fire(replica) }
+    try testCluster.run(until: .view(View(1), .replica(r0)))
     for other in [r0, r1, r3] {
       #expect(
-        lab.verdicts(other, on: .viewChange, from: r2, view: 1) == ["refused prepared-proofs"])
+        testCluster.verdicts(other, on: .viewChange, from: r2, view: 1) == [
+          "refused prepared-proofs"
+        ])
     }
     // V holds the other three, and O what they prove.
-    let newView = try #require(lab.replica(r0).newView)
+    let newView = try #require(testCluster.replica(r0).newView)
     #expect(newView.viewChanges.map(\.replica).sorted() == [r0, r1, r3])
-    #expect(lab.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
-    try lab.run(1_000)
-    #expect(lab.executed(by: r0) == ["1:alice/1"])
-    #expect(lab.world.violations.isEmpty)
+    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
+    try testCluster.run(1_000)
+    #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+    #expect(testCluster.world.violations.isEmpty)
   }
 
   /// C is claimed by itself in each VIEW-CHANGE, or in one that is made up.
   @Test(arguments: [true, false])
   func `an invented checkpoint fails validation, and nobody starts from it`(isForged: Bool) throws {
-    var lab = try executedAtR3()
-    try lab.heal()
-    try lab.fire(r0)
-    try lab.fire(r1)
+    var testCluster = try executedAtR3()
+    try testCluster.heal()
+    try testCluster.fire(r0)
+    try testCluster.fire(r1)
     if isForged {
-      try lab.perform(.silence(r2))
+      try testCluster.perform(.silence(r2))
       // Two of the three that it names are correct: the signatures are its own all the same.
       let claim = Forgery.ClaimedCheckpoint(SequenceNumber(5), .bogus, from: [r0, r1, r2])
       for other in [r0, r1, r3] {
-        try lab.forge(r2, other, .viewChange(View(1), stable: claim, prepared: []))
+        try testCluster.forge(r2, other, .viewChange(View(1), stable: claim, prepared: []))
       }
     } else {
-      try lab.misbehave(r2, .inventCheckpoint)
-      try lab.fire(r2)
+      try testCluster.misbehave(r2, .inventCheckpoint)
+      try testCluster.fire(r2)
     }
-    try lab.fire(r3)
-    try lab.run(until: .view(View(1), .replica(r0)))
+    try testCluster.fire(r3)
+    try testCluster.run(until: .view(View(1), .replica(r0)))
     for other in [r0, r1, r3] {
-      #expect(lab.verdicts(other, on: .viewChange, from: r2, view: 1) == ["refused stable-proof"])
-      #expect(lab.replica(other).low == .zero)
+      #expect(
+        testCluster.verdicts(other, on: .viewChange, from: r2, view: 1) == ["refused stable-proof"])
+      #expect(testCluster.replica(other).low == .zero)
     }
-    #expect(lab.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
+    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
   }
 
   /// What the digest of a claimed checkpoint stands for can be fetched from whoever hands it out.
   @Test func `unproved, it is the state of all`() throws {
-    var lab = Lab(rulesOff: [.stableProof])
-    try lab.request(alice, "a")
-    try lab.run(600)
-    try lab.misbehave(r3, .inventCheckpoint)
-    try lab.misbehave(r3, .bogusState)
-    for replica in [r0, r1, r3] { try lab.fire(replica) }
-    try lab.run(5_000)
+    var testCluster = TestCluster(rulesOff: [.stableProof])
+    try testCluster.request(alice, "a")
+    try testCluster.run(600)
+    try testCluster.misbehave(r3, .inventCheckpoint)
+    try testCluster.misbehave(r3, .bogusState)
+    for replica in [r0, r1, r3] { try testCluster.fire(replica) }
+    try testCluster.run(5_000)
     for replica in [r0, r1, r2] {
-      #expect(lab.replica(replica).low == SequenceNumber(2))
-      #expect(lab.replica(replica).state.store["x"] == "BOGUS")
+      #expect(testCluster.replica(replica).low == SequenceNumber(2))
+      #expect(testCluster.replica(replica).state.store["x"] == "BOGUS")
     }
   }
 
   @Test func `of two different VIEW-CHANGEs the one in V counts, for everybody`() throws {
     for recipients in [[r1], [r0], [r0, r3]] {
-      var lab = try executedAtR3()
+      var testCluster = try executedAtR3()
       // To these R2 says that nothing had prepared; R1 is the primary of view 1.
-      try lab.misbehave(r2, .twoFaced, to: recipients)
-      try lab.isolate(r3)
-      for replica in [r0, r1, r2] { try lab.fire(replica) }
-      try lab.run(until: .view(View(1), .replica(r0)))
+      try testCluster.misbehave(r2, .twoFaced, to: recipients)
+      try testCluster.isolate(r3)
+      for replica in [r0, r1, r2] { try testCluster.fire(replica) }
+      try testCluster.run(until: .view(View(1), .replica(r0)))
       for other in [r0, r1] {
         #expect(
-          lab.verdicts(other, on: .viewChange, from: r2, view: 1)
+          testCluster.verdicts(other, on: .viewChange, from: r2, view: 1)
             == ["accepted view-change-counts"])
       }
       let holders = recipients == [r1] ? "R0 R1" : "R0 R1 R2"
-      #expect(lab.selections(of: 1) == [["1:alice/1 v0 \(holders)"]])
-      try lab.run(1_000)
-      #expect(lab.executed(by: r0) == ["1:alice/1"])
-      #expect(lab.world.violations.isEmpty)
+      #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 \(holders)"]])
+      try testCluster.run(1_000)
+      #expect(testCluster.executed(by: r0) == ["1:alice/1"])
+      #expect(testCluster.world.violations.isEmpty)
     }
   }
 }

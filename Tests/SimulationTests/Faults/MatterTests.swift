@@ -18,8 +18,8 @@ import Testing
     return history
   }
 
-  private func matters(_ happening: Happening) -> Bool {
-    switch happening.kind.ofEither {
+  private func matters(_ traceEvent: TraceEvent) -> Bool {
+    switch traceEvent.kind.ofEither {
     case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)):
       finding.verdict == .refused
     case .observed(_, .view), .observed(_, .stable), .observed(_, .transferred), .violation, .crash,
@@ -36,10 +36,10 @@ import Testing
     let end = history.end
     var (passed, expected) = (0, [Int]())
     for step in 1...end {
-      let happenings = history.happenings(of: step)
-      if happenings.contains(where: matters) {
+      let traceEvents = history.traceEvents(of: step)
+      if traceEvents.contains(where: matters) {
         expected.append(step)
-      } else if case .timerFired? = happenings.first?.kind {
+      } else if case .timerFired? = traceEvents.first?.kind {
         passed += 1
       }
     }
@@ -57,12 +57,14 @@ import Testing
     let before = history
     let never = Condition.time(Instant(microseconds: 900_000_000_000))
     for search in [
-      Undertaking(.next(.violation)), Undertaking(.next(.change(Gauge(r1, .value(key: "none"))))),
-      Undertaking(from: history, toOneOf: [never]),
+      ResumableOperation(.next(.violation)),
+      ResumableOperation(.next(.change(WatchExpression(r1, .value(key: "none"))))),
+      ResumableOperation(from: history, toOneOf: [never]),
     ] {
       var search = search
       #expect(
-        throws: Refusal("no matching event occurs within the next \(TimeCommand.farthest) events")
+        throws: CommandError(
+          "no matching event occurs within the next \(TimeCommand.farthest) events")
       ) {
         try search.finish(in: &history)
       }

@@ -3,69 +3,69 @@ import Simulation
 import Testing
 
 @Suite struct `The catalogue of misbehaviours` {
-  @Test(arguments: MisconductKind.all(in: .pbft))
-  func `every kind says what it is and can be done at once as suggested`(kind: MisconductKind)
+  @Test(arguments: FaultKind.all(in: .pbft))
+  func `every kind says what it is and can be done at once as suggested`(kind: FaultKind)
     throws
   {
     #expect(!kind.title.isEmpty && !kind.sentence.isEmpty && !kind.sentence.hasSuffix("."))
     #expect((kind.form == .none) == kind.parameterHelp.isEmpty)
     for replica in [r0, r3] {
-      var lab = Lab()
-      let command = kind.suggestion(for: replica, in: lab.world)
-      #expect(kind.obstacle(for: replica, in: lab.world) == nil)
-      try lab.perform(command)
-      #expect(lab.world.misbehaviours(of: replica).map(\.word) == [kind.word])
-      #expect(lab.world.isFaulty(replica))
-      try lab.request(alice, "a")
-      try lab.run(until: .accepted(alice), within: 300)
-      #expect(lab.world.violations.isEmpty)
+      var testCluster = TestCluster()
+      let command = kind.suggestion(for: replica, in: testCluster.world)
+      #expect(kind.obstacle(for: replica, in: testCluster.world) == nil)
+      try testCluster.perform(command)
+      #expect(testCluster.world.activeFaults(of: replica).map(\.word) == [kind.word])
+      #expect(testCluster.world.isFaulty(replica))
+      try testCluster.request(alice, "a")
+      try testCluster.run(until: .accepted(alice), within: 300)
+      #expect(testCluster.world.violations.isEmpty)
     }
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
   func `the kinds of the roles are all that a replica can do`(known: ReplicationProtocol) {
-    let grouped = MisconductKind.Role.allCases.flatMap { MisconductKind.all($0, in: known) }
+    let grouped = FaultKind.Role.allCases.flatMap { FaultKind.all($0, in: known) }
     #expect(grouped.count == Set(grouped).count)
-    if known == .pbft { #expect(grouped == MisconductKind.all(in: known)) }
-    #expect(Set(grouped) == Set(MisconductKind.all(in: known)))
-    #expect(Set(MisconductKind.allCases.map(\.title)).count == MisconductKind.allCases.count)
+    if known == .pbft { #expect(grouped == FaultKind.all(in: known)) }
+    #expect(Set(grouped) == Set(FaultKind.all(in: known)))
+    #expect(Set(FaultKind.allCases.map(\.title)).count == FaultKind.allCases.count)
   }
 
   @Test func `several at once add up, and honest ends them all`() throws {
-    var lab = Lab()
-    try lab.misbehave(r3, .lieToClients)
-    try lab.misbehave(r3, .withhold, .message(.prepare), to: [r1])
-    try lab.misbehave(r3, .withhold, .message(.commit))
-    try lab.misbehave(r3, .repeatVotes, .count(2))
-    try lab.misbehave(r3, .repeatVotes, .count(3))
+    var testCluster = TestCluster()
+    try testCluster.misbehave(r3, .lieToClients)
+    try testCluster.misbehave(r3, .withhold, .message(.prepare), to: [r1])
+    try testCluster.misbehave(r3, .withhold, .message(.commit))
+    try testCluster.misbehave(r3, .repeatVotes, .count(2))
+    try testCluster.misbehave(r3, .repeatVotes, .count(3))
     #expect(
-      lab.world.misbehaviours(of: r3).map(\.word)
+      testCluster.world.activeFaults(of: r3).map(\.word)
         == ["lie-to-clients", "withhold", "withhold", "repeat-votes"])
-    try lab.request(alice, "a")
-    try lab.run(600)
+    try testCluster.request(alice, "a")
+    try testCluster.run(600)
     // Three PREPAREs each to R0 and R2, none to R1, no COMMIT, and the lie.
-    #expect(lab.sent(.prepare, by: r3) == 6)
-    #expect(lab.sent(.commit, by: r3) == 0)
-    #expect(lab.answers(to: alice).first?.contains("R3") == false)
-    try lab.perform(.honest(r3))
-    #expect(lab.world.misbehaviours(of: r3).isEmpty && lab.world.isFaulty(r3))
-    try lab.request(alice, "b")
-    try lab.run(600)
-    #expect(lab.sent(.commit, by: r3) == 3)
+    #expect(testCluster.sent(.prepare, by: r3) == 6)
+    #expect(testCluster.sent(.commit, by: r3) == 0)
+    #expect(testCluster.answers(to: alice).first?.contains("R3") == false)
+    try testCluster.perform(.honest(r3))
+    #expect(testCluster.world.activeFaults(of: r3).isEmpty && testCluster.world.isFaulty(r3))
+    try testCluster.request(alice, "b")
+    try testCluster.run(600)
+    #expect(testCluster.sent(.commit, by: r3) == 3)
   }
 
   @Test func `a target confines it to recipients, numbers and views`() throws {
-    var lab = Lab()
-    try lab.perform(
+    var testCluster = TestCluster()
+    try testCluster.perform(
       .misbehave(
         r3,
-        Misconduct(
+        FaultSpecification(
           .withhold, .message(.prepare),
-          target: Target(
+          target: FaultTarget(
             to: [.replica(r0)], numbers: SequenceNumber(2)...SequenceNumber(3), views: v0...v0))))
-    for text in ["a", "b", "c", "d"] { try lab.request(alice, text) }
-    try lab.run(until: .accepted(alice, 4))
-    let withheld = lab.happenings.compactMap {
+    for text in ["a", "b", "c", "d"] { try testCluster.request(alice, text) }
+    try testCluster.run(until: .accepted(alice, 4))
+    let withheld = testCluster.traceEvents.compactMap {
       if case .drop(_, let message, _, let to, .withheld) = $0.kind {
         "\(message.kind.rawValue) \(message.view ?? v0) \(message.sequence?.number ?? 0) \(to)"
       } else {
@@ -76,7 +76,7 @@ import Testing
   }
 
   private static let nonsense:
-    [(ReplicaID, MisconductKind, Misconduct.Parameter?, Target, String)] = [
+    [(ReplicaID, FaultKind, FaultSpecification.Parameter?, FaultTarget, String)] = [
       (
         ReplicaID(9), .byHand, nil, .everything, "there is no replica R9; the replicas are R0 to R3"
       ),
@@ -98,27 +98,27 @@ import Testing
         "R3 is already in view 0, so a VIEW-CHANGE for view 0 would be ignored; use view 1 or higher"
       ),
       (
-        r3, .wrongVotes, nil, Target(to: [.replica(r3)]),
+        r3, .wrongVotes, nil, FaultTarget(to: [.replica(r3)]),
         "R3 does not send messages to itself; name other recipients"
       ),
       (
-        r3, .wrongVotes, nil, Target(to: [.client(alice)]),
+        r3, .wrongVotes, nil, FaultTarget(to: [.client(alice)]),
         "alice receives none of the messages that wrong-votes affects; name a replica"
       ),
       (
-        r3, .lieToClients, nil, Target(to: [.replica(r1)]),
+        r3, .lieToClients, nil, FaultTarget(to: [.replica(r1)]),
         "R1 receives none of the messages that lie-to-clients affects; name a client"
       ),
       (
-        r2, .wrongDigest, nil, Target(views: v0...View(1)),
+        r2, .wrongDigest, nil, FaultTarget(views: v0...View(1)),
         "this fault needs a primary, and R2 is not the primary of any of the given views; R2 is the primary of view 2"
       ),
       (
-        r0, .twoNewViews, nil, Target(views: v0...View(3)),
+        r0, .twoNewViews, nil, FaultTarget(views: v0...View(3)),
         "this fault needs a primary, and R0 is not the primary of any of the given views; R0 is the primary of view 4"
       ),
       (
-        r3, .hideProofs, nil, Target(numbers: n1...n1),
+        r3, .hideProofs, nil, FaultTarget(numbers: n1...n1),
         "hide-proofs affects messages that have no sequence number; remove `n …`"
       ),
       (
@@ -131,86 +131,87 @@ import Testing
   @Test(arguments: nonsense.indices)
   func `what makes no sense is refused with the reason and what would help`(index: Int) throws {
     let (replica, kind, parameter, target, words) = Self.nonsense[index]
-    var lab = Lab()
-    let before = lab.world.step
-    let command = Command.misbehave(replica, Misconduct(kind, parameter, target: target))
-    let refusal = #expect(throws: Refusal.self) { try lab.perform(command) }
+    var testCluster = TestCluster()
+    let before = testCluster.world.step
+    let command = Command.misbehave(replica, FaultSpecification(kind, parameter, target: target))
+    let refusal = #expect(throws: CommandError.self) { try testCluster.perform(command) }
     #expect(refusal?.description.hasPrefix(words) == true, "\(refusal?.description ?? "")")
-    #expect(lab.world.step == before && lab.world.faultCount == 0)
+    #expect(testCluster.world.step == before && testCluster.world.faultCount == 0)
   }
 
   @Test func `a crashed or silent replica is refused, and so is a view gone by`() throws {
-    var lab = Lab()
-    try lab.perform(.crash(r2))
-    #expect(throws: Refusal("R2 has crashed", help: "run `restart R2` first")) {
-      try lab.misbehave(r2, .lieToClients)
+    var testCluster = TestCluster()
+    try testCluster.perform(.crash(r2))
+    #expect(throws: CommandError("R2 has crashed", help: "run `restart R2` first")) {
+      try testCluster.misbehave(r2, .lieToClients)
     }
-    try lab.perform(.silence(r3))
+    try testCluster.perform(.silence(r3))
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "R3 is silent and sends no messages", help: "run `honest R3` first")
-    ) { try lab.misbehave(r3, .lieToClients) }
-    try lab.fire(r1)
+    ) { try testCluster.misbehave(r3, .lieToClients) }
+    try testCluster.fire(r1)
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "R1 is already in view 1 and cannot return to an earlier view", help: "use view 1 or higher"
       )
     ) {
-      try lab.perform(.misbehave(r1, Misconduct(.wrongVotes, target: Target(views: v0...v0))))
+      try testCluster.perform(
+        .misbehave(r1, FaultSpecification(.wrongVotes, target: FaultTarget(views: v0...v0))))
     }
   }
 
   @Test func `a backup is told when it begins`() {
-    let world = Lab().world
+    let world = TestCluster().world
     #expect(
-      MisconductKind.skipNumber.delay(for: r2, in: world)
+      FaultKind.skipNumber.delay(for: r2, in: world)
         == "R2 is a backup in view 0, so the fault starts when R2 becomes the primary in view 2")
-    #expect(MisconductKind.skipNumber.delay(for: r0, in: world) == nil)
-    #expect(MisconductKind.wrongVotes.delay(for: r2, in: world) == nil)
+    #expect(FaultKind.skipNumber.delay(for: r0, in: world) == nil)
+    #expect(FaultKind.wrongVotes.delay(for: r2, in: world) == nil)
     #expect(
-      MisconductKind.thinNewView.delay(for: r0, in: world)
+      FaultKind.thinNewView.delay(for: r0, in: world)
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
   @Test func `a backup has no shares to equivocate with, and nothing executed is proposed`() throws
   {
-    var lab = Lab()
+    var testCluster = TestCluster()
     let plan = Equivocation(shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "R2 is a backup in view 0 and cannot propose alice/1",
         help: "use the primary, R0, or run `equivocate R2` alone for conflicting votes")
-    ) { try lab.perform(.equivocate(r2, plan)) }
-    try lab.request(alice, "a")
-    try lab.run(600)
+    ) { try testCluster.perform(.equivocate(r2, plan)) }
+    try testCluster.request(alice, "a")
+    try testCluster.run(600)
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "alice/1 has already been executed and will not be proposed again",
         help: "the client's next request would be alice/2")
-    ) { try lab.perform(.equivocate(r0, plan)) }
-    #expect(lab.world.faultCount == 0)
-    try lab.perform(.equivocate(r2, Equivocation()))
+    ) { try testCluster.perform(.equivocate(r0, plan)) }
+    #expect(testCluster.world.faultCount == 0)
+    try testCluster.perform(.equivocate(r2, Equivocation()))
   }
 
   @Test func `a forgery names replicas that exist, and makes its forger faulty`() throws {
-    var lab = Lab()
-    let none = Refusal("there is no replica R9", help: "the replicas are R0 to R3")
+    var testCluster = TestCluster()
+    let none = CommandError("there is no replica R9", help: "the replicas are R0 to R3")
     let vote = Forgery.Content.commit(v0, n1, .bogus)
     let r9 = ReplicaID(9)
-    #expect(throws: none) { try lab.forge(r9, r1, vote) }
-    #expect(throws: none) { try lab.forge(r1, r9, vote) }
+    #expect(throws: none) { try testCluster.forge(r9, r1, vote) }
+    #expect(throws: none) { try testCluster.forge(r1, r9, vote) }
     // The name of a stranger is a name too, as long as the largest cluster has it.
-    let nobody = Refusal("there is no replica R16", help: "the replicas are R0 to R3")
+    let nobody = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
     #expect(throws: nobody) {
-      try lab.perform(
+      try testCluster.perform(
         .forge(Forgery(from: r1, to: .replica(r2), claim: ReplicaID(16), content: vote)))
     }
-    #expect(lab.world.faultCount == 0)
-    try lab.forge(r1, r2, vote)
-    #expect(lab.world.isFaulty(r1))
-    try lab.perform(.forge(Forgery(from: r1, to: .replica(r2), claim: r9, content: vote)))
-    try lab.run(1_000)
-    #expect(lab.dismissals(.knownSender, by: r2) == 1)
+    #expect(testCluster.world.faultCount == 0)
+    try testCluster.forge(r1, r2, vote)
+    #expect(testCluster.world.isFaulty(r1))
+    try testCluster.perform(.forge(Forgery(from: r1, to: .replica(r2), claim: r9, content: vote)))
+    try testCluster.run(1_000)
+    #expect(testCluster.dismissals(.knownSender, by: r2) == 1)
   }
 
   @Test func `where the primaries come in another order, whose turn it is follows it`() throws {
@@ -220,15 +221,15 @@ import Testing
         Configuration(settings: settings, seed: seed, clientCount: 1, scheme: .ideal))
       for own in world.replicas where !own.isPrimary {
         let led = try #require((1...4).first { settings.primary(of: View($0)) == own.id })
-        let delay = MisconductKind.wrongDigest.delay(for: own.id, in: world)
+        let delay = FaultKind.wrongDigest.delay(for: own.id, in: world)
         #expect(delay?.hasSuffix("in view \(led)") == true, "seed \(seed)")
         // A view far away is found without walking there.
         let far = View(9_000_000_000_000_000_000 + led)
         for (views, isLed) in [(far...far, true), (far.next...far.next, false)] {
-          let order = Misconduct(.wrongDigest, target: Target(views: views))
+          let order = FaultSpecification(.wrongDigest, target: FaultTarget(views: views))
           var other = world
-          let happenings = try? other.perform(.misbehave(own.id, order))
-          #expect((happenings != nil) == isLed, "seed \(seed)")
+          let traceEvents = try? other.perform(.misbehave(own.id, order))
+          #expect((traceEvents != nil) == isLed, "seed \(seed)")
         }
       }
     }

@@ -7,7 +7,7 @@ import Testing
   private let setting = "latency=60ms scheme=ideal clients=2"
 
   @Test func `other groups, and both copies stay what they were`() throws {
-    var page = try Page(
+    var page = try ScenarioHarness(
       setting,
       """
       twin R3 R1 alice | R0 R2 bob
@@ -15,12 +15,12 @@ import Testing
       run 400ms
       """)
     let (first, second) = (page.world.replicas[3], page.world.twin(of: ReplicaID(3)))
-    let alarms = page.world.alarms
+    let alarms = page.world.pendingTimers
     #expect(first != second)
-    #expect(throws: Refusal.self) { try page.play("twin R3 R1 alice | R0 R2 bob") }
+    #expect(throws: CommandError.self) { try page.play("twin R3 R1 alice | R0 R2 bob") }
     try page.play("twin R3 R0 R2 bob | R1 alice")
     #expect(page.world.replicas[3] == first && page.world.twin(of: ReplicaID(3)) == second)
-    #expect(page.world.alarms == alarms && page.world.faultCount == 1)
+    #expect(page.world.pendingTimers == alarms && page.world.faultCount == 1)
 
     // From now on it is the first copy that R0 and R2 reach.
     try page.play("request bob append x b\nrun until bob/1 accepted within 60s\nrun 200ms")
@@ -31,9 +31,10 @@ import Testing
   }
 
   @Test func `a link can be cut for one copy, and is as ever once there is one again`() throws {
-    #expect(throws: Refusal.self) { _ = try Page(setting, "cut R0>R3'") }
-    var page = try Page(setting, "twin R3\ncut R0>R3'\nrequest alice append x a\nrun 200ms")
-    let proposals = page.happenings.filter {
+    #expect(throws: CommandError.self) { _ = try ScenarioHarness(setting, "cut R0>R3'") }
+    var page = try ScenarioHarness(
+      setting, "twin R3\ncut R0>R3'\nrequest alice append x a\nrun 200ms")
+    let proposals = page.traceEvents.filter {
       if case .receive(_, .prePrepare, _, .replica(ReplicaID(3)), _) = $0.kind.ofEither {
         true
       } else {

@@ -12,17 +12,17 @@ import Testing
   }
 
   /// A faulty primary proposes one request at two numbers.
-  private func proposedTwice(without rules: RuleSet) throws -> Lab {
-    var lab = Lab(clients: 1, rulesOff: rules)
-    try lab.perform(.silence(r0))
-    try lab.request(alice, "a")
+  private func proposedTwice(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = TestCluster(clients: 1, rulesOff: rules)
+    try testCluster.perform(.silence(r0))
+    try testCluster.request(alice, "a")
     for n in [1, 2] {
       for backup in [r1, r2, r3] {
-        try lab.forge(r0, backup, .prePrepare(v0, SequenceNumber(n), name(alice)))
+        try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(n), name(alice)))
       }
     }
-    try lab.run(400)
-    return lab
+    try testCluster.run(400)
+    return testCluster
   }
 
   @Test func `without the last-reply table a request is executed twice`() throws {
@@ -41,17 +41,17 @@ import Testing
   }
 
   /// Two liars answer alice before anybody has executed anything.
-  private func lied(by liars: [ReplicaID]) throws -> Lab {
-    var lab = Lab(clients: 1)
-    try lab.request(alice, "a")
+  private func lied(by liars: [ReplicaID]) throws -> TestCluster {
+    var testCluster = TestCluster(clients: 1)
+    try testCluster.request(alice, "a")
     for liar in liars {
-      try lab.perform(
+      try testCluster.perform(
         .forge(
           Forgery(
             from: liar, to: .client(alice), content: .reply(v0, request(alice), result: "LIE"))))
     }
-    try lab.run(1_000)
-    return lab
+    try testCluster.run(1_000)
+    return testCluster
   }
 
   @Test func `two liars make a client accept what nobody executed; one does not`() throws {
@@ -68,7 +68,7 @@ import Testing
   }
 
   @Test func `what a client never sent is not to be executed, by whomever it is signed`() {
-    var judge = Judge(settings: Settings(), clients: 1, forgetful: false)
+    var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     let own = Self.letter.signer(of: .client(alice))
     let forger = Self.letter.signer(of: .replica(r0))
     func request(_ timestamp: Int, by signer: Signer) -> Request {
@@ -82,14 +82,14 @@ import Testing
     let forged = judge.service.executed(SequenceNumber(2), 0, request(2, by: forger), "aa", r1)
     #expect(names(forged) == ["only-requested"])
     // What a faulty replica executes is its own affair.
-    judge.service.condemn(r3, at: .start)
+    judge.service.markFaulty(r3, at: .start)
     #expect(judge.service.executed(SequenceNumber(3), 0, request(3, by: own), "aaa", r3).isEmpty)
     #expect(
       names(judge.service.executed(SequenceNumber(3), 0, request(3, by: own), "aaa", r2)) == [
         "only-requested"
       ])
     // A faulty client may have signed it and let it come by another way; nobody else can have.
-    judge.service.condemn(alice)
+    judge.service.markFaulty(alice)
     #expect(judge.service.executed(SequenceNumber(4), 0, request(4, by: own), "b", r2).isEmpty)
     #expect(
       names(judge.service.executed(SequenceNumber(5), 0, request(5, by: forger), "b", r2)) == [
@@ -98,9 +98,9 @@ import Testing
   }
 
   @Test func `checkpoints of correct replicas are equal at a number`() throws {
-    var judge = Judge(settings: Settings(), clients: 1, forgetful: false)
+    var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     let (n, one, other) = (SequenceNumber(5), Batch.null.digest, Digest.bogus)
-    judge.service.condemn(r3, at: .start)
+    judge.service.markFaulty(r3, at: .start)
     #expect(judge.service.took(n, other, r3).isEmpty)
     #expect(judge.service.took(n, one, r0).isEmpty)
     #expect(judge.service.took(n, one, r1).isEmpty)
@@ -123,7 +123,7 @@ import Testing
   }
 
   @Test func `a number counts only above h and up to H, as signed CHECKPOINTs have them`() throws {
-    var judge = Judge(settings: Settings(), clients: 1, forgetful: false)
+    var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     _ = judge.stable(proof(5, of: [r0, r1, r2]), at: r1)
     // Whatever the replica believes: these prove nothing.
     _ = judge.stable(proof(10, of: [r0, r1]), at: r1)
@@ -139,12 +139,12 @@ import Testing
         found.window == Violation.Window(low: SequenceNumber(5), high: SequenceNumber(15)))
     }
     #expect(judge.uses(SequenceNumber(4), v0, r1, discards: false).isEmpty)
-    judge.service.condemn(r2, at: .start)
+    judge.service.markFaulty(r2, at: .start)
     #expect(judge.uses(SequenceNumber(99), v0, r2, discards: true).isEmpty)
   }
 
   @Test func `what is stable was taken by f + 1 correct replicas, with that digest`() throws {
-    var judge = Judge(settings: Settings(), clients: 1, forgetful: false)
+    var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     let stable = proof(5, of: [r0, r1, r2])
     let digest = try #require(stable.digest)
     #expect(judge.service.took(stable.sequence, digest, r0).isEmpty)
@@ -152,11 +152,11 @@ import Testing
     #expect(names(found) == ["stable-held"])
     #expect(found.first?.witnesses == [.init(r3, digest), .init(r0, digest)])
 
-    judge = Judge(settings: Settings(), clients: 1, forgetful: false)
+    judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     for replica in [r0, r1] { _ = judge.service.took(stable.sequence, digest, replica) }
     #expect(judge.stable(stable, at: r3).isEmpty)
     // One of the two has lied all the time.
-    judge.service.condemn(r1, at: .start)
+    judge.service.markFaulty(r1, at: .start)
     found = judge.stable(stable, at: r2)
     #expect(names(found) == ["stable-held"])
   }
@@ -168,14 +168,14 @@ import Testing
     var history = History(
       Configuration(settings: settings, seed: 60, clientCount: 3, scheme: .ideal))
     var told: [Int: [SequenceNumber]] = [:]
-    func note(_ happenings: [Happening]) {
-      for happening in happenings {
-        guard case .observed(_, .stable(let proof, let low, let high)) = happening.kind else {
+    func note(_ traceEvents: [TraceEvent]) {
+      for traceEvent in traceEvents {
+        guard case .observed(_, .stable(let proof, let low, let high)) = traceEvent.kind else {
           continue
         }
         let n = proof.sequence
-        #expect(low == n && high == n + 4, "step \(happening.step)")
-        told[happening.step, default: []].append(n)
+        #expect(low == n && high == n + 4, "step \(traceEvent.step)")
+        told[traceEvent.step, default: []].append(n)
       }
     }
     let texts: [(ClientID, String)] = [(alice, "e"), (bob, "a"), (bob, "d"), (bob, "f")]
@@ -194,7 +194,7 @@ import Testing
   }
 
   @Test func `what is forgotten is judged no more, and what is not still is`() {
-    var judge = Judge(settings: Settings(), clients: 1, forgetful: true)
+    var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: true)
     let signer = Self.letter.signer(of: .client(alice))
     var requests: [Request] = []
     for t in 1...200 {
@@ -208,7 +208,7 @@ import Testing
       }
       if t % 10 == 0 { judge.forget(upTo: t - 10) }
     }
-    #expect(judge.service.ledgers[0].entries.count < 80)
+    #expect(judge.service.requestLogs[0].entries.count < 80)
     #expect(judge.service.executed(SequenceNumber(201), 0, requests[0], "nil", r0).isEmpty)
     let again = judge.service.executed(SequenceNumber(201), 0, requests[198], "nil", r0)
     #expect(names(again) == ["exactly-once"])

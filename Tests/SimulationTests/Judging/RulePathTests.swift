@@ -15,12 +15,13 @@ import Testing
     var refusers: [Message.Kind: Set<Rule>] = [:]
     var noticed = 0
     for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
-      var walk = Walk(seed: seed)
-      walk.rage(rounds: walk.dice.number(5...60))
+      var walk = RandomWalk(seed: seed)
+      walk.injectFaults(rounds: walk.randomSource.number(5...60))
       let world = walk.world
-      var fuzzer = Fuzzer(world, as: walk.dice.one(of: world.cluster.replicas), walk.dice)
+      var fuzzer = Fuzzer(
+        world, as: walk.randomSource.one(of: world.cluster.replicas), walk.randomSource)
       for _ in 0..<Self.messages {
-        let recipient = Recipient(in: world, &fuzzer.dice)
+        let recipient = Recipient(in: world, &fuzzer.randomSource)
         let message = recipient.message(from: &fuzzer)
         // It has the name of another protocol's message, and no path here.
         if case .benign = message { continue }
@@ -42,7 +43,7 @@ import Testing
   }
 
   private static func areInOrder(
-    _ findings: [Finding], on path: [Rule], _ kind: Message.Kind
+    _ findings: [RuleResult], on path: [Rule], _ kind: Message.Kind
   ) -> Bool {
     let places = findings.map { $0.passed(path, by: kind).endIndex }
     return places == places.sorted()
@@ -55,9 +56,9 @@ private struct Recipient {
   /// Where it is a client.
   let client: Client?
 
-  init(in world: World, _ dice: inout Dice) {
-    replica = dice.one(of: Array(world.replicas))
-    client = dice.chance(10) ? dice.one(of: world.clients) : nil
+  init(in world: World, _ randomSource: inout RandomSource) {
+    replica = randomSource.one(of: Array(world.replicas))
+    client = randomSource.chance(10) ? randomSource.one(of: world.clients) : nil
   }
 
   /// Whatever may come from a liar; some of it answers what the recipient has asked for, or has a true V.
@@ -87,9 +88,9 @@ private struct Recipient {
   }
 
   /// What it makes of the message, each time without the rules that have kept it out before.
-  func refusals(of message: Message) -> [Finding] {
+  func refusals(of message: Message) -> [RuleResult] {
     var settings = replica.settings
-    var findings: [Finding] = []
+    var findings: [RuleResult] = []
     while true {
       let finding = finding(of: message, by: settings)
       guard finding.verdict != .accepted, !settings.rulesOff.contains(finding.rule) else { break }
@@ -104,7 +105,7 @@ private struct Recipient {
     return findings
   }
 
-  private func finding(of message: Message, by settings: Settings) -> Finding {
+  private func finding(of message: Message, by settings: Settings) -> RuleResult {
     var effects: [Effect] = []
     if var client {
       client.use(settings)

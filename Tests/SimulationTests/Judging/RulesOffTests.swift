@@ -54,10 +54,10 @@ import Testing
 
   @Test func `a rule that cannot be off, or is off already, is refused`() throws {
     var world = world(Settings())
-    #expect(throws: Refusal.self) { try world.perform(.rule(.knownSender, isOn: false)) }
-    #expect(throws: Refusal.self) { try world.perform(.rule(.join, isOn: true)) }
+    #expect(throws: CommandError.self) { try world.perform(.rule(.knownSender, isOn: false)) }
+    #expect(throws: CommandError.self) { try world.perform(.rule(.join, isOn: true)) }
     _ = try world.perform(.rule(.join, isOn: false))
-    #expect(throws: Refusal.self) { try world.perform(.rule(.join, isOn: false)) }
+    #expect(throws: CommandError.self) { try world.perform(.rule(.join, isOn: false)) }
   }
 
   @Test func `nothing is discarded, and the log grows until the rule is back`() throws {
@@ -80,27 +80,27 @@ import Testing
 
   @Test(arguments: UInt64(1)...4)
   func `the ring and the overflow give the same happenings`(seed: UInt64) throws {
-    func run(_ logSize: Int) throws -> [Happening] {
+    func run(_ logSize: Int) throws -> [TraceEvent] {
       var world = world(
         Settings(
           checkpointInterval: 2, logSize: logSize, assignAhead: 2, rulesOff: [.garbageCollection]),
         seed: seed)
-      var happenings = try world.perform(.load(every: .milliseconds(200)))
-      happenings += try world.perform(.run(.seconds(8)))
-      happenings += try world.perform(.crash(ReplicaID(0)))
-      happenings += try world.perform(.run(.seconds(8)))
-      return happenings
+      var traceEvents = try world.perform(.load(every: .milliseconds(200)))
+      traceEvents += try world.perform(.run(.seconds(8)))
+      traceEvents += try world.perform(.crash(ReplicaID(0)))
+      traceEvents += try world.perform(.run(.seconds(8)))
+      return traceEvents
     }
     /// Without the findings, which tell H.
-    func actions(_ happenings: [Happening]) -> [String] {
-      happenings.compactMap { happening in
-        switch happening.kind {
+    func actions(_ traceEvents: [TraceEvent]) -> [String] {
+      traceEvents.compactMap { traceEvent in
+        switch traceEvent.kind {
         case .send(_, let message, let from, let to, let arrives):
-          "\(happening.step) \(message.kind) \(from) \(to) \(arrives?.microseconds ?? 0)"
+          "\(traceEvent.step) \(message.kind) \(from) \(to) \(arrives?.microseconds ?? 0)"
         case .observed(.replica(let replica), .executed(let n, _, let request, let result, _)):
-          "\(happening.step) \(replica) \(n) \(request) \(result)"
+          "\(traceEvent.step) \(replica) \(n) \(request) \(result)"
         case .observed(.replica(let replica), .view(let view, let active, _)):
-          "\(happening.step) \(replica) \(view) \(active)"
+          "\(traceEvent.step) \(replica) \(view) \(active)"
         default: nil
         }
       }
@@ -124,9 +124,9 @@ import Testing
             content: .prePrepare(View(0), SequenceNumber(1_000_000), request))))
     }
     _ = try world.perform(.silence(ReplicaID(0)))
-    let happenings = try world.perform(.run(.milliseconds(2_500)))
-    let selections = happenings.compactMap { happening -> Selection? in
-      if case .observed(_, .view(_, true, let entrance)) = happening.kind {
+    let traceEvents = try world.perform(.run(.milliseconds(2_500)))
+    let selections = traceEvents.compactMap { traceEvent -> Selection? in
+      if case .observed(_, .view(_, true, let entrance)) = traceEvent.kind {
         entrance?.selection
       } else {
         nil
@@ -150,8 +150,8 @@ import Testing
     #expect(world.coverage[.idleNull].accepted > 0)
   }
 
-  @Test(arguments: [Primaries.inTurn, .permuted(seed: 3)])
-  func `a primary that has never heard anything is idle too`(primaries: Primaries) throws {
+  @Test(arguments: [PrimaryRotation.inTurn, .permuted(seed: 3)])
+  func `a primary that has never heard anything is idle too`(primaries: PrimaryRotation) throws {
     var world = world(
       Settings(
         checkpointInterval: 2, logSize: 4, assignAhead: 4, primaries: primaries,

@@ -6,49 +6,49 @@ import Testing
 /// does no harm.
 @Suite struct `Deliberately wrong replicas` {
   /// B has reached R1 only, and its relay to R0 is held; then A is proposed to all.
-  private func bWaitsAtR1(without rules: RuleSet) throws -> Lab {
-    var lab = Lab(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
+  private func bWaitsAtR1(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     for other in [r0, r2, r3] {
-      try lab.perform(.cut(LinkPattern(from: .client(bob), to: .replica(other))))
+      try testCluster.perform(.cut(LinkPattern(from: .client(bob), to: .replica(other))))
     }
-    try lab.perform(.holdLink(LinkPattern(from: .replica(r1), to: .replica(r0))))
-    try lab.request(bob, "b")
-    try lab.perform(.fire(.client(bob), .retry))
-    try lab.run(70)
-    try lab.request(alice, "a")
+    try testCluster.perform(.holdLink(LinkPattern(from: .replica(r1), to: .replica(r0))))
+    try testCluster.request(bob, "b")
+    try testCluster.perform(.fire(.client(bob), .retry))
+    try testCluster.run(70)
+    try testCluster.request(alice, "a")
     // The PRE-PREPARE has arrived everywhere, and nothing after it.
-    try lab.run(125)
-    return lab
+    try testCluster.run(125)
+    return testCluster
   }
 
   /// R0, R1 and R2 change to view 1 without R3, and R1 proposes what it knows.
-  private func viewOneWithoutR3(_ lab: inout Lab) throws {
+  private func viewOneWithoutR3(_ testCluster: inout TestCluster) throws {
     for link in [(r0, r1), (r0, r2), (r1, r2)] {
-      try lab.perform(
+      try testCluster.perform(
         .heal(LinkPattern(from: .replica(link.0), to: .replica(link.1), bothWays: true)))
     }
     // What was on its way in view 0 is lost.
-    for message in lab.world.inFlight where message.message.view == v0 {
-      try lab.perform(.drop(.number(message.id)))
+    for message in testCluster.world.inFlight where message.message.view == v0 {
+      try testCluster.perform(.drop(.number(message.id)))
     }
-    try lab.isolate(r3)
-    try lab.fire(r1)
-    try lab.fire(r2)
-    try lab.run(until: .view(View(1), .replica(r2)))
-    try lab.run(1_000)
+    try testCluster.isolate(r3)
+    try testCluster.fire(r1)
+    try testCluster.fire(r2)
+    try testCluster.run(until: .view(View(1), .replica(r2)))
+    try testCluster.run(1_000)
   }
 
   /// Every PREPARE reaches R3 only.
-  private func preparesReachOnlyR3(without rules: RuleSet) throws -> Lab {
-    var lab = try bWaitsAtR1(without: rules)
-    for message in lab.world.inFlight
+  private func preparesReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = try bWaitsAtR1(without: rules)
+    for message in testCluster.world.inFlight
     where message.message.kind == .prepare && message.to != .replica(r3) {
-      try lab.perform(.drop(.number(message.id)))
+      try testCluster.perform(.drop(.number(message.id)))
     }
-    try lab.cut(from: r3)
-    try lab.run(70)
-    try viewOneWithoutR3(&lab)
-    return lab
+    try testCluster.cut(from: r3)
+    try testCluster.run(70)
+    try viewOneWithoutR3(&testCluster)
+    return testCluster
   }
 
   @Test func `executing what is merely prepared forks without any villain`() throws {
@@ -68,21 +68,21 @@ import Testing
   }
 
   /// Everybody prepares A, and the COMMITs reach R3 only.
-  private func commitsReachOnlyR3(without rules: RuleSet) throws -> Lab {
-    var lab = try bWaitsAtR1(without: rules)
-    try lab.perform(.heal(LinkPattern(from: .replica(r1), to: .replica(r0))))
-    for message in lab.world.inFlight where message.message.kind == .request {
-      try lab.perform(.drop(.number(message.id)))
+  private func commitsReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = try bWaitsAtR1(without: rules)
+    try testCluster.perform(.heal(LinkPattern(from: .replica(r1), to: .replica(r0))))
+    for message in testCluster.world.inFlight where message.message.kind == .request {
+      try testCluster.perform(.drop(.number(message.id)))
     }
-    try lab.run(70)
-    for message in lab.world.inFlight
+    try testCluster.run(70)
+    for message in testCluster.world.inFlight
     where message.message.kind == .commit && message.to != .replica(r3) {
-      try lab.perform(.drop(.number(message.id)))
+      try testCluster.perform(.drop(.number(message.id)))
     }
-    try lab.cut(from: r3)
-    try lab.run(70)
-    try viewOneWithoutR3(&lab)
-    return lab
+    try testCluster.cut(from: r3)
+    try testCluster.run(70)
+    try viewOneWithoutR3(&testCluster)
+    return testCluster
   }
 
   @Test func `a VIEW-CHANGE that forgets P forks without any villain`() throws {
@@ -101,17 +101,17 @@ import Testing
   }
 
   /// PP(A)→1 with a PREPARE by R0 itself; PP(B)→2,3.
-  private func primaryPrepares(without rules: RuleSet) throws -> Lab {
-    var lab = Lab(clients: 2, rulesOff: rules)
-    try lab.perform(.silence(r0))
-    try lab.request(alice, "a")
-    try lab.request(bob, "b")
-    try lab.forge(r0, r1, .prePrepare(v0, n1, name(alice)))
-    try lab.forge(r0, r1, .prepare(v0, n1, name(alice)))
-    for backup in [r2, r3] { try lab.forge(r0, backup, .prePrepare(v0, n1, name(bob))) }
-    try lab.forge(r0, r3, .commit(v0, n1, name(bob)))
-    try lab.run(500)
-    return lab
+  private func primaryPrepares(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = TestCluster(clients: 2, rulesOff: rules)
+    try testCluster.perform(.silence(r0))
+    try testCluster.request(alice, "a")
+    try testCluster.request(bob, "b")
+    try testCluster.forge(r0, r1, .prePrepare(v0, n1, name(alice)))
+    try testCluster.forge(r0, r1, .prepare(v0, n1, name(alice)))
+    for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(bob))) }
+    try testCluster.forge(r0, r3, .commit(v0, n1, name(bob)))
+    try testCluster.run(500)
+    return testCluster
   }
 
   @Test func `counting the primary's PREPARE prepares two requests in one view`() throws {

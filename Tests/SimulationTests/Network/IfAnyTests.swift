@@ -11,7 +11,7 @@ import Testing
   {
     let change = word == "alter" ? " corrupt" : ""
     let line = "\(word) COMMIT *>R2\(change) if any"
-    var page = try Page()
+    var page = try ScenarioHarness()
     let before = page.world
     try page.play(line)
     #expect(page.world.step == before.step + 1 && page.world.inFlight == before.inFlight)
@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test func `asks for one that can still be held, or let go`() throws {
-    var page = try Page()
+    var page = try ScenarioHarness()
     try page.play("request alice append x a\nrun until R1 prepared 1")
     let count = page.world.inFlight.count { $0.message.kind == .commit }
     for _ in 0..<(count + 2) { try page.play("hold COMMIT *>* if any") }
@@ -35,19 +35,19 @@ import Testing
     #expect(held.count == count && held.allSatisfy(\.isHeld))
     for _ in 0..<(count + 2) { try page.play("release COMMIT *>* if any") }
     #expect(page.world.inFlight.allSatisfy { !$0.isHeld })
-    #expect(throws: Refusal.self) { try page.play("release COMMIT *>*") }
+    #expect(throws: CommandError.self) { try page.play("release COMMIT *>*") }
   }
 
   @Test func `is refused all the same where what is there forbids it`() throws {
-    var page = try Page()
+    var page = try ScenarioHarness()
     try page.play("request alice append x a\nrun 60ms")
     // R0 is correct: nobody else alters what it signs.
-    #expect(throws: Refusal.self) { try page.play("alter PRE-PREPARE R0>R1 view 3 if any") }
-    #expect(throws: Refusal.self) { try page.play("drop PREPARE R1>R1 if any") }
+    #expect(throws: CommandError.self) { try page.play("alter PRE-PREPARE R0>R1 view 3 if any") }
+    #expect(throws: CommandError.self) { try page.play("drop PREPARE R1>R1 if any") }
   }
 
   @Test func `behind a run until that was not met, nothing is a mistake of the page`() throws {
-    let script = try Script(
+    let script = try Scenario(
       parsing: """
         world latency=60ms scheme=ideal
         request alice append x a
@@ -56,15 +56,15 @@ import Testing
         restart R0
         expect executed 1
         """)
-    var player = Player(script)
+    var player = ScenarioPlayer(script)
     try player.play()
-    #expect(player.outcomes.map(\.held) == [false, false, false, true] && !player.held)
+    #expect(player.outcomes.map(\.passed) == [false, false, false, true] && !player.passed)
     #expect(player.outcomes.map(\.line) == [3, 4, 5, 6])
 
     // Without it they are.
     var other = script
     other.lines.remove(at: 1)
-    var second = Player(other)
+    var second = ScenarioPlayer(other)
     let error = #expect(throws: LanguageError.self) { try second.play() }
     #expect(error?.line == 4)
   }

@@ -3,10 +3,10 @@ import PBFT
 import Simulation
 import Testing
 
-/// Plays lines of the language on a world of its own.
-struct Page {
+/// Runs lines of the scenario language on its own simulation.
+struct ScenarioHarness {
   private(set) var history: History
-  private(set) var happenings: [Happening] = []
+  private(set) var traceEvents: [TraceEvent] = []
 
   init(_ settings: String = "latency=60ms scheme=ideal", _ lines: String = "") throws {
     history = History(try Configuration(parsing: settings, base: Configuration()))
@@ -18,7 +18,7 @@ struct Page {
 
   mutating func play(_ lines: String) throws {
     for line in lines.split(separator: "\n") where line.contains(where: { $0 != " " }) {
-      happenings += try history.perform(Command(parsing: String(line), in: vocabulary))
+      traceEvents += try history.perform(Command(parsing: String(line), in: vocabulary))
     }
   }
 
@@ -33,8 +33,8 @@ struct Page {
 
   /// What was lost on links: `COMMIT R1>R2 n1`.
   var lost: [String] {
-    happenings.compactMap { happening in
-      guard case .drop(_, let message, let from, let to, let loss) = happening.kind,
+    traceEvents.compactMap { traceEvent in
+      guard case .drop(_, let message, let from, let to, let loss) = traceEvent.kind,
         loss == .cut || loss == .lossy
       else { return nil }
       return "\(message.kind.rawValue) \(from)>\(to)"
@@ -45,7 +45,7 @@ struct Page {
 
 @Suite struct `Faults of the network by kind, view and number` {
   @Test func `only what the pattern says is lost, and nobody is faulty`() throws {
-    var page = try Page()
+    var page = try ScenarioHarness()
     try page.play(
       """
       lose COMMIT *>R2 n1..2
@@ -67,23 +67,23 @@ struct Page {
   }
 
   @Test func `some are late, and overtaken by others on the same link`() throws {
-    var page = try Page("latency=60ms scheme=ideal", "delay PREPARE R1>* 300ms")
+    var page = try ScenarioHarness("latency=60ms scheme=ideal", "delay PREPARE R1>* 300ms")
     try page.play("request alice append x a\nrun 5s")
     var late = 0
-    for happening in page.happenings {
-      guard case .send(_, let message, let from, _, let due) = happening.kind, let due else {
+    for traceEvent in page.traceEvents {
+      guard case .send(_, let message, let from, _, let due) = traceEvent.kind, let due else {
         continue
       }
       let isLate = message.kind == .prepare && from == .replica(ReplicaID(1))
       if isLate { late += 1 }
-      #expect(due.microseconds - happening.time.microseconds == (isLate ? 360_000 : 60_000))
+      #expect(due.microseconds - traceEvent.time.microseconds == (isLate ? 360_000 : 60_000))
     }
     // Its one PREPARE, to each of the others.
     #expect(late == 3)
   }
 
   @Test func `what is held by kind goes on when that kind is healed, and no sooner`() throws {
-    var page = try Page(
+    var page = try ScenarioHarness(
       "latency=60ms scheme=ideal",
       "hold every COMMIT *>*\nhold R1>R2\nrequest alice append x a\nrun 500ms")
     let held = page.world.inFlight.filter(\.isHeld)
@@ -102,13 +102,13 @@ struct Page {
 
   @Test func `jitter reorders, and leaves all other chance alone`() throws {
     let lines = "request alice append x a\nrequest bob append x b\nrun 3s"
-    let plain = try Page("scheme=ideal seed=5", lines)
-    let strained = try Page("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
-    func latencies(_ page: Page) -> [Int: Int] {
+    let plain = try ScenarioHarness("scheme=ideal seed=5", lines)
+    let strained = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
+    func latencies(_ page: ScenarioHarness) -> [Int: Int] {
       var found: [Int: Int] = [:]
-      for happening in page.happenings {
-        if case .send(let id, _, _, _, let due?) = happening.kind {
-          found[id] = due.microseconds - happening.time.microseconds
+      for traceEvent in page.traceEvents {
+        if case .send(let id, _, _, _, let due?) = traceEvent.kind {
+          found[id] = due.microseconds - traceEvent.time.microseconds
         }
       }
       return found
@@ -125,10 +125,10 @@ struct Page {
   }
 
   @Test func `so many in a hundred arrive twice, and count once`() throws {
-    var page = try Page(
+    var page = try ScenarioHarness(
       "scheme=ideal seed=3", "duplicate 50% *>*\nload 100ms\nrun 5s\nload off\nrun 2s")
-    let copies = page.happenings.count { if case .duplicate = $0.kind { true } else { false } }
-    let sent = page.happenings.count { if case .send = $0.kind { true } else { false } }
+    let copies = page.traceEvents.count { if case .duplicate = $0.kind { true } else { false } }
+    let sent = page.traceEvents.count { if case .send = $0.kind { true } else { false } }
     #expect(abs(Double(copies) / Double(sent) - 0.5) < 0.05)
     #expect(
       page.world.violations.isEmpty
@@ -139,7 +139,7 @@ struct Page {
 
   @Test func `a replica's own timeout is its T from the next timer on, until all is healed`() throws
   {
-    var page = try Page(
+    var page = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
     #expect(page.faults == ["cut R0>*", "timeout R2 300ms"])
@@ -150,14 +150,14 @@ struct Page {
     try page.play("heal")
     #expect(page.faults == [])
     #expect(page.world.replicas.allSatisfy { $0.settings == page.world.settings })
-    #expect(throws: Refusal.self) { try page.play("timeout R2 1ms") }
+    #expect(throws: CommandError.self) { try page.play("timeout R2 1ms") }
   }
 
   /// What faults come to is the same whether they are looked up or worked out again.
   @Test func `over generated faults each message is treated as the last word on it says`() throws {
-    var dice = SplitMix64(41)
+    var randomSource = SplitMix64(41)
     func pick<Value>(_ values: [Value]) -> Value {
-      values[Int.random(in: values.indices, using: &dice)]
+      values[Int.random(in: values.indices, using: &randomSource)]
     }
     for _ in 0..<60 {
       var world = World(
@@ -177,8 +177,8 @@ struct Page {
       // What was said later about all of a link counts before what concerns only some messages on it.
       _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
       let sent = try world.perform(.run(.milliseconds(25)))
-      for happening in sent {
-        guard case .send(_, let message, let from, let to, let due?) = happening.kind else {
+      for traceEvent in sent {
+        guard case .send(_, let message, let from, let to, let due?) = traceEvent.kind else {
           continue
         }
         let link = Link(from, to)
@@ -189,7 +189,7 @@ struct Page {
         let special = fitting.last { said[$0].pattern.only != .everything && $0 > plain ?? -1 }
         let expected = (special ?? plain).map { said[$0].delay } ?? 0
         #expect(
-          due.microseconds - happening.time.microseconds == 1_000 * (1 + expected),
+          due.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expected),
           "\(message.kind.rawValue) \(from)>\(to): \(said.map(\.text))")
       }
     }
@@ -199,7 +199,7 @@ struct Page {
   func `every fault in force is told with the command that made it and the links it still has`()
     throws
   {
-    var page = try Page()
+    var page = try ScenarioHarness()
     try page.play(
       """
       partition R0 R1 | R2 R3
@@ -227,7 +227,7 @@ struct Page {
   @Test func `a client that a partition does not name reaches everybody, one in two groups both`()
     throws
   {
-    var page = try Page(
+    var page = try ScenarioHarness(
       "n=7 clients=3 scheme=ideal", "partition R0 R1 bob | R2 R3 bob carol | R4 R5")
     let cut = Set(page.world.linkFaults.map { "\($0.from)>\($0.to)" })
     for replica in 0..<7 {

@@ -8,13 +8,13 @@ import Testing
 @Suite struct `Counting what was sent` {
   /// A storm done again in a history, and what was sent at each of its steps.
   private func storm(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
-    var walk = Walk(seed: seed)
-    walk.rage(rounds: 60)
+    var walk = RandomWalk(seed: seed)
+    walk.injectFaults(rounds: 60)
     var history = History(walk.world.configuration)
     for command in walk.trial.commands { _ = try? history.perform(command) }
-    let sent = history.happenings(in: 1...history.end).map { those in
-      those.compactMap { happening -> LinkPattern? in
-        guard case .send(_, let message, let from, let to, _) = happening.kind else { return nil }
+    let sent = history.traceEvents(in: 1...history.end).map { those in
+      those.compactMap { traceEvent -> LinkPattern? in
+        guard case .send(_, let message, let from, let to, _) = traceEvent.kind else { return nil }
         return LinkPattern(
           from: from, to: to,
           only: MessageFilter(
@@ -26,12 +26,13 @@ import Testing
   }
 
   /// What one of the copies has in common with others: each of its properties may be left out.
-  private func pattern(like one: LinkPattern, _ dice: inout Dice) -> LinkPattern {
+  private func pattern(like one: LinkPattern, _ randomSource: inout RandomSource) -> LinkPattern {
     LinkPattern(
-      from: dice.chance(50) ? one.from : nil, to: dice.chance(30) ? one.to : nil,
+      from: randomSource.chance(50) ? one.from : nil, to: randomSource.chance(30) ? one.to : nil,
       only: MessageFilter(
-        dice.chance(80) ? one.only.kind : nil, views: dice.chance(30) ? one.only.views : nil,
-        numbers: dice.chance(30) ? one.only.numbers : nil))
+        randomSource.chance(80) ? one.only.kind : nil,
+        views: randomSource.chance(30) ? one.only.views : nil,
+        numbers: randomSource.chance(30) ? one.only.numbers : nil))
   }
 
   private func belongs(_ one: LinkPattern, to pattern: LinkPattern) -> Bool {
@@ -46,19 +47,20 @@ import Testing
   func `a run ends where the last copy that it waits for is sent`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       var (history, sent) = storm(seed)
-      var dice = Dice(seed)
+      var randomSource = RandomSource(seed)
       for _ in 0..<20 {
-        let pattern = pattern(like: dice.one(of: sent.filter { !$0.isEmpty }.joined() + []), &dice)
+        let pattern = pattern(
+          like: randomSource.one(of: sent.filter { !$0.isEmpty }.joined() + []), &randomSource)
         var counts = [0]
         for those in sent {
           counts.append(counts[counts.count - 1] + those.count { belongs($0, to: pattern) })
         }
-        let start = dice.below(history.end)
+        let start = randomSource.below(history.end)
         history.seek(start)
         guard let most = counts.last, most > counts[start] else { continue }
-        let wanted = dice.number(counts[start] + 1...most)
+        let wanted = randomSource.number(counts[start] + 1...most)
         let condition = Condition.sent(pattern, .atLeast, wanted)
-        if dice.chance(50) {
+        if randomSource.chance(50) {
           _ = try history.perform(.runUntil(condition, within: nil))
         } else {
           try history.perform(.breakAt(condition))

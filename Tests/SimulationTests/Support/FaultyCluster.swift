@@ -8,11 +8,11 @@ enum FaultyCluster: CaseIterable {
 
   func world(seed: UInt64) -> World {
     guard self == .reconfigured else {
-      var walk = BenignWalk(seed: seed, of: self == .vr ? .vr : .paxos)
-      walk.rage()
+      var walk = CrashTolerantWalk(seed: seed, of: self == .vr ? .vr : .paxos)
+      walk.injectFaults()
       return walk.world
     }
-    var walk = Walk(seed: seed, mixed: true)
+    var walk = RandomWalk(seed: seed, mixed: true)
     walk.injectAimedFaults()
     return walk.world
   }

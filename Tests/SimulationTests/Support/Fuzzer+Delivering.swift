@@ -13,12 +13,12 @@ extension Fuzzer {
     if let victim {
       to = .replica(victim)
       message = self.message()
-    } else if dice.chance(10) {
-      let client = dice.one(of: world.clients).id
+    } else if randomSource.chance(10) {
+      let client = randomSource.one(of: world.clients).id
       to = .client(client)
-      message = dice.chance(80) ? .reply(reply(to: client)) : self.message()
+      message = randomSource.chance(80) ? .reply(reply(to: client)) : self.message()
     } else {
-      to = .replica(dice.one(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
+      to = .replica(randomSource.one(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
       message = self.message()
     }
     return deliver(message, to: to, in: &world)
@@ -27,12 +27,12 @@ extension Fuzzer {
   /// Delivers this message as one of this faulty replica; returns whether it was judged there.
   @discardableResult
   func deliver(_ message: Message, to: Principal, in world: inout World) -> Bool {
-    var happenings: [Happening] = []
+    var traceEvents: [TraceEvent] = []
     world.deliver(
       Envelope(
         message: message, id: 0, from: .replica(own), to: to, sent: world.now, due: world.now,
-        heldByLink: false), &happenings)
-    return happenings.contains { if case .receive = $0.kind { true } else { false } }
+        heldByLink: false), &traceEvents)
+    return traceEvents.contains { if case .receive = $0.kind { true } else { false } }
   }
 }
 
@@ -50,15 +50,15 @@ extension World {
   /// Everybody sends so many messages to the victim, whose timers fire now and then; returns how many of
   /// them it judged.
   mutating func besiege(
-    _ victim: ReplicaID, rounds: Int, each perRound: Int, _ dice: inout Dice
+    _ victim: ReplicaID, rounds: Int, each perRound: Int, _ randomSource: inout RandomSource
   ) throws -> Int {
     var judged = 0
     for _ in 0..<rounds {
       // What has been heard changes as the world goes on.
-      var fuzzer = Fuzzer(self, as: dice.one(of: cluster.replicas), dice)
+      var fuzzer = Fuzzer(self, as: randomSource.one(of: cluster.replicas), randomSource)
       for _ in 0..<perRound where fuzzer.deliver(to: victim, in: &self) { judged += 1 }
-      dice = fuzzer.dice
-      for name in [TimerName.viewChange, .resend] where dice.chance(10) {
+      randomSource = fuzzer.randomSource
+      for name in [TimerName.viewChange, .resend] where randomSource.chance(10) {
         _ = try perform(.fire(.replica(victim), name))
       }
       for _ in 0..<4 { _ = try? perform(.step) }

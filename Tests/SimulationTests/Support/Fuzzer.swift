@@ -5,7 +5,7 @@ import Simulation
 /// Makes messages of every kind with whatever in them: what a faulty replica might send with the one key that
 /// it holds, and with everything that it has heard.
 struct Fuzzer {
-  var dice: Dice
+  var randomSource: RandomSource
   let world: World
   /// The only key that it may sign with.
   let key: Signer
@@ -14,8 +14,8 @@ struct Fuzzer {
   let heard: [Message]
   private let digests: [Digest]
 
-  init(_ world: World, as own: ReplicaID, _ dice: Dice) {
-    self.dice = dice
+  init(_ world: World, as own: ReplicaID, _ randomSource: RandomSource) {
+    self.randomSource = randomSource
     self.world = world
     self.own = own
     key = world.replicas[own.index].signer
@@ -37,31 +37,31 @@ struct Fuzzer {
     self.digests = digests
   }
 
-  private mutating func maybe(_ percent: Int) -> Bool { dice.chance(percent) }
+  private mutating func maybe(_ percent: Int) -> Bool { randomSource.chance(percent) }
 
   private mutating func some<Value>(_ most: Int, _ make: (inout Self) -> Value) -> [Value] {
     var values: [Value] = []
-    for _ in 0..<dice.number(0...most) { values.append(make(&self)) }
+    for _ in 0..<randomSource.number(0...most) { values.append(make(&self)) }
     return values
   }
 
   // MARK: Fields
 
   private mutating func number(near here: Int) -> Int {
-    if maybe(70) { return here &+ dice.number(-2...5) }
-    return dice.one(of: [
+    if maybe(70) { return here &+ randomSource.number(-2...5) }
+    return randomSource.one(of: [
       .min, .min + 1, -1_000_000, -256, -10, -1, 0, 1, 255, 256, 65_536, 1_000_000_000,
       Int(UInt32.max), 1 << 62, .max - 1, .max,
     ])
   }
 
   private mutating func view() -> View {
-    let here = dice.one(of: Array(world.replicas)).view
+    let here = randomSource.one(of: Array(world.replicas)).view
     return View(number(near: here.number))
   }
 
   private mutating func sequence() -> SequenceNumber {
-    let replica = dice.one(of: Array(world.replicas))
+    let replica = randomSource.one(of: Array(world.replicas))
     let here = maybe(50) ? replica.lastExecuted : maybe(50) ? replica.low : replica.high
     return SequenceNumber(number(near: here.number))
   }
@@ -69,10 +69,11 @@ struct Fuzzer {
   private mutating func replica() -> ReplicaID {
     if maybe(60) { return own }
     return maybe(70)
-      ? dice.one(of: world.cluster.replicas) : ReplicaID(dice.one(of: [4, 13, 15, 16, 64, 255]))
+      ? randomSource.one(of: world.cluster.replicas)
+      : ReplicaID(randomSource.one(of: [4, 13, 15, 16, 64, 255]))
   }
 
-  private mutating func digest() -> Digest { dice.one(of: digests) }
+  private mutating func digest() -> Digest { randomSource.one(of: digests) }
 
   private mutating func request() -> Request {
     let known = heard.compactMap { message -> Request? in
@@ -82,9 +83,9 @@ struct Fuzzer {
       default: nil
       }
     }
-    if maybe(50), !known.isEmpty { return dice.one(of: known) }
-    let client = ClientID(dice.one(of: [0, 1, 7, 63, 64, 255]))
-    let operation = dice.one(of: [
+    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
+    let client = ClientID(randomSource.one(of: [0, 1, 7, 63, 64, 255]))
+    let operation = randomSource.one(of: [
       Operation.add(key: "x", amount: .max), .add(key: "x", amount: .min),
       .append(key: "", value: String(repeating: "é", count: 300)), .get(key: "x"),
       .delete(key: "\u{0}"),
@@ -98,21 +99,21 @@ struct Fuzzer {
 
   private mutating func prepare() -> Prepare {
     let known = heard.compactMap { if case .prepare(let vote) = $0 { vote } else { nil } }
-    if maybe(50), !known.isEmpty { return dice.one(of: known) }
+    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
     return Prepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
   }
 
   private mutating func prePrepare() -> PrePrepare {
     let known = heard.compactMap { if case .prePrepare(let one, _) = $0 { one } else { nil } }
-    if maybe(50), !known.isEmpty { return dice.one(of: known) }
+    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
     return PrePrepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
   }
 
   private mutating func checkpoint() -> Checkpoint {
     let known = heard.compactMap { if case .checkpoint(let one) = $0 { one } else { nil } }
-    if maybe(50), !known.isEmpty { return dice.one(of: known) }
+    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
     let interval = world.settings.checkpointInterval
     let n = sequence().number
     return Checkpoint(
@@ -125,9 +126,9 @@ struct Fuzzer {
   }
 
   private mutating func stable() -> StableProof {
-    switch dice.below(3) {
+    switch randomSource.below(3) {
     case 0: .start
-    case 1: dice.one(of: Array(world.replicas)).stable
+    case 1: randomSource.one(of: Array(world.replicas)).stable
     default:
       StableProof(
         sequence: sequence(), digest: maybe(80) ? digest() : nil,
@@ -137,13 +138,13 @@ struct Fuzzer {
 
   private mutating func viewChange() -> ViewChange {
     let known = heard.compactMap { if case .viewChange(let one) = $0 { one } else { nil } }
-    if maybe(50), !known.isEmpty { return dice.one(of: known) }
+    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
     return ViewChange(
       view: view(), stable: stable(), prepared: some(4) { $0.proof() }, replica: replica(), by: key)
   }
 
-  private mutating func lack() -> Lack {
-    Lack(
+  private mutating func lack() -> MissingMessages {
+    MissingMessages(
       sequence: sequence(), hasPrePrepare: maybe(50),
       prepares: UInt16(truncatingIfNeeded: number(near: 0)),
       commits: UInt16(truncatingIfNeeded: number(near: 0)))
@@ -155,21 +156,21 @@ struct Fuzzer {
 
   private mutating func content() -> DataMessage.Content {
     if maybe(50) { return .batch(batch()) }
-    if maybe(50) { return .state(dice.one(of: Array(world.replicas)).state) }
+    if maybe(50) { return .state(randomSource.one(of: Array(world.replicas)).state) }
     var snapshot = Snapshot()
     _ = snapshot.store.execute(.add(key: "x", amount: .max))
     snapshot.replies[ClientID(255)] =
-      dice.one(of: Array(world.replicas)).state.replies.all.first?.entry
+      randomSource.one(of: Array(world.replicas)).state.replies.all.first?.entry
     return .state(snapshot)
   }
 
   // MARK: Messages among replicas that trust one another
 
-  mutating func benign() -> BenignMessage {
-    BenignMessage(benignContent(), in: view(), from: replica(), by: key)
+  mutating func benign() -> CrashTolerantMessage {
+    CrashTolerantMessage(benignContent(), in: view(), from: replica(), by: key)
   }
 
-  private mutating func benignContent() -> BenignMessage.Content {
+  private mutating func benignContent() -> CrashTolerantMessage.Content {
     switch number(near: 8) % 17 {
     case 0: .prepare(batch(), sequence(), committed: sequence())
     case 1: .prepareOk(sequence())
@@ -195,15 +196,15 @@ struct Fuzzer {
     ViewLog(after: sequence(), some(4) { $0.batch() }, committed: sequence())
   }
 
-  private mutating func accepted() -> [Accepted] {
-    some(4) { Accepted($0.sequence(), $0.view(), $0.batch(), isChosen: $0.maybe(30)) }
+  private mutating func accepted() -> [AcceptedEntry] {
+    some(4) { AcceptedEntry($0.sequence(), $0.view(), $0.batch(), isChosen: $0.maybe(30)) }
   }
 
   // MARK: Messages
 
   mutating func message() -> Message {
-    if maybe(10), !heard.isEmpty { return dice.one(of: heard) }
-    return message(of: dice.one(of: Message.Kind.allCases))
+    if maybe(10), !heard.isEmpty { return randomSource.one(of: heard) }
+    return message(of: randomSource.one(of: Message.Kind.allCases))
   }
 
   mutating func message(of kind: Message.Kind) -> Message {
@@ -240,9 +241,10 @@ struct Fuzzer {
 
   /// Of an epoch that could follow, with members that there are.
   private mutating func epochProof() -> EpochProof {
-    let members = Array(Set(some(6) { ReplicaID($0.dice.below(16)) } + [ReplicaID(0)])).sorted()
+    let members = Array(Set(some(6) { ReplicaID($0.randomSource.below(16)) } + [ReplicaID(0)]))
+      .sorted()
     return EpochProof(
-      members: Membership(epoch: 1 + dice.below(3), since: sequence(), leading: members),
+      members: Membership(epoch: 1 + randomSource.below(3), since: sequence(), leading: members),
       service: digest(), checkpoints: some(5) { $0.checkpoint() })
   }
 

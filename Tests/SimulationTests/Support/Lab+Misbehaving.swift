@@ -1,17 +1,17 @@
 import PBFT
 import Simulation
 
-extension Lab {
+extension TestCluster {
   /// A replica misbehaves from now on, towards some or all.
   mutating func misbehave(
-    _ replica: ReplicaID, _ kind: MisconductKind, _ parameter: Misconduct.Parameter? = nil,
+    _ replica: ReplicaID, _ kind: FaultKind, _ parameter: FaultSpecification.Parameter? = nil,
     to recipients: [ReplicaID]? = nil
   ) throws {
     try perform(
       .misbehave(
         replica,
-        Misconduct(
-          kind, parameter, target: Target(to: recipients?.map { Principal.replica($0) }))))
+        FaultSpecification(
+          kind, parameter, target: FaultTarget(to: recipients?.map { Principal.replica($0) }))))
   }
 
   /// The verdicts of a replica on the messages of one kind from another, in order, each once in a row.
@@ -19,10 +19,10 @@ extension Lab {
     _ replica: ReplicaID, on kind: Message.Kind, from sender: ReplicaID, view: Int? = nil
   ) -> [String] {
     var found: [String] = []
-    for happening in happenings {
+    for traceEvent in traceEvents {
       guard
         case .receive(_, let message, .replica(sender), .replica(replica), let finding) =
-          happening.kind, message.kind == kind,
+          traceEvent.kind, message.kind == kind,
         view == nil || message.view == view.map({ View($0) })
       else { continue }
       let text = "\(finding.verdict.word) \(finding.rule.name)"
@@ -33,7 +33,7 @@ extension Lab {
 
   /// Whom a replica asked for a state, in order.
   func asked(by replica: ReplicaID) -> [ReplicaID] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .send(_, .fetch(let fetch), .replica(replica), .replica(let to), _) = $0.kind,
         case .state = fetch.item
       {
@@ -46,7 +46,7 @@ extension Lab {
 
   /// Every accepted result of every client.
   var allAnswers: [String] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .observed(.client(let client), .accepted(let timestamp, let result, _)) = $0.kind {
         "\(client)/\(timestamp.number) \(result)"
       } else {
@@ -57,7 +57,7 @@ extension Lab {
 
   /// When each request was accepted by its client, in milliseconds.
   var acceptTimes: [Int] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .observed(_, .accepted) = $0.kind { $0.time.microseconds / 1_000 } else { nil }
     }
   }

@@ -2,12 +2,12 @@ import PBFT
 import Simulation
 
 /// What happened in a lab, in words short enough for an expectation.
-extension Lab {
+extension TestCluster {
   /// `alice/1`, `alice/1+bob/1`, `null`, or `bogus` for what nobody has ever proposed with its requests.
   func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return "null" }
-    for happening in happenings {
-      if case .send(_, .prePrepare(_, let batch?), _, _, _) = happening.kind,
+    for traceEvent in traceEvents {
+      if case .send(_, .prePrepare(_, let batch?), _, _, _) = traceEvent.kind,
         batch.digest == digest
       {
         return batch.requests.map(\.description).joined(separator: "+")
@@ -20,8 +20,8 @@ extension Lab {
   func executed(by replica: ReplicaID) -> [String] {
     var lines: [String] = []
     var requests: [String] = []
-    for happening in happenings {
-      switch happening.kind {
+    for traceEvent in traceEvents {
+      switch traceEvent.kind {
       case .observed(.replica(replica), .executed(_, _, let request, _, let skipped)):
         requests.append(skipped ? "(\(request))" : request.description)
       case .observed(.replica(replica), .executedBatch(let n, _)):
@@ -37,10 +37,10 @@ extension Lab {
   /// The furthest that agreement on n came at a replica in a view: `prepared alice/1`, or `empty`.
   func phase(_ replica: ReplicaID, _ n: Int = 1, in view: Int = 0) -> String {
     var furthest = "empty"
-    for happening in happenings {
+    for traceEvent in traceEvents {
       if case .observed(
         .replica(replica), .phase(let phase, View(view), SequenceNumber(n), let digest, _)) =
-        happening.kind
+        traceEvent.kind
       {
         furthest = "\(phase.word) \(name(of: digest))"
       }
@@ -50,9 +50,10 @@ extension Lab {
 
   /// The votes counted when n became prepared or committed in a view.
   func tally(_ replica: ReplicaID, _ phase: Phase, _ n: Int = 1, in view: Int = 0) -> Int? {
-    for happening in happenings {
+    for traceEvent in traceEvents {
       if case .observed(
-        .replica(replica), .phase(phase, View(view), SequenceNumber(n), _, let finding)) = happening
+        .replica(replica), .phase(phase, View(view), SequenceNumber(n), _, let finding)) =
+        traceEvent
         .kind
       {
         return finding.values[.have]
@@ -64,8 +65,8 @@ extension Lab {
   /// O as the replicas entered a view with it, one text for each different one: `1:alice/1 v0 R1 R2`, `2:null`.
   func selections(of view: Int) -> [[String]] {
     var found: [[String]] = []
-    for happening in happenings {
-      guard case .observed(_, .view(View(view), true, let entrance?)) = happening.kind else {
+    for traceEvent in traceEvents {
+      guard case .observed(_, .view(View(view), true, let entrance?)) = traceEvent.kind else {
         continue
       }
       let rows = entrance.selection.rows.map { row in
@@ -83,7 +84,7 @@ extension Lab {
 
   /// Who entered a view, in order.
   func entered(_ view: Int) -> [ReplicaID] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), true, _)) = $0.kind {
         replica
       } else {
@@ -94,7 +95,7 @@ extension Lab {
 
   /// Who asked for a view, in order.
   func askedFor(_ view: Int) -> [ReplicaID] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), false, _)) = $0.kind {
         replica
       } else {
@@ -105,7 +106,7 @@ extension Lab {
 
   /// The replicas at which a rule came to hold, in order.
   func held(_ rule: Rule) -> [ReplicaID] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .observed(.replica(let replica), .held(let finding)) = $0.kind, finding.rule == rule,
         finding.verdict == .accepted
       {
@@ -118,7 +119,7 @@ extension Lab {
 
   /// How often a replica made nothing of a message by a rule: it refused it, or it was nothing new.
   func dismissals(_ rule: Rule, by replica: ReplicaID) -> Int {
-    happenings.count {
+    traceEvents.count {
       switch $0.kind {
       case .receive(_, _, _, .replica(replica), let finding),
         .observed(.replica(replica), .judgedLater(_, let finding)):
@@ -130,7 +131,7 @@ extension Lab {
 
   /// The results that a client accepted, and from whom: `a from R0 R1`.
   func answers(to client: ClientID) -> [String] {
-    happenings.compactMap {
+    traceEvents.compactMap {
       if case .observed(.client(client), .accepted(_, let result, let replicas)) = $0.kind {
         "\(result) from \(replicas.sorted().map(\.description).joined(separator: " "))"
       } else {
@@ -141,7 +142,7 @@ extension Lab {
 
   /// How many messages of a kind a replica sent.
   func sent(_ kind: Message.Kind, by replica: ReplicaID) -> Int {
-    happenings.count {
+    traceEvents.count {
       if case .send(_, let message, .replica(replica), _, _) = $0.kind {
         message.kind == kind
       } else {
@@ -152,8 +153,8 @@ extension Lab {
 
   /// The P of the VIEW-CHANGEs that a replica sent for a view: `1:alice/1 v0`.
   func proofs(of replica: ReplicaID, for view: Int) -> [String]? {
-    for happening in happenings {
-      if case .send(_, .viewChange(let message), .replica(replica), _, _) = happening.kind,
+    for traceEvent in traceEvents {
+      if case .send(_, .viewChange(let message), .replica(replica), _, _) = traceEvent.kind,
         message.view == View(view), message.replica == replica
       {
         return message.prepared.map {

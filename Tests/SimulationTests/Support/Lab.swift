@@ -11,11 +11,12 @@ let r3 = ReplicaID(3)
 let v0 = View(0)
 let n1 = SequenceNumber(1)
 
-/// A world under test: commands go in as words, and everything that happened can be read back.
-struct Lab {
+/// A simulation under test, with shorthands to perform commands and to query everything that has
+/// happened.
+struct TestCluster {
   private(set) var history: History
   /// Everything that has happened, oldest first.
-  private(set) var happenings: [Happening] = []
+  private(set) var traceEvents: [TraceEvent] = []
 
   /// A small log: n = 4, K = 2, L = 4.
   ///
@@ -42,7 +43,7 @@ struct Lab {
   // MARK: Doing
 
   mutating func perform(_ command: Command) throws {
-    happenings += try history.perform(command)
+    traceEvents += try history.perform(command)
   }
 
   /// Each client appends its letters to the key `x`, so that the order of execution can be read.

@@ -1,10 +1,12 @@
 @testable import PBFT
 @testable import Simulation
 
-/// The situation of a world written out: all that decides what can follow, in no order where none counts.
+/// The content of a `SearchKey` written out: everything that determines the future, unordered where
+/// order does not matter.
 ///
-/// Read off the world, and with none of what the fingerprint of a situation is made with but the parts' own.
-struct PlainSituation: Hashable {
+/// It is read directly from the simulation, and shares no code with the key except the fingerprints
+/// of the individual parts.
+struct ReferenceSearchKey: Hashable {
   private(set) var lines: [String] = []
 
   init(_ world: World) {
@@ -21,7 +23,8 @@ struct PlainSituation: Hashable {
   }
 
   private static func lines(of replica: Replica, in world: World) -> [String] {
-    let timers = world.alarms.filter { $0.owner == .replica(replica.id) }.map(\.name.word).sorted()
+    let timers = world.pendingTimers.filter { $0.owner == .replica(replica.id) }.map(\.name.word)
+      .sorted()
     var lines = [
       "\(replica.id) \(replica.view) \(replica.isActive) \(replica.enteredView) \(timers)",
       "\(replica.lastExecuted) \(replica.lastAssigned) \(replica.low) \(replica.high)",

@@ -2,13 +2,13 @@ import PBFT
 
 @testable import Simulation
 
-/// The tree of everything that happened, in the plainest way: a world is kept for every moment, and every verb
-/// looks through all of them.
+/// A naive implementation of `History`, which stores the state at every moment and searches all of
+/// them for each command.
 ///
-/// What `History` answers with snapshots, replays and marks must be the same.
-struct PlainTree {
-  /// What was done at one step.
-  enum Deed: Equatable {
+/// The answers that `History` computes from snapshots, replays and marks must equal these.
+struct ReferenceHistory {
+  /// The action taken at one step.
+  enum StepAction: Equatable {
     case step
     case wait(Instant)
     case command(Command)
@@ -16,9 +16,9 @@ struct PlainTree {
 
   /// A moment with what led to it.
   struct Node {
-    let deed: Deed?
+    let deed: StepAction?
     let world: World
-    let happenings: [Happening]
+    let traceEvents: [TraceEvent]
     /// The branch on which it was first reached.
     var owner: Int
   }
@@ -33,34 +33,34 @@ struct PlainTree {
   var isStopped = false
 
   init(_ configuration: Configuration) {
-    nodes = [Node(deed: nil, world: World(configuration), happenings: [], owner: 0)]
+    nodes = [Node(deed: nil, world: World(configuration), traceEvents: [], owner: 0)]
   }
 
   var line: [Int] { lines[branch] }
   var end: Int { line.count - 1 }
   var world: World { world(at: step) }
   func world(at step: Int) -> World { nodes[line[step]].world }
-  func happenings(of step: Int) -> [Happening] { nodes[line[step]].happenings }
+  func traceEvents(of step: Int) -> [TraceEvent] { nodes[line[step]].traceEvents }
 
   // MARK: Forward
 
   /// What would happen at the present moment.
-  private func outcome(of deed: Deed) throws(Refusal) -> (World, [Happening]) {
+  private func outcome(of deed: StepAction) throws(CommandError) -> (World, [TraceEvent]) {
     var world = world
-    let happenings: [Happening]
+    let traceEvents: [TraceEvent]
     switch deed {
-    case .step: happenings = try world.perform(.step)
+    case .step: traceEvents = try world.perform(.step)
     case .wait(let instant):
       let pause = instant.microseconds - world.now.microseconds
-      happenings = try world.perform(.run(Duration(microseconds: pause)))
+      traceEvents = try world.perform(.run(Duration(microseconds: pause)))
       // In a history it is a moment of its own.
       world.step += 1
-    case .command(let command): happenings = try world.perform(command)
+    case .command(let command): traceEvents = try world.perform(command)
     }
-    return (world, happenings)
+    return (world, traceEvents)
   }
 
-  mutating func act(_ deed: Deed) throws(Refusal) {
+  mutating func act(_ deed: StepAction) throws(CommandError) {
     if step < end, nodes[line[step + 1]].deed == deed {
       step += 1
       return
@@ -75,12 +75,12 @@ struct PlainTree {
         return
       }
     }
-    let (world, happenings) = try outcome(of: deed)
+    let (world, traceEvents) = try outcome(of: deed)
     if step < end {
       lines.append(Array(line[...step]))
       branch = lines.count - 1
     }
-    nodes.append(Node(deed: deed, world: world, happenings: happenings, owner: branch))
+    nodes.append(Node(deed: deed, world: world, traceEvents: traceEvents, owner: branch))
     lines[branch].append(nodes.count - 1)
     step += 1
   }
@@ -92,7 +92,7 @@ struct PlainTree {
 
   private func breaks(at step: Int) -> Bool { breakpoints.contains { becomesTrue($0, at: step) } }
 
-  mutating func run(_ duration: Duration) throws(Refusal) {
+  mutating func run(_ duration: Duration) throws(CommandError) {
     let limit = world.now + duration
     isStopped = false
     while let deed = deedByItself(until: limit) {
@@ -107,7 +107,7 @@ struct PlainTree {
   }
 
   /// What is known to come, or the next event.
-  private func deedByItself(until limit: Instant) -> Deed? {
+  private func deedByItself(until limit: Instant) -> StepAction? {
     if step < end, let known = nodes[line[step + 1]].deed {
       switch known {
       case .command: return known
@@ -119,12 +119,12 @@ struct PlainTree {
     return .step
   }
 
-  mutating func run(until condition: Condition, within duration: Duration) throws(Refusal) {
+  mutating func run(until condition: Condition, within duration: Duration) throws(CommandError) {
     let limit = world.now + duration
     isStopped = false
     while !world.holds(condition) {
       guard let deed = deedByItself(until: limit) else {
-        throw Refusal("the condition did not become true")
+        throw CommandError("the condition did not become true")
       }
       try act(deed)
       isStopped = breaks(at: step)
@@ -140,12 +140,12 @@ struct PlainTree {
   }
 
   /// A branch is no more, nor is any that passes through what was first reached on it.
-  mutating func forget(_ target: Int) throws(Refusal) {
+  mutating func forget(_ target: Int) throws(CommandError) {
     let kept = lines.indices.filter { index in
       !lines[index].contains { nodes[$0].owner == target }
     }
     guard target != 0, let place = kept.firstIndex(of: branch) else {
-      throw Refusal("it cannot be forgotten")
+      throw CommandError("it cannot be forgotten")
     }
     for index in nodes.indices {
       nodes[index].owner = kept.firstIndex(of: nodes[index].owner) ?? -1
@@ -168,10 +168,12 @@ struct PlainTree {
     isStopped = breaks(at: step)
   }
 
-  mutating func back(until condition: Condition) throws(Refusal) {
+  mutating func back(until condition: Condition) throws(CommandError) {
     isStopped = false
     let stops = { [self] in becomesTrue(condition, at: $0) || breaks(at: $0) }
-    guard let found = (0..<step).last(where: stops) else { throw Refusal("it did not become true") }
+    guard let found = (0..<step).last(where: stops) else {
+      throw CommandError("it did not become true")
+    }
     step = found
     isStopped = breaks(at: step)
   }
@@ -179,20 +181,20 @@ struct PlainTree {
   // MARK: Landmarks
 
   /// Every step of this line that is such a moment, by going through everything that happened.
-  func landmarks(_ landmark: Landmark) -> [Int] {
+  func landmarks(_ landmark: NavigationTarget) -> [Int] {
     var seen: Set<[String]> = []
     return (0..<line.count).filter { isLandmark(landmark, at: $0, &seen) }
   }
 
   private func isLandmark(
-    _ landmark: Landmark, at step: Int, _ seen: inout Set<[String]>
+    _ landmark: NavigationTarget, at step: Int, _ seen: inout Set<[String]>
   ) -> Bool {
     // All of them are looked at, since each may have been the first.
-    happenings(of: step).filter { self.is($0.kind.ofEither, landmark, &seen) }.count > 0
+    traceEvents(of: step).filter { self.is($0.kind.ofEither, landmark, &seen) }.count > 0
   }
 
   private func `is`(
-    _ kind: Happening.Kind, _ landmark: Landmark, _ seen: inout Set<[String]>
+    _ kind: TraceEvent.Kind, _ landmark: NavigationTarget, _ seen: inout Set<[String]>
   ) -> Bool {
     func isNew(_ words: String...) -> Bool { seen.insert(words).inserted }
     switch (landmark, kind) {
@@ -214,12 +216,12 @@ struct PlainTree {
     }
   }
 
-  mutating func next(_ landmark: Landmark, farthest: Int) throws(Refusal) {
+  mutating func next(_ landmark: NavigationTarget, farthest: Int) throws(CommandError) {
     if let known = landmarks(landmark).first(where: { $0 > step }) {
       step = known
       return
     }
-    if landmark == .fault { throw Refusal("no such moment") }
+    if landmark == .fault { throw CommandError("no such moment") }
     // What comes to nothing is forgotten.
     let before = self
     step = end
@@ -230,12 +232,12 @@ struct PlainTree {
       if isLandmark(landmark, at: step, &seen) { return }
     }
     self = before
-    throw Refusal("no such moment")
+    throw CommandError("no such moment")
   }
 
-  mutating func previous(_ landmark: Landmark) throws(Refusal) {
+  mutating func previous(_ landmark: NavigationTarget) throws(CommandError) {
     guard let known = landmarks(landmark).last(where: { $0 < step }) else {
-      throw Refusal("no such moment")
+      throw CommandError("no such moment")
     }
     step = known
   }

@@ -2,9 +2,9 @@ import Evidence
 import PBFT
 import Simulation
 
-/// The lamps worked out once more from nothing but what has happened: what was received and sent, the views entered, and
-/// what is on its way.
-struct PlainVotes {
+/// Recomputes the status of every vote from the trace alone: the messages sent, received and in
+/// flight, and the views entered.
+struct ReferenceVoteTable {
   /// One vote at one recipient.
   private struct Held {
     let kind: Message.Kind
@@ -30,7 +30,7 @@ struct PlainVotes {
 
   private var recipients: [Recipient]
   private var copies: [Int: Copy] = [:]
-  private var strays: [(message: Message, to: Principal, fate: CopyFate, time: Instant)] = []
+  private var strays: [(message: Message, to: Principal, fate: DeliveryStatus, time: Instant)] = []
   private let settings: Settings
 
   init(_ world: World) {
@@ -41,11 +41,11 @@ struct PlainVotes {
   /// Whether what a replica holds follows from what has happened alone: its disk is left out.
   func isPlain(_ replica: ReplicaID) -> Bool { !recipients[replica.index].hasRestarted }
 
-  mutating func take(_ happenings: [Happening]) {
-    for happening in happenings { take(happening.kind, happening.time) }
+  mutating func take(_ traceEvents: [TraceEvent]) {
+    for traceEvent in traceEvents { take(traceEvent.kind, traceEvent.time) }
   }
 
-  private mutating func take(_ kind: Happening.Kind, _ time: Instant) {
+  private mutating func take(_ kind: TraceEvent.Kind, _ time: Instant) {
     switch kind {
     case .send(let id, let message, let from, let to, let arrives):
       copies[id] = Copy(message: message, to: to, arrives: arrives)
@@ -73,7 +73,7 @@ struct PlainVotes {
   }
 
   private mutating func judge(
-    _ message: Message, _ to: Principal, _ finding: Finding, _ time: Instant
+    _ message: Message, _ to: Principal, _ finding: RuleResult, _ time: Instant
   ) {
     if finding.verdict == .refused { strays.append((message, to, .judged(finding), time)) }
     guard case .replica(let replica) = to, [.accepted, .kept].contains(finding.verdict) else {
@@ -115,7 +115,7 @@ struct PlainVotes {
   }
 
   /// Whether a lamp says what has happened; if not, what is wrong with it.
-  func complaint(about lamp: Lamp, _ n: SequenceNumber, at replica: ReplicaID) -> String? {
+  func complaint(about lamp: VoteStatus, _ n: SequenceNumber, at replica: ReplicaID) -> String? {
     let own = recipients[replica.index]
     let sender = Principal.replica(lamp.sender)
     let primary = settings.primary(of: own.view)

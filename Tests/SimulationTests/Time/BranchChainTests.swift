@@ -49,7 +49,7 @@ import Testing
 
   @Test func `has its landmarks where each step has them`() throws {
     var history = try chain(12, every: 150)
-    for landmark: Landmark in [.fault, .checkpoint, .timeout, .view] {
+    for landmark: NavigationTarget in [.fault, .checkpoint, .timeout, .view] {
       let marked = (1...history.end).filter { history.marks(of: $0).isLandmark(landmark) }
       for step in stride(from: 1, through: history.end, by: 67) {
         history.seek(step)

@@ -5,11 +5,11 @@ import Testing
 
 /// What a value has been, against a look at every moment of the line.
 @Suite struct `The course of a value` {
-  private static let gauges: [Gauge] = (0..<4).flatMap { index in
-    let quantities: [Gauge.Quantity] = [
+  private static let watchExpressions: [WatchExpression] = (0..<4).flatMap { index in
+    let quantities: [WatchExpression.Quantity] = [
       .view, .low, .high, .executed, .status, .phase(SequenceNumber(2)), .value(key: "x"),
     ]
-    return quantities.map { Gauge(ReplicaID(index), $0) }
+    return quantities.map { WatchExpression(ReplicaID(index), $0) }
   }
 
   /// A crash, a view change and checkpoints, and another branch that parts before them.
@@ -34,15 +34,15 @@ import Testing
 
   /// Of each gauge the values at the moments at which they came to be, the newest first.
   private func plain(_ history: History) -> [[String]] {
-    var changes = [[String]](repeating: [], count: Self.gauges.count)
-    var last = [Gauge.Value?](repeating: nil, count: Self.gauges.count)
+    var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
+    var last = [WatchExpression.Value?](repeating: nil, count: Self.watchExpressions.count)
     // One after the other: to go to a moment from elsewhere does again all that led there.
     var line = history
     for step in 0...history.step {
       line.seek(step)
       let world = line.world
-      for (place, gauge) in Self.gauges.enumerated() {
-        let value = world.value(of: gauge)
+      for (place, watchExpression) in Self.watchExpressions.enumerated() {
+        let value = world.value(of: watchExpression)
         if value != last[place] {
           changes[place].append("\(step) \(world.now.microseconds) \(value)")
         }
@@ -55,18 +55,18 @@ import Testing
   @Test(arguments: [1, 2, 3] as [UInt64])
   func `is told as it was, wherever one goes`(seed: UInt64) throws {
     var history = try story(seed)
-    var course = Course(Self.gauges)
+    var course = WatchHistory(Self.watchExpressions)
     var changes = 0
     for (branch, share) in [(1, 1), (1, 2), (0, 1), (0, 3), (1, 1)] {
       history.go(to: branch, step: history.branches[branch].end / share)
       course.follow(history)
       #expect(course.known(of: history) >= history.step)
       let plain = plain(history)
-      for (place, gauge) in Self.gauges.enumerated() {
+      for (place, watchExpression) in Self.watchExpressions.enumerated() {
         let told = course.past(of: place, in: history).map {
           "\($0.step) \($0.time.microseconds) \($0.value)"
         }
-        #expect(told == plain[place], "\(gauge) on branch \(branch)")
+        #expect(told == plain[place], "\(watchExpression) on branch \(branch)")
         changes += told.count - 1
       }
     }
@@ -78,22 +78,24 @@ import Testing
     history.go(to: 0)
     history.seek(history.end)
     var compared = 0
-    for (gauge, plain) in zip(Self.gauges, plain(history)) {
+    for (watchExpression, plain) in zip(Self.watchExpressions, plain(history)) {
       history.seek(history.end)
       let changes = plain.dropLast().compactMap {
         $0.split(separator: " ").first.flatMap { Int($0) }
       }
       for step in changes where step < history.end {
-        try history.perform(.previous(.change(gauge)))
-        #expect(history.step == step, "back to the change of \(gauge)")
+        try history.perform(.previous(.change(watchExpression)))
+        #expect(history.step == step, "back to the change of \(watchExpression)")
         compared += 1
       }
       let first = history.step
-      #expect(throws: Refusal.self) { try history.perform(.previous(.change(gauge))) }
+      #expect(throws: CommandError.self) {
+        try history.perform(.previous(.change(watchExpression)))
+      }
       #expect(history.step == first)
       for step in changes.reversed().dropFirst() {
-        try history.perform(.next(.change(gauge)))
-        #expect(history.step == step, "on to the change of \(gauge)")
+        try history.perform(.next(.change(watchExpression)))
+        #expect(history.step == step, "on to the change of \(watchExpression)")
       }
     }
     #expect(compared > 20)

@@ -17,13 +17,13 @@ import Testing
     let observations: [World.Records] = [.everything, .everything.subtracting(.memory)]
     for observing in observations {
       var history = History(withoutPast: known.world.configuration, observing: observing)
-      var happenings = 0
-      try history.perform(.load(every: .milliseconds(300))) { happenings += $0.count }
-      for _ in 1..<12_000 { try history.perform(.step) { happenings += $0.count } }
+      var traceEvents = 0
+      try history.perform(.load(every: .milliseconds(300))) { traceEvents += $0.count }
+      for _ in 1..<12_000 { try history.perform(.step) { traceEvents += $0.count } }
       #expect(history.step == known.step && history.world.now == known.world.now)
       var told = 0
       known.visit(1...known.end) { told += $0.count }
-      #expect(happenings == told)
+      #expect(traceEvents == told)
       #expect(history.recent.isEmpty && history.branches.map(\.actions.count) == [0])
       guard !observing.contains(.memory) else {
         #expect(history.world == known.world)
@@ -31,11 +31,11 @@ import Testing
       }
       let world = history.world
       #expect(world.letters.isEmpty)
-      #expect(world.past.requests.allSatisfy { $0.isEmpty })
-      #expect(world.past.acceptedResults.allSatisfy { $0.isEmpty })
-      #expect(world.judge.service.ledgers.allSatisfy { $0.entries.count < 200 })
-      #expect(world.judge.chronicle.numbers(above: 0).count < 200)
-      #expect(known.world.judge.chronicle.numbers(above: 0).count > 300)
+      #expect(world.runRecord.requests.allSatisfy { $0.isEmpty })
+      #expect(world.runRecord.acceptedResults.allSatisfy { $0.isEmpty })
+      #expect(world.invariantChecker.service.requestLogs.allSatisfy { $0.entries.count < 200 })
+      #expect(world.invariantChecker.phaseRecords.numbers(above: 0).count < 200)
+      #expect(known.world.invariantChecker.phaseRecords.numbers(above: 0).count > 300)
     }
   }
 
@@ -48,7 +48,7 @@ import Testing
       .back(1), .backFor(.seconds(1)), .backUntil(.idle), .previous(.event), .next(.event),
       .goTo(step: 3, branch: nil), .forget("main"),
     ] {
-      #expect(throws: Refusal("earlier steps are not recorded in this run")) {
+      #expect(throws: CommandError("earlier steps are not recorded in this run")) {
         try history.perform(command)
       }
     }
@@ -56,7 +56,7 @@ import Testing
     history.go(to: 0, step: 0)
     let hasGoneBack = history.back()
     #expect(!hasGoneBack && history.world == world && history.world(at: 3) == world)
-    #expect(history.happenings(of: 3).isEmpty && history.happenings(in: 1...20).isEmpty)
+    #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
   @Test func `a load asks for one key, and its value stays a number`() throws {
@@ -75,7 +75,7 @@ import Testing
     let free = history.limit - history.stepCount
     while true {
       history.go(to: 0, step: fork)
-      do throws(Refusal) {
+      do throws(CommandError) {
         try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .milliseconds(opened + 1)))
         opened += 1
         if opened % 50 == 0 { try history.perform(.forward(3)) }

@@ -21,17 +21,17 @@ import Testing
     try history.perform(.goTo(step: 5, branch: "main"))
     try history.perform(.crash(r2))
     try history.perform(.goTo(step: 5, branch: "main"))
-    try history.perform(.misbehave(r0, Misconduct(.skipNumber)))
+    try history.perform(.misbehave(r0, FaultSpecification(.skipNumber)))
     try history.perform(.goTo(step: 5, branch: "main"))
     try history.perform(.drop(.number(9)))
     #expect(names(history) == ["main", "crash-R2", "crash-R2-2", "skip-number-R0", "drop-9"])
     try history.perform(.name("lost"))
     #expect(names(history).last == "lost" && history.branch == 4)
-    #expect(throws: Refusal("another branch is already called Crash-R2")) {
+    #expect(throws: CommandError("another branch is already called Crash-R2")) {
       try history.perform(.name("Crash-R2"))
     }
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "there is no branch drop-9",
         help: "the branches include " + names(history).joined(separator: ", "))
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
@@ -108,7 +108,7 @@ import Testing
     history.seek(7)
     try history.perform(.restart(r0))
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "the current step depends on branch crash-R0", help: "go to another branch first")
     ) {
       try history.perform(.forget("crash-R0"))
@@ -122,7 +122,8 @@ import Testing
     #expect(history.world == kept && history.world(at: history.end) == kept)
     #expect(history.stepCount == count + history.end - 6)
     #expect(
-      throws: Refusal("the first branch cannot be deleted because it contains the start of the run")
+      throws: CommandError(
+        "the first branch cannot be deleted because it contains the start of the run")
     ) {
       try history.perform(.forget("main"))
     }
@@ -136,7 +137,7 @@ import Testing
     try #require(first < 40)
     history.seek(4)
     try history.perform(.crash(r0))
-    let full = Refusal(
+    let full = CommandError(
       "the history has reached its limit of 40 steps",
       help:
         "delete a branch with `forget`, or save the session and reopen it with a larger --history-limit"
@@ -159,7 +160,7 @@ import Testing
     var history = try story()
     try history.perform(.load(every: .milliseconds(40)))
     let step = history.step
-    let tooMany = Refusal(
+    let tooMany = CommandError(
       "the condition did not become true within 100000 events",
       help: "use `within` to allow more time")
     #expect(throws: tooMany) { try history.perform(.runUntil(.violated(nil), within: nil)) }
@@ -169,7 +170,7 @@ import Testing
   @Test func `a time limit of less than a second is reported as it was given`() throws {
     var history = try story()
     try history.perform(.load(every: .milliseconds(40)))
-    let tooLate = Refusal(
+    let tooLate = CommandError(
       "the condition did not become true within 500 ms of simulated time",
       help: "use `within` to allow more time")
     #expect(throws: tooLate) {
@@ -198,7 +199,7 @@ import Testing
     #expect(history.branches[0].notes.map(\.text) == ["here it really begins"])
     try history.perform(.note(""))
     #expect(history.note(at: 5) == nil)
-    #expect(throws: Refusal("no matching event occurred before step 5")) {
+    #expect(throws: CommandError("no matching event occurred before step 5")) {
       try history.perform(.previous(.note))
     }
   }
@@ -239,7 +240,8 @@ import Testing
     try history.perform(.backFor(.seconds(9)))
     #expect(history.step == first)
     #expect(
-      throws: Refusal("there is no such breakpoint", help: "`break off` removes all breakpoints")
+      throws: CommandError(
+        "there is no such breakpoint", help: "`break off` removes all breakpoints")
     ) {
       try history.perform(.breakOff(executed))
     }
@@ -262,16 +264,17 @@ import Testing
     var history = try story()
     let end = history.end
     #expect(
-      throws: Refusal(
+      throws: CommandError(
         "cannot go back \(end + 1) steps from step \(end)", help: "use `goto 0` to go to the start")
     ) {
       try history.perform(.back(end + 1))
     }
-    #expect(throws: Refusal("main ends at step \(end)", help: "use `step` to continue from there"))
-    {
+    #expect(
+      throws: CommandError("main ends at step \(end)", help: "use `step` to continue from there")
+    ) {
       try history.perform(.goTo(step: end + 1, branch: nil))
     }
-    #expect(throws: Refusal("the condition did not become true before step \(end)")) {
+    #expect(throws: CommandError("the condition did not become true before step \(end)")) {
       try history.perform(.backUntil(.violated(nil)))
     }
     #expect(history.step == end)
@@ -279,11 +282,11 @@ import Testing
     for command: TimeCommand in [
       .back(1), .backFor(.seconds(1)), .backUntil(.idle), .previous(.phase), .previous(.at(r0)),
     ] {
-      #expect(throws: Refusal("already at the first step")) {
+      #expect(throws: CommandError("already at the first step")) {
         try history.perform(command)
       }
     }
-    #expect(throws: Refusal.self) { try history.perform(.next(.at(ReplicaID(9)))) }
+    #expect(throws: CommandError.self) { try history.perform(.next(.at(ReplicaID(9)))) }
   }
 
   @Test func `every event at a replica is found from both sides`() throws {
@@ -295,9 +298,9 @@ import Testing
       if forwards.count > 200 { break }
     }
     let expected = (1...history.end).filter { step in
-      history.happenings(of: step).contains { happening in
-        if case .receive(_, _, _, .replica(r3), _) = happening.kind { return true }
-        if case .timerFired(.replica(r3), _) = happening.kind { return true }
+      history.traceEvents(of: step).contains { traceEvent in
+        if case .receive(_, _, _, .replica(r3), _) = traceEvent.kind { return true }
+        if case .timerFired(.replica(r3), _) = traceEvent.kind { return true }
         return false
       }
     }

@@ -69,7 +69,7 @@ import Testing
     try history.perform(.backUntil(prepared))
     #expect(history.step == place && history.stoppedAt == prepared)
     // Behind it there is neither.
-    #expect(throws: Refusal("the condition did not become true before step \(place)")) {
+    #expect(throws: CommandError("the condition did not become true before step \(place)")) {
       try history.perform(.backUntil(never))
     }
     #expect(history.step == place && history.stoppedAt == nil)
@@ -83,15 +83,16 @@ import Testing
     try history.perform(.forward(4))
     let (end, world) = (history.end, history.world)
     for (landmark, known, help) in [
-      (Landmark.note, 2, "add a note with `note \"here\"`"),
+      (NavigationTarget.note, 2, "add a note with `note \"here\"`"),
       (.fault, 3, "inject a fault with a command such as `crash R2`"),
     ] {
       history.seek(0)
       try history.perform(.next(landmark))
       #expect(history.step == known)
       history.seek(end)
-      #expect(throws: Refusal("no matching event occurs between here and step \(end)", help: help))
-      {
+      #expect(
+        throws: CommandError("no matching event occurs between here and step \(end)", help: help)
+      ) {
         try history.perform(.next(landmark))
       }
       #expect(history.end == end && history.world == world)

@@ -12,7 +12,7 @@ import Testing
   @Test(arguments: 0..<parts)
   func `forwards, backwards and across branches`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
-      var walk = TimeWalk(seed)
+      var walk = RandomHistoryWalk(seed)
       walk.walk(verbs: 50)
       walk.checkEverything()
     }
@@ -20,7 +20,7 @@ import Testing
 
   @Test func `also over more steps than lie between two snapshots`() throws {
     for seed in Seeds.part(0, of: 1, outOf: 2) {
-      var walk = TimeWalk(seed)
+      var walk = RandomHistoryWalk(seed)
       walk.attempt(.load(every: .milliseconds(60)))
       walk.attempt(.run(.seconds(25)))
       try #require(walk.history.end > 2 * History.stride)
@@ -66,43 +66,43 @@ import Testing
   }
 }
 
-/// A random way through time, taken by a history and by a plain tree alike.
-struct TimeWalk {
+/// A random sequence of time commands, applied to both a `History` and a `ReferenceHistory`.
+struct RandomHistoryWalk {
   let seed: UInt64
   private(set) var history: History
-  private(set) var tree: PlainTree
-  private var dice: Dice
+  private(set) var tree: ReferenceHistory
+  private var randomSource: RandomSource
   /// What has been done, for the failure line.
   private var said: [String] = []
 
   init(_ seed: UInt64) {
     self.seed = seed
-    dice = Dice(seed)
-    let interval = dice.one(of: [2, 3])
+    randomSource = RandomSource(seed)
+    let interval = randomSource.one(of: [2, 3])
     let configuration = Configuration(
       settings: Settings(
         checkpointInterval: interval, logSize: 2 * interval, assignAhead: interval,
         viewChangeTimeout: .milliseconds(500), clientTimeout: .milliseconds(400)),
       seed: seed, clientCount: 2, scheme: seed % 10 == 0 ? .ed25519 : .ideal)
     history = History(configuration)
-    tree = PlainTree(configuration)
+    tree = ReferenceHistory(configuration)
   }
 
   mutating func walk(verbs count: Int) {
     for _ in 0..<count {
       // A way back more often than a way on, or nothing would ever part.
-      switch dice.below(15) {
+      switch randomSource.below(15) {
       case 0...4: attempt(command)
       case 5: attempt(.step)
-      case 6: attempt(.run(.milliseconds(dice.one(of: [40, 130, 700]))))
+      case 6: attempt(.run(.milliseconds(randomSource.one(of: [40, 130, 700]))))
       case 7: attempt(.runUntil(condition, within: .seconds(3)))
       case 8: goAnywhere()
-      case 9: attempt(time: .back(1 + dice.below(max(1, history.step / 2 + 1))))
+      case 9: attempt(time: .back(1 + randomSource.below(max(1, history.step / 2 + 1))))
       case 10: attempt(time: .backUntil(condition))
-      case 11: attempt(time: .backFor(.milliseconds(dice.one(of: [30, 200, 900]))))
+      case 11: attempt(time: .backFor(.milliseconds(randomSource.one(of: [30, 200, 900]))))
       case 12:
-        attempt(time: dice.chance(60) ? .previous(landmark) : .next(landmark))
-      case 13 where dice.chance(30): forgetOne()
+        attempt(time: randomSource.chance(60) ? .previous(landmark) : .next(landmark))
+      case 13 where randomSource.chance(30): forgetOne()
       default: changeBreakpoints()
       }
     }
@@ -112,33 +112,36 @@ struct TimeWalk {
 
   private var command: Command {
     mutating get {
-      let replica = ReplicaID(dice.below(4))
+      let replica = ReplicaID(randomSource.below(4))
       let inFlight = history.world.inFlight
       let message = MessageReference.number(
-        inFlight.isEmpty ? 1 : inFlight[dice.below(inFlight.count)].id)
-      let link = LinkPattern(from: .replica(replica), to: .replica(ReplicaID(dice.below(4))))
-      switch dice.below(14) {
-      case 0...2: return .request(ClientID(dice.below(2)), .append(key: "x", value: "a"))
+        inFlight.isEmpty ? 1 : inFlight[randomSource.below(inFlight.count)].id)
+      let link = LinkPattern(
+        from: .replica(replica), to: .replica(ReplicaID(randomSource.below(4))))
+      switch randomSource.below(14) {
+      case 0...2: return .request(ClientID(randomSource.below(2)), .append(key: "x", value: "a"))
       case 3: return .crash(replica)
       case 4: return .restart(replica)
       case 5: return .drop(message)
       case 6: return .deliver(message)
       case 7: return .duplicate(message)
       case 8: return .delay(link, by: .milliseconds(300))
-      case 9: return dice.chance(50) ? .cut(link) : .heal(nil)
-      case 10: return .equivocate(replica, Equivocation(votes: dice.chance(50)))
+      case 9: return randomSource.chance(50) ? .cut(link) : .heal(nil)
+      case 10: return .equivocate(replica, Equivocation(votes: randomSource.chance(50)))
       case 11: return .silence(replica)
       case 12: return .fire(.replica(replica), .viewChange)
-      default: return .rule(dice.one(of: [.oneVote, .committed, .join]), isOn: dice.chance(40))
+      default:
+        return .rule(
+          randomSource.one(of: [.oneVote, .committed, .join]), isOn: randomSource.chance(40))
       }
     }
   }
 
   private var condition: Condition {
     mutating get {
-      let n = SequenceNumber(1 + dice.below(3))
-      let replica = ReplicaID(dice.below(4))
-      switch dice.below(9) {
+      let n = SequenceNumber(1 + randomSource.below(3))
+      let replica = ReplicaID(randomSource.below(4))
+      switch randomSource.below(9) {
       case 0: return .phase(.prepared, n, nil, .replica(replica))
       case 1: return .executed(n, nil, .anyCorrect)
       case 2: return .view(View(1), .replica(replica))
@@ -152,9 +155,9 @@ struct TimeWalk {
     }
   }
 
-  private var landmark: Landmark {
+  private var landmark: NavigationTarget {
     mutating get {
-      dice.one(of: [.phase, .view, .refusal, .violation, .checkpoint, .fault, .timeout])
+      randomSource.one(of: [.phase, .view, .refusal, .violation, .checkpoint, .fault, .timeout])
     }
   }
 
@@ -163,8 +166,8 @@ struct TimeWalk {
   mutating func attempt(_ command: Command) {
     said.append("\(command)")
     tree.isStopped = false
-    let mine = Result { () throws(Refusal) in try history.perform(command) }
-    let plain = Result { () throws(Refusal) in
+    let mine = Result { () throws(CommandError) in try history.perform(command) }
+    let plain = Result { () throws(CommandError) in
       switch command {
       case .run(let duration): try tree.run(duration)
       case .runUntil(let condition, let limit):
@@ -180,14 +183,14 @@ struct TimeWalk {
   private mutating func attempt(time command: TimeCommand) {
     said.append("\(command)")
     tree.isStopped = false
-    let mine = Result { () throws(Refusal) in try history.perform(command) }
-    let plain = Result { () throws(Refusal) in
+    let mine = Result { () throws(CommandError) in try history.perform(command) }
+    let plain = Result { () throws(CommandError) in
       switch command {
       case .back(let count):
-        guard tree.step > 0, count <= tree.step else { throw Refusal("there is no past") }
+        guard tree.step > 0, count <= tree.step else { throw CommandError("there is no past") }
         tree.go(to: tree.branch, step: tree.step - count)
       case .backFor(let duration):
-        guard tree.step > 0 else { throw Refusal("there is no past") }
+        guard tree.step > 0 else { throw CommandError("there is no past") }
         tree.back(duration)
       case .backUntil(let condition): try tree.back(until: condition)
       case .next(let landmark): try tree.next(landmark, farthest: TimeCommand.farthest)
@@ -200,17 +203,17 @@ struct TimeWalk {
   }
 
   private mutating func forgetOne() {
-    let branch = dice.below(history.branches.count)
+    let branch = randomSource.below(history.branches.count)
     said.append("forget \(branch)")
     let name = history.branches[branch].name
-    let mine = Result { () throws(Refusal) in try history.perform(.forget(name)) }
-    let plain = Result { () throws(Refusal) in try tree.forget(branch) }
+    let mine = Result { () throws(CommandError) in try history.perform(.forget(name)) }
+    let plain = Result { () throws(CommandError) in try tree.forget(branch) }
     compare(mine.isSuccess, plain.isSuccess)
   }
 
   private mutating func goAnywhere() {
-    let branch = dice.below(history.branches.count)
-    let step = dice.below(history.branches[branch].end + 1)
+    let branch = randomSource.below(history.branches.count)
+    let step = randomSource.below(history.branches[branch].end + 1)
     said.append("go to \(branch) \(step)")
     history.go(to: branch, step: step)
     tree.go(to: branch, step: step)
@@ -220,7 +223,7 @@ struct TimeWalk {
   private mutating func changeBreakpoints() {
     let condition = condition
     said.append("breakpoint \(condition)")
-    let command: TimeCommand = dice.chance(60) ? .breakAt(condition) : .breakOff(nil)
+    let command: TimeCommand = randomSource.chance(60) ? .breakAt(condition) : .breakOff(nil)
     do { try history.perform(command) } catch { fail("\(error)", seed) }
     tree.breakpoints = history.breakpoints
   }
@@ -275,7 +278,7 @@ struct TimeWalk {
         if history.world(at: step) != tree.world(at: step) {
           fail("another world at step \(step) of branch \(branch)", seed)
         }
-        if step > 0, history.happenings(of: step) != tree.happenings(of: step) {
+        if step > 0, history.traceEvents(of: step) != tree.traceEvents(of: step) {
           fail("another trace at step \(step) of branch \(branch)", seed)
         }
       }

@@ -6,8 +6,8 @@ import Testing
   /// One lie in a message of a faulty replica, and the rule that finds it out.
   ///
   /// Something prepared at 1, a checkpoint is stable at 2: C and P are both full.
-  private func judged(_ alteration: String, of kind: String) throws -> Finding? {
-    var page = try Page(
+  private func judged(_ alteration: String, of kind: String) throws -> RuleResult? {
+    var page = try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
       """
       request alice append x a
@@ -32,10 +32,10 @@ import Testing
           && $0.from == .replica(ReplicaID(1))
       })?.id
     else { return nil }
-    let before = page.happenings.count
+    let before = page.traceEvents.count
     try page.play("deliver #\(id)")
-    for happening in page.happenings[before...] {
-      if case .receive(id, _, _, _, let finding) = happening.kind { return finding }
+    for traceEvent in page.traceEvents[before...] {
+      if case .receive(id, _, _, _, let finding) = traceEvent.kind { return finding }
     }
     return nil
   }

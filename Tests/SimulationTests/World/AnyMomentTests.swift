@@ -15,18 +15,20 @@ import Testing
     .request(bob, .append(key: "x", value: "b")), .run(.milliseconds(700)),
     .crash(r0), .run(.seconds(4)), .heal(nil), .restart(r0), .load(every: .milliseconds(300)),
     .equivocate(r2, Equivocation(votes: true)), .run(.seconds(6)), .load(every: nil),
-    .run(.seconds(4)), .honest(r2), .misbehave(r1, Misconduct(.slow, .time(.milliseconds(300)))),
-    .misbehave(r1, Misconduct(.skipNumber)),
-    .misbehave(r1, Misconduct(.askForView, .view(View(9)))),
-    .misbehave(r2, Misconduct(.usurp)), .misbehave(r2, Misconduct(.repeatVotes, .count(3))),
+    .run(.seconds(4)), .honest(r2),
+    .misbehave(r1, FaultSpecification(.slow, .time(.milliseconds(300)))),
+    .misbehave(r1, FaultSpecification(.skipNumber)),
+    .misbehave(r1, FaultSpecification(.askForView, .view(View(9)))),
+    .misbehave(r2, FaultSpecification(.usurp)),
+    .misbehave(r2, FaultSpecification(.repeatVotes, .count(3))),
     .request(alice, .append(key: "x", value: "c")), .request(bob, .append(key: "x", value: "d")),
     .run(.seconds(3)),
   ]
 
   @Test(arguments: [1, 2, 3] as [UInt64])
   func `the same seed and commands give the same happenings`(seed: UInt64) {
-    var one = Walk(seed: seed)
-    one.rage(rounds: 60)
+    var one = RandomWalk(seed: seed)
+    one.injectFaults(rounds: 60)
     var configuration = one.world.configuration
     var again = World(configuration)
     var other = World(configuration)
@@ -39,7 +41,7 @@ import Testing
     }
     #expect(again == one.world && again == other)
     #expect(again.stateHash == one.world.stateHash && again.stateHash == other.stateHash)
-    #expect(different.inFlight != again.inFlight || different.alarms != again.alarms)
+    #expect(different.inFlight != again.inFlight || different.pendingTimers != again.pendingTimers)
   }
 
   @Test func `real signatures and ideal ones tell the same story`() throws {
@@ -56,13 +58,13 @@ import Testing
   ) throws {
     let configuration = Configuration(seed: 7, scheme: scheme)
     var straight = History(configuration)
-    var happenings: [[Happening]] = [[]]
+    var traceEvents: [[TraceEvent]] = [[]]
     var worlds = [straight.world]
     for command in script.prefix(scheme == .ideal ? script.count : 6) {
       let those = try straight.perform(command)
       var steps = Dictionary(grouping: those, by: \.step)
-      while happenings.count <= straight.step {
-        happenings.append(steps.removeValue(forKey: happenings.count) ?? [])
+      while traceEvents.count <= straight.step {
+        traceEvents.append(steps.removeValue(forKey: traceEvents.count) ?? [])
       }
     }
     var walked = straight
@@ -73,16 +75,16 @@ import Testing
     }
     #expect(walked.world == straight.world)
 
-    var dice = Dice(1)
+    var randomSource = RandomSource(1)
     for _ in 0..<25 {
-      let target = dice.below(straight.end + 1)
+      let target = randomSource.below(straight.end + 1)
       straight.seek(target)
       #expect(straight.step == target)
       #expect(straight.world == worlds[target])
-      let other = dice.below(straight.end) + 1
-      #expect(straight.happenings(of: other) == happenings[other])
+      let other = randomSource.below(straight.end) + 1
+      #expect(straight.traceEvents(of: other) == traceEvents[other])
       #expect(straight.world(at: other) == worlds[other])
-      if dice.chance(50), straight.back() {
+      if randomSource.chance(50), straight.back() {
         #expect(straight.world == worlds[target - 1])
       }
     }
@@ -135,7 +137,7 @@ import Testing
       .fire(.client(bob), .retry), .honest(r1), .partition([[.replica(r0)]]),
       .request(ClientID(5), .get(key: "x")),
     ] {
-      #expect(throws: Refusal.self) { try history.perform(command) }
+      #expect(throws: CommandError.self) { try history.perform(command) }
     }
     #expect(history.step == before.step && history.end == before.step)
     #expect(history.world == before)

@@ -3,12 +3,13 @@ import PBFT
 import Simulation
 import Testing
 
-/// The happenings of eventful worlds, folded into one number each.
+/// An eventful run, and the hash of its trace lines.
 ///
-/// The numbers are of the lines of the trace, first recorded from the plain engine before it was made fast. Whoever changes the
-/// protocol on purpose records them again; whoever changes how it is computed must not have to.
+/// The hashes were first recorded from the simple engine, before it was optimised. A deliberate
+/// change to the protocol records them again; a change to how it is computed must leave them as
+/// they are.
 @Suite struct `The same seed and commands give the same happenings` {
-  struct Story: Sendable, CustomTestStringConvertible {
+  struct RecordedRun: Sendable, CustomTestStringConvertible {
     let name: String
     let replicas: Int
     let seed: UInt64
@@ -18,19 +19,19 @@ import Testing
     var testDescription: String { name }
   }
 
-  static let stories: [Story] = [
-    Story(
+  static let stories: [RecordedRun] = [
+    RecordedRun(
       name: "calm, with batches", replicas: 4, seed: 1,
       commands: [.load(every: .milliseconds(40)), .run(.seconds(20))],
       expected: 16483936275998170846),
-    Story(
+    RecordedRun(
       name: "a primary crashes and comes back", replicas: 4, seed: 2,
       commands: [
         .load(every: .milliseconds(150)), .run(.seconds(4)), .crash(ReplicaID(0)),
         .run(.seconds(12)), .restart(ReplicaID(0)), .run(.seconds(20)),
       ],
       expected: 13046983065288243017),
-    Story(
+    RecordedRun(
       name: "cut off, left behind, state transfer", replicas: 4, seed: 3,
       commands: [
         .load(every: .milliseconds(120)),
@@ -41,7 +42,7 @@ import Testing
         .run(.seconds(20)), .heal(nil), .run(.seconds(10)),
       ],
       expected: 13395289827862428769),
-    Story(
+    RecordedRun(
       name: "loss on every link", replicas: 7, seed: 4,
       commands: [
         .load(every: .milliseconds(200)),
@@ -49,7 +50,7 @@ import Testing
         .run(.seconds(10)),
       ],
       expected: 13355440802395811591),
-    Story(
+    RecordedRun(
       name: "an equivocating primary", replicas: 4, seed: 5,
       commands: [
         .equivocate(ReplicaID(0), Equivocation()),
@@ -58,7 +59,7 @@ import Testing
         .run(.seconds(30)), .load(every: .milliseconds(250)), .run(.seconds(10)),
       ],
       expected: 3614741582818944793),
-    Story(
+    RecordedRun(
       name: "view changes among seven", replicas: 7, seed: 6,
       commands: [
         .load(every: .milliseconds(180)), .run(.seconds(3)), .crash(ReplicaID(0)),
@@ -68,7 +69,7 @@ import Testing
         .run(.seconds(10)),
       ],
       expected: 5797556062517039952),
-    Story(
+    RecordedRun(
       name: "held and delayed links, a silent and an equivocating backup", replicas: 7, seed: 7,
       commands: [
         .load(every: .milliseconds(150)), .silence(ReplicaID(5)),
@@ -81,7 +82,7 @@ import Testing
   ]
 
   @Test(arguments: stories)
-  func `as when they were recorded`(_ story: Story) throws {
+  func `as when they were recorded`(_ story: RecordedRun) throws {
     let cluster = try #require(Cluster(replicaCount: story.replicas))
     var world = World(
       Configuration(
@@ -89,8 +90,8 @@ import Testing
         clientCount: 4, scheme: .ideal))
     var hash = UInt64(0xCBF2_9CE4_8422_2325)
     for command in story.commands {
-      for happening in try world.perform(command) {
-        for byte in Trace.line(happening).utf8 {
+      for traceEvent in try world.perform(command) {
+        for byte in Trace.line(traceEvent).utf8 {
           hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
         }
       }

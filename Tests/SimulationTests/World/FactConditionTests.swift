@@ -4,8 +4,8 @@ import Testing
 
 @Suite struct `Conditions on what happened` {
   /// A view change with something in P, and a state transfer behind it.
-  private func story() throws -> Page {
-    try Page(
+  private func story() throws -> ScenarioHarness {
+    try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
       """
       cut R3<>*
@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test func `exactly, at most and at least`() throws {
-    var page = try Page("latency=60ms scheme=ideal")
+    var page = try ScenarioHarness("latency=60ms scheme=ideal")
     try page.play("request alice append x a\nrequest alice append x b\nrun until executed 2")
     #expect(try page.holds("executed = 2 and R1 executed <= 2 and executed >= 1 and executed 1"))
     #expect(try !page.holds("executed = 1 or R1 executed <= 1 or executed 3"))
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test func `accepted by a rule is told as the catalogue counts it`() throws {
-    var page = try Page("latency=60ms scheme=ideal K=2 L=4")
+    var page = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
     try page.play("cut R3<>*")
     for text in "abcdef" { try page.play("request alice append x \(text)") }
     try page.play("run until executed 6 at any correct within 60s\nrun 500ms")
@@ -63,7 +63,7 @@ import Testing
   }
 
   @Test func `what was sent is counted as it happened`() throws {
-    var page = try Page(
+    var page = try ScenarioHarness(
       "scheme=ideal seed=9 K=2 L=4 clients=3",
       "load 200ms\nlose *>* 10%\nrun 4s\ntwin R2 R0 | R1\nrun 1s\nfire R1 view-change\nfire R3 view-change\nrun 5s"
     )
@@ -75,8 +75,8 @@ import Testing
       let view: View?
       let n: SequenceNumber?
     }
-    let all = page.happenings.compactMap { happening -> Sent? in
-      guard case .send(_, let message, let from, let to, _) = happening.kind.ofEither else {
+    let all = page.traceEvents.compactMap { traceEvent -> Sent? in
+      guard case .send(_, let message, let from, let to, _) = traceEvent.kind.ofEither else {
         return nil
       }
       return Sent(
@@ -96,7 +96,7 @@ import Testing
   }
 
   @Test func `what is on a disk is there before anybody hears of it`() throws {
-    var page = try Page("latency=60ms scheme=ideal K=2 L=4")
+    var page = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
     try page.play("request alice append x a\nrun until R1 pre-prepared 1")
     #expect(try page.holds("R1 disk pre-prepared 1 alice/1 and not R1 disk prepared 1"))
     try page.play("run until R1 executed 1")
@@ -111,16 +111,16 @@ import Testing
   }
 
   @Test func `which timers run`() throws {
-    var page = try Page("latency=60ms scheme=ideal")
+    var page = try ScenarioHarness("latency=60ms scheme=ideal")
     #expect(try !page.holds("alice timer retry") && !page.holds("R1 timer view-change"))
     try page.play("cut R0>*\nrequest alice append x a\nrun 60ms")
     #expect(try page.holds("alice timer retry and not bob timer retry"))
     try page.play("fire alice retry\nrun 60ms")
-    for alarm in page.world.alarms {
+    for alarm in page.world.pendingTimers {
       #expect(try page.holds("\(alarm.owner) timer \(alarm.name.word)"))
     }
     #expect(try page.holds("R1 timer view-change and not R0 timer view-change"))
-    #expect(throws: Refusal.self) { try page.holds("R1 timer retry") }
-    #expect(throws: Refusal.self) { try page.holds("alice timer resend") }
+    #expect(throws: CommandError.self) { try page.holds("R1 timer retry") }
+    #expect(throws: CommandError.self) { try page.holds("alice timer resend") }
   }
 }

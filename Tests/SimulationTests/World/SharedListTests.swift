@@ -62,7 +62,7 @@ import Testing
     for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
       var chance = SplitMix64(seed)
       func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &chance) }
-      var (ledger, plain) = (Ledger(), PlainLedger())
+      var (ledger, plain) = (ClientRequestLog(), ReferenceRequestLog())
       var requests: [Request] = []
       for number in 0..<1_500 {
         if requests.isEmpty || below(4) == 0 {
@@ -103,14 +103,14 @@ import Testing
   }
 }
 
-/// A ledger in one array, searched from its end.
-private struct PlainLedger {
-  var entries: [Ledger.Entry] = []
+/// A naive `ClientRequestLog`: one array, searched from its end.
+private struct ReferenceRequestLog {
+  var entries: [ClientRequestLog.Entry] = []
   var isIrregular = false
   var forgotten = Timestamp(0)
 
   mutating func asked(_ request: Request) {
-    entries.append(Ledger.Entry(request: request, isAsked: true))
+    entries.append(ClientRequestLog.Entry(request: request, isAsked: true))
   }
 
   mutating func executed(
@@ -127,7 +127,7 @@ private struct PlainLedger {
     var place = same.first { entries[$0].sequence == .zero }
     if place == nil {
       let isAsked = same.contains { entries[$0].isAsked }
-      entries.append(Ledger.Entry(request: request, isAsked: isAsked))
+      entries.append(ClientRequestLog.Entry(request: request, isAsked: isAsked))
       isIrregular = true
       place = entries.count - 1
     }

@@ -31,18 +31,18 @@ import Testing
       // One world is asked at every step, and its twin only where both have come to.
       let start = try busy(seed)
       var worlds = [(asked: start, unasked: start)]
-      var bits: [PlainSituation: Situation] = [:]
-      var texts: [Situation: PlainSituation] = [:]
+      var bits: [ReferenceSearchKey: SearchKey] = [:]
+      var texts: [SearchKey: ReferenceSearchKey] = [:]
       var next = 0
       while next < worlds.count, next < 60 {
         for id in worlds[next].asked.inFlight.map(\.id) {
           var (asked, unasked) = worlds[next]
           _ = try asked.perform(.deliver(.number(id)))
           _ = try unasked.perform(.deliver(.number(id)))
-          let situation = asked.situation()
+          let situation = asked.searchKey()
           var fresh = unasked
-          if fresh.situation() != situation { fail("what was remembered no longer holds", seed) }
-          let text = PlainSituation(asked)
+          if fresh.searchKey() != situation { fail("what was remembered no longer holds", seed) }
+          let text = ReferenceSearchKey(asked)
           ways += 1
           if let known = texts[situation], known != text {
             let difference = zip(known.lines, text.lines).first { $0 != $1 }
@@ -71,16 +71,16 @@ import Testing
       .load(every: nil), .request(alice, .get(key: "y")),
     ]
     var unchanged = world
-    var seen = [unchanged.situation(): "nothing"]
+    var seen = [unchanged.searchKey(): "nothing"]
     for command in commands {
       var other = world
       _ = try other.perform(command)
-      let earlier = seen.updateValue("\(command)", forKey: other.situation())
+      let earlier = seen.updateValue("\(command)", forKey: other.searchKey())
       #expect(earlier == nil, "\(command) leads where \(earlier ?? "") does")
     }
     // Time that only passes changes nothing.
     _ = try unchanged.perform(.run(.microseconds(1)))
-    #expect(seen[unchanged.situation()] == "nothing")
+    #expect(seen[unchanged.searchKey()] == "nothing")
   }
 }
 

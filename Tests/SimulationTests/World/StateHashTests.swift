@@ -12,11 +12,11 @@ import Testing
     let disks: [StableStorage]
     let twins: [Replica?]
     let inFlight: [Envelope]
-    let alarms: [Alarm]
+    let alarms: [PendingTimer]
     let now: Instant
     let flags: [Bool]
     let links: [LinkState]
-    let orders: [[Misbehaviour.Order]]
+    let orders: [[ActiveFault.Behaviour]]
     let violations: [Violation]
 
     init(_ world: World) {
@@ -26,11 +26,11 @@ import Testing
       disks = ids.map(world.disk)
       twins = ids.map(world.twin)
       inFlight = world.inFlight
-      alarms = world.alarms
+      alarms = world.pendingTimers
       now = world.now
       flags = ids.map(world.isCrashed) + ids.map(world.isFaulty)
       links = world.linkFaults.map(\.state)
-      orders = ids.map { world.misbehaviours(of: $0).map(\.order) }
+      orders = ids.map { world.activeFaults(of: $0).map(\.order) }
       violations = world.violations
     }
   }
@@ -38,9 +38,9 @@ import Testing
   /// The history of a random walk, with twins and whatever else goes wrong, and every world that it went
   /// through.
   private func walked(_ seed: UInt64, rounds: Int) throws -> (history: History, worlds: [World]) {
-    var walk = Walk(seed: seed)
-    walk.rage(rounds: rounds)
-    var dice = Dice(seed)
+    var walk = RandomWalk(seed: seed)
+    walk.injectFaults(rounds: rounds)
+    var randomSource = RandomSource(seed)
     var history = History(walk.world.configuration)
     var worlds = [history.world]
     func forth(_ commands: [Command]) {
@@ -62,7 +62,9 @@ import Testing
       }
     }
     forth(walk.trial.commands)
-    forth([.twin(dice.one(of: history.world.cluster.replicas), []), .run(.milliseconds(500))])
+    forth([
+      .twin(randomSource.one(of: history.world.cluster.replicas), []), .run(.milliseconds(500)),
+    ])
     return (history, worlds)
   }
 
@@ -75,15 +77,15 @@ import Testing
         continue
       }
       let hashes = worlds.map(\.stateHash)
-      var dice = Dice(seed)
+      var randomSource = RandomSource(seed)
       for _ in 0..<25 {
-        let target = dice.below(history.end + 1)
+        let target = randomSource.below(history.end + 1)
         history.seek(target)
         if history.world != worlds[target] { fail("step \(target) differs once sought", seed) }
         if history.world.stateHash != hashes[target] {
           fail("step \(target): \(history.world.stateHash), was \(hashes[target])", seed)
         }
-        let other = dice.below(history.end + 1)
+        let other = randomSource.below(history.end + 1)
         let again = history.world(at: other)
         if again != worlds[other] || again.stateHash != hashes[other] {
           fail("step \(other) differs when only looked at", seed)
@@ -158,10 +160,10 @@ import Testing
     .request(bob, .append(key: "x", value: "b")), .run(.milliseconds(700)),
     .crash(r0), .run(.seconds(4)), .heal(nil), .restart(r0), .load(every: .milliseconds(300)),
     .equivocate(r2, Equivocation(votes: true)), .run(.seconds(6)), .honest(r2),
-    .misbehave(r1, Misconduct(.slow, .time(.milliseconds(300)))),
-    .misbehave(r1, Misconduct(.skipNumber)),
-    .misbehave(r1, Misconduct(.askForView, .view(View(9)))),
-    .misbehave(r2, Misconduct(.usurp)), .misbehaveClient(bob, .slow(.milliseconds(80))),
+    .misbehave(r1, FaultSpecification(.slow, .time(.milliseconds(300)))),
+    .misbehave(r1, FaultSpecification(.skipNumber)),
+    .misbehave(r1, FaultSpecification(.askForView, .view(View(9)))),
+    .misbehave(r2, FaultSpecification(.usurp)), .misbehaveClient(bob, .slow(.milliseconds(80))),
     .rule(.joinWeak, isOn: false), .run(.seconds(3)), .twin(r3, []), .run(.seconds(5)),
   ]
 
@@ -194,8 +196,8 @@ import Testing
     let held = try #require(copies.last?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     for command: Command in [
-      .hold(.number(held)), .cut(link), .misbehave(r0, Misconduct(.byHand)), .crash(r3),
-      .misbehave(r0, Misconduct(.slow, .time(.milliseconds(40)))),
+      .hold(.number(held)), .cut(link), .misbehave(r0, FaultSpecification(.byHand)), .crash(r3),
+      .misbehave(r0, FaultSpecification(.slow, .time(.milliseconds(40)))),
     ] { _ = try world.perform(command) }
     let own = try #require(
       copies.first { copy in
@@ -226,12 +228,14 @@ import Testing
       .timeout(r1, .milliseconds(700)), .timeout(r2, .milliseconds(700)),
       .rule(.join, isOn: false), .rule(.joinWeak, isOn: false), .silence(r0), .silence(r1),
       .equivocate(r0, Equivocation()), .equivocate(r0, Equivocation(votes: true)),
-      .misbehave(r0, Misconduct(.slow, .time(.milliseconds(41)))),
-      .misbehave(r0, Misconduct(.withhold, .message(.commit))),
-      .misbehave(r0, Misconduct(.withhold, .message(.prepare))),
+      .misbehave(r0, FaultSpecification(.slow, .time(.milliseconds(41)))),
+      .misbehave(r0, FaultSpecification(.withhold, .message(.commit))),
+      .misbehave(r0, FaultSpecification(.withhold, .message(.prepare))),
       .misbehave(
-        r0, Misconduct(.withhold, .message(.commit), target: Target(to: [.replica(r1)]))),
-      .misbehave(r0, Misconduct(.repeatVotes, .count(3))), .misbehave(r0, Misconduct(.usurp)),
+        r0,
+        FaultSpecification(.withhold, .message(.commit), target: FaultTarget(to: [.replica(r1)]))),
+      .misbehave(r0, FaultSpecification(.repeatVotes, .count(3))),
+      .misbehave(r0, FaultSpecification(.usurp)),
       .honest(r0), .twin(r1, []),
       .twin(r1, [group, [.replica(r2)]].map { $0.filter { $0 != .replica(r1) } }),
       .misbehaveClient(alice, .mute), .misbehaveClient(alice, .slow(.milliseconds(5))),

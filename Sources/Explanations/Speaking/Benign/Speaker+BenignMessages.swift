@@ -2,9 +2,9 @@ internal import Language
 package import PBFT
 
 /// The messages of Viewstamped Replication and of Multi-Paxos.
-extension Speaker {
+extension EventFormatter {
   /// Without its sender: `PREPARE v0 seq 1 A`, `PROMISE b1.1 {seq 1 A}`.
-  func short(_ message: BenignMessage) -> String {
+  func short(_ message: CrashTolerantMessage) -> String {
     let start = "\(message.content.kind.rawValue) \(short(message.view))"
     switch message.content {
     case .prepare(let batch, let n, _), .accept(let batch, let n, _):
@@ -34,55 +34,55 @@ extension Speaker {
     return "{\(entries.joined(separator: ", "))}"
   }
 
-  private func short(_ entries: [Accepted]) -> String {
+  private func short(_ entries: [AcceptedEntry]) -> String {
     "{\(entries.map { "\($0.sequence.label) \(name(of: $0.batch.digest))" }.joined(separator: ", "))}"
   }
 
   /// Its fields by the names of its paper.
-  func fields(_ message: BenignMessage) -> [Field] {
-    [Field("\(terms.viewLetter) \(terms.view)", message.view.name)] + fields(message.content)
+  func fields(_ message: CrashTolerantMessage) -> [MessageField] {
+    [MessageField("\(terms.viewLetter) \(terms.view)", message.view.name)] + fields(message.content)
   }
 
-  private func fields(_ content: BenignMessage.Content) -> [Field] {
+  private func fields(_ content: CrashTolerantMessage.Content) -> [MessageField] {
     switch content {
     case .prepare(let batch, let n, let committed), .accept(let batch, let n, let committed):
       [
-        Field("n sequence", "\(n.number)"), Field("m requests", requests(batch)),
-        field("D(m) digest", batch.digest), Field("k executed", "\(committed.number)"),
+        MessageField("n sequence", "\(n.number)"), MessageField("m requests", requests(batch)),
+        field("D(m) digest", batch.digest), MessageField("k executed", "\(committed.number)"),
       ]
-    case .prepareOk(let n), .accepted(let n): [Field("n sequence", "\(n.number)")]
-    case .commit(let n): [Field("k executed", "\(n.number)")]
-    case .ask(let n), .catchUp(let n): [Field("from", "\(n.number)")]
-    case .getState(let n): [Field("after", "\(n.number)")]
+    case .prepareOk(let n), .accepted(let n): [MessageField("n sequence", "\(n.number)")]
+    case .commit(let n): [MessageField("k executed", "\(n.number)")]
+    case .ask(let n), .catchUp(let n): [MessageField("from", "\(n.number)")]
+    case .getState(let n): [MessageField("after", "\(n.number)")]
     case .startViewChange, .nack: []
     case .doViewChange(let log, let lastNormal):
-      [Field("v' last normal", lastNormal.name)] + fields(log)
+      [MessageField("v' last normal", lastNormal.name)] + fields(log)
     case .startView(let log), .newState(let log): fields(log)
-    case .recovery(let nonce): [Field("x nonce", "\(nonce)")]
+    case .recovery(let nonce): [MessageField("x nonce", "\(nonce)")]
     case .recoveryResponse(let nonce, let log):
-      [Field("x nonce", "\(nonce)")]
-        + (log.map(fields) ?? [Field("l log", "sent only by the primary")])
+      [MessageField("x nonce", "\(nonce)")]
+        + (log.map(fields) ?? [MessageField("l log", "sent only by the primary")])
     case .promise(let entries), .learn(let entries):
-      entries.isEmpty ? [Field("accepted", "nothing")] : entries.map(field)
+      entries.isEmpty ? [MessageField("accepted", "nothing")] : entries.map(field)
     }
   }
 
-  private func fields(_ log: ViewLog) -> [Field] {
+  private func fields(_ log: ViewLog) -> [MessageField] {
     [
-      Field("l log", short(log)), Field("n end", "\(log.end.number)"),
-      Field("k executed", "\(log.committed.number)"),
+      MessageField("l log", short(log)), MessageField("n end", "\(log.end.number)"),
+      MessageField("k executed", "\(log.committed.number)"),
     ]
   }
 
-  private func field(_ entry: Accepted) -> Field {
-    Field(
+  private func field(_ entry: AcceptedEntry) -> MessageField {
+    MessageField(
       "at \(entry.sequence.label)",
       "\(name(of: entry.batch.digest)) in ballot \(entry.ballot.name)"
         + (entry.isChosen ? ", chosen" : ""))
   }
 
   /// What a message is for, and its role beside a name that other protocols have for something else.
-  package func purpose(of content: BenignMessage.Content) -> String {
+  package func purpose(of content: CrashTolerantMessage.Content) -> String {
     func vr(_ section: String) -> String { " (VR Revisited, section \(section))" }
     func pms(_ section: String) -> String { " (Paxos Made Simple, section \(section))" }
     return switch content {

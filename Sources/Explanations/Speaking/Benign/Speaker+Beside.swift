@@ -4,16 +4,18 @@ internal import PBFT
 package import Simulation
 
 /// A world in a column, so that others can stand beside it.
-extension Speaker {
+extension EventFormatter {
   /// Who leads, what each replica has at the last `count` sequence numbers, what it has cost, and what is violated.
   ///
   /// Digests have the names that they have for this speaker, so that they mean the same in all columns.
-  package func column(of world: World, foreign: Companion.Foreign?, last count: Int) -> Tabulation {
+  package func column(
+    of world: World, foreign: MirroredSimulation.InapplicableCommand?, last count: Int
+  ) -> TextTable {
     let rows = (0..<world.lastSequence.number).suffix(count).map { index in
       ["\(index + 1)"] + world.machines.map { cell(SequenceNumber(index + 1), $0, in: world) }
     }
     let names = world.machines.map { world.isCrashed($0) ? "\($0) (crashed)" : "\($0)" }
-    let words = world.viewWords(arrow: ">")
+    let words = world.viewLabels(arrow: ">")
     let clients = world.clients.compactMap { client -> String? in
       if let request = client.outstanding { return "\(request) is waiting" }
       return client.accepted.map {
@@ -27,7 +29,7 @@ extension Speaker {
           "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(who))"
       } ?? "safe: nothing violated"
     let apart = foreign.map { ["not in this cluster: \($0.command.text)"] } ?? []
-    return Tabulation(
+    return TextTable(
       "\(world.protocolName), \(words.leader)", ["seq"] + names,
       rows: rows,
       remarks: [state] + apart + clients

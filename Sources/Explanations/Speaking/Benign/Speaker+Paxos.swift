@@ -1,21 +1,21 @@
 internal import PBFT
 
 /// The rules of Multi-Paxos in sentences.
-extension Speaker {
-  func paxos(_ rule: Rule, _ facts: Facts) -> Forms {
+extension EventFormatter {
+  func paxos(_ rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
     case .ballotOwner:
-      let owner = Facts.replica(facts[.need]) ?? "another replica"
-      return Forms(
+      let owner = RuleValueFormatter.replica(facts[.need]) ?? "another replica"
+      return VerdictSentences(
         accepted: "\(facts.ballot) is new and belongs to the candidate",
         refused: "\(facts.ballot) belongs to \(owner), not to \(facts.replica)")
     case .promiseHigher:
-      return Forms(
+      return VerdictSentences(
         accepted: "\(facts.ballot) is the highest so far, so the acceptor promises it",
         refused:
           "the acceptor has promised \(facts.ownBallot), which is higher than \(facts.ballot)")
     case .promiseKept:
-      return Forms(
+      return VerdictSentences(
         accepted: "the acceptor has promised no ballot higher than \(facts.ballot)",
         refused:
           "the acceptor has promised \(facts.ownBallot), so it rejects proposals in \(facts.ballot)"
@@ -24,21 +24,21 @@ extension Speaker {
       let what =
         facts[.n].map { "the value accepted for seq \($0) in \(facts.ballot)" }
         ?? "the promise for \(facts.ballot)"
-      return Forms(
+      return VerdictSentences(
         accepted: "\(what) is saved to disk",
         refused: "\(what) is not saved to disk, so a restart loses it")
     case .promiseTells:
-      return Forms(
+      return VerdictSentences(
         accepted:
           "the acceptor reports the values it accepted from \(facts.n) onwards (\(facts.have) in all)",
         refused: "the acceptor has accepted nothing from \(facts.n) onwards")
     case .stepDown:
-      return Forms(
+      return VerdictSentences(
         accepted: "\(facts.ballot) is higher than \(facts.ownBallot), so the replica steps down")
     case .nackTells:
-      return Forms(accepted: "\(facts.ballot) supersedes \(facts.ownBallot)")
+      return VerdictSentences(accepted: "\(facts.ballot) supersedes \(facts.ownBallot)")
     case .duelBackOff:
-      return Forms(
+      return VerdictSentences(
         accepted:
           "the replica waits longer after failed elections (\(facts.have) in a row)",
         refused: "the last election did not fail, so the replica uses the normal timeout")
@@ -46,31 +46,32 @@ extension Speaker {
     }
   }
 
-  private func paxosLeader(_ rule: Rule, _ facts: Facts) -> Forms {
+  private func paxosLeader(_ rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
     case .majorityPromises:
       let tally = facts.tally(.newView, "PROMISEs")
-      return Forms(
+      return VerdictSentences(
         accepted: "\(tally) for \(facts.ballot)",
         refused: facts[.need] == nil
           ? "the replica is not a candidate for \(facts.ballot)"
           : "\(tally), so the candidate is not the leader yet")
     case .highestBallotValue:
-      return Forms(
+      return VerdictSentences(
         accepted:
           "\(facts.n) keeps the value from \(facts.ballot), the highest ballot reported in the promises",
         refused: "no promise reports a value for \(facts.n)")
     case .noOpFills:
-      return Forms(
+      return VerdictSentences(
         accepted: "no promise reports a value for \(facts.n), so the leader proposes a no-op",
         refused: facts[.executed] == nil
           ? "a promise reports a value for \(facts.n), so a no-op is not needed"
           : "\(facts.n) is so far ahead of the log that no leader could fill the gap")
     case .oneValuePerBallot:
-      return Forms(accepted: "the acceptor accepts the value for \(facts.n) in \(facts.ballot)")
+      return VerdictSentences(
+        accepted: "the acceptor accepts the value for \(facts.n) in \(facts.ballot)")
     case .acceptedByMajority:
       let tally = facts.tally(.quorum, "ACCEPTEDs")
-      return Forms(
+      return VerdictSentences(
         accepted: "\(tally), so the value is chosen",
         refused: facts[.need] != nil
           ? "\(tally), so the value is not chosen yet"
@@ -78,7 +79,7 @@ extension Speaker {
             ? "the vote is for \(facts.ballot), in which this replica is not the leader"
             : "the leader has proposed nothing for \(facts.n) in this ballot")
     default:
-      return Forms(
+      return VerdictSentences(
         accepted: "the values accepted in \(facts.ballot) up to \(facts.n) are chosen",
         refused:
           "the replica is missing values from \(facts.ballot) up to \(facts.n) and requests them")
@@ -86,7 +87,7 @@ extension Speaker {
   }
 }
 
-extension Facts {
+extension RuleValueFormatter {
   /// `ballot 1.2`.
   var ballot: String { values[.view].map { "ballot \(View($0).name)" } ?? "its ballot" }
   var ownBallot: String {

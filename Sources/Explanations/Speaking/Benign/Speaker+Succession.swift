@@ -4,8 +4,9 @@ internal import PBFT
 package import Simulation
 
 /// How another replica comes to lead where replicas trust one another, and what it takes over.
-extension Speaker {
-  package func succession(in world: World) -> [Tabulation] {
+extension EventFormatter {
+  /// How a new leader takes over in VR or Multi-Paxos, and what it re-proposes.
+  package func leaderChangeTables(in world: World) -> [TextTable] {
     let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxos)
     guard acceptors.isEmpty else { return elections(among: acceptors, in: world) }
     return viewChanges(among: world.machines.compactMap(world.viewstamped), in: world)
@@ -13,7 +14,7 @@ extension Speaker {
 
   // MARK: Viewstamped Replication
 
-  private func viewChanges(among replicas: [ViewstampedReplica], in world: World) -> [Tabulation] {
+  private func viewChanges(among replicas: [ViewstampedReplica], in world: World) -> [TextTable] {
     let rows = replicas.map { own in
       [
         "\(own.id)", own.view.name, world.isCrashed(own.id) ? "crashed" : own.status.word,
@@ -21,7 +22,7 @@ extension Speaker {
         own.status == .viewChange ? names(own.callers) : "",
       ]
     }
-    let standing = Tabulation(
+    let standing = TextTable(
       "View change in VR",
       ["replica", "view", "status", "last normal view", "log end", "executed", "heard from"],
       rows: rows,
@@ -37,7 +38,7 @@ extension Speaker {
   }
 
   /// The logs that a new primary has been handed, and which of them it takes.
-  private func offers(at own: ViewstampedReplica) -> Tabulation {
+  private func offers(at own: ViewstampedReplica) -> TextTable {
     let choice = own.choice
     let rows = own.offers.map { offer in
       [
@@ -48,7 +49,7 @@ extension Speaker {
     }
     let need = cluster.quorum
     let isEnough = own.offers.count >= need
-    return Tabulation(
+    return TextTable(
       "Logs received by \(own.id) for view \(own.view.name) (\(own.offers.count) of \(need) needed)",
       ["from", "last normal", "log end", "executed", "log", ""], rows: rows,
       remarks: [
@@ -60,14 +61,14 @@ extension Speaker {
 
   // MARK: Multi-Paxos
 
-  private func elections(among replicas: [PaxosReplica], in world: World) -> [Tabulation] {
+  private func elections(among replicas: [PaxosReplica], in world: World) -> [TextTable] {
     let rows = replicas.map { own in
       [
         "\(own.id)", world.isCrashed(own.id) ? "crashed" : own.role.word, own.promised.name,
         "\(own.leader)", "\(own.executed.number)",
       ]
     }
-    let standing = Tabulation(
+    let standing = TextTable(
       "Leader election in Multi-Paxos",
       ["replica", "role", "promised ballot", "follows", "executed"], rows: rows,
       remarks: [
@@ -78,7 +79,7 @@ extension Speaker {
   }
 
   /// What a candidate has been told, and what it proposes once more.
-  private func promises(at own: PaxosReplica) -> [Tabulation] {
+  private func promises(at own: PaxosReplica) -> [TextTable] {
     let need = cluster.quorum
     let rows = own.promises.map { promise in
       let held = promise.accepted.map {
@@ -86,7 +87,7 @@ extension Speaker {
       }
       return ["\(promise.replica)", held.isEmpty ? "nothing" : held.joined(separator: "; ")]
     }
-    let told = Tabulation(
+    let told = TextTable(
       "Promises received by \(own.id) for ballot \(own.promised.name) (\(own.promises.count) of \(need) needed)",
       ["from", "accepted values"], rows: rows)
     let numbers = own.promises.flatMap(\.accepted).map(\.sequence)
@@ -103,6 +104,6 @@ extension Speaker {
         } ?? "no promise reports a value",
       ]
     }
-    return [told, Tabulation("Re-proposed values", ["seq", "value", "reason"], rows: chosen)]
+    return [told, TextTable("Re-proposed values", ["seq", "value", "reason"], rows: chosen)]
   }
 }

@@ -5,8 +5,8 @@ package import PBFT
 package import Simulation
 
 /// How far a number has come where replicas trust one another: who leads counts, and the others are told.
-extension Speaker {
-  package func tallies(of n: SequenceNumber, in world: World) -> [Tabulation] {
+extension EventFormatter {
+  package func tallies(of n: SequenceNumber, in world: World) -> [TextTable] {
     let rows: [[String]] = world.machines.map { replica in
       let entry: LogEntry = entry(at: n, of: replica, in: world)
       return [
@@ -18,7 +18,7 @@ extension Speaker {
     let phases: [String] = Milestone.all(in: `protocol`).map(\.word)
     let headings: [String] =
       ["replica", "role", phases[0], `protocol`.voteKind.rawValue] + phases.dropFirst()
-    let need = Need(.prepares, in: cluster, now: nil)
+    let need = VoteRequirement(.prepares, in: cluster, now: nil)
     let rule =
       `protocol` == .paxos
       ? "A value is chosen when \(cluster.quorum) replicas have accepted it in the same ballot "
@@ -26,7 +26,7 @@ extension Speaker {
       : "A request is committed when the primary has \(pluralised(need.paper, "PREPARE-OK")) from the backups "
         + "(VR Revisited, section 4.1)."
     return [
-      Tabulation(
+      TextTable(
         "Votes for \(n.label)", headings, rows: rows,
         remarks: [
           rule,
@@ -62,7 +62,7 @@ extension Speaker {
   }
 
   /// How many messages there have been, kind by kind.
-  private func spending(in world: World) -> Tabulation {
+  private func spending(in world: World) -> TextTable {
     let kinds = Message.Kind.all(in: `protocol`)
     let counts = kinds.map { kind in
       world.copiesSent(like: LinkPattern(from: nil, to: nil, only: MessageFilter(kind)))
@@ -70,7 +70,7 @@ extension Speaker {
     let rows = zip(kinds, counts).filter { $1 > 0 }.map { kind, count in
       [kind.rawValue, kind.role(in: `protocol`).rawValue, "\(count)"]
     }
-    return Tabulation(
+    return TextTable(
       "Messages so far: \(counts.reduce(0, +))", ["message", "role", "sent"], rows: rows)
   }
 }

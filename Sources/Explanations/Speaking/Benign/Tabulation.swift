@@ -1,5 +1,7 @@
-/// A table with what is to be said of it: the pages draw it, and read aloud it says the same.
-package struct Tabulation: Hashable, Sendable {
+/// A table of text with a title and remarks.
+///
+/// The tabs draw it, and plain mode prints the same content as lines.
+package struct TextTable: Hashable, Sendable {
   package let title: String
   package let headings: [String]
   /// A cell for each heading; an empty one has nothing to say.
@@ -12,8 +14,8 @@ package struct Tabulation: Hashable, Sendable {
     (self.title, self.headings, self.rows, self.remarks) = (title, headings, rows, remarks)
   }
 
-  /// A line for each row, every cell behind its heading.
-  package var spoken: [String] {
+  /// A line for each row, with each cell after its heading.
+  package var plainLines: [String] {
     [title]
       + rows.map { row in
         let rest = zip(headings, row).dropFirst().filter { !$0.1.isEmpty }.map { "\($0) \($1)" }

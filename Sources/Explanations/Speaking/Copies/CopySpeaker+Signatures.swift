@@ -3,9 +3,9 @@ internal import PBFT
 internal import Simulation
 
 /// Whose name a message bears, and whose key has signed it.
-extension CopySpeaker {
-  /// What is to be said of signatures, and whether they are in order.
-  package struct Signature: Sendable {
+extension DeliveryFormatter {
+  /// A description of one or more signatures, and whether they are valid.
+  package struct SignatureText: Sendable {
     package let isGood: Bool
     /// What stands out, and what follows it.
     package let claim: String
@@ -13,11 +13,11 @@ extension CopySpeaker {
   }
 
   /// Whom the message says it comes from, whose key has really signed it, and what follows.
-  package var signature: Signature {
+  package var signature: SignatureText {
     let message = copy.message
     let author = message.author
     if isUnsigned {
-      return Signature(
+      return SignatureText(
         isGood: message.isOfAuthor,
         claim: message.isOfAuthor
           ? "The message is unsigned. "
@@ -25,7 +25,7 @@ extension CopySpeaker {
         rest: "The recipient trusts that it comes from \(author).")
     }
     guard !message.isOfAuthor else {
-      return Signature(
+      return SignatureText(
         isGood: true, claim: "The message is from \(author) and is signed with \(author)'s key. ",
         rest: "")
     }
@@ -38,7 +38,7 @@ extension CopySpeaker {
         "\($0.owner) erased its key for that epoch and used a later one"
       }
       ?? "it was corrupted and no key verifies it"
-    return Signature(
+    return SignatureText(
       isGood: false, claim: "The message claims to come from \(author), but \(signer). ",
       rest: "The signature is not valid for \(author)\(refused). ")
   }
@@ -91,13 +91,13 @@ extension CopySpeaker {
   }
 
   /// The signatures of the messages that it carries; nil where it carries none.
-  package var carriedSignatures: Signature? {
+  package var carriedSignatures: SignatureText? {
     let carried = Self.carried(by: copy.message)
     guard !carried.isEmpty else { return nil }
     let wrong = carried.filter { !$0.isOfAuthor }.map(\.name)
     guard wrong.isEmpty else {
       let list = wrong.joined(separator: ", ")
-      return Signature(
+      return SignatureText(
         isGood: false,
         claim: "These embedded messages have invalid signatures: \(list).", rest: "")
     }
@@ -106,7 +106,7 @@ extension CopySpeaker {
       count == 1
       ? "The embedded \(carried[0].name) has a valid signature."
       : "All \(count) embedded messages have valid signatures."
-    return Signature(
+    return SignatureText(
       isGood: true, claim: told, rest: "")
   }
 

@@ -2,25 +2,26 @@ package import Evidence
 package import PBFT
 package import Simulation
 
-/// Tells what has become of one copy of a message, and what its recipient made of it.
-package struct CopySpeaker: Sendable {
-  let speaker: Speaker
+/// Describes the delivery of one copy of a message, and its recipient's verdict on it.
+package struct DeliveryFormatter: Sendable {
+  let formatter: EventFormatter
   let world: World
-  let sending: Sending
+  let sending: SentMessage
   let copy: SentCopy
   /// Who gets it: of two copies of a replica, one.
-  let recipient: NetEnd
+  let recipient: LinkEndpoint
 
   package init(
-    _ copy: SentCopy, of sending: Sending, to recipient: NetEnd, in world: World, _ speaker: Speaker
+    _ copy: SentCopy, of sending: SentMessage, to recipient: LinkEndpoint, in world: World,
+    _ formatter: EventFormatter
   ) {
     (self.copy, self.sending, self.recipient) = (copy, sending, recipient)
-    (self.world, self.speaker) = (world, speaker)
+    (self.world, self.formatter) = (world, formatter)
   }
 
-  /// A verdict in two parts, between which the name of the rule stands.
-  package struct Judgement: Sendable {
-    package let finding: Finding
+  /// A verdict as two pieces of text, between which the name of the rule goes.
+  package struct VerdictText: Sendable {
+    package let finding: RuleResult
     /// What stands before the name of the rule: `R2 rejects the message at 0.21 s under rule`.
     package let head: String
     /// What the rule found.
@@ -35,7 +36,7 @@ package struct CopySpeaker: Sendable {
     case .held: "The message from \(sending.from) is held back. Press w to release it."
     case .lost(let loss):
       "\(recipient) never receives the message, which was lost at \(copy.decided?.rounded ?? "") s "
-        + "(\(speaker.reason(loss, sending.from, copy.to)))."
+        + "(\(formatter.reason(loss, sending.from, copy.to)))."
     case .judged(let finding):
       finding.rule == .higherViewKept && copy.judgedLater == nil
         ? copy.message.view.map {
@@ -46,7 +47,7 @@ package struct CopySpeaker: Sendable {
   }
 
   /// What its recipient has made of it, at its arrival and on entering the view that it was kept for.
-  package var judgements: [Judgement] {
+  package var judgements: [VerdictText] {
     guard case .judged(let finding) = copy.status else { return [] }
     let first = judgement(finding, Self.verb(finding.verdict), at: copy.decided)
     guard let later = copy.judgedLater else { return [first] }
@@ -54,37 +55,39 @@ package struct CopySpeaker: Sendable {
     return [first, judgement(later.finding, verb, at: later.time)]
   }
 
-  /// What would become of it if it arrived now, found out by letting it arrive in a copy of the world.
-  package enum Outlook: Sendable {
-    case judged(Judgement)
+  /// What would happen to the copy if it arrived now, found by delivering it in a copy of the
+  /// simulation.
+  package enum Prediction: Sendable {
+    case judged(VerdictText)
     case lost(String)
   }
 
-  package var outlook: Outlook? {
+  package var prediction: Prediction? {
     guard copy.status.isPending else { return nil }
     var future = world
     guard let those = try? future.perform(.deliver(.number(copy.id))) else { return nil }
-    for happening in those {
-      switch happening.kind.ofEither {
+    for traceEvent in those {
+      switch traceEvent.kind.ofEither {
       case .receive(copy.id, _, _, _, let finding):
         let verb = "would \(Self.infinitive(finding.verdict)) if it arrived now,"
         return .judged(judgement(finding, verb, at: nil))
       case .drop(copy.id, _, let from, let to, let loss):
-        return .lost("If it arrived now, it would be lost (\(speaker.reason(loss, from, to))).")
+        return .lost("If it arrived now, it would be lost (\(formatter.reason(loss, from, to))).")
       default: continue
       }
     }
     return nil
   }
 
-  private func judgement(_ finding: Finding, _ verb: String, at instant: Instant?) -> Judgement {
+  private func judgement(_ finding: RuleResult, _ verb: String, at instant: Instant?) -> VerdictText
+  {
     let when = instant.map { " at \($0.rounded) s" } ?? ""
-    var reason = speaker.sentence(finding)
+    var reason = formatter.sentence(finding)
     for word in [finding.verdict.word, finding.verdict.label] where reason.hasPrefix(word + ": ") {
       reason.removeFirst(word.count + 2)
     }
     if finding.isSpareVote { reason += " (quorum already reached)" }
-    return Judgement(
+    return VerdictText(
       finding: finding, head: "\(recipient) \(verb)\(when) under rule ", reason: reason)
   }
 

@@ -15,17 +15,17 @@ extension Narrator {
     var lateArrival: Instant?
   }
 
-  private func multicasts(in event: [Happening]) -> [Multicast] {
+  private func multicasts(in event: [TraceEvent]) -> [Multicast] {
     var found: [Multicast] = []
-    for happening in event {
-      guard case .send(_, let message, let from, let to, let due) = happening.kind,
+    for traceEvent in event {
+      guard case .send(_, let message, let from, let to, let due) = traceEvent.kind,
         world.isFaultySender(from)
       else { continue }
       let index: Int = found.firstIndex { $0.message == message } ?? found.count
       if index == found.count { found.append(Multicast(message: message, sender: from)) }
       if !found[index].recipients.contains(to) { found[index].recipients.append(to) }
       found[index].copies += 1
-      if let due, due > happening.time + world.configuration.mostLatency {
+      if let due, due > traceEvent.time + world.configuration.mostLatency {
         found[index].lateArrival = due
       }
     }
@@ -33,7 +33,7 @@ extension Narrator {
   }
 
   /// `R0 equivocates: seq 1 is A for R1 and R2, B for R3`; nil if all recipients are sent the same request.
-  func equivocation(in event: [Happening]) -> [String]? {
+  func equivocation(in event: [TraceEvent]) -> [String]? {
     let all: [Multicast] = multicasts(in: event).filter { $0.message.author == $0.sender }
     for first in all {
       let message: Message = first.message
@@ -41,24 +41,24 @@ extension Narrator {
         guard other.message.kind == message.kind, other.message.view == message.view,
           other.message.sequence == message.sequence, let digest = other.message.requestDigest
         else { return nil }
-        return (speaker.name(of: digest), other.recipients)
+        return (formatter.name(of: digest), other.recipients)
       }
       guard let n = message.sequence, sides.contains(where: { $0.name != sides[0].name }) else {
         continue
       }
-      let isProposal: Bool = message.kind.role(in: speaker.protocol) == .propose
+      let isProposal: Bool = message.kind.role(in: formatter.protocol) == .propose
       let start: String =
         "\(first.sender) equivocates: \(isProposal ? "" : "in its \(message.kind.rawValue), ")seq \(n.number) is "
       return [
         start + sides.map { "\($0.name) for \(names($0.recipients))" }.joined(separator: ", "),
-        start + Speaker.list(sides.map(\.name)),
+        start + EventFormatter.list(sides.map(\.name)),
       ]
     }
     return nil
   }
 
   /// A clause for each message that leaves a faulty node, and for each kind that it withholds.
-  func actualSending(in event: [Happening]) -> [String] {
+  func actualSending(in event: [TraceEvent]) -> [String] {
     var withheld: [(kind: Message.Kind, recipients: [Principal])] = []
     for case .drop(_, let message, _, let to, .withheld) in event.map(\.kind) {
       let index: Int = withheld.firstIndex { $0.kind == message.kind } ?? withheld.count
@@ -70,21 +70,22 @@ extension Narrator {
       return "sends \(content(sent.message))"
         + (sent.message.isOfAuthor ? "" : " in the name of \(sent.message.author)")
         + " to \(names(sent.recipients))" + (times > 1 ? " \(times) times" : "")
-        + (sent.lateArrival.map { ", delayed until \(speaker.seconds($0))" } ?? "")
+        + (sent.lateArrival.map { ", delayed until \(formatter.seconds($0))" } ?? "")
     } + withheld.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
   }
 
   private func names(_ nodes: [Principal]) -> String {
-    nodes.count > 4 ? "\(nodes.count) replicas" : Speaker.list(nodes.map(\.description))
+    nodes.count > 4 ? "\(nodes.count) replicas" : EventFormatter.list(nodes.map(\.description))
   }
 
   /// A message with every field that a faulty sender may have changed.
   private func content(_ message: Message) -> String {
     func entries(_ pairs: [(SequenceNumber, Digest)]) -> String {
       pairs.isEmpty
-        ? "nothing" : Speaker.list(pairs.map { "\(speaker.name(of: $1)) as seq \($0.number)" })
+        ? "nothing"
+        : EventFormatter.list(pairs.map { "\(formatter.name(of: $1)) as seq \($0.number)" })
     }
-    var fields: [String] = message.view.map { ["\(speaker.terms.view) \($0.name)"] } ?? []
+    var fields: [String] = message.view.map { ["\(formatter.terms.view) \($0.name)"] } ?? []
     switch message {
     case .reply(let reply): return "REPLY \(quoted(reply.result))"
     case .viewChange(let change):
@@ -99,9 +100,9 @@ extension Narrator {
       ]
     default:
       guard let n = message.sequence, let digest = message.digest else {
-        return speaker.short(message)
+        return formatter.short(message)
       }
-      fields += ["seq \(n.number)", speaker.name(of: digest)] + flaw(in: message)
+      fields += ["seq \(n.number)", formatter.name(of: digest)] + flaw(in: message)
     }
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }

@@ -11,7 +11,7 @@ extension Narrator {
       return world.clients.compactMap(\.outstanding).prefix(1).map { "a reply to \($0.client)" }
     }
     // Sequence numbers are executed in order, so the lowest matters most.
-    func order(_ waiting: Waiting) -> Int {
+    func order(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
       case .replies: 0
       case .votes(_, let n, _, _, _), .notYet(_, _, let n): n.number
@@ -23,10 +23,10 @@ extension Narrator {
     return all.dropFirst().filter { $0 != first }.map { "\(first[0]). Also for \($0[0])" } + first
   }
 
-  private func variants(_ waiting: Waiting) -> [String] {
-    if let copy = world.secondCopies(with: waiting.request).first {
+  private func variants(_ waiting: WaitingRequest) -> [String] {
+    if let copy = world.twinProgress(with: waiting.request).first {
       return [
-        "a reply to \(waiting.request.client); \(speaker.sentence(copy))",
+        "a reply to \(waiting.request.client); \(formatter.sentence(copy))",
         "a reply to \(waiting.request.client)",
       ]
     }
@@ -39,21 +39,21 @@ extension Narrator {
       return awaited.first ?? "no client is waiting for a result"
     }
     let chains: [String] = world.progress().map { waiting in
-      let copies: [String] = world.secondCopies(with: waiting.request).map(speaker.sentence)
+      let copies: [String] = world.twinProgress(with: waiting.request).map(formatter.sentence)
       return "\(waiting.request): "
-        + Speaker.joinedAsSentences(copies + [speaker.sentence(waiting.reason)])
+        + EventFormatter.joinedAsSentences(copies + [formatter.sentence(waiting.reason)])
     }
     let clauses: [String] = chains.isEmpty ? ["no client is waiting for a result"] : chains
-    return Speaker.joinedAsSentences(
-      (suggestsCommands ? clauses : clauses.withoutRemedies) + Net(world).sentences)
+    return EventFormatter.joinedAsSentences(
+      (suggestsCommands ? clauses : clauses.withoutRemedies) + NetworkSummary(world).sentences)
   }
 
   /// What is still open when every client has its result.
   private var awaitedByReplicas: [String] {
     let replicas: [ReplicaID] = world.correct
     for id in replicas {
-      guard let stand = world.stand(of: id), !stand.isActive else { continue }
-      return ["\(id) to enter \(speaker.terms.view) \(stand.view.name)"]
+      guard let stand = world.viewStatus(of: id), !stand.isActive else { continue }
+      return ["\(id) to enter \(formatter.terms.view) \(stand.view.name)"]
     }
     let executed: SequenceNumber = replicas.map(world.lastExecuted).max() ?? .zero
     if let id = replicas.first(where: { world.lastExecuted(of: $0) < executed }) {
@@ -74,14 +74,14 @@ extension Narrator {
   }
 
   private func variants(_ reason: Reason, towards goal: String) -> [String] {
-    let heads: [String] = missing(reason) ?? ["\(goal): \(speaker.brief(reason.fact))", goal]
+    let heads: [String] = missing(reason) ?? ["\(goal): \(formatter.brief(reason.fact))", goal]
     let endings: [String] = endings(reason)
     return heads.flatMap { head in endings.map { head + $0 } } + heads
   }
 
   /// What is missing, where the first reason names it.
   private func missing(_ reason: Reason) -> [String]? {
-    let primary: String = speaker.terms.primary
+    let primary: String = formatter.terms.primary
     switch reason.fact {
     case .votes(let kind, let n, let id, let have, let need):
       return [
@@ -103,7 +103,7 @@ extension Narrator {
     case .primary(let id, _, .misbehaves):
       return ["the faulty \(primary) \(id), or a timeout", "\(id) or a timeout"]
     case .fewActive(let view, _, _):
-      return ["more replicas to enter \(speaker.terms.view) \(view.name)"]
+      return ["more replicas to enter \(formatter.terms.view) \(view.name)"]
     case .awaitsNewView(let id, _, let sender): return ["\(sender)'s NEW-VIEW at \(id)"]
     case .notProposed(let id, _, let n): return ["\(id) to propose seq \(n.number)"]
     case .notYet(let id, let phase, let n):
@@ -125,7 +125,7 @@ extension Narrator {
     let advice: [String] = suggestsCommands ? remedy.map { ["; type :\($0.text)"] } ?? [] : []
     if case .heal? = remedy, !canStillCome(reason) {
       let cause: String =
-        Net(world).groups.isEmpty ? ", blocked by a link" : ", blocked by the partition"
+        NetworkSummary(world).groups.isEmpty ? ", blocked by a link" : ", blocked by the partition"
       return advice.map { cause + $0 } + [cause] + advice
     }
     guard let (due, fact) = next(in: reason) else { return advice }
@@ -134,7 +134,7 @@ extension Narrator {
     {
       return [", but too few correct replicas agree", ", but too few agree"]
     }
-    let time: String = speaker.seconds(due)
+    let time: String = formatter.seconds(due)
     switch fact {
     case .message(let kind, let from, let to, _):
       // A message further down the chain comes before the votes that are awaited.

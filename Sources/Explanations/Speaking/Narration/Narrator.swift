@@ -8,17 +8,17 @@ package import Simulation
 /// Each description comes in several lengths, the longest first, so that a screen never has to cut one.
 package struct Narrator {
   let world: World
-  let speaker: Speaker
+  let formatter: EventFormatter
   /// Whether a description of what is awaited may name a command that would help.
   let suggestsCommands: Bool
 
   /// Describes events up to the present moment of `world`.
   package init(_ world: World, suggestsCommands: Bool = true) {
-    (self.world, speaker) = (world, Speaker(world, rounds: true))
+    (self.world, formatter) = (world, EventFormatter(world, rounds: true))
     self.suggestsCommands = suggestsCommands
   }
 
-  package func sentences(_ event: [Happening]) -> [String] {
+  package func sentences(_ event: [TraceEvent]) -> [String] {
     clauses(event).map { clause in
       // The names of clients stay in lower case.
       let isName: Bool = world.clients.contains { clause.hasPrefix($0.id.description) }
@@ -26,7 +26,7 @@ package struct Narrator {
     }
   }
 
-  private func clauses(_ event: [Happening]) -> [String] {
+  private func clauses(_ event: [TraceEvent]) -> [String] {
     guard var cause = event.first else { return ["time passes"] }
     // What follows a command says what it did.
     if case .command = cause.kind, event.count > 1 { cause = event[1] }
@@ -38,7 +38,7 @@ package struct Narrator {
       return incident(cause)
     }
     let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
-    func sentence(_ parts: [String]) -> String { "\(name) \(Speaker.list(parts))" }
+    func sentence(_ parts: [String]) -> String { "\(name) \(EventFormatter.list(parts))" }
     let sent: [String] = sending(in: event, after: cause.kind.ofEither)
     let reason: String =
       reason(for: cause.kind.ofEither, hasOutcome: !results.isEmpty).map { ": \($0)" } ?? ""
@@ -53,7 +53,7 @@ package struct Narrator {
   }
 
   /// What a node does that starts an event; nil if the event merely happens to it.
-  private func action(_ cause: Happening.Kind, hasOutcome: Bool) -> String? {
+  private func action(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     switch cause {
     case .receive(_, let message, let from, _, let finding):
       let verb: String =
@@ -73,24 +73,24 @@ package struct Narrator {
   package func name(_ message: Message, sentBy sender: Principal) -> String {
     let kind: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
-    if let digest = message.requestDigest { return "\(kind) for \(speaker.name(of: digest))" }
-    if message.kind.role(in: speaker.protocol) == .elect, let view = message.view {
-      return "\(kind) for \(speaker.terms.view) \(view.name)"
+    if let digest = message.requestDigest { return "\(kind) for \(formatter.name(of: digest))" }
+    if message.kind.role(in: formatter.protocol) == .elect, let view = message.view {
+      return "\(kind) for \(formatter.terms.view) \(view.name)"
     }
     return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
   }
 
   /// The most important change at the node, after the reason for joining a view change if there is one.
-  private func outcomes(of event: [Happening], at actor: Principal, isFaulty: Bool) -> [String] {
+  private func outcomes(of event: [TraceEvent], at actor: Principal, isFaulty: Bool) -> [String] {
     var best: (rank: Int, text: String)?
     var joining: [String] = []
     let proposes: Bool = event.contains {
       $0.kind.copy?.message.author == actor
-        && $0.kind.copy?.message.kind.role(in: speaker.protocol) == .propose
+        && $0.kind.copy?.message.kind.role(in: formatter.protocol) == .propose
     }
-    for happening in event {
+    for traceEvent in event {
       var found: (rank: Int, text: String)?
-      switch happening.kind.ofEither {
+      switch traceEvent.kind.ofEither {
       case .observed(actor, .held(let finding))
       where finding.rule == .join && finding.verdict == .accepted:
         joining = [
@@ -99,7 +99,7 @@ package struct Narrator {
         ]
       case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
         // What a faulty primary logs need not be what it sends.
-        if !isFaulty { found = (2, "proposes \(speaker.name(of: digest)) as seq \(n.number)") }
+        if !isFaulty { found = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)") }
       case .observed(actor, let observation): found = outcome(observation)
       case .timerSet(actor, .viewChange, _) where event[0].kind.copy?.message.kind == .request:
         found = (1, "starts its timer")
@@ -120,8 +120,8 @@ package struct Narrator {
     case .view(let view, let isActive, _):
       (
         6,
-        "\(isActive ? "enters" : speaker.terms.requests) "
-          + "\(speaker.terms.view) \(view.name)"
+        "\(isActive ? "enters" : formatter.terms.requests) "
+          + "\(formatter.terms.view) \(view.name)"
       )
     case .epoch(let members): (7, "enters epoch \(members.epoch)")
     case .accepted(_, let result, _): (8, "accepts the result \(quoted(result))")
@@ -132,7 +132,7 @@ package struct Narrator {
   }
 
   /// What a correct node sends.
-  private func sending(in event: [Happening], after cause: Happening.Kind) -> [String] {
+  private func sending(in event: [TraceEvent], after cause: TraceEvent.Kind) -> [String] {
     var kinds: [Message.Kind] = []
     var recipients: [Principal] = []
     for case .send(_, let message, _, let to, _) in event.map(\.kind) {
@@ -143,32 +143,32 @@ package struct Narrator {
     let target: String =
       recipients.count == 1 ? " to \(first)" : kinds == [.request] ? " to all replicas" : ""
     if kinds == [.request], cause.copy?.message.kind == .request { return ["forwards it" + target] }
-    return ["sends " + Speaker.list(kinds.map(\.rawValue)) + target]
+    return ["sends " + EventFormatter.list(kinds.map(\.rawValue)) + target]
   }
 
   /// Why a message had no effect, or how far it brings its recipient towards a quorum.
-  private func reason(for cause: Happening.Kind, hasOutcome: Bool) -> String? {
+  private func reason(for cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     guard case .receive(_, let message, _, _, let finding) = cause else { return nil }
     if finding.rule == .voteForOtherDigest, let held = finding.values[.held] {
-      return "the vote does not count, as it has accepted \(speaker.name(ofDigestNumbered: held))"
+      return "the vote does not count, as it has accepted \(formatter.name(ofDigestNumbered: held))"
     }
     if hasOutcome, finding.verdict != .refused { return nil }
-    guard finding.verdict == .accepted else { return speaker.sentence(finding) }
+    guard finding.verdict == .accepted else { return formatter.sentence(finding) }
     if finding.rule == .relayRequest { return nil }
     guard let have = finding.values[.have], let need = finding.values[.need],
       message.kind != .status
     else {
-      return speaker.sentence(finding)
+      return formatter.sentence(finding)
     }
     return have > need ? "quorum already reached" : "it has \(have) of the \(need) needed"
   }
 
   /// An event that no node starts: a loss, a fault, or another command.
-  private func incident(_ cause: Happening) -> [String] {
+  private func incident(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
     case .drop(_, let message, let from, let to, let loss):
       let lost: String = "\(name(message, sentBy: from)) from \(from) to \(to) is lost"
-      return ["\(lost): \(speaker.reason(loss, from, to))", lost]
+      return ["\(lost): \(formatter.reason(loss, from, to))", lost]
     case .hold(_, let message, let from, let to):
       return ["\(name(message, sentBy: from)) from \(from) to \(to) is held back"]
     case .release(_, let message, let from, let to, _):
@@ -188,10 +188,10 @@ package struct Narrator {
     case .fault(.cut(let links)): return ["new \(traffic(links)) will be lost"]
     case .fault(.delay(let links, let delay)):
       return ["new \(traffic(links)) will take \(delay.text) longer"]
-    case .fault(.partition) where !Net(world).groups.isEmpty && cause.step == world.step:
-      return ["the network splits: " + Net(world).sentences[0], "the network splits"]
-    case .fault(let command): return [speaker.sentence(cause), "now in effect: \(command.text)"]
-    default: return [speaker.sentence(cause)]
+    case .fault(.partition) where !NetworkSummary(world).groups.isEmpty && cause.step == world.step:
+      return ["the network splits: " + NetworkSummary(world).sentences[0], "the network splits"]
+    case .fault(let command): return [formatter.sentence(cause), "now in effect: \(command.text)"]
+    default: return [formatter.sentence(cause)]
     }
   }
 

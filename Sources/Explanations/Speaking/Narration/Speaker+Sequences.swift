@@ -4,7 +4,7 @@ package import PBFT
 internal import Simulation
 
 /// The progress of a sequence number in words.
-extension Speaker {
+extension EventFormatter {
   /// At most twelve characters.
   package func phaseWord(_ progress: SequenceProgress) -> String {
     switch progress.remark {

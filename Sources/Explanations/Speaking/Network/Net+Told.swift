@@ -3,9 +3,9 @@ package import PBFT
 internal import Simulation
 
 /// The faults of the network in words, as many as there is room for.
-extension Net {
+extension NetworkSummary {
   /// What is in force, for the first row of the screen, the longest way to say it first; empty where nothing is.
-  package var told: [String] { Self.together([toldOfLinks, toldOfTimeouts], "  ") }
+  package var labels: [String] { Self.together([toldOfLinks, toldOfTimeouts], "  ") }
 
   private var toldOfLinks: [String] {
     guard !faults.isEmpty else { return [] }
@@ -21,7 +21,7 @@ extension Net {
       rest.isEmpty
       ? ["", ""] : [", " + phrases(rest).joined(separator: ", "), " +\(rest.count) more"]
     let replicas = groups.map { $0.filter(\.isReplica) }
-    func parted(_ groups: [[NetEnd]], _ names: ([NetEnd]) -> String) -> String {
+    func parted(_ groups: [[LinkEndpoint]], _ names: ([LinkEndpoint]) -> String) -> String {
       "partition " + groups.map(names).joined(separator: " | ")
     }
     return [
@@ -32,7 +32,7 @@ extension Net {
 
   private var toldOfTimeouts: [String] {
     guard !timeouts.isEmpty else { return [] }
-    let names = timeouts.map { NetEnd(name: .replica($0.replica)) }
+    let names = timeouts.map { LinkEndpoint(name: .replica($0.replica)) }
     return [
       timeouts.map { "\($0.replica) \($0.text)" }.joined(separator: ", "),
       "timeout \(Self.short(names))", "T",
@@ -53,7 +53,7 @@ extension Net {
 
   /// What is the matter with the links of a replica and with its timeout, the longest way to say it first; empty where
   /// nothing is.
-  package func told(of id: ReplicaID) -> [String] {
+  package func labels(of id: ReplicaID) -> [String] {
     let own = Principal.replica(id)
     let timeout = timeouts.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
     let count = Set(
@@ -70,7 +70,7 @@ extension Net {
 
   /// The faults between a replica and the others; where its two copies differ, those of each copy.
   private func phrases(
-    of own: Principal, _ others: [NetEnd], _ names: ([NetEnd]) -> String
+    of own: Principal, _ others: [LinkEndpoint], _ names: ([LinkEndpoint]) -> String
   ) -> String {
     let others = others.filter { $0.name != own }
     let copies = ends.filter { $0.name == own }
@@ -80,14 +80,16 @@ extension Net {
   }
 
   private func phrases(
-    of own: NetEnd, _ others: [NetEnd], _ names: ([NetEnd]) -> String
+    of own: LinkEndpoint, _ others: [LinkEndpoint], _ names: ([LinkEndpoint]) -> String
   ) -> String {
     let mine = faults.filter { $0.from == own || $0.to == own }
     return mine.map(\.effect).uniqued().flatMap { effect -> [String] in
-      let sent = others.filter { mine.contains(NetFault(from: own, to: $0, effect: effect)) }
-      let received = others.filter { mine.contains(NetFault(from: $0, to: own, effect: effect)) }
+      let sent = others.filter { mine.contains(ActiveLinkFault(from: own, to: $0, effect: effect)) }
+      let received = others.filter {
+        mine.contains(ActiveLinkFault(from: $0, to: own, effect: effect))
+      }
       let both = sent.filter(received.contains)
-      func endsLabel(_ word: String, _ those: [NetEnd]) -> String? {
+      func endsLabel(_ word: String, _ those: [LinkEndpoint]) -> String? {
         if those.isEmpty { return nil }
         guard those.count == others.count else { return effect + word + names(those) }
         return word == " "
@@ -101,22 +103,24 @@ extension Net {
   }
 
   /// Links with what happens on them, those of one end together: `R0>* +500ms`, `R1<>R2 cut`.
-  private func phrases(_ faults: [NetFault]) -> [String] {
+  private func phrases(_ faults: [ActiveLinkFault]) -> [String] {
     var left = Set(faults)
     return faults.compactMap { fault in
       guard left.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
       /// The name of these links, if all of them have the fault and none has been listed yet.
-      func take(_ name: String, _ links: [(NetEnd, NetEnd)]) -> String? {
-        let those = Set(links.map { NetFault(from: $0, to: $1, effect: fault.effect) })
+      func take(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
+        let those = Set(links.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) })
         guard those.isSubset(of: left) else { return nil }
         left.subtract(those)
         return "\(name) \(fault.effect)"
       }
-      func sent(_ own: NetEnd) -> [(NetEnd, NetEnd)] {
+      func sent(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
         ends.filter { $0.name != own.name }.map { (own, $0) }
       }
-      func received(_ own: NetEnd) -> [(NetEnd, NetEnd)] { sent(own).map { ($1, $0) } }
+      func received(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
+        sent(own).map { ($1, $0) }
+      }
       return take("*>*", ends.flatMap(sent))
         ?? take("\(from)<>*", sent(from) + received(from))
         ?? take("\(to)<>*", sent(to) + received(to)) ?? take("\(from)>*", sent(from))
@@ -137,13 +141,13 @@ extension Net {
     }
   }
 
-  private static func all(_ names: [NetEnd]) -> String {
+  private static func all(_ names: [LinkEndpoint]) -> String {
     names.map(\.description).joined(separator: " ")
   }
 
   /// Three and more that follow each other by the first and the last: `R0-R6`.
-  private static func short(_ names: [NetEnd]) -> String {
-    var runs: [[NetEnd]] = []
+  private static func short(_ names: [LinkEndpoint]) -> String {
+    var runs: [[LinkEndpoint]] = []
     for name in names {
       if !name.isTwin, let before = runs.last?.last, !before.isTwin,
         case (.replica(let last), .replica(let next)) = (before.name, name.name),

@@ -1,43 +1,43 @@
 internal import PBFT
 package import Simulation
 
-/// What the faults of the network come to at one moment.
-package struct Net: Equatable, Sendable {
-  package let faults: [NetFault]
+/// A summary of the network faults in force at one moment, including any partition that they form.
+package struct NetworkSummary: Equatable, Sendable {
+  package let faults: [ActiveLinkFault]
   /// Who can still talk to whom, where the cuts are a partition of the replicas; empty where they are not.
   ///
   /// A client is in a group where it reaches that one alone.
-  package private(set) var groups: [[NetEnd]] = []
+  package private(set) var groups: [[LinkEndpoint]] = []
   /// What the partition does not tell of.
-  package private(set) var rest: [NetFault] = []
+  package private(set) var rest: [ActiveLinkFault] = []
   /// Every replica, followed by its second copy while there is one, and then the clients.
-  package let ends: [NetEnd]
-  package let timeouts: [OwnTimeout]
+  package let ends: [LinkEndpoint]
+  package let timeouts: [TimeoutOverride]
 
   package init(_ world: World) {
-    faults = world.netFaults
+    faults = world.activeLinkFaults
     rest = faults
-    timeouts = world.ownTimeouts
+    timeouts = world.timeoutOverrides
     let replicas = world.machines.flatMap { id in
-      [NetEnd(name: .replica(id))]
-        + (world.twin(of: id) == nil ? [] : [NetEnd(name: .replica(id), isTwin: true)])
+      [LinkEndpoint(name: .replica(id))]
+        + (world.twin(of: id) == nil ? [] : [LinkEndpoint(name: .replica(id), isTwin: true)])
     }
-    let clients = world.clients.map { NetEnd(name: .client($0.id)) }
+    let clients = world.clients.map { LinkEndpoint(name: .client($0.id)) }
     ends = replicas + clients
     findGroups(replicas, clients)
   }
 
-  private mutating func findGroups(_ replicas: [NetEnd], _ clients: [NetEnd]) {
+  private mutating func findGroups(_ replicas: [LinkEndpoint], _ clients: [LinkEndpoint]) {
     let cut = Set(faults.filter(\.isCut).map { [$0.from, $0.to] })
     guard !cut.isEmpty else { return }
-    func isWhole(_ one: NetEnd, _ other: NetEnd) -> Bool {
+    func isWhole(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
       !cut.contains([one, other]) && !cut.contains([other, one])
     }
     // Two copies of one replica never talk to each other: they fit into one group and into two.
-    func areApart(_ one: NetEnd, _ other: NetEnd) -> Bool {
+    func areApart(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
       one.name == other.name || (cut.contains([one, other]) && cut.contains([other, one]))
     }
-    var groups: [[NetEnd]] = []
+    var groups: [[LinkEndpoint]] = []
     for replica in replicas {
       if let place = groups.firstIndex(where: { $0.allSatisfy { isWhole($0, replica) } }) {
         groups[place].append(replica)
@@ -58,7 +58,7 @@ package struct Net: Equatable, Sendable {
       if reached.count == 1, lost.count == parts.count - 1 { groups[reached[0]].append(client) }
     }
     self.groups = groups
-    func group(of end: NetEnd) -> Int? { groups.firstIndex { $0.contains(end) } }
+    func group(of end: LinkEndpoint) -> Int? { groups.firstIndex { $0.contains(end) } }
     rest = faults.filter { fault in
       guard fault.isCut, let from = group(of: fault.from), let to = group(of: fault.to) else {
         return true

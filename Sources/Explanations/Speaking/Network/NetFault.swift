@@ -2,8 +2,8 @@ internal import Language
 package import PBFT
 package import Simulation
 
-/// One end of a link: a client or a replica, and of one that runs as two copies one of these.
-package struct NetEnd: Hashable, Sendable, CustomStringConvertible {
+/// One end of a link: a client, a replica or a replica's twin.
+package struct LinkEndpoint: Hashable, Sendable, CustomStringConvertible {
   package let name: Principal
   /// It is the second of two copies.
   package var isTwin = false
@@ -19,15 +19,15 @@ package struct NetEnd: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Link {
-  package var ends: (from: NetEnd, to: NetEnd) {
-    (NetEnd(name: from, isTwin: fromTwin), NetEnd(name: to, isTwin: toTwin))
+  package var ends: (from: LinkEndpoint, to: LinkEndpoint) {
+    (LinkEndpoint(name: from, isTwin: fromTwin), LinkEndpoint(name: to, isTwin: toTwin))
   }
 }
 
-/// A fault of the network that is in force on one link, in one direction.
-package struct NetFault: Hashable, Sendable {
-  package let from: NetEnd
-  package let to: NetEnd
+/// A network fault that is in force on one link, in one direction.
+package struct ActiveLinkFault: Hashable, Sendable {
+  package let from: LinkEndpoint
+  package let to: LinkEndpoint
   /// What it does to what is sent there: `cut`, `+500ms`, `loses 33% COMMIT n1..3`.
   package let effect: String
 
@@ -35,29 +35,29 @@ package struct NetFault: Hashable, Sendable {
   package var isCut: Bool { effect == "cut" }
 }
 
-/// A replica that waits otherwise than the others before it asks for another view.
-package struct OwnTimeout: Hashable, Sendable {
+/// A replica whose view-change timeout differs from that of the others.
+package struct TimeoutOverride: Hashable, Sendable {
   package let replica: ReplicaID
   /// `T=500ms`.
   package let text: String
 }
 
 extension World {
-  /// Every fault that is in force on a link: whatever tells of them takes them from here.
-  package var netFaults: [NetFault] {
+  /// Every fault that is in force on a link; all descriptions of link faults start from this list.
+  package var activeLinkFaults: [ActiveLinkFault] {
     networkFaults.flatMap { fault in
       fault.links.map { link in
-        NetFault(
+        ActiveLinkFault(
           from: link.ends.from, to: link.ends.to, effect: fault.command.effectOnLinks)
       }
     }
   }
 
   /// The replicas with a view-change timeout of their own.
-  package var ownTimeouts: [OwnTimeout] {
+  package var timeoutOverrides: [TimeoutOverride] {
     networkFaults.compactMap { fault in
       guard case .timeout(let replica, let duration) = fault.command else { return nil }
-      return OwnTimeout(replica: replica, text: "T=\(duration.text)")
+      return TimeoutOverride(replica: replica, text: "T=\(duration.text)")
     }
   }
 }

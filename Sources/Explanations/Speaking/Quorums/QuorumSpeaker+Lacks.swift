@@ -3,7 +3,7 @@ package import PBFT
 internal import Simulation
 
 /// What a replica lacks of a number, and why each of it.
-extension QuorumSpeaker {
+extension QuorumFormatter {
   /// What a replica lacks of a number; where it runs as two copies, what each of them does.
   package func lacks(_ id: ReplicaID, of n: SequenceNumber) -> String {
     table.columns.indices.filter { table.columns[$0].replica == id }.map { place in
@@ -16,8 +16,8 @@ extension QuorumSpeaker {
   private func lack(of n: SequenceNumber, _ place: Int) -> String {
     let column = table.columns[place]
     let accepted = column.accepted.map(letter) ?? "nothing"
-    func need(_ step: Need.Step) -> Need { world.settings(at: n).need(step) }
-    switch world.lack(of: n, in: column) {
+    func need(_ step: VoteRequirement.Step) -> VoteRequirement { world.settings(at: n).need(step) }
+    switch world.missingRequirement(of: n, in: column) {
     case .noMember(let members):
       return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
     case .state(let checkpoint):
@@ -47,7 +47,7 @@ extension QuorumSpeaker {
         column.isActive
         ? ""
         : ". \(column.name) is changing to view \(next.name) and accepts no votes (section 4.4)"
-      let quorum: Need = need(kind == .prepare ? .prepares : .quorum)
+      let quorum: VoteRequirement = need(kind == .prepare ? .prepares : .quorum)
       let total: String = quorum.isOfPaper ? "" : " (the quorum is \(quorum.threshold))"
       let count: Int = tally.need - tally.have
       return "needs \(count) more \(kind.message.rawValue)\(count == 1 ? "" : "s") for \(accepted)"
@@ -64,11 +64,11 @@ extension QuorumSpeaker {
     let column = table.columns[place]
     var groups: [(reason: String, names: [String])] = []
     // Those on their way are named together, with the one that arrives first.
-    let coming = block.rows.map { $0.lamps[place] }.filter {
+    let coming = block.rows.map { $0.statuses[place] }.filter {
       $0.state.fate?.arrives != nil && !column.isLeftBehind(by: $0)
         && !isForOtherRequest($0, column)
     }
-    func order(_ lamp: Lamp) -> (Int, Int) {
+    func order(_ lamp: VoteStatus) -> (Int, Int) {
       (lamp.state.fate?.arrives?.microseconds ?? 0, lamp.copy ?? 0)
     }
     if let first = coming.min(by: { order($0) < order($1) }),
@@ -82,7 +82,7 @@ extension QuorumSpeaker {
         ))
     }
     for row in block.rows {
-      guard let reason = reason(row.lamps[place], column) else { continue }
+      guard let reason = reason(row.statuses[place], column) else { continue }
       if let index = groups.firstIndex(where: { $0.reason == reason }) {
         groups[index].names.append("\(row.sender)")
       } else {
@@ -94,12 +94,12 @@ extension QuorumSpeaker {
     return missing.isEmpty ? "" : lead + missing.joined(separator: ", ")
   }
 
-  private func isForOtherRequest(_ lamp: Lamp, _ column: QuorumColumn) -> Bool {
+  private func isForOtherRequest(_ lamp: VoteStatus, _ column: QuorumColumn) -> Bool {
     (lamp.kind == .prepare || lamp.kind == .commit) && lamp.digest != column.accepted
   }
 
   /// What is the matter with a vote, in a few words after its sender's name; nil where nothing is.
-  private func reason(_ lamp: Lamp, _ column: QuorumColumn) -> String? {
+  private func reason(_ lamp: VoteStatus, _ column: QuorumColumn) -> String? {
     if column.isLeftBehind(by: lamp) { return "in view \((lamp.view ?? column.view).name)" }
     switch lamp.state {
     case .counts, .unexpected, .discarded: return nil
@@ -111,11 +111,12 @@ extension QuorumSpeaker {
       return "voted for \(lamp.digest.map(letter) ?? "another request")"
     case .copy(let fate): return reason(fate, lamp)
     case .absent(let isSent):
-      return words(table.absence(of: lamp, isSent: isSent, in: column, world), lamp, column)
+      return words(
+        table.missingVoteCause(of: lamp, isSent: isSent, in: column, world), lamp, column)
     }
   }
 
-  private func reason(_ fate: CopyFate, _ lamp: Lamp) -> String? {
+  private func reason(_ fate: DeliveryStatus, _ lamp: VoteStatus) -> String? {
     switch fate {
     case .onItsWay, .own: nil
     case .held: "#\(lamp.copy ?? 0) held back"
@@ -124,12 +125,12 @@ extension QuorumSpeaker {
         ? "rejected by rule \(finding.rule.name)" : "arrived too late"
     // It has not been lost on any way that it never went.
     case .lost(.withheld): "withheld"
-    case .lost(let loss): "lost, \(speaker.brief(loss))"
+    case .lost(let loss): "lost, \(formatter.brief(loss))"
     case .unsent, .gone, .unknown: "not sent"
     }
   }
 
-  func words(_ absence: Absence, _ lamp: Lamp, _ column: QuorumColumn) -> String {
+  func words(_ absence: MissingVoteCause, _ lamp: VoteStatus, _ column: QuorumColumn) -> String {
     switch absence {
     case .crashed: "crashed"
     case .misbehaves: "faulty"

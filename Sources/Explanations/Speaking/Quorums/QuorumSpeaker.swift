@@ -2,24 +2,24 @@ package import Evidence
 internal import PBFT
 package import Simulation
 
-/// Tells what a table of quorums shows: what has become of each vote, and what a replica lacks.
-package struct QuorumSpeaker: Sendable {
-  let speaker: Speaker
+/// Describes a quorum table: the status of each vote, and what each replica still needs.
+package struct QuorumFormatter: Sendable {
+  let formatter: EventFormatter
   let world: World
   package let table: QuorumTable
 
-  package init(_ table: QuorumTable, in world: World, _ speaker: Speaker) {
-    self.speaker = speaker
+  package init(_ table: QuorumTable, in world: World, _ formatter: EventFormatter) {
+    self.formatter = formatter
     self.world = world
     self.table = table
   }
 
-  func letter(_ digest: Digest) -> String { speaker.name(of: digest) }
+  func letter(_ digest: Digest) -> String { formatter.name(of: digest) }
 
   // MARK: A vote
 
   /// What has become of a vote at the replica of a column.
-  package func sentence(_ lamp: Lamp, at own: QuorumColumn) -> String {
+  package func sentence(_ lamp: VoteStatus, at own: QuorumColumn) -> String {
     let n = lamp.kind == .checkpoint ? table.checkpoint : table.sequence
     let view: String = lamp.kind == .checkpoint ? "" : " \(lamp.view ?? own.view)"
     let digest = lamp.digest.map { " \(letter($0))" } ?? ""
@@ -49,7 +49,7 @@ package struct QuorumSpeaker: Sendable {
       return "\(id) has \(vote) but knows only the digest, so it is fetching the request"
     case .copy(let fate): return sentence(fate, of: vote, lamp, to: id)
     case .absent(let isSent):
-      let why = words(table.absence(of: lamp, isSent: isSent, in: own, world), lamp, own)
+      let why = words(table.missingVoteCause(of: lamp, isSent: isSent, in: own, world), lamp, own)
       return "\(id) has no \(lamp.kind.rawValue) for \(n.label) from \(lamp.sender) (\(why))"
     case .discarded:
       return
@@ -68,7 +68,7 @@ package struct QuorumSpeaker: Sendable {
   }
 
   private func sentence(
-    _ fate: CopyFate, of vote: String, _ lamp: Lamp, to id: ReplicaID
+    _ fate: DeliveryStatus, of vote: String, _ lamp: VoteStatus, to id: ReplicaID
   ) -> String {
     let copy = lamp.copy.map { "#\($0)" } ?? "the message"
     let time = lamp.time?.rounded ?? "?"
@@ -79,10 +79,10 @@ package struct QuorumSpeaker: Sendable {
     case .judged(let finding):
       return finding.verdict == .refused
         ? "\(id) rejected \(vote) at \(time) s under rule \(finding.rule.name): "
-          + speaker.sentence(finding)
-        : "\(id) received \(vote) too late, at \(time) s: " + speaker.sentence(finding)
+          + formatter.sentence(finding)
+        : "\(id) received \(vote) too late, at \(time) s: " + formatter.sentence(finding)
     case .lost(.withheld): return "\(vote) was withheld from \(id) at \(time) s"
-    case .lost(let loss): return "\(vote) to \(id) was lost at \(time) s: \(speaker.brief(loss))"
+    case .lost(let loss): return "\(vote) to \(id) was lost at \(time) s: \(formatter.brief(loss))"
     case .unsent, .own, .gone, .unknown: return "\(id) does not have \(vote)"
     }
   }
@@ -90,7 +90,7 @@ package struct QuorumSpeaker: Sendable {
   // MARK: A reply
 
   /// What has become of a replica's reply to a request.
-  package func sentence(_ lamp: Lamp, replyTo request: RequestName) -> String {
+  package func sentence(_ lamp: VoteStatus, replyTo request: RequestName) -> String {
     let row = table.replies.first { $0.request == request }
     let result = row?.results[lamp.sender.index].map { " \"\($0)\"" } ?? ""
     let reply = "REPLY\(result) from \(lamp.sender) for \(request)"
@@ -105,9 +105,9 @@ package struct QuorumSpeaker: Sendable {
     case .copy(.held): return "the \(reply) is held back (#\(lamp.copy ?? 0))"
     case .copy(.judged(let finding)):
       let verdict = finding.verdict == .refused ? "was rejected" : "arrived too late"
-      return "the \(reply) \(verdict): \(speaker.sentence(finding))"
+      return "the \(reply) \(verdict): \(formatter.sentence(finding))"
     case .copy(.lost(.withheld)): return "the \(reply) was withheld by \(lamp.sender)"
-    case .copy(.lost(let loss)): return "the \(reply) was lost: \(speaker.brief(loss))"
+    case .copy(.lost(let loss)): return "the \(reply) was lost: \(formatter.brief(loss))"
     default:
       return "\(request.client) has no \(reply): "
         + (table.columns[lamp.sender.index].isExecuted

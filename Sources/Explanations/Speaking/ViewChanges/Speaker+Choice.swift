@@ -2,9 +2,9 @@ package import Evidence
 package import PBFT
 
 /// Why a number is carried into a new view (§4.4).
-extension Speaker {
+extension EventFormatter {
   /// Why a number carries this digest into the new view: the longest way to say it first.
-  package func reasons(_ row: ChoiceRow, _ rulesOff: RuleSet) -> [String] {
+  package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
     if row.isWrong { return wrong(row) }
     guard let computed = row.computed else {
       return [
@@ -60,7 +60,7 @@ extension Speaker {
     ]
   }
 
-  private func wrong(_ row: ChoiceRow) -> [String] {
+  private func wrong(_ row: NewViewRow) -> [String] {
     let should = row.computed.map { name(of: $0.digest) }
     let does = row.proposed.map { name(of: $0) }
     switch (does, should) {

@@ -1,7 +1,7 @@
 internal import PBFT
 
 /// An explanation of view changes, for a page without any.
-extension ViewChangeSpeaker {
+extension ViewChangeFormatter {
   /// Step by step, as it would be with the rules that are on.
   package var explanation: [String] {
     [

@@ -3,7 +3,7 @@ package import PBFT
 internal import Simulation
 
 /// The same where there is little room.
-extension ViewChangeSpeaker {
+extension ViewChangeFormatter {
   /// The standing with the timer, the longest way to say it first.
   package func combined(_ id: ReplicaID) -> [String] {
     let timers = [timer(id), shortTimer(id)]
@@ -14,7 +14,7 @@ extension ViewChangeSpeaker {
   }
 
   private func shortSentence(_ id: ReplicaID) -> String {
-    switch story.standing(of: id, in: world) {
+    switch story.progress(of: id, in: world) {
     case .crashed(let since): "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
     case .beyond(let view, let isActive):
       isActive ? "in view \(view.name)" : "changing to view \(view.name)"
@@ -39,7 +39,7 @@ extension ViewChangeSpeaker {
   /// A word or two.
   package func word(_ id: ReplicaID) -> String {
     let timer = alarm(id).map { " timer \($0.rounded)" } ?? ""
-    switch story.standing(of: id, in: world) {
+    switch story.progress(of: id, in: world) {
     case .crashed: return "crashed"
     case .beyond(let view, _): return "\(view)\(timer)"
     case .works(_, let leads): return (leads ? "primary" : marks.done) + timer

@@ -3,9 +3,9 @@ package import PBFT
 internal import Simulation
 
 /// Who has asked and who has not, what was refused, and why O carries a number over.
-extension ViewChangeSpeaker {
+extension ViewChangeFormatter {
   /// Whose VIEW-CHANGE it is, and which where a liar has sent several.
-  package func sender(_ sent: Sent<ViewChange>) -> String {
+  package func sender(_ sent: TrackedMessage<ViewChange>) -> String {
     let differs = story.viewChanges.contains { $0.sender == sent.sender && $0.number > 0 }
     let mark = world.isFaulty(sent.sender) ? marks.faulty : ""
     return "\(sent.sender)\(mark)" + (differs ? " (\(sent.number + 1))" : "")
@@ -15,7 +15,7 @@ extension ViewChangeSpeaker {
   package var silent: [(id: ReplicaID, why: [String])] {
     members.compactMap { id in
       guard !story.viewChanges.contains(where: { $0.sender == id }) else { return nil }
-      switch story.standing(of: id, in: world) {
+      switch story.progress(of: id, in: world) {
       case .crashed(let since):
         let when = since.map { " at \($0.rounded) s" } ?? ""
         let enough =
@@ -70,7 +70,7 @@ extension ViewChangeSpeaker {
         let arrival = sent.arrival(at: id)
         guard let finding = arrival.fate.refusal else { continue }
         let sentence =
-          "\(id) rejects the VIEW-CHANGE from \(sender(sent)): \(speaker.sentence(finding))"
+          "\(id) rejects the VIEW-CHANGE from \(sender(sent)): \(formatter.sentence(finding))"
         told.append((sentence, arrival.step == world.step))
       }
     }
@@ -80,13 +80,13 @@ extension ViewChangeSpeaker {
   /// Who has refused a NEW-VIEW, and why; what is wrong with it, before anybody has.
   ///
   /// With each: whether the last step has decided it.
-  package func refusals(_ derivation: Derivation) -> [(text: String, isNew: Bool)] {
+  package func refusals(_ derivation: NewViewDerivation) -> [(text: String, isNew: Bool)] {
     guard let newView = derivation.newView else { return [] }
     var told: [(sentence: String, by: [ReplicaID], isNew: Bool)] = []
     for id in members {
       let arrival = newView.arrival(at: id)
       guard let finding = arrival.fate.refusal else { continue }
-      let sentence = speaker.sentence(finding)
+      let sentence = formatter.sentence(finding)
       let place = told.firstIndex { $0.sentence == sentence } ?? told.count
       if place == told.count { told.append((sentence, [], false)) }
       told[place].by.append(id)
@@ -98,10 +98,10 @@ extension ViewChangeSpeaker {
   }
 
   /// The reason of the choice, and whether the new primary can propose it at once, or could.
-  package func reasons(_ row: ChoiceRow, _ derivation: Derivation) -> [String] {
-    let reasons = speaker.reasons(row, derivation.rulesOff)
+  package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
+    let reasons = formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.computed?.digest else { return reasons }
-    let name = speaker.name(of: digest)
+    let name = formatter.name(of: digest)
     let hasFetched = story.fetched.contains {
       $0.step == derivation.newView?.step && $0.by == primary && $0.digest == digest
     }
@@ -118,7 +118,7 @@ extension ViewChangeSpeaker {
   }
 
   /// Who has executed what O has at a number; nil where nobody has.
-  package func executed(_ row: ChoiceRow) -> String? {
+  package func executed(_ row: NewViewRow) -> String? {
     let digest = row.proposed ?? row.computed?.digest
     let those = world.pbftReplicas.filter { own in
       own.lastExecuted >= row.sequence && !world.isCrashed(own.id)
@@ -130,14 +130,14 @@ extension ViewChangeSpeaker {
   }
 
   /// What a replica did with a message, after its name.
-  package func words(_ arrival: Arrival) -> String {
+  package func words(_ arrival: DeliveryRecord) -> String {
     let time = arrival.time.rounded
     return switch arrival.fate {
     case .unsent, .unknown: "was sent none"
     case .own: "is the sender"
     case .onItsWay(let arrives): "receives it at \(arrives.rounded) s"
     case .held: "is waiting for it (held back)"
-    case .lost(let loss): "never received it (\(speaker.brief(loss)))"
+    case .lost(let loss): "never received it (\(formatter.brief(loss)))"
     case .gone: "lost it in a crash"
     case .judged(let finding):
       switch finding.mark {

@@ -3,10 +3,10 @@ package import PBFT
 internal import Simulation
 
 /// Where each replica stands with the change, and what it waits for.
-extension ViewChangeSpeaker {
+extension ViewChangeFormatter {
   /// Where it stands, and what it waits for.
   package func sentence(_ id: ReplicaID) -> String {
-    switch story.standing(of: id, in: world) {
+    switch story.progress(of: id, in: world) {
     case .crashed(let since):
       return "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
     case .beyond(let view, let isActive):
@@ -76,7 +76,8 @@ extension ViewChangeSpeaker {
 
   /// Whose VIEW-CHANGEs it lacks, and where each is, those that will arrive first; of which so many are enough.
   private func missing(_ id: ReplicaID, _ count: Int) -> String {
-    let lacks = story.lacks(id, in: world).map { lack -> (due: Instant?, text: String) in
+    let lacks = story.missingViewChanges(id, in: world).map {
+      lack -> (due: Instant?, text: String) in
       if let arrives = lack.arrival?.fate.arrives {
         return (arrives, "\(lack.sender) (arrives at \(arrives.rounded) s)")
       }
@@ -91,7 +92,7 @@ extension ViewChangeSpeaker {
   }
 
   /// Why a VIEW-CHANGE is not there, in a word or two.
-  private func whereabouts(of sender: ReplicaID, _ fate: CopyFate?) -> String {
+  private func whereabouts(of sender: ReplicaID, _ fate: DeliveryStatus?) -> String {
     switch fate?.mark {
     case .held: return "held back"
     case .lost, .withheld: return "lost"
@@ -104,11 +105,11 @@ extension ViewChangeSpeaker {
     }
   }
 
-  private func awaiting(_ arrival: Arrival?, _ id: ReplicaID) -> String {
+  private func awaiting(_ arrival: DeliveryRecord?, _ id: ReplicaID) -> String {
     switch arrival?.fate {
     case .judged(let finding) where finding.verdict == .refused:
       return "rejected the NEW-VIEW at \(arrival?.time.rounded ?? "") s: "
-        + speaker.sentence(finding)
+        + formatter.sentence(finding)
     case .onItsWay(let arrives):
       return "waits for the NEW-VIEW, which arrives at \(arrives.rounded) s"
     case .held: return "waits for the NEW-VIEW, which is held back"

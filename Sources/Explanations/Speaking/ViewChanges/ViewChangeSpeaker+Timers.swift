@@ -2,7 +2,7 @@ package import PBFT
 internal import Simulation
 
 /// When the timer of each replica runs out, and what comes then.
-extension ViewChangeSpeaker {
+extension ViewChangeFormatter {
   func alarm(_ id: ReplicaID) -> Instant? {
     alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }?.due
   }
@@ -56,7 +56,7 @@ extension ViewChangeSpeaker {
     if case .fewViewChanges(_, let need) = rest {
       return "timer off until it has \(need.now) VIEW-CHANGEs"
     }
-    return "timer off (\(speaker.why(rest)))"
+    return "timer off (\(formatter.why(rest)))"
   }
 
   func shortTimer(_ id: ReplicaID) -> String {

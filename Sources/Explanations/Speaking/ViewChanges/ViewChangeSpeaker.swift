@@ -2,20 +2,20 @@ package import Evidence
 package import PBFT
 package import Simulation
 
-/// Tells how one view comes about: how far the change to it has come, and where each replica stands.
-package struct ViewChangeSpeaker: Sendable {
-  let speaker: Speaker
+/// Describes the change to one view: its overall progress, and that of each replica.
+package struct ViewChangeFormatter: Sendable {
+  let formatter: EventFormatter
   let world: World
-  package let story: ViewStory
+  package let story: ViewChangeRecord
   /// Whether a replica has asked for the view; otherwise it is the view that would come next.
   package let hasBegun: Bool
-  let marks: Marks
-  let alarms: [Alarm]
+  let marks: Symbols
+  let alarms: [PendingTimer]
   /// Those of the view's epoch.
   let settings: Settings
 
-  /// What stands for a word where there is little room.
-  package struct Marks: Sendable {
+  /// The symbols that replace words where space is short.
+  package struct Symbols: Sendable {
     let done, refused, onItsWay, faulty: String
 
     package init(done: String, refused: String, onItsWay: String, faulty: String) {
@@ -25,11 +25,12 @@ package struct ViewChangeSpeaker: Sendable {
   }
 
   package init(
-    _ story: ViewStory, in world: World, hasBegun: Bool, _ speaker: Speaker, _ marks: Marks
+    _ story: ViewChangeRecord, in world: World, hasBegun: Bool, _ formatter: EventFormatter,
+    _ marks: Symbols
   ) {
-    (self.speaker, self.world, self.story) = (speaker, world, story)
+    (self.formatter, self.world, self.story) = (formatter, world, story)
     (self.hasBegun, self.marks) = (hasBegun, marks)
-    alarms = world.alarms
+    alarms = world.pendingTimers
     settings = world.settings(of: story.view)
   }
 
@@ -38,7 +39,7 @@ package struct ViewChangeSpeaker: Sendable {
   package var members: [ReplicaID] { settings.members.replicas }
   package var primary: ReplicaID { settings.primary(of: view) }
   /// What a step takes: the paper's number, and another where a rule is off.
-  package func need(_ step: Need.Step) -> Need { settings.need(step) }
+  package func need(_ step: VoteRequirement.Step) -> VoteRequirement { settings.need(step) }
   package func isOff(_ rule: Rule) -> Bool { world.rulesOff.contains(rule) }
   /// The view as it is said in a sentence.
   package var name: String { "view \(view.name)" }
@@ -48,7 +49,7 @@ package struct ViewChangeSpeaker: Sendable {
   }
 
   /// `R1, R2 and R3`.
-  package func list(_ replicas: [ReplicaID]) -> String { Speaker.list(replicas) }
+  package func list(_ replicas: [ReplicaID]) -> String { EventFormatter.list(replicas) }
 
   /// How the primary follows from the view.
   package var order: String {
@@ -112,7 +113,7 @@ package struct ViewChangeSpeaker: Sendable {
   }
 
   private func newViewState(
-    _ newView: Sent<NewView>, _ entered: [ReplicaID], _ byName: Bool
+    _ newView: TrackedMessage<NewView>, _ entered: [ReplicaID], _ byName: Bool
   ) -> String {
     let sent = story.newViews.count { !$0.isKeptBack }
     guard sent > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
@@ -120,7 +121,7 @@ package struct ViewChangeSpeaker: Sendable {
     let inView: String = entered.isEmpty ? "No replica" : replicaNames(entered, byName, list)
     var parts: [String] = ["\(versions) sent at \(newView.time.rounded) s"]
     let others = members.filter { !entered.contains($0) }
-    func those(_ fits: (CopyFate.Mark) -> Bool) -> [ReplicaID] {
+    func those(_ fits: (DeliveryStatus.Category) -> Bool) -> [ReplicaID] {
       others.filter { id in
         !world.isCrashed(id) && story.newViews.contains { fits($0.arrival(at: id).fate.mark) }
       }
@@ -140,7 +141,7 @@ package struct ViewChangeSpeaker: Sendable {
 
   private var reasonToAsk: String {
     let wait = seconds(settings.viewChangeTimeout)
-    let others = world.ownTimeouts.map { ", or \($0.text) at \($0.replica)" }.joined()
+    let others = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }.joined()
     return
       "A backup starts one when a request has waited for the timeout T = \(wait)\(others) (section 4.4)."
   }

@@ -2,8 +2,9 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// Which view the correct replicas work in, which they ask for, and who leads.
-package struct ViewWords: Hashable, Sendable {
+/// Labels that say which view the correct replicas are in, which view they ask for, and who is
+/// primary.
+package struct ViewLabels: Hashable, Sendable {
   /// `view 0`; while a higher one is asked for that nobody has entered, `view 0 ► 1`.
   package let change: String
   /// `primary R0`, `primary R0 crashed`, or of a view that its primary has not entered, `next primary R1`.
@@ -19,7 +20,7 @@ extension World {
   ///
   /// Replicas may have asked for a view in which none of them works yet: VIEW-CHANGE takes a replica out of its view,
   /// and only NEW-VIEW into the next (§4.4).
-  package func viewWords(arrow: String) -> ViewWords {
+  package func viewLabels(arrow: String) -> ViewLabels {
     guard let known = `protocol` else { return leaderWords }
     let (asked, entered) = highestViews
     let primary = settings.primary(of: asked)
@@ -28,19 +29,19 @@ extension World {
     let whose = known.terms.qualifier.map { "\($0) " } ?? ""
     if entered == asked {
       let leader = leader(primary, of: asked)
-      return ViewWords(
+      return ViewLabels(
         change: "\(whose)\(view) \(asked.name)", leader: leader, short: "v\(asked.name) \(primary)",
         spoken: "\(whose)\(view) \(asked.name), \(leader)")
     }
     guard let entered else {
-      return ViewWords(
+      return ViewLabels(
         change: "\(whose)to \(view) \(asked.name)", leader: "next \(title(primary))",
         short: "\(arrow)v\(asked.name) \(primary)",
         spoken: "\(whose)changing to \(view) \(asked.name), next \(title(primary))")
     }
     let present = settings.primary(of: entered)
     let isLed = leads(present, entered)
-    return ViewWords(
+    return ViewLabels(
       change: "\(whose)\(view) \(entered.name) \(arrow) \(asked.name)",
       leader: isLed ? title(present) : "next \(title(primary))",
       short: "v\(entered.name)\(arrow)\(asked.name) \(isLed ? present : primary)",
@@ -49,20 +50,20 @@ extension World {
   }
 
   /// Of a protocol that may have no views.
-  private var leaderWords: ViewWords {
+  private var leaderWords: ViewLabels {
     let leaders = runningLeaders
     let words =
       leaders.isEmpty
-      ? "no leader" : (leaders.count == 1 ? "leader " : "leaders ") + Speaker.list(leaders)
-    return ViewWords(
+      ? "no leader" : (leaders.count == 1 ? "leader " : "leaders ") + EventFormatter.list(leaders)
+    return ViewLabels(
       change: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
   }
 
-  private func title(_ primary: ReplicaID) -> String { "\(speaker.terms.primary) \(primary)" }
+  private func title(_ primary: ReplicaID) -> String { "\(formatter.terms.primary) \(primary)" }
 
   private func leader(_ primary: ReplicaID, of view: View) -> String {
     if isCrashed(primary) { return "\(title(primary)) crashed" }
-    if let own = stand(of: primary)?.view, own > view { return "former \(title(primary))" }
+    if let own = viewStatus(of: primary)?.view, own > view { return "former \(title(primary))" }
     return leads(primary, view) ? title(primary) : "next \(title(primary))"
   }
 }

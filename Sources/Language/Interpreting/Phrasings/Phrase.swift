@@ -167,18 +167,18 @@ enum Phrase {
     return [
       "KIND": forms(kinds),
       "KINDS": forms(kinds) { $0 == "reply" ? "replies" : $0 + "s" },
-      "BEHAVIOUR": forms(MisconductKind.allCases.map(\.word)),
+      "BEHAVIOUR": forms(FaultKind.allCases.map(\.word)),
       // The behaviours whose names mean nothing else.
-      "ATTACK": forms(MisconductKind.allCases.filter { $0 != .slow }.map(\.word)),
+      "ATTACK": forms(FaultKind.allCases.filter { $0 != .slow }.map(\.word)),
       "PROTOCOL": forms(ReplicationProtocol.allCases.map(\.rawValue)),
       "FRACTION": (1...99).map {
-        Form("0." + Times.fraction($0, places: 2, atLeast: 1), .lines("\($0)%"))
+        Form("0." + TimeLiteral.fraction($0, places: 2, atLeast: 1), .lines("\($0)%"))
       },
-      "TABNUMBER": Sight.words.enumerated().map { Form("\($0 + 1)", .lines($1)) },
+      "TABNUMBER": TabSelection.words.enumerated().map { Form("\($0 + 1)", .lines($1)) },
       "RULE": forms(Rule.allCases.map(\.name)),
       "TIMER": forms(TimerName.allCases.map(\.word)),
       "SETTINGNAME": forms(Setting.allCases.map(\.word)),
-      "EVENT": forms(Landmark.general.map(\.word)) + [Form("view-change|new-view", "view")],
+      "EVENT": forms(NavigationTarget.general.map(\.word)) + [Form("view-change|new-view", "view")],
     ]
   }()
 }

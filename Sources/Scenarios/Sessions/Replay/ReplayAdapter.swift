@@ -24,23 +24,23 @@ struct ReplayAdapter: Sendable {
       })
   }
 
-  mutating func start(_ command: Command, in history: inout History) -> Undertaking {
+  mutating func start(_ command: Command, in history: inout History) -> ResumableOperation {
     markOrigin(in: history)
     guard case .run = command, history.endOfWait(command) == nil else {
-      return Undertaking(again: command)
+      return ResumableOperation(again: command)
     }
     // A wait that opened a branch would now follow the parent. It does nothing, and `finish` skips it.
-    if history.step < history.end { return Undertaking(.forward(0)) }
-    return Undertaking(command, ignoring: history.breakpoints)
+    if history.step < history.end { return ResumableOperation(.forward(0)) }
+    return ResumableOperation(command, ignoring: history.breakpoints)
   }
 
-  mutating func start(_ command: TimeCommand, in history: History) -> Undertaking {
+  mutating func start(_ command: TimeCommand, in history: History) -> ResumableOperation {
     markOrigin(in: history)
     guard case .goTo(let saved?, let name) = command, saved <= history.stepCount else {
-      return Undertaking(command)
+      return ResumableOperation(command)
     }
     let branch: Int = name.flatMap(history.index(named:)) ?? history.branch
-    return Undertaking(.goTo(step: stepMap(of: branch, in: history)[saved], branch: name))
+    return ResumableOperation(.goTo(step: stepMap(of: branch, in: history)[saved], branch: name))
   }
 
   private mutating func markOrigin(in history: History) {
@@ -49,12 +49,12 @@ struct ReplayAdapter: Sendable {
   }
 
   /// Accounts for a command that made another number of steps than the one it was saved as.
-  mutating func finish(_ line: Session.Line, in history: inout History) throws(Refusal) {
+  mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
     let added: Int = history.stepCount - stepsBefore
     if added == 0 {
       history.go(to: origin.branch, step: origin.step)
-      throw Refusal("it no longer starts a separate branch")
+      throw CommandError("it no longer starts a separate branch")
     }
     if added > 1 {
       extraSteps[history.branches[history.branch].id, default: []].append(
@@ -64,8 +64,8 @@ struct ReplayAdapter: Sendable {
 
   /// Skips a refused line, or throws the refusal if a changed engine cannot explain it.
   mutating func recover(
-    from refusal: Refusal, _ line: Session.Line, in history: inout History
-  ) throws(Refusal) {
+    from refusal: CommandError, _ line: Session.Line, in history: inout History
+  ) throws(CommandError) {
     var reason: String = refusal.reason
     switch line.entry {
     case .command(let command): try history.skip(command)

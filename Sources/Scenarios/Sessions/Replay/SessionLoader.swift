@@ -19,7 +19,7 @@ struct SessionLoader: Sendable {
     var failedOnHashOnly: Bool { if case .differs = failure { true } else { false } }
   }
 
-  let script: Script
+  let scenario: Scenario
   private let session: Session
   private let isPartial: Bool
   private let node: (any Node.Type)?
@@ -29,19 +29,19 @@ struct SessionLoader: Sendable {
 
   /// Nil for a scenario without a session.
   init?(
-    _ script: Script, limit: Int, isPartial: Bool = false, playedBy node: (any Node.Type)? = nil
+    _ scenario: Scenario, limit: Int, isPartial: Bool = false, playedBy node: (any Node.Type)? = nil
   ) {
-    guard let session = script.session else { return nil }
-    (self.script, self.session, self.isPartial, self.node) = (script, session, isPartial, node)
-    replay = SessionReplay(script, plan: SessionReplay.Plan(), limit: limit, playedBy: node)
+    guard let session = scenario.session else { return nil }
+    (self.scenario, self.session, self.isPartial, self.node) = (scenario, session, isPartial, node)
+    replay = SessionReplay(scenario, plan: SessionReplay.Plan(), limit: limit, playedBy: node)
   }
 
   /// The plan by which a script's session replays best.
-  static func plan(for script: Script, limit: Int) -> SessionReplay.Plan {
-    var script: Script = script
+  static func plan(for scenario: Scenario, limit: Int) -> SessionReplay.Plan {
+    var scenario: Scenario = scenario
     // Real signatures change no event, and take most of the time.
-    script.configuration.scheme = .ideal
-    var loader: SessionLoader? = SessionLoader(script, limit: limit)
+    scenario.configuration.scheme = .ideal
+    var loader: SessionLoader? = SessionLoader(scenario, limit: limit)
     var steps: Int = .max
     let hasLoaded: Bool = (try? loader?.proceed(for: &steps)) == true
     return (hasLoaded ? loader?.replay.plan : loader?.best?.plan) ?? SessionReplay.Plan()
@@ -57,7 +57,7 @@ struct SessionLoader: Sendable {
         try replay.advance(for: &steps)
       } catch {
         let plan: SessionReplay.Plan = try nextPlan(after: error)
-        replay = SessionReplay(script, plan: plan, limit: replay.history.limit, playedBy: node)
+        replay = SessionReplay(scenario, plan: plan, limit: replay.history.limit, playedBy: node)
       }
     }
     return true
@@ -94,7 +94,7 @@ struct SessionLoader: Sendable {
     if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
     if old.plan.release == .second {
       // Only that release wrote format 1 with spare machines.
-      return script.configuration.settings.spare > 0
+      return scenario.configuration.settings.spare > 0
         || (old.failedOnHashOnly && !current.failedOnHashOnly)
     }
     if old.verifier.sawFirstRelease { return true }
@@ -111,7 +111,7 @@ struct SessionLoader: Sendable {
 
   /// Whether release 4009fe6 had this format and these settings.
   private var mayBeOfFirstRelease: Bool {
-    let settings: Settings = script.configuration.settings
+    let settings: Settings = scenario.configuration.settings
     return session.heading.version == 1 && settings.existedInFirstRelease
       && !settings.rulesOff.contains(.reconnect)
   }

@@ -20,7 +20,7 @@ struct SessionReplay: Sendable {
 
   /// Why a line could not be replayed.
   enum Failure: Error {
-    case refused(Refusal)
+    case refused(CommandError)
     /// A check is for this step, and the replay is at another.
     case wrongStep(saved: Int)
     case differs(ReplayReport.Difference)
@@ -37,17 +37,17 @@ struct SessionReplay: Sendable {
   private(set) var position: Int = 0
   private var stops: [SessionWriter.Stop] = []
   /// The command of the present line, while it runs.
-  private var operation: Undertaking?
+  private var operation: ResumableOperation?
 
   /// Hashing the internal state takes about as long as this many steps.
   private static let costOfStateHash: Int = 100
 
-  init(_ script: Script, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
-    var configuration: Configuration = script.configuration
+  init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
+    var configuration: Configuration = scenario.configuration
     plan.apply(to: &configuration.settings)
     self.plan = plan
-    lines = script.session?.lines ?? []
-    stopCount = script.stopCount
+    lines = scenario.session?.lines ?? []
+    stopCount = scenario.stopCount
     history = History(configuration, limit: limit, playedBy: node)
   }
 
@@ -74,14 +74,14 @@ struct SessionReplay: Sendable {
       steps -= 1
       try start(&steps)
     }
-    do throws(Refusal) {
+    do throws(CommandError) {
       guard try operation?.proceed(in: &history, for: &steps) == true else { return }
       operation = nil
       if isTolerant { try adapter.finish(line, in: &history) }
     } catch {
       operation = nil
       guard isTolerant else { throw .refused(error) }
-      do throws(Refusal) { try adapter.recover(from: error, line, in: &history) } catch {
+      do throws(CommandError) { try adapter.recover(from: error, line, in: &history) } catch {
         throw .refused(error)
       }
     }
@@ -99,12 +99,14 @@ struct SessionReplay: Sendable {
       guard stop <= stopCount else { throw .missingStop(stop) }
       stops.append(SessionWriter.Stop(number: stop, place: SessionWriter.present(history)))
     case .skipped(let command):
-      do throws(Refusal) { try history.skip(command) } catch { throw .refused(error) }
+      do throws(CommandError) { try history.skip(command) } catch { throw .refused(error) }
     case .command(let saved):
-      let command: Command = saved.meant(clients: history.world.configuration.clientCount)
-      operation = isTolerant ? adapter.start(command, in: &history) : Undertaking(again: command)
+      let command: Command = saved.decodedFromSession(
+        clients: history.world.configuration.clientCount)
+      operation =
+        isTolerant ? adapter.start(command, in: &history) : ResumableOperation(again: command)
     case .time(let command):
-      operation = isTolerant ? adapter.start(command, in: history) : Undertaking(command)
+      operation = isTolerant ? adapter.start(command, in: history) : ResumableOperation(command)
     }
   }
 

@@ -7,55 +7,56 @@ internal import Simulation
 
 /// A column for each protocol: every replica, whether it is safe, and its diagram.
 extension Scene {
-  func besideParts(_ strip: Strip) -> [PicturePart] {
-    if model.beside.isOpened {
-      let parts: [PicturePart] = clusterParts(strip)
-      return model.beside.choice == 0 ? parts : parts.map(\.withoutClicks)
+  func compareTabParts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
+    if model.compareTab.isOpened {
+      let parts: [ScreenPart] = clusterParts(bodyLayout)
+      return model.compareTab.choice == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
     // A conflict in one protocol is shown in all.
     let conflict: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict).first
-    return zip(strip.above.columns(scenes.count), scenes.indices).map { region, place in
-      PicturePart(
+    return zip(bodyLayout.above.columns(scenes.count), scenes.indices).map { region, place in
+      ScreenPart(
         scenes[place].world.protocolName, region,
-        click: { _, _ in .action(.onPage(BesideAction.choose(place))) }
+        click: { _, _ in .action(.onTab(CompareAction.choose(place))) }
       ) {
         scenes[place].drawColumn(
           &$0, region, besideColumn(scenes[place], place, rows: 0), conflict,
-          isChosen: place == model.beside.choice)
+          isChosen: place == model.compareTab.choice)
       }
     }
   }
 
   /// The columns in words.
-  var besideColumns: [Tabulation] {
+  var compareTabColumns: [TextTable] {
     comparedScenes.enumerated().map { besideColumn($1, $0, rows: 8) }
   }
 
   /// A scene for each protocol, this one first.
   private var comparedScenes: [Scene] {
     // A request has one letter in all columns, also where it has not got as far as elsewhere.
-    var letters: DigestList = speaker.digests
-    for digest in model.beside.companions.flatMap({ $0.world.letters.suffix(26) }) {
+    var letters: DigestList = formatter.digests
+    for digest in model.compareTab.companions.flatMap({ $0.world.letters.suffix(26) }) {
       letters.insert(digest)
     }
-    return ([self] + model.beside.companions.indices.map { Scene(model.showing(companion: $0)) })
+    return
+      ([self] + model.compareTab.companions.indices.map { Scene(model.showing(companion: $0)) })
       .map { scene in
         var scene: Scene = scene
-        scene.speaker.digests = letters
+        scene.formatter.digests = letters
         return scene
       }
   }
 
-  private func besideColumn(_ scene: Scene, _ place: Int, rows: Int) -> Tabulation {
-    let foreign: Companion.Foreign? =
-      place == 0 ? nil : model.beside.companions[place - 1].foreign.last
-    return scene.speaker.column(
+  private func besideColumn(_ scene: Scene, _ place: Int, rows: Int) -> TextTable {
+    let foreign: MirroredSimulation.InapplicableCommand? =
+      place == 0 ? nil : model.compareTab.companions[place - 1].foreign.last
+    return scene.formatter.column(
       of: scene.world, foreign: foreign?.step == world.step ? foreign : nil, last: rows)
   }
 
   private func drawColumn(
-    _ buffer: inout CellBuffer, _ region: Region, _ column: Tabulation, _ conflict: SequenceNumber?,
+    _ buffer: inout CellBuffer, _ region: Region, _ column: TextTable, _ conflict: SequenceNumber?,
     isChosen: Bool
   ) {
     let messages: String = pluralised(world.copiesSent, "message")
@@ -91,7 +92,7 @@ extension Scene {
     let rest: Region = inside.inset(top: lines.count)
     guard rest.rows >= 3 else { return }
     drawDiagram(
-      &buffer, diagram, DiagramPlaces(rest, diagram, nameWidth: 6, selected: ReplicaID(0)))
+      &buffer, diagram, DiagramLayout(rest, diagram, nameWidth: 6, selected: ReplicaID(0)))
   }
 
   /// Every replica with its request and phase; if rows are too few, with its request alone.

@@ -3,9 +3,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What the page Beside knows: the worlds that follow the one that is shown.
-struct BesideView {
-  var companions: [Companion] = []
+/// The state of the Compare tab: the simulations that mirror the main one, and which of them is
+/// selected.
+struct CompareTabState {
+  var companions: [MirroredSimulation] = []
   /// The messages of each, for its diagram.
   var logs: [MessageLog] = []
   /// 0 is the world that all other pages show.
@@ -14,18 +15,18 @@ struct BesideView {
   var isOpened = false
 }
 
-/// What the keys of the page do.
-enum BesideAction: PageAction {
+/// An action on the Compare tab.
+enum CompareAction: TabAction {
   case move(Int), choose(Int)
   case open
 
-  func perform(on model: inout Model) -> Response {
-    let count = model.beside.companions.count + 1
+  func perform(on model: inout Model) -> UpdateEffect {
+    let count = model.compareTab.companions.count + 1
     switch self {
     case .move(let distance):
-      model.beside.choice = (model.beside.choice + distance + count) % count
-    case .choose(let place): model.beside.choice = place
-    case .open: model.beside.isOpened.toggle()
+      model.compareTab.choice = (model.compareTab.choice + distance + count) % count
+    case .choose(let place): model.compareTab.choice = place
+    case .open: model.compareTab.isOpened.toggle()
     }
     return .none
   }
@@ -34,18 +35,18 @@ enum BesideAction: PageAction {
 extension Model {
   /// The protocols of the other worlds: those that the page names, or else all others.
   private var others: [ReplicationProtocol] {
-    let named = lesson?.script.beside ?? []
+    let named = lesson?.scenario.otherProtocols ?? []
     let own = world.settings.protocol
     return named.isEmpty ? ReplicationProtocol.allCases.filter { $0 != own } : named
   }
 
-  /// Whether the page that is played is about several worlds.
-  var namesWorldsBeside: Bool { lesson?.script.beside.isEmpty == false }
+  /// Whether the open scenario names several protocols.
+  var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
 
   /// The same where another world is opened in full, as if that were the one that all pages show.
   var inOpenedWorld: Model? {
-    let place = beside.choice - 1
-    guard page == .beside, beside.isOpened, beside.companions.indices.contains(place) else {
+    let place = compareTab.choice - 1
+    guard tab == .compare, compareTab.isOpened, compareTab.companions.indices.contains(place) else {
       return nil
     }
     var model = showing(companion: place)
@@ -56,7 +57,9 @@ extension Model {
   /// The model with another protocol's simulation in the place of its own.
   func showing(companion place: Int) -> Model {
     var model: Model = self
-    (model.history, model.diagram.log) = (beside.companions[place].history, beside.logs[place])
+    (model.history, model.diagram.log) = (
+      compareTab.companions[place].history, compareTab.logs[place]
+    )
     (model.before, model.motion) = (nil, nil)
     if replica.index >= model.machineCount { model.replica = ReplicaID(0) }
     return model
@@ -64,15 +67,17 @@ extension Model {
 
   /// The other protocols on the comparison tab that have violated an invariant.
   var violatedProtocols: [ReplicationProtocol] {
-    page == .beside && !beside.isOpened
-      ? beside.companions.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
+    tab == .compare && !compareTab.isOpened
+      ? compareTab.companions.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
-  /// A world that is opened in full is there to be watched: these keys are for the one that all pages show.
-  mutating func refuseWhileWatching(_ action: Action) -> Bool {
-    guard page == .beside, beside.isOpened, beside.choice > 0 else { return false }
+  /// Shows an error if the action is not allowed while a mirrored simulation, which is read-only,
+  /// is shown in full; returns whether it did.
+  mutating func refuseIfMirrored(_ action: Action) -> Bool {
+    guard tab == .compare, compareTab.isOpened, compareTab.choice > 0 else { return false }
     switch action {
-    case .focus, .inspect, .state, .why, .gauges, .compare, .faults, .crash, .restart, .equivocate,
+    case .focus, .inspect, .state, .why, .watchExpressions, .compare, .faults, .crash, .restart,
+      .equivocate,
       .silence, .delay, .fire, .members, .drop, .deliver, .hold, .zoom:
       notice = Notice(
         refusal: "this view is read-only; press Esc, then act on all protocols at once")
@@ -81,20 +86,20 @@ extension Model {
     }
   }
 
-  /// The other worlds go to the moment that this one is at.
-  mutating func followBeside() {
-    guard world.supports(.inspection) else { return beside.companions = [] }
+  /// Brings the mirrored simulations to the moment that the main one is at.
+  mutating func synchroniseMirrors() {
+    guard world.supports(.inspection) else { return compareTab.companions = [] }
     let base = world.configuration
     let wanted = others.map(base.playing)
-    if beside.companions.map(\.configuration) != wanted {
-      beside.companions = wanted.map(Companion.init)
-      beside.logs = wanted.map { _ in MessageLog() }
+    if compareTab.companions.map(\.configuration) != wanted {
+      compareTab.companions = wanted.map(MirroredSimulation.init)
+      compareTab.logs = wanted.map { _ in MessageLog() }
     }
-    for index in beside.companions.indices {
-      let restarts = beside.companions[index].restarts
-      beside.companions[index].follow(history)
-      if beside.companions[index].restarts != restarts { beside.logs[index] = MessageLog() }
-      beside.logs[index].follow(beside.companions[index].history)
+    for index in compareTab.companions.indices {
+      let restarts = compareTab.companions[index].restarts
+      compareTab.companions[index].follow(history)
+      if compareTab.companions[index].restarts != restarts { compareTab.logs[index] = MessageLog() }
+      compareTab.logs[index].follow(compareTab.companions[index].history)
     }
   }
 }

@@ -13,7 +13,7 @@ extension Scene {
     pointedSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
   }
 
-  func bigParts(_ region: Region) -> [PicturePart] {
+  func bigParts(_ region: Region) -> [ScreenPart] {
     let n: SequenceNumber = bigSequence
     let (heading, rest): (Region, Region) = region.split(top: 1)
     let ids: [ReplicaID] = model.isZoomed ? [model.replica] : world.machines
@@ -24,12 +24,12 @@ extension Scene {
     // The smallest card decides for all, so that they can be compared.
     let room: Size = cards[cards.count - 1].inset(by: 1).size
     return [
-      PicturePart("number", heading) {
+      ScreenPart("number", heading) {
         put(&$0, [bigHeading(n, width: heading.columns)], in: heading)
       }
     ]
       + zip(ids, cards).map { id, card in
-        PicturePart("\(id)", card, click: { _, _ in .replica(id) }) { buffer in
+        ScreenPart("\(id)", card, click: { _, _ in .replica(id) }) { buffer in
           drawReplicaFrame(&buffer, card, id, foot: linkLabel(id, width: room.columns)) {
             drawBigCard(&$0, $1.centred(room), id, n)
           }
@@ -44,7 +44,7 @@ extension Scene {
       let held: [Digest] = progress.remark == .withheld ? [] : [progress.digest].compactMap { $0 }
       return equivocation(at: n, by: id).map(\.digest) + held
     }.uniqued()
-    let batches: [Batch] = world.pbftReplicas.compactMap { world.facts(of: n, at: $0).batch }
+    let batches: [Batch] = world.pbftReplicas.compactMap { world.slotSummary(of: n, at: $0).batch }
     let start: [Span] = [
       Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),
     ]

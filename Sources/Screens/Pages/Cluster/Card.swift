@@ -4,8 +4,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// One replica on the Cluster tab: its status, its sequence numbers and its log.
-struct Card {
+/// The card of one replica on the Cluster tab: its status, its sequence numbers and its log.
+struct ReplicaCard {
   /// A line below the heading "sequence".
   struct Line {
     let spans: [Span]
@@ -32,50 +32,50 @@ struct Card {
 
 extension Scene {
   /// A card for each region; all show the same sequence numbers on the same rows, so that they can be compared.
-  func cards(in regions: [Region]) -> [Card] {
+  func cards(in regions: [Region]) -> [ReplicaCard] {
     guard !regions.isEmpty else { return [] }
     let ids: [ReplicaID] = world.machines
     let width: Int = (regions.map(\.columns).min() ?? 0) - 2
     let statusRows: Int = world.supports(.checkpoints) ? 3 : 2
     let room: Int = (regions.map(\.rows).min() ?? 0) - 3 - statusRows
-    let extras: [[Card.Line]] = ids.map {
-      otherQuorums($0, width: width).map { Card.Line(spans: [$0]) }
+    let extras: [[ReplicaCard.Line]] = ids.map {
+      otherQuorums($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let extraRows: Int = extras.map(\.count).max() ?? 0
     // Sequence numbers may take rows from the log, but not its heading and its last line.
-    let (blocks, hidden): ([Card.Block], Int) = blocks(
+    let (blocks, hidden): ([ReplicaCard.Block], Int) = blocks(
       width: width, rows: (room < 6 ? room : min(room - 2, max(room / 2, 6))) - extraRows)
     let rows: Int = max(min(max(room * 2 / 5, 3), 10), blocks.reduce(extraRows) { $0 + $1.height })
     return zip(ids, regions).map { id, region in
       let (status, rest): (Region, Region) = region.inset(by: 1).split(top: statusRows)
       let (sequences, below): (Region, Region) = rest.inset(top: 1).split(
         top: room - rows < 2 ? room : rows)
-      let lines: [Card.Line] = blocks.flatMap { block in
+      let lines: [ReplicaCard.Line] = blocks.flatMap { block in
         let own: [[Span]] = block.lines[id.index]
         return (own + Array(repeating: [], count: block.height - own.count)).map {
-          Card.Line(spans: $0, sequence: block.n)
+          ReplicaCard.Line(spans: $0, sequence: block.n)
         }
       }
-      return Card(
+      return ReplicaCard(
         id: id, region: region, status: status, sequences: sequences, log: below.inset(top: 1),
-        lines: (lines.isEmpty ? [Card.Line(spans: [Span("no proposal", .quiet)])] : lines)
+        lines: (lines.isEmpty ? [ReplicaCard.Line(spans: [Span("no proposal", .quiet)])] : lines)
           + extras[id.index],
         hidden: hidden)
     }
   }
 
   /// As many sequence numbers as fit, in order; if not all do, only the one under discussion keeps its votes.
-  private func blocks(width: Int, rows: Int) -> (blocks: [Card.Block], hidden: Int) {
+  private func blocks(width: Int, rows: Int) -> (blocks: [ReplicaCard.Block], hidden: Int) {
     let (all, inUse): ([SequenceNumber], Int) = sequencesByImportance
     let faulty: [ReplicaID] = world.machines.filter(world.isFaulty)
     // What a faulty primary has logged and sent to nobody would only distract.
     let wanted: [SequenceNumber] = all.filter { n in
       n == all[0] || !faulty.contains { world.progress(of: n, at: $0).remark == .withheld }
     }
-    func fill(hasDetails: Bool) -> [Card.Block] {
-      var (blocks, free): ([Card.Block], Int) = ([], rows)
+    func fill(hasDetails: Bool) -> [ReplicaCard.Block] {
+      var (blocks, free): ([ReplicaCard.Block], Int) = ([], rows)
       for n in wanted {
-        let block: Card.Block = Card.Block(
+        let block: ReplicaCard.Block = ReplicaCard.Block(
           n: n,
           lines: world.machines.map {
             sequenceLines(n, at: $0, width: width, hasDetail: hasDetails || blocks.isEmpty)
@@ -86,7 +86,7 @@ extension Scene {
       }
       return blocks
     }
-    var blocks: [Card.Block] = fill(hasDetails: true)
+    var blocks: [ReplicaCard.Block] = fill(hasDetails: true)
     if blocks.count < wanted.count { blocks = fill(hasDetails: false) }
     return (
       blocks.sorted { $0.n < $1.n }, max(inUse - (all.count - wanted.count) - blocks.count, 0)
@@ -147,10 +147,10 @@ extension Scene {
     let twin: Span? = world.twin(of: id).map { twin in
       let progress: SequenceProgress = world.progress(of: discussedSequence, at: twin)
       let (word, request): (String, String) = (
-        speaker.phaseWord(progress), progress.digest.map { letter($0) + " " } ?? ""
+        formatter.phaseWord(progress), progress.digest.map { letter($0) + " " } ?? ""
       )
       let texts: [String] = [
-        "view \(twin.view.name), " + speaker.sentence(progress), request + word, word, request,
+        "view \(twin.view.name), " + formatter.sentence(progress), request + word, word, request,
       ]
       return Span(fitting(width, texts.map { "\(id)' \($0)" }), .fault)
     }
@@ -164,7 +164,7 @@ extension Scene {
       + [timer.text.isEmpty ? [Span("timer off", .quiet)] : ["timer ", timer]]
   }
 
-  func draw(_ buffer: inout CellBuffer, _ card: Card) {
+  func draw(_ buffer: inout CellBuffer, _ card: ReplicaCard) {
     let foot: [Span] = linkLabel(card.id, width: card.status.columns)
     drawReplicaFrame(&buffer, card.region, card.id, foot: foot) { buffer, inside in
       put(&buffer, statusLines(card.id, width: inside.columns), in: card.status)

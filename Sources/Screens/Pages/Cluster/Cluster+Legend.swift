@@ -32,10 +32,13 @@ extension Scene {
         lines: [
           (word(text(glyphs.sent) + text(glyphs.got)), "sent, received"),
           (mark(glyphs.differs), "a vote for another request"),
-          (mark(glyphs.ladder.refused, .fault), "rejected; the next line gives the reason"),
-          (mark(glyphs.ladder.counts, .done), "accepted (shown when zoomed)"),
-          (mark(glyphs.ladder.kept), "buffered, or a vote for another request (shown when zoomed)"),
-          (mark(glyphs.ladder.late), "not needed (shown when zoomed)"),
+          (mark(glyphs.delivery.refused, .fault), "rejected; the next line gives the reason"),
+          (mark(glyphs.delivery.counts, .done), "accepted (shown when zoomed)"),
+          (
+            mark(glyphs.delivery.kept),
+            "buffered, or a vote for another request (shown when zoomed)"
+          ),
+          (mark(glyphs.delivery.late), "not needed (shown when zoomed)"),
         ]),
     ]
   }

@@ -5,13 +5,13 @@ internal import PBFT
 internal import Simulation
 
 /// What the linear mode tells of replicas, and of clients.
-extension ClusterEntry {
-  static let words: [PageWord] = [
-    PageWord(
+extension ClusterTab {
+  static let queries: [TabQuery] = [
+    TabQuery(
       "replicas", ofPBFT: true,
       "list each replica's view, watermarks, last executed request and timer"
     ) { model, _ in Scene(model.plain).replicaLines },
-    PageWord(
+    TabQuery(
       "state", as: "state R1", ofPBFT: true,
       "show a replica's key-value state, disk and last replies"
     ) { model, words in
@@ -21,7 +21,7 @@ extension ClusterEntry {
       model.replica = id
       return model.stateLines(of: id)
     },
-    PageWord(
+    TabQuery(
       "log", as: "log R1 [40]", ofPBFT: true,
       "list the latest events at a replica or client (20 by default)"
     ) { model, words in
@@ -41,14 +41,14 @@ extension Model {
   /// The last happenings at a replica or client, oldest first.
   fileprivate func logLines(of node: Principal, last count: Int) -> [String] {
     let count = min(max(count, 1), 10_000)
-    var found: [Happening] = []
-    visitPast { happening in
-      guard happening.kind.ofEither.place == node else { return }
-      found.append(happening)
+    var found: [TraceEvent] = []
+    visitPast { traceEvent in
+      guard traceEvent.kind.ofEither.place == node else { return }
+      found.append(traceEvent)
       if found.count > 2 * count { found.removeFirst(found.count - count) }
     }
     guard !found.isEmpty else { return ["nothing has happened at \(node)"] }
-    return found.suffix(count).map(plainSpeaker.plain)
+    return found.suffix(count).map(plainFormatter.plain)
   }
 
   /// The state of a replica, its disk, and what the last requests have cost.
@@ -59,7 +59,7 @@ extension Model {
     return Scene(model).stateLines.map(\.text).filter { !$0.isEmpty }
   }
 
-  private func visitPast(_ body: (Happening) -> Void) {
+  private func visitPast(_ body: (TraceEvent) -> Void) {
     guard history.step > 0 else { return }
     history.visit(1...history.step) { those in those.forEach(body) }
   }
@@ -69,7 +69,7 @@ extension Scene {
   /// Each replica in a line.
   fileprivate var replicaLines: [String] {
     if !world.supports(.certificates) {
-      return (speaker.succession(in: world).first?.spoken ?? []) + phaseLines
+      return (formatter.leaderChangeTables(in: world).first?.plainLines ?? []) + phaseLines
     }
     return world.pbftReplicas.map { replica in
       let id = replica.id
@@ -81,7 +81,7 @@ extension Scene {
       } else if world.leads(id) {
         words.insert("primary", at: 0)
       }
-      words += world.misbehaviours(of: id).isEmpty ? [] : ["Byzantine"]
+      words += world.activeFaults(of: id).isEmpty ? [] : ["Byzantine"]
       words += [
         "watermarks \(replica.low.number) to \(replica.high.number)",
         "stable checkpoint \(replica.stable.sequence.number)",
@@ -102,13 +102,13 @@ extension Scene {
       let sent: [String] = equivocation(at: n, by: id).map { letter($0.digest) }
       return "at \(id): "
         + (sent.isEmpty
-          ? speaker.sentence(world.progress(of: n, at: id))
+          ? formatter.sentence(world.progress(of: n, at: id))
           : "seq \(n.number) sent as " + sent.joined(separator: " and "))
     }
   }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   /// The replica or client at which it happened; for a message that leaves, its sender.
   fileprivate var place: Principal? {
     switch self {

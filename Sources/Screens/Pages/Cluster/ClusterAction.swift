@@ -4,7 +4,7 @@ internal import PBFT
 internal import Simulation
 
 /// What keys and clicks do on the Cluster tab.
-enum ClusterAction: PageAction {
+enum ClusterAction: TabAction {
   /// Swaps the network and the diagram below the cards.
   case swapPicture
   /// On a sequence number in a card.
@@ -12,7 +12,7 @@ enum ClusterAction: PageAction {
   /// On a line of its log, which tells of that message.
   case logLine(ReplicaID, message: Int)
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     switch self {
     case .swapPicture where model.hasRoomForPictures && !model.hasRoomForBothPictures:
       model.prefersDiagram.toggle()
@@ -30,19 +30,19 @@ enum ClusterAction: PageAction {
 
 /// What can be clicked inside a card: a sequence number, its phase, a line of the log.
 extension Scene {
-  func target(at position: Position, in card: Card) -> Target {
+  func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
     let row: Int = position.y - card.sequences.y
     if card.sequences.contains(position), row < card.lines.count, let n = card.lines[row].sequence {
       guard position.x > card.sequences.x + "\(n.number)".columns, world.supports(.inspection),
         world.askedNumbers(at: card.id).contains(n.number)
-      else { return .action(.onPage(ClusterAction.number(card.id, n))) }
+      else { return .action(.onTab(ClusterAction.number(card.id, n))) }
       return .why(card.id, WhyCell(n, at: card.id, in: world))
     }
     guard card.log.contains(position),
       let id = seenOfLog(of: .replica(card.id), card.log).lines.dropFirst(position.y - card.log.y)
         .first?.message
     else { return .replica(card.id) }
-    return .action(.onPage(ClusterAction.logLine(card.id, message: id)))
+    return .action(.onTab(ClusterAction.logLine(card.id, message: id)))
   }
 }
 

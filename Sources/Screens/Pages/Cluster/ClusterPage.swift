@@ -2,8 +2,8 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// How the Cluster tab is divided; a part that is not shown has no rows.
-struct ClusterPlaces {
+/// The regions of the Cluster tab; a part that is not shown has no rows.
+struct ClusterLayout {
   /// All replicas.
   let replicas: Region
   /// One for each replica; none if they get a row each.
@@ -13,9 +13,9 @@ struct ClusterPlaces {
   let pictures: Region
 
   init(_ region: Region, count: Int, hasPictures: Bool) {
-    let perRow: Int = max(region.columns / (count <= 5 ? Card.leastSize.columns : 20), 1)
+    let perRow: Int = max(region.columns / (count <= 5 ? ReplicaCard.leastSize.columns : 20), 1)
     let cardRows: Int = (count + perRow - 1) / perRow
-    let hasCards: Bool = cardRows * Card.leastSize.rows < region.rows
+    let hasCards: Bool = cardRows * ReplicaCard.leastSize.rows < region.rows
     let wanted: Int =
       hasCards ? max(cardRows * 12, min(max(region.rows / 2, 15), region.rows - 13)) : count + 1
     let (top, bottom): (Region, Region) = region.split(
@@ -40,27 +40,29 @@ extension Model {
 }
 
 extension Scene {
-  func clusterPlaces(_ region: Region) -> ClusterPlaces {
-    ClusterPlaces(region, count: machineCount, hasPictures: model.hasRoomForPictures)
+  func clusterLayout(_ region: Region) -> ClusterLayout {
+    ClusterLayout(region, count: machineCount, hasPictures: model.hasRoomForPictures)
   }
 
-  func clusterParts(_ strip: Strip) -> [PicturePart] {
-    if model.isBig, !(model.isZoomed && model.focus == .messages) { return bigParts(strip.rest) }
-    if model.isZoomed { return zoomParts(strip.rest) }
-    let places: ClusterPlaces = clusterPlaces(strip.rest)
-    let replicas: [PicturePart] =
+  func clusterParts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
+    if model.isBig, !(model.isZoomed && model.focus == .messages) {
+      return bigParts(bodyLayout.rest)
+    }
+    if model.isZoomed { return zoomParts(bodyLayout.rest) }
+    let places: ClusterLayout = clusterLayout(bodyLayout.rest)
+    let replicas: [ScreenPart] =
       places.cards.isEmpty
       ? replicaRowParts(places.replicas, discussedSequence)
       : cards(in: places.cards).map { card in
-        PicturePart("\(card.id)", card.region, click: { $0.target(at: $1, in: card) }) {
+        ScreenPart("\(card.id)", card.region, click: { $0.target(at: $1, in: card) }) {
           draw(&$0, card)
         }
       }
-    return replicas + [PicturePart("clients", places.clients) { drawClients(&$0, places.clients) }]
-      + pictureParts(places.pictures) + trafficParts(strip)
+    return replicas + [ScreenPart("clients", places.clients) { drawClients(&$0, places.clients) }]
+      + pictureParts(places.pictures) + inFlightListParts(bodyLayout)
   }
 
-  private func pictureParts(_ region: Region) -> [PicturePart] {
+  private func pictureParts(_ region: Region) -> [ScreenPart] {
     guard region.rows > 0 else { return [] }
     guard model.hasRoomForBothPictures else {
       return [

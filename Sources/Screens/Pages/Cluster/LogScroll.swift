@@ -14,10 +14,11 @@ struct LogScroll: Hashable {
 
 /// The wheel scrolls the log that is under the pointer, where a pane has one that scrolls.
 extension Model {
-  mutating func turnWheelOnCluster(by distance: Int, at position: Position, _ strip: Strip) {
+  mutating func scrollClusterLog(by distance: Int, at position: Position, _ bodyLayout: BodyLayout)
+  {
     let scene = Scene(self)
-    guard strip.rest.contains(position) else {
-      if strip.inFlight.contains(position) { select(by: distance) }
+    guard bodyLayout.rest.contains(position) else {
+      if bodyLayout.inFlight.contains(position) { select(by: distance) }
       return
     }
     if isZoomed, focus == .messages {
@@ -25,8 +26,9 @@ extension Model {
     } else if isBig {
       notice = Notice(refusal: "large panes have no log; - returns to the normal size")
     } else if isZoomed {
-      scrollLog(of: replica, scene.zoomPlaces(strip.rest.inset(by: 1), replica).log, by: distance)
-    } else if let card = scene.cards(in: scene.clusterPlaces(strip.rest).cards).first(where: {
+      scrollLog(
+        of: replica, scene.zoomLayout(bodyLayout.rest.inset(by: 1), replica).log, by: distance)
+    } else if let card = scene.cards(in: scene.clusterLayout(bodyLayout.rest).cards).first(where: {
       $0.region.contains(position)
     }) {
       scrollLog(of: card.id, card.log, by: distance)
@@ -59,7 +61,7 @@ extension Model {
   }
 
   /// After every input: at another moment every log ends with the present again.
-  mutating func settleLogScroll() {
+  mutating func refreshLogScroll() {
     guard let scroll = logScroll else { return }
     if scroll.step != history.step || scroll.branch != history.branches[history.branch].id {
       logScroll = nil

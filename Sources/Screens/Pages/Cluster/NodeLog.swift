@@ -62,8 +62,8 @@ extension Scene {
   }
 
   /// Why a message was not taken, the longest way to say it first.
-  private func reasons(_ finding: Finding) -> [String] {
-    ["  " + speaker.reason(finding), "  rule \(finding.rule.name)", "  \(finding.rule.name)"]
+  private func reasons(_ finding: RuleResult) -> [String] {
+    ["  " + formatter.reason(finding), "  rule \(finding.rule.name)", "  \(finding.rule.name)"]
   }
 
   private struct Entry {
@@ -74,16 +74,16 @@ extension Scene {
     var peer: Principal?
     var word = ""
     var style = Style.plain
-    var finding: Finding?
+    var finding: RuleResult?
     /// The second of two copies did it.
     var isTwin = false
     /// It happened at the last step.
     var isNew = false
     /// What it has to do with STATUS messages, if anything.
-    var fold: StatusFold?
+    var fold: StatusGroup?
 
     /// Stands for an earlier one too.
-    mutating func join(_ other: StatusFold) {
+    mutating func join(_ other: StatusGroup) {
       fold?.add(other)
       (id, finding) = (nil, nil)
     }
@@ -112,7 +112,7 @@ extension Scene {
     let request: String = message.requestDigest.map { " " + letter($0) } ?? ""
     var subjects: [String] = [request]
     if message.kind.role(in: settings.protocol) == .elect, let view = message.view {
-      subjects = [" \(speaker.terms.view) \(view.name)", " " + speaker.short(view)]
+      subjects = [" \(formatter.terms.view) \(view.name)", " " + formatter.short(view)]
     } else if let n = message.sequence {
       subjects =
         (isWide ? ["\(request) seq \(n.number)"] : []) + [
@@ -148,27 +148,27 @@ extension Scene {
     let answers = model.foldsStatus ? model.history.answersToStatus : []
     var end: Int = model.history.recent.count
     while let index = model.history.recentEvent(at: node, before: end) {
-      let happenings = model.history.recent[index]
+      let traceEvents = model.history.recent[index]
       end = index
       var sent: [Message] = []
       // What leaves follows from what the copy was told: of one step either both are of the second, or neither.
-      let isByTwin = happenings.contains { happening in
-        switch happening.kind {
+      let isByTwin = traceEvents.contains { traceEvent in
+        switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true
         default: false
         }
       }
-      for happening in happenings.reversed() {
-        if case .send(_, let message, node, _, _) = happening.kind {
+      for traceEvent in traceEvents.reversed() {
+        if case .send(_, let message, node, _, _) = traceEvent.kind {
           // A broadcast is one line.
           if sent.contains(message) { continue }
           sent.append(message)
         }
-        if var entry = entry(happening, at: node) {
-          if case .ofTwin = happening.kind { entry.isTwin = true }
-          if case .send = happening.kind { entry.isTwin = isByTwin }
-          entry.isNew = isNew(happening)
-          if model.foldsStatus { entry.fold = StatusFold(happening, in: answers) }
+        if var entry = entry(traceEvent, at: node) {
+          if case .ofTwin = traceEvent.kind { entry.isTwin = true }
+          if case .send = traceEvent.kind { entry.isTwin = isByTwin }
+          entry.isNew = isNew(traceEvent)
+          if model.foldsStatus { entry.fold = StatusGroup(traceEvent, in: answers) }
           if entry.fold != nil, !entry.isNew, !model.isZoomed { continue }
           if let fold = entry.fold, entries.last?.fold != nil {
             entries[entries.count - 1].join(fold)
@@ -182,12 +182,12 @@ extension Scene {
     return Array(entries.prefix(count))
   }
 
-  private func entry(_ happening: Happening, at node: Principal) -> Entry? {
-    let time = happening.time
+  private func entry(_ traceEvent: TraceEvent, at node: Principal) -> Entry? {
+    let time = traceEvent.time
     func word(_ text: String, _ style: Style) -> Entry {
       Entry(time: time, word: text, style: style)
     }
-    switch happening.kind.ofEither {
+    switch traceEvent.kind.ofEither {
     case .send(let id, let message, node, let to, _):
       let isDirect: Bool = message.kind == .request || message.kind == .reply
       return Entry(
@@ -205,7 +205,7 @@ extension Scene {
       return word("fetched state \(n.number)", Style(.upkeep))
     case .observed(node, .view(let view, let active, _)):
       return word(
-        "\(active ? "enters" : "requests") \(speaker.terms.view) \(view.name)",
+        "\(active ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
         Style(.viewChange, .bold))
     case .timerFired(node, .viewChange): return word("timeout", .fault)
     case .timerFired(node, let name): return word("\(name.word) timer", .quiet)

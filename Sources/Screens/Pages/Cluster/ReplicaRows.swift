@@ -5,7 +5,7 @@ internal import Simulation
 
 /// A row for each replica, where cards do not fit; in several blocks side by side if rows are few.
 extension Scene {
-  func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [PicturePart] {
+  func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [ScreenPart] {
     let ids: [ReplicaID] = world.machines
     let height: Int = max(region.rows - 1, 1)
     let blocks: [Region] = region.inset(horizontally: 1).columns(
@@ -13,11 +13,11 @@ extension Scene {
     let perBlock: Int = (ids.count + blocks.count - 1) / blocks.count
     let table: Table = replicaTable(n, width: blocks.last?.columns ?? 0)
     return blocks.map { block in
-      PicturePart("heading", block.row(0)) { put(&$0, [table.heading], in: block.row(0)) }
+      ScreenPart("heading", block.row(0)) { put(&$0, [table.heading], in: block.row(0)) }
     }
       + ids.map { id in
         let row: Region = blocks[id.index / perBlock].row(1 + id.index % perBlock)
-        return PicturePart("\(id)", row, click: { _, _ in .replica(id) }) {
+        return ScreenPart("\(id)", row, click: { _, _ in .replica(id) }) {
           put(&$0, [table.row(id.index)], in: row)
         }
       }

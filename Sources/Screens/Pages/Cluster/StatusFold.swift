@@ -2,10 +2,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// STATUS messages and what answers them, in one line where they follow one another.
+/// Consecutive STATUS messages and their answers, collapsed into one line.
 ///
-/// They come again and again while anything is missing anywhere, and mostly tell what everybody knows.
-struct StatusFold: Hashable, Sendable {
+/// They recur for as long as any replica lacks something, and mostly repeat what all replicas know.
+struct StatusGroup: Hashable, Sendable {
   /// What a line has to do with STATUS messages.
   enum Part: UInt8, Hashable, Sendable {
     /// The timer by which one is sent.
@@ -39,7 +39,7 @@ struct StatusFold: Hashable, Sendable {
     lastStep = max(lastStep, step)
   }
 
-  mutating func add(_ other: StatusFold) {
+  mutating func add(_ other: StatusGroup) {
     statuses += other.statuses
     answers += other.answers
     for sender in other.senders { Self.add(sender, to: &senders) }
@@ -72,14 +72,14 @@ struct StatusFold: Hashable, Sendable {
   }
 }
 
-extension StatusFold.Part {
+extension StatusGroup.Part {
   /// What a rung has to do with STATUS messages, if anything.
   ///
   /// - Parameters:
   ///   - rung: What is asked about.
   ///   - isAnswer: It was brought about by one that arrived.
-  init?(_ rung: Rung, _ isAnswer: Bool) {
-    switch rung.content {
+  init?(_ diagramRow: SequenceDiagramRow, _ isAnswer: Bool) {
+    switch diagramRow.content {
     case .event(.timerFired(_, .resend)): self = .timer
     case .message(.status), .repeated(.status, _): self = .status
     case .message where isAnswer: self = .answer
@@ -88,14 +88,14 @@ extension StatusFold.Part {
   }
 }
 
-extension StatusFold {
+extension StatusGroup {
   /// The words for a happening in a log; nil where it has nothing to do with STATUS messages.
   ///
   /// An answer that was taken in has changed something, and stands alone.
-  init?(_ happening: Happening, in answers: Set<Int>) {
+  init?(_ traceEvent: TraceEvent, in answers: Set<Int>) {
     let part: Part
     let sender: Principal
-    switch happening.kind.ofEither {
+    switch traceEvent.kind.ofEither {
     case .timerFired(let owner, .resend): (part, sender) = (.timer, owner)
     case .send(_, .status, let from, _, _), .receive(_, .status, let from, _, _):
       (part, sender) = (.status, from)
@@ -106,27 +106,28 @@ extension StatusFold {
       (part, sender) = (.answer, from)
     default: return nil
     }
-    add(part, of: sender, at: happening.step)
+    add(part, of: sender, at: traceEvent.step)
   }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   var isStatusReceived: Bool {
     if case .receive(_, .status, _, _, _) = ofEither { true } else { false }
   }
 }
 
-extension [Rung] {
+extension [SequenceDiagramRow] {
   /// With one rung in the place of all that follow one another and have to do with STATUS messages.
-  var withStatusFolded: [Rung] {
-    var folded: [Rung] = []
-    for rung in self {
-      guard let fold = rung.fold, let last = folded.last, var sum = last.fold else {
-        folded.append(rung)
+  var withStatusFolded: [SequenceDiagramRow] {
+    var folded: [SequenceDiagramRow] = []
+    for diagramRow in self {
+      guard let fold = diagramRow.fold, let last = folded.last, var sum = last.fold else {
+        folded.append(diagramRow)
         continue
       }
       sum.add(fold)
-      var whole = Rung(place: last.place, time: last.time, from: nil, content: .folded(sum))
+      var whole = SequenceDiagramRow(
+        place: last.place, time: last.time, from: nil, content: .folded(sum))
       whole.status = last.status
       folded[folded.count - 1] = whole
     }
@@ -134,12 +135,12 @@ extension [Rung] {
   }
 }
 
-extension Rung {
+extension SequenceDiagramRow {
   /// What it is worth in a fold.
-  fileprivate var fold: StatusFold? {
+  fileprivate var fold: StatusGroup? {
     if case .folded(let fold) = content { return fold }
     guard let status else { return nil }
-    var fold = StatusFold()
+    var fold = StatusGroup()
     fold.add(status, of: from, at: place.step)
     return fold
   }

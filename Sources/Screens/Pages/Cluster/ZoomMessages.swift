@@ -36,7 +36,7 @@ extension Scene {
   }
 
   /// The message whose row is at a place.
-  func messageRow(at position: Position, _ region: Region) -> Target? {
+  func messageRow(at position: Position, _ region: Region) -> ClickTarget? {
     messageRows(region).index(at: position).map { .message(inFlight[$0].id) }
   }
 

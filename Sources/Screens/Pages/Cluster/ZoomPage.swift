@@ -7,21 +7,21 @@ internal import Simulation
 
 /// The pane with the focus alone: a replica with all that it holds, or the messages on their way.
 extension Scene {
-  func zoomParts(_ rest: Region) -> [PicturePart] {
+  func zoomParts(_ rest: Region) -> [ScreenPart] {
     guard model.focus == .replicas else {
       return [
-        PicturePart("messages", rest, click: { $0.messageRow(at: $1, rest) }) {
+        ScreenPart("messages", rest, click: { $0.messageRow(at: $1, rest) }) {
           drawMessageTable(&$0, rest)
         }
       ]
     }
-    return [PicturePart("\(model.replica)", rest) { drawZoomed(&$0, rest, model.replica) }]
+    return [ScreenPart("\(model.replica)", rest) { drawZoomed(&$0, rest, model.replica) }]
   }
 
   private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID) {
     let inside = drawZoomFrame(
       &buffer, region, [" ", title(replica, width: region.columns - 6), " "])
-    let places = zoomPlaces(inside, replica)
+    let places = zoomLayout(inside, replica)
     let grid: Region = places.grid
     put(&buffer, places.status, in: places.left)
     let table = Table(sequenceColumns(replica, places.numbers), width: grid.columns)
@@ -31,8 +31,8 @@ extension Scene {
     drawLog(&buffer, places.log, of: .replica(replica))
   }
 
-  /// What a zoomed pane holds and where, for drawing and for the wheel alike.
-  struct ZoomPlaces {
+  /// The contents and regions of a zoomed pane, shared by drawing and wheel scrolling.
+  struct ZoomLayout {
     /// All but the log where that stands beside it.
     let left: Region
     let status: [[Span]]
@@ -43,12 +43,12 @@ extension Scene {
     let log: Region
   }
 
-  func zoomPlaces(_ inside: Region, _ replica: ReplicaID) -> ZoomPlaces {
+  func zoomLayout(_ inside: Region, _ replica: ReplicaID) -> ZoomLayout {
     let isWide = inside.columns >= 100
     let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
     let holdings = holdings(replica)
     let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
-    let links = net.told(of: replica).prefix(1).map {
+    let links = net.labels(of: replica).prefix(1).map {
       [Span("links".left(9), .label), Span($0, Style(.notice))]
     }
     let status =
@@ -60,7 +60,7 @@ extension Scene {
     let room = max(rest.rows - least - 1, 0)
     let shown = Array(numbersInUse(replica).suffix(room))
     let (grid, below) = rest.split(top: min(shown.count, room) + 1)
-    return ZoomPlaces(
+    return ZoomLayout(
       left: left, status: told, numbers: shown, grid: grid, state: isWide ? below : nil,
       log: isWide ? right.split(left: 2).rest : below)
   }
@@ -78,13 +78,13 @@ extension Scene {
   }
 
   private func numbersInUse(_ id: ReplicaID) -> [SequenceNumber] {
-    world.pbft(id).map { world.numbersInUse(at: $0).map(\.sequence) }
-      ?? world.portrait(of: id, last: model.size.rows)?.numbers.map(\.sequence) ?? []
+    world.pbft(id).map { world.slotsInUse(at: $0).map(\.sequence) }
+      ?? world.nodeSummary(of: id, last: model.size.rows)?.numbers.map(\.sequence) ?? []
   }
 
   /// Its timers, its state and the requests that wait, a line each.
   private func holdings(_ id: ReplicaID) -> [[Span]] {
-    func timers(_ alarms: [Alarm]) -> [Alarm] {
+    func timers(_ alarms: [PendingTimer]) -> [PendingTimer] {
       alarms.filter { $0.owner == .replica(id) && !$0.isTwin }
     }
     let running = timers(alarms).map { "\($0.name.word) in \(remaining(until: $0.due)) s" }
@@ -126,11 +126,11 @@ extension Scene {
   ) -> [Table.Column] {
     let was = before.pbft(replica.id) ?? replica
     let rows = numbers.map {
-      (now: world.facts(of: $0, at: replica), then: before.facts(of: $0, at: was))
+      (now: world.slotSummary(of: $0, at: replica), then: before.slotSummary(of: $0, at: was))
     }
     func column(
       _ heading: String, spare: Int = 0,
-      _ cell: (_ now: NumberFacts, _ then: NumberFacts) -> Span
+      _ cell: (_ now: SlotSummary, _ then: SlotSummary) -> Span
     ) -> Table.Column {
       .init(heading: heading, cells: rows.map { cell($0.now, $0.then) }, spare: spare)
     }
@@ -157,7 +157,7 @@ extension Scene {
   }
 
   /// The voters; after a colon the digest, where it is not the proposed one.
-  private func voters(_ number: NumberFacts, _ votes: [NumberFacts.Vote]) -> Span {
+  private func voters(_ number: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
     let names = votes.sorted { $0.replica < $1.replica }.map { vote in
       number.matches(vote)
         ? "\(vote.replica)" : "\(vote.replica):\(letter(vote.digest))"

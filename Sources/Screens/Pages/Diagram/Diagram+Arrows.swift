@@ -6,14 +6,14 @@ internal import Simulation
 /// The arrows of a diagram.
 extension Scene {
   /// The fates that have a mark of their own.
-  static let markedFates: [(mark: CopyFate.Mark, word: String)] = [
+  static let markedFates: [(mark: DeliveryStatus.Category, word: String)] = [
     (.lost, "lost"), (.refused, "rejected"), (.held, "held"),
   ]
 
   /// With many replicas, all-to-all arrows would fill their column.
   var showsOwnVotesOnly: Bool { machineCount > 5 && world.supports(.certificates) }
 
-  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramPlaces) {
+  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
     // Marks lie over all lines, and those of a higher rank over others.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
     let own: Principal? = showsOwnVotesOnly ? .replica(model.replica) : nil
@@ -37,7 +37,7 @@ extension Scene {
         to: Position(x: max(places.x(span.upperBound) - 1, start), y: bottom))
       let side: Digest? = diagram.side(of: arrow)
       // A message that has just left already has a short line.
-      let (fate, extent): (CopyFate.Mark, Double) = (
+      let (fate, extent): (DeliveryStatus.Category, Double) = (
         arrow.fate.mark, max(arrow.extent(at: now), 0.15)
       )
       let colour: Style = side.map { Style(role(of: $0)) } ?? style(arrow.message)
@@ -66,7 +66,7 @@ extension Scene {
             Span(text(differs ? glyphs.differs : glyphs.arrowRight), colour)
           ))
       } else {
-        marks.append((0, segment.cell(at: extent), Span(text(glyphs.ladder.travelling), colour)))
+        marks.append((0, segment.cell(at: extent), Span(text(glyphs.delivery.travelling), colour)))
       }
       if let side, arrow.message.kind.role(in: settings.protocol) == .propose {
         marks.append((3, segment.cell(at: extent), badge(side, padded: false)))

@@ -3,17 +3,17 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-extension Page {
-  package static var diagram: Page { Page(DiagramEntry.self) }
+extension Tab {
+  package static var diagram: Tab { Tab(DiagramTab.self) }
 }
 
-/// The figure of the paper, for one request or view change of the run.
-enum DiagramEntry: PageEntry {
+/// The Diagram tab: the figure of the PBFT paper, for one request or view change of the run.
+enum DiagramTab: TabDefinition {
   static let title: String = "Diagram"
   static let purpose: String =
     "the messages of one request or view change, with time running to the right"
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key(
       [.up], "↑", DiagramAction.move(-1), "earlier", "show the previous request or view change",
       rank: 1),
@@ -26,8 +26,8 @@ enum DiagramEntry: PageEntry {
     ).optional,
   ]
 
-  static let words: [PageWord] = [
-    PageWord(
+  static let queries: [TabQuery] = [
+    TabQuery(
       "diagram", as: "diagram [2]",
       "list the messages of the current request or view change, or of a sequence number"
     ) { model, rest in
@@ -41,17 +41,17 @@ enum DiagramEntry: PageEntry {
     }
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [scene.diagramPart("page", strip.rest)] + scene.trafficParts(strip)
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [scene.diagramPart("page", bodyLayout.rest)] + scene.inFlightListParts(bodyLayout)
   }
 
-  static func leave(_ model: inout Model) -> Bool { model.diagram.subject.take() != nil }
+  static func handleEscape(_ model: inout Model) -> Bool { model.diagram.subject.take() != nil }
 
-  static func settle(_ model: inout Model) {
+  static func refresh(_ model: inout Model) {
     let isOnCluster: Bool =
       model.hasRoomForBothPictures || model.hasRoomForPictures && model.prefersDiagram
-    if model.page != .diagram { model.diagram.subject = nil }
-    guard model.page == .diagram || model.page == .beside || model.page == .cluster && isOnCluster
+    if model.tab != .diagram { model.diagram.subject = nil }
+    guard model.tab == .diagram || model.tab == .compare || model.tab == .cluster && isOnCluster
     else { return }
     model.diagram.log.follow(model.history)
   }

@@ -5,8 +5,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Where the lines of a diagram are on the screen.
-struct DiagramPlaces {
+/// The screen positions of the lines of a diagram.
+struct DiagramLayout {
   let heading, names, plot: Region
   /// The nodes that have room, from the top.
   let nodes: [Principal]
@@ -45,19 +45,20 @@ struct DiagramPlaces {
 
 /// The frame of a diagram: its lines, names, headings and caption.
 extension Scene {
-  func diagramPart(_ name: String, _ region: Region) -> PicturePart {
+  func diagramPart(_ name: String, _ region: Region) -> ScreenPart {
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
-    func places(_ diagram: MessageDiagram) -> DiagramPlaces {
+    func places(_ diagram: MessageDiagram) -> DiagramLayout {
       let isDense: Bool = 2 * diagram.nodes.count >= area.rows
-      return DiagramPlaces(
+      return DiagramLayout(
         area, diagram, nameWidth: area.columns < 70 ? 7 : isDense ? 21 : 17, selected: model.replica
       )
     }
-    return PicturePart(
+    return ScreenPart(
       name, region,
       click: { _, position in
-        let places: DiagramPlaces = places(model.shownDiagram)
-        return world.machines.first { places.y(.replica($0)) == position.y }.map(Target.replica)
+        let places: DiagramLayout = places(model.shownDiagram)
+        return world.machines.first { places.y(.replica($0)) == position.y }.map(
+          ClickTarget.replica)
       }
     ) { buffer in
       let diagram: MessageDiagram = model.shownDiagram
@@ -66,7 +67,7 @@ extension Scene {
     }
   }
 
-  func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramPlaces) {
+  func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
     guard places.plot.columns > diagram.columns.count else { return }
     let n: SequenceNumber? = if case .sequence(let n, _) = diagram.subject { n } else { nil }
     for node in places.nodes {
@@ -94,7 +95,7 @@ extension Scene {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
         [
-          model.page == .beside
+          model.tab == .compare
             ? title(id, width: size.columns) : nameLabel(id, width: size.columns)
         ]
       ]
@@ -114,7 +115,7 @@ extension Scene {
   }
 
   private func drawHeadings(
-    _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramPlaces
+    _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout
   ) {
     // In a conflict the colours stand for requests, so the headings have none.
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
@@ -144,7 +145,7 @@ extension Scene {
       // Some of the headings would look like all of them, so only the latest phase is named.
       headings = [headings[index]]
     }
-    var row: Occupancy = Occupancy(places.heading, obstacles: [])
+    var row: LabelPlacer = LabelPlacer(places.heading, obstacles: [])
     for (position, span) in headings {
       let cell: Position = Position(x: places.x(position), y: places.heading.y)
       if let place = row.claim(width: span.columns, over: cell, lead: 0.5, rows: [0]) {
@@ -154,7 +155,7 @@ extension Scene {
   }
 
   /// The subject, and a key to whatever unusual is in the picture.
-  private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramPlaces, width: Int)
+  private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramLayout, width: Int)
     -> [Span]
   {
     var items: [[Span]] = [[Span(title(diagram.subject), .plain.bold)]]
@@ -171,7 +172,7 @@ extension Scene {
       ])
     }
     if diagram.arrows.contains(where: { $0.fate.mark == .onItsWay }) {
-      items.append([Span(text(glyphs.ladder.travelling)), Span(" = in flight", .quiet)])
+      items.append([Span(text(glyphs.delivery.travelling)), Span(" = in flight", .quiet)])
     }
     if showsOwnVotesOnly { items.append([Span("only votes to or from \(model.replica)", .quiet)]) }
     if places.nodes.count < diagram.nodes.count {
@@ -192,8 +193,8 @@ extension Scene {
   func title(_ subject: MessageDiagram.Subject) -> String {
     switch subject {
     case .request(let client, let timestamp): "Request \(timestamp.number) of \(client)"
-    case .sequence(let n, let view): "Seq \(n.number) in \(speaker.terms.view) \(view.name)"
-    case .viewChange(let view): "Change to \(speaker.terms.view) \(view.name)"
+    case .sequence(let n, let view): "Seq \(n.number) in \(formatter.terms.view) \(view.name)"
+    case .viewChange(let view): "Change to \(formatter.terms.view) \(view.name)"
     case .checkpoint(let n): "Checkpoint \(n.number)"
     }
   }

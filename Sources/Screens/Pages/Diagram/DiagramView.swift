@@ -2,19 +2,19 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What the Diagram tab shows.
-struct DiagramView: Sendable {
+/// The state of the Diagram tab: the message log, the subject that is shown, and the axis.
+struct DiagramTabState: Sendable {
   var log: MessageLog = MessageLog()
   /// Nil follows the run.
   var subject: MessageDiagram.Subject?
   var axis: MessageDiagram.Axis = .phases
 }
 
-enum DiagramAction: PageAction {
+enum DiagramAction: TabAction {
   case move(Int)
   case switchAxis
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     switch self {
     case .switchAxis: model.diagram.axis = model.diagram.axis == .phases ? .time : .phases
     case .move(let distance):

@@ -3,7 +3,7 @@ internal import PBFT
 internal import Simulation
 
 /// What the keys of the page Ladder do.
-enum LadderAction: PageAction {
+enum LadderAction: TabAction {
   /// So many rungs down, or up.
   case move(Int)
   /// The page Message, with a copy of the selected rung.
@@ -11,13 +11,13 @@ enum LadderAction: PageAction {
   /// The page Message, with this copy.
   case open(Int)
   /// This rung, or the nearest before it.
-  case choose(RungPlace)
+  case choose(SequenceDiagramIndex)
   /// The list of what is shown.
   case filter
   /// Does what Enter does on a line of that list.
   case changeFilter(Int)
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     model.performOnLadder(self)
     return .none
   }
@@ -26,8 +26,8 @@ enum LadderAction: PageAction {
 extension Model {
   mutating func performOnLadder(_ action: LadderAction) {
     switch action {
-    case .move(let distance): moveRung(by: distance)
-    case .inspect: inspectRung()
+    case .move(let distance): moveDiagramRow(by: distance)
+    case .inspect: inspectDiagramRow()
     case .open(let id): showMessage(id)
     case .choose(let place): select(place)
     case .filter: overlay = .ladderFilter(choice: 0)
@@ -37,7 +37,7 @@ extension Model {
     }
   }
 
-  private mutating func moveRung(by distance: Int) {
+  private mutating func moveDiagramRow(by distance: Int) {
     let (shown, index) = (ladder.shown, ladder.index)
     guard !shown.isEmpty else {
       notice = Notice(
@@ -62,26 +62,30 @@ extension Model {
   }
 
   /// Selects a rung, and its message on the way for the keys that act on one.
-  private mutating func select(_ place: RungPlace) {
+  private mutating func select(_ place: SequenceDiagramIndex) {
     ladder.selected = place.step > history.step ? nil : place
-    let rung = ladder.shown.last { $0.place <= place }
+    let diagramRow = ladder.shown.last { $0.place <= place }
     let inFlight = Set(world.inFlight.map(\.id))
-    if let copy = rung?.copies.first(where: { inFlight.contains($0.id) }) { message = copy.id }
+    if let copy = diagramRow?.copies.first(where: { inFlight.contains($0.id) }) {
+      message = copy.id
+    }
   }
 
-  private mutating func inspectRung() {
+  private mutating func inspectDiagramRow() {
     guard ladder.shown.indices.contains(ladder.index) else {
       notice = Notice(refusal: "there is no row to inspect; \(hint(.request))")
       return
     }
-    let rung = ladder.shown[ladder.index]
-    if case .folded = rung.content {
-      ladder.selected = rung.place
+    let diagramRow = ladder.shown[ladder.index]
+    if case .folded = diagramRow.content {
+      ladder.selected = diagramRow.place
       _ = perform(.foldStatus)
       return
     }
     let inFlight = Set(world.inFlight.map(\.id))
-    guard let copy = rung.copies.first(where: { inFlight.contains($0.id) }) ?? rung.copies.first
+    guard
+      let copy = diagramRow.copies.first(where: { inFlight.contains($0.id) })
+        ?? diagramRow.copies.first
     else {
       notice = Notice(refusal: "this row is not a message; ↑ and ↓ select another")
       return
@@ -90,7 +94,7 @@ extension Model {
   }
 
   /// Back to the newest rung, then to all of them; false if that is what is shown.
-  mutating func leaveInLadder() -> Bool {
+  mutating func handleEscapeOnLadder() -> Bool {
     if ladder.selected != nil {
       ladder.selected = nil
       notice = Notice("following the newest row")
@@ -104,8 +108,8 @@ extension Model {
   }
 
   /// After every input: what the page is to show is known.
-  mutating func settleLadder() {
-    guard page == .ladder else { return }
+  mutating func refreshLadderTab() {
+    guard tab == .ladder else { return }
     let inFlight = Dictionary(world.inFlight.map { ($0.id, $0) }) { first, _ in first }
     ladder.follow(history, inFlight: inFlight, foldsStatus: foldsStatus)
   }

@@ -3,12 +3,12 @@ internal import Cells
 /// The marks that the page Ladder has brought in.
 extension Scene {
   var ladderLegend: [LegendChapter] {
-    [LegendChapter(title: "Message symbols (all tabs)", lines: rungMarks)]
+    [LegendChapter(title: "Message symbols (all tabs)", lines: diagramRowMarks)]
   }
 
   /// Those of messages stand for the same on every page.
-  private var rungMarks: [(mark: Span, meaning: String)] {
-    let ladder = glyphs.ladder
+  private var diagramRowMarks: [(mark: Span, meaning: String)] {
+    let ladder = glyphs.delivery
     let heads = ladderMarks.map { mark in
       let left = mark.left == mark.right ? "" : text(mark.left)
       return (mark: word(text(mark.right) + left), meaning: mark.meaning)

@@ -7,8 +7,8 @@ internal import Simulation
 
 /// How the parts of a rung look, and what they say.
 extension Scene {
-  func style(_ rung: Rung) -> Style {
-    switch rung.content {
+  func style(_ diagramRow: SequenceDiagramRow) -> Style {
+    switch diagramRow.content {
     case .message(let message), .repeated(let message, _): style(message)
     case .folded: Style(Role(.status))
     case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .quiet
@@ -22,21 +22,21 @@ extension Scene {
   }
 
   /// What a rung says, the longest first.
-  func labels(_ rung: Rung) -> [String] {
-    switch rung.content {
+  func labels(_ diagramRow: SequenceDiagramRow) -> [String] {
+    switch diagramRow.content {
     case .message(let message): return labels(message)
     case .repeated(let message, let other):
       return labels(message).flatMap { ["\($0) (#\(other) again)", "\($0) again"] }.sorted {
         $0.columns > $1.columns
       }
-    case .event(let kind): return labels(kind, rung.from)
+    case .event(let kind): return labels(kind, diagramRow.from)
     case .folded(let fold): return fold.texts
     }
   }
 
   private func labels(_ message: Message) -> [String] {
     let short = "\(message.kind.short) \(subject(message))"
-    var labels = [speaker.short(message)]
+    var labels = [formatter.short(message)]
     let known = world.settings.protocol
     if message.kind.isFalseFriend(in: known) {
       labels.insert("\(labels[0]) (\(message.kind.role(in: known).rawValue))", at: 0)
@@ -54,7 +54,7 @@ extension Scene {
     return labels + [short]
   }
 
-  private func labels(_ kind: Happening.Kind, _ from: Principal?) -> [String] {
+  private func labels(_ kind: TraceEvent.Kind, _ from: Principal?) -> [String] {
     let name = from?.description ?? ""
     switch kind {
     case .crash: return ["\(name) crashes"]
@@ -67,23 +67,23 @@ extension Scene {
       ]
     case .observed(_, .view(let view, let active, _)):
       return [
-        "\(name) \(active ? "enters" : "requests") \(speaker.terms.view) \(view.name)",
-        "\(active ? "enters" : "requests") \(speaker.short(view))",
+        "\(name) \(active ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
+        "\(active ? "enters" : "requests") \(formatter.short(view))",
       ]
     case .observed(.client(let client), .accepted(let timestamp, let result, _)):
       let request = "\(client)/\(timestamp.number)"
       return ["\(request) accepted: \(result)", "\(request) accepted", request]
     case .violation(let violation):
-      return ["violated: \(speaker.sentence(violation))", "\(violation.invariant.name) violated"]
+      return ["violated: \(formatter.sentence(violation))", "\(violation.invariant.name) violated"]
     default: return [""]
     }
   }
 
   /// What stands at the sender, or where something happened.
-  func startGlyph(_ rung: Rung) -> Unicode.Scalar {
-    switch rung.content {
+  func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
+    switch diagramRow.content {
     case .message, .folded: glyphs.received
-    case .repeated: glyphs.ladder.copied
+    case .repeated: glyphs.delivery.copied
     case .event(.crash): glyphs.crashed
     case .event(.observed(_, .accepted)): glyphs.done
     case .event: glyphs.mark
@@ -91,8 +91,8 @@ extension Scene {
   }
 
   /// The mark of what has become of a message: on every page, and at the end of its path.
-  func glyph(of fate: CopyFate.Mark, isRight: Bool = true) -> Unicode.Scalar {
-    let ladder = glyphs.ladder
+  func glyph(of fate: DeliveryStatus.Category, isRight: Bool = true) -> Unicode.Scalar {
+    let ladder = glyphs.delivery
     return switch fate {
     case .onItsWay: isRight ? ladder.comingRight : ladder.comingLeft
     case .held: ladder.held
@@ -107,7 +107,7 @@ extension Scene {
     }
   }
 
-  func style(of fate: CopyFate.Mark, _ style: Style) -> Style {
+  func style(of fate: DeliveryStatus.Category, _ style: Style) -> Style {
     switch fate {
     case .refused, .lost, .withheld: .fault
     case .held: Style(.notice)
@@ -118,7 +118,7 @@ extension Scene {
 
   /// Every mark of messages, to the right and to the left, with its meaning; the most frequent first.
   var ladderMarks: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
-    let ladder = glyphs.ladder
+    let ladder = glyphs.delivery
     return [
       (ladder.counts, ladder.counts, "accepted"),
       (ladder.comingRight, ladder.comingLeft, "in flight"),

@@ -3,12 +3,13 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// Some rungs to be drawn, and what is known of their copies.
-struct LadderSheet {
+/// The rows of a sequence diagram that are to be drawn, with what is known about their message
+/// copies.
+struct SequenceDiagram {
   /// Oldest first.
-  let rungs: [Rung]
-  let pieces: [LadderPiece]
-  var selected: RungPlace?
+  let diagramRows: [SequenceDiagramRow]
+  let pieces: [SequenceDiagramChunk]
+  var selected: SequenceDiagramIndex?
   /// Whether it shows when each copy arrived, where there is room.
   var tellsTimes = false
 }
@@ -16,59 +17,61 @@ struct LadderSheet {
 /// Lanes as columns, time downwards, a row for each message to all its recipients.
 extension Scene {
   /// The names of the lanes, the lanes, and the rungs on them.
-  func drawRungs(
-    _ buffer: inout CellBuffer, _ names: Int, _ lanes: LadderLanes, _ sheet: LadderSheet
+  func drawDiagramRows(
+    _ buffer: inout CellBuffer, _ names: Int, _ lanes: SequenceDiagramLanes,
+    _ sheet: SequenceDiagram
   ) {
     drawLaneHeads(&buffer, names, lanes)
     let inFlight = Dictionary(self.inFlight.map { ($0.id, $0) }) { first, _ in first }
     for row in 0..<lanes.region.rows {
       let y = lanes.region.y + row
-      let step = row < sheet.rungs.count ? sheet.rungs[row].place.step : world.step
+      let step = row < sheet.diagramRows.count ? sheet.diagramRows[row].place.step : world.step
       for (index, lane) in lanes.owners.enumerated() {
         buffer[lanes.x(index), y] = laneCell(lane, atStep: step)
       }
-      guard row < sheet.rungs.count else { continue }
-      let rung = sheet.rungs[row]
-      let outcomes = rung.copies.map {
-        sheet.pieces.outcome(of: $0, rung, upTo: world.step, inFlight: inFlight)
+      guard row < sheet.diagramRows.count else { continue }
+      let diagramRow = sheet.diagramRows[row]
+      let outcomes = diagramRow.copies.map {
+        sheet.pieces.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
       }
-      draw(&buffer, rung, outcomes, y, lanes, inFlight, tellsTimes: sheet.tellsTimes)
-      if sheet.selected == rung.place {
+      draw(&buffer, diagramRow, outcomes, y, lanes, inFlight, tellsTimes: sheet.tellsTimes)
+      if sheet.selected == diagramRow.place {
         // From behind the time; where that has no room, the mark of what is new makes some.
-        let isLong = time(sheet.rungs[row].time).columns >= LadderLanes.timeWidth - 1
-        let start = LadderLanes.timeWidth - (isLong ? 0 : 1)
+        let isLong = time(sheet.diagramRows[row].time).columns >= SequenceDiagramLanes.timeWidth - 1
+        let start = SequenceDiagramLanes.timeWidth - (isLong ? 0 : 1)
         markChosen(&buffer, lanes.region.row(row).inset(left: start))
       }
     }
   }
 
   private func draw(
-    _ buffer: inout CellBuffer, _ rung: Rung, _ outcomes: [Outcome], _ y: Int,
-    _ lanes: LadderLanes, _ inFlight: [Int: Envelope], tellsTimes: Bool
+    _ buffer: inout CellBuffer, _ diagramRow: SequenceDiagramRow, _ outcomes: [DeliveryOutcome],
+    _ y: Int,
+    _ lanes: SequenceDiagramLanes, _ inFlight: [Int: Envelope], tellsTimes: Bool
   ) {
-    let isNew = rung.lastStep == world.step
-    let told = time(rung.time)
+    let isNew = diagramRow.lastStep == world.step
+    let told = time(diagramRow.time)
     let x = lanes.region.x
     buffer.put(
-      told, at: Position(x: x + max(LadderLanes.timeWidth - 2 - told.columns, 0), y: y),
+      told, at: Position(x: x + max(SequenceDiagramLanes.timeWidth - 2 - told.columns, 0), y: y),
       style: .quiet.changed(if: isNew))
-    let style = style(rung)
+    let style = style(diagramRow)
     let room = max(lanes.labels.columns - 1, 0)
-    let label = Span(fitting(room, labels(rung)), style)
+    let label = Span(fitting(room, labels(diagramRow)), style)
     let spans =
-      if case .message(let message) = rung.content { colouring(message, in: label) } else {
+      if case .message(let message) = diagramRow.content { colouring(message, in: label) } else {
         [label]
       }
     buffer.put(
       spans, at: Position(x: lanes.labels.x, y: y),
       maxWidth: room, ellipsis: glyphs.ellipsis)
-    if case .folded(let fold) = rung.content {
+    if case .folded(let fold) = diagramRow.content {
       for lane in fold.senders.compactMap(lanes.lane) {
-        buffer[lanes.x(lane), y] = Cell(startGlyph(rung), style.bold)
+        buffer[lanes.x(lane), y] = Cell(startGlyph(diagramRow), style.bold)
       }
       return
     }
-    guard let from = rung.from else {
+    guard let from = diagramRow.from else {
       // What is of the whole world goes across all lanes.
       let length = lanes.x(lanes.owners.count - 1) - lanes.x(0) + 1
       buffer.horizontalLine(
@@ -76,8 +79,8 @@ extension Scene {
       return
     }
     guard let sender = lanes.lane(of: from) else { return }
-    drawPath(&buffer, rung, outcomes, y, lanes, sender)
-    let ways = zip(rung.copies, outcomes).compactMap { copy, outcome in
+    drawPath(&buffer, diagramRow, outcomes, y, lanes, sender)
+    let ways = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
       lanes.lane(of: copy.to).map { (copy: copy, outcome: outcome, target: $0) }
     }.filter { $0.target != sender }
     for way in ways {
@@ -89,27 +92,30 @@ extension Scene {
       guard let envelope = inFlight[way.copy.id] else { continue }
       drawTraveller(&buffer, envelope, from: lanes.x(sender), to: lanes.x(way.target), y, style)
     }
-    buffer[lanes.x(sender), y] = Cell(startGlyph(rung), style.bold)
+    buffer[lanes.x(sender), y] = Cell(startGlyph(diagramRow), style.bold)
   }
 
   private func drawPath(
-    _ buffer: inout CellBuffer, _ rung: Rung, _ outcomes: [Outcome], _ y: Int,
-    _ lanes: LadderLanes, _ sender: Int
+    _ buffer: inout CellBuffer, _ diagramRow: SequenceDiagramRow, _ outcomes: [DeliveryOutcome],
+    _ y: Int,
+    _ lanes: SequenceDiagramLanes, _ sender: Int
   ) {
     // Nobody saw the way of what never left.
-    let ends = zip(rung.copies, outcomes).compactMap { copy, outcome in
+    let ends = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
       outcome.fate == .withheld ? nil : lanes.lane(of: copy.to)
     }
     guard let least = ends.min(), let most = ends.max() else { return }
     let (left, right) = (lanes.x(min(least, sender)), lanes.x(max(most, sender)))
     let glyph =
-      if case .repeated = rung.content { glyphs.ladder.copiedPath } else { glyphs.light.horizontal }
+      if case .repeated = diagramRow.content { glyphs.delivery.copiedPath } else {
+        glyphs.light.horizontal
+      }
     buffer.horizontalLine(
-      at: Position(x: left, y: y), length: right - left, glyph: glyph, style: style(rung))
+      at: Position(x: left, y: y), length: right - left, glyph: glyph, style: style(diagramRow))
   }
 
   private func drawHead(
-    _ buffer: inout CellBuffer, _ outcome: Outcome, from start: Int, to end: Int, _ y: Int,
+    _ buffer: inout CellBuffer, _ outcome: DeliveryOutcome, from start: Int, to end: Int, _ y: Int,
     width: Int, style: Style, isNew: Bool, tellsTime: Bool
   ) {
     let isRight = end > start
@@ -119,7 +125,7 @@ extension Scene {
     var marks = ""
     if outcome.isAltered { marks += text(glyphs.differs) }
     if outcome.isOvertaken {
-      marks += text(isRight ? glyphs.ladder.overtakenRight : glyphs.ladder.overtakenLeft)
+      marks += text(isRight ? glyphs.delivery.overtakenRight : glyphs.delivery.overtakenLeft)
     }
     let when = tellsTime && outcome.fate.hasArrived ? outcome.time.map(time) ?? "" : ""
     // At least one piece of the path is left to be seen.
@@ -147,6 +153,6 @@ extension Scene {
     let way = due.microseconds - envelope.sent.microseconds
     let gone = min(max(instant.microseconds - envelope.sent.microseconds, 0), way)
     let x = start + (end - start) * gone / way
-    if x != start, x != end { buffer[x, y] = Cell(glyphs.ladder.travelling, style.bold) }
+    if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.travelling, style.bold) }
   }
 }

@@ -2,20 +2,21 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The ladder of a whole line of events, piece by piece.
+/// The sequence diagram of a whole branch, computed in chunks on demand.
 ///
-/// A piece is looked up only where it is shown, or where the end of what is shown is decided: a piece takes as long
-/// as a jump to one moment. What is known of the line stays known while time moves.
-struct LadderBook: Sendable {
+/// A chunk is computed only if it is shown, or if it decides the outcome of a message that is
+/// shown, because a chunk costs as much as a jump to one step. Chunks stay cached while time moves
+/// along the branch.
+struct SequenceDiagramCache: Sendable {
   /// Pieces begin where snapshots are kept.
   static let stride = History.stride
   /// How many pieces are kept; more are looked up again.
   static let most = 256
 
   /// The pieces by their places on the line.
-  private(set) var pieces: [Int: LadderPiece] = [:]
+  private(set) var pieces: [Int: SequenceDiagramChunk] = [:]
   /// The line on which they are.
-  private var trail = Trail()
+  private var trail = HistoryCursor()
 
   /// In which piece a step is.
   static func place(of step: Int) -> Int { max(step - 1, 0) / stride }
@@ -29,32 +30,33 @@ struct LadderBook: Sendable {
     return common
   }
 
-  /// Whether a piece is known as far as it goes up to the present moment.
-  func knows(_ place: Int, of history: History) -> Bool {
+  /// Whether a chunk is cached, as far as it reaches up to the current step.
+  func hasChunk(_ place: Int, of history: History) -> Bool {
     (pieces[place]?.last ?? 0) >= min((place + 1) * Self.stride, history.step)
   }
 
-  /// Looks a piece up, as far as it goes up to the present moment.
-  mutating func lookUp(_ place: Int, of history: History) {
+  /// Computes a chunk, as far as it reaches up to the current step.
+  mutating func computeChunk(_ place: Int, of history: History) {
     let last = min((place + 1) * Self.stride, history.step)
-    var piece = pieces.removeValue(forKey: place) ?? LadderPiece(from: place * Self.stride + 1)
+    var piece =
+      pieces.removeValue(forKey: place) ?? SequenceDiagramChunk(from: place * Self.stride + 1)
     if piece.last < last {
       history.visit((piece.last + 1)...last) { piece.append($0) }
     }
     pieces[place] = piece
   }
 
-  /// Forgets the pieces that are the farthest from one, if there are too many.
-  mutating func forget(farFrom place: Int) {
+  /// Evicts the chunks that are farthest from the given one, if there are too many.
+  mutating func evict(farFrom place: Int) {
     guard pieces.count > Self.most else { return }
     let far = pieces.keys.sorted { (abs($0 - place), $0) > (abs($1 - place), $1) }
     for place in far.prefix(pieces.count - Self.most * 3 / 4) { pieces[place] = nil }
   }
 
   /// The pieces from one step on, up to the first that is not known.
-  func pieces(from step: Int, upTo last: Int) -> [LadderPiece] {
+  func pieces(from step: Int, upTo last: Int) -> [SequenceDiagramChunk] {
     guard step <= last else { return [] }
-    var known: [LadderPiece] = []
+    var known: [SequenceDiagramChunk] = []
     for place in Self.place(of: step)...Self.place(of: last) {
       guard let piece = pieces[place], piece.last >= min((place + 1) * Self.stride, last) else {
         break
@@ -65,15 +67,16 @@ struct LadderBook: Sendable {
   }
 }
 
-extension [LadderPiece] {
+extension [SequenceDiagramChunk] {
   /// What became of a copy of a rung up to a moment.
   func outcome(
-    of copy: Rung.Copy, _ rung: Rung, upTo step: Int, inFlight: [Int: Envelope]
-  ) -> Outcome {
-    var outcome = Outcome(fate: .onItsWay)
+    of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
+    inFlight: [Int: Envelope]
+  ) -> DeliveryOutcome {
+    var outcome = DeliveryOutcome(fate: .onItsWay)
     let envelope = inFlight[copy.id]
-    for piece in self where piece.last >= rung.place.step && piece.first <= step {
-      piece.follow(copy, of: rung, upTo: step, &outcome)
+    for piece in self where piece.last >= diagramRow.place.step && piece.first <= step {
+      piece.follow(copy, of: diagramRow, upTo: step, &outcome)
       if outcome.isLast { break }
       // What is on its way now needs no more looking for.
       if envelope != nil, piece.last >= step { break }

@@ -1,15 +1,16 @@
 internal import Cells
 
-extension Page {
-  package static var ladder: Page { Page(LadderEntry.self) }
+extension Tab {
+  package static var ladder: Tab { Tab(LadderTab.self) }
 }
 
-/// Every message from sender to recipient, time downwards.
-enum LadderEntry: PageEntry {
+/// The Ladder tab: a sequence diagram of every message from sender to recipient, with time running
+/// downwards.
+enum LadderTab: TabDefinition {
   static let title = "Ladder"
   static let purpose = "a sequence diagram of all messages, with time running down"
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key([.up], "↑", LadderAction.move(-1), "row", "select the previous row"),
     key(
       [.down, .character("j")], "↓ j", LadderAction.move(1), "row",
@@ -23,24 +24,24 @@ enum LadderEntry: PageEntry {
   ]
 
   /// In the linear mode the log of each replica takes its place.
-  static let words: [PageWord] = []
+  static let queries: [TabQuery] = []
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [.page(scene, strip.rest, draw: Scene.drawLadderPage, click: Scene.ladderTarget)]
-      + scene.trafficParts(strip)
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [.page(scene, bodyLayout.rest, draw: Scene.drawLadderTab, click: Scene.ladderTarget)]
+      + scene.inFlightListParts(bodyLayout)
   }
 
   static func legend(_ scene: Scene) -> [LegendChapter] { scene.ladderLegend }
 
-  static func leave(_ model: inout Model) -> Bool { model.leaveInLadder() }
+  static func handleEscape(_ model: inout Model) -> Bool { model.handleEscapeOnLadder() }
 
-  static func turnWheel(
-    _ model: inout Model, by distance: Int, at position: Position, _ strip: Strip
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
   ) -> Bool {
-    guard strip.inFlight.contains(position) else { return false }
+    guard bodyLayout.inFlight.contains(position) else { return false }
     model.select(by: distance)
     return true
   }
 
-  static func settle(_ model: inout Model) { model.settleLadder() }
+  static func refresh(_ model: inout Model) { model.refreshLadderTab() }
 }

@@ -1,9 +1,10 @@
 package import PBFT
 internal import Simulation
 
-/// Which rungs the page Ladder shows.
+/// Selects the rows that the Ladder tab shows.
 ///
-/// What is named of one thing widens it, what is named of several narrows it: PREPARE or COMMIT, and n 2, and R3.
+/// Values of one criterion are alternatives, and all criteria must match: PREPARE or COMMIT, and
+/// seq 2, and R3.
 package struct LadderFilter: Hashable, Sendable {
   /// Something that can be shown or not.
   package enum Kind: Hashable, Sendable {
@@ -27,14 +28,16 @@ package struct LadderFilter: Hashable, Sendable {
   /// Whether anything is left out.
   var isActive: Bool { self != LadderFilter() }
 
-  func matches(_ rung: Rung) -> Bool {
-    if !kinds.isEmpty, !kinds.contains(rung.kind) { return false }
+  func matches(_ diagramRow: SequenceDiagramRow) -> Bool {
+    if !kinds.isEmpty, !kinds.contains(diagramRow.kind) { return false }
     if !places.isEmpty {
-      let isThere = rung.from.map(places.contains) ?? false
-      guard isThere || rung.copies.contains(where: { places.contains($0.to) }) else { return false }
+      let isThere = diagramRow.from.map(places.contains) ?? false
+      guard isThere || diagramRow.copies.contains(where: { places.contains($0.to) }) else {
+        return false
+      }
     }
-    if let sequence, !rung.concerns(sequence) { return false }
-    return view == nil || rung.view == view
+    if let sequence, !diagramRow.concerns(sequence) { return false }
+    return view == nil || diagramRow.view == view
   }
 
   /// `PREPARE, COMMIT for seq 2 in view 1 at R3`: what is shown, in words.
@@ -51,7 +54,7 @@ package struct LadderFilter: Hashable, Sendable {
   }
 }
 
-extension Rung {
+extension SequenceDiagramRow {
   var kind: LadderFilter.Kind { message.map { .message($0.kind) } ?? .events }
 
   /// The view that it names.

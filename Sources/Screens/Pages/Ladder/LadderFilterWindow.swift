@@ -70,9 +70,9 @@ extension Scene {
     guard filter.isActive else {
       return [[Span("All rows are shown. Press Enter on an option to show only matching rows.")]]
     }
-    let rungs = ladderCount.map { ": \($0)" } ?? ""
+    let diagramRows = ladderCount.map { ": \($0)" } ?? ""
     return [
-      [Span("Only \(filter.text)\(rungs).")],
+      [Span("Only \(filter.text)\(diagramRows).")],
       [Span("A row must match at least one ticked option in each group.", .quiet)],
     ]
   }
@@ -94,7 +94,7 @@ extension Model {
   }
 
   /// Whether the key meant the list of what the ladder shows.
-  mutating func takeInLadderFilter(_ key: Key, _ choice: Int) -> Bool {
+  mutating func handleLadderFilterKey(_ key: Key, _ choice: Int) -> Bool {
     let lines = ladderFilterLines
     let choice = min(choice, lines.count - 1)
     if let place = key.place(from: choice, of: lines.count) {

@@ -4,8 +4,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Where the lanes of a ladder are, and what stands beside them.
-struct LadderLanes {
+/// The positions of the lanes (lifelines) of a sequence diagram, and of the times and labels beside
+/// them.
+struct SequenceDiagramLanes {
   /// Whose lane it is; nil is the lane of all clients that have none of their own.
   let owners: [Principal?]
   let labels: Region
@@ -49,15 +50,17 @@ struct LadderLanes {
 }
 
 extension Scene {
-  func ladderLanes(_ region: Region, _ rungs: [Rung]) -> LadderLanes {
+  func ladderLanes(_ region: Region, _ diagramRows: [SequenceDiagramRow]) -> SequenceDiagramLanes {
     var clients = Set(world.clients.filter { $0.lastTimestamp.number > 0 }.map(\.id))
-    for rung in rungs {
-      for case .client(let client) in [rung.from].compactMap({ $0 }) + rung.copies.map(\.to) {
+    for diagramRow in diagramRows {
+      for case .client(let client) in [diagramRow.from].compactMap({ $0 })
+        + diagramRow.copies.map(\.to)
+      {
         clients.insert(client)
       }
     }
     if clients.isEmpty, let first = world.clients.first { clients = [first.id] }
-    return LadderLanes(
+    return SequenceDiagramLanes(
       region, replicas: world.machines, clients: clients.sorted())
   }
 
@@ -76,7 +79,7 @@ extension Scene {
       ? Cell(glyphs.dashedDown, Style(.notice)) : Cell(glyphs.light.vertical, Style(.frame))
   }
 
-  func drawLaneHeads(_ buffer: inout CellBuffer, _ y: Int, _ lanes: LadderLanes) {
+  func drawLaneHeads(_ buffer: inout CellBuffer, _ y: Int, _ lanes: SequenceDiagramLanes) {
     for (index, lane) in lanes.owners.enumerated() {
       let room = max(lanes.width - 1, 1)
       let name = fitting(room, laneNames(lane, lanes))
@@ -91,7 +94,7 @@ extension Scene {
   }
 
   /// A lane's name, the longest first.
-  private func laneNames(_ lane: Principal?, _ lanes: LadderLanes) -> [String] {
+  private func laneNames(_ lane: Principal?, _ lanes: SequenceDiagramLanes) -> [String] {
     switch lane {
     case nil:
       let own = lanes.owners.count { if case .client = $0 { true } else { false } }

@@ -2,8 +2,8 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// Where the parts of the page Ladder are.
-struct LadderPlaces {
+/// The regions of the Ladder tab.
+struct LadderLayout {
   /// Without rows where nothing is left out, or where there is no room.
   let heading, names, rows, legend: Region
   /// The column that shows which part of the time is seen.
@@ -21,16 +21,16 @@ struct LadderPlaces {
 
 /// The whole history as a ladder.
 extension Scene {
-  func drawLadderPage(_ buffer: inout CellBuffer, _ region: Region) {
+  func drawLadderTab(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows >= 3 else { return }
-    let places = LadderPlaces(region, hasHeading: model.ladder.filter.isActive)
-    let sheet = ladderSheet(places.rows.rows)
-    let lanes = ladderLanes(places.rows, sheet.rungs)
-    drawRungs(&buffer, places.names.y, lanes, sheet)
+    let places = LadderLayout(region, hasHeading: model.ladder.filter.isActive)
+    let sheet = visibleSequenceDiagram(places.rows.rows)
+    let lanes = ladderLanes(places.rows, sheet.diagramRows)
+    drawDiagramRows(&buffer, places.names.y, lanes, sheet)
     drawLadderHeading(&buffer, places.heading)
     drawLadderLegend(&buffer, places.legend, lanes)
     drawLadderBar(&buffer, places.bar, sheet)
-    if sheet.rungs.isEmpty {
+    if sheet.diagramRows.isEmpty {
       let told =
         model.ladder.isLookingUp
         ? "searching for matching rows \(glyphs.ellipsis)"
@@ -44,16 +44,16 @@ extension Scene {
   }
 
   /// The rungs that a page of `rows` rows shows: the selected one in the middle, or the newest at the foot.
-  func ladderSheet(_ rows: Int) -> LadderSheet {
+  func visibleSequenceDiagram(_ rows: Int) -> SequenceDiagram {
     let view = model.ladder
-    let rungs = view.shown
-    let first = ListViewport.first(centring: view.index, of: rungs.count, in: rows)
-    let seen = Array(rungs.dropFirst(first).prefix(rows))
-    let pieces = view.book.pieces(from: seen.first?.place.step ?? 1, upTo: world.step)
+    let diagramRows = view.shown
+    let first = ListViewport.first(centring: view.index, of: diagramRows.count, in: rows)
+    let seen = Array(diagramRows.dropFirst(first).prefix(rows))
+    let pieces = view.cache.pieces(from: seen.first?.place.step ?? 1, upTo: world.step)
     let selected =
-      view.selected == nil || !rungs.indices.contains(view.index)
-      ? nil : rungs[view.index].place
-    return LadderSheet(rungs: seen, pieces: pieces, selected: selected, tellsTimes: true)
+      view.selected == nil || !diagramRows.indices.contains(view.index)
+      ? nil : diagramRows[view.index].place
+    return SequenceDiagram(diagramRows: seen, pieces: pieces, selected: selected, tellsTimes: true)
   }
 
   private func drawLadderHeading(_ buffer: inout CellBuffer, _ region: Region) {
@@ -68,10 +68,10 @@ extension Scene {
 
   /// What the marks mean: first of those that are on the screen, then of others while there is room.
   private func drawLadderLegend(
-    _ buffer: inout CellBuffer, _ region: Region, _ lanes: LadderLanes
+    _ buffer: inout CellBuffer, _ region: Region, _ lanes: SequenceDiagramLanes
   ) {
     guard region.rows > 0 else { return }
-    let start = lanes.region.x + LadderLanes.timeWidth
+    let start = lanes.region.x + SequenceDiagramLanes.timeWidth
     var seen: Set<Unicode.Scalar> = []
     for y in lanes.region.y..<lanes.region.endY {
       for x in start..<max(lanes.labels.x, start) { seen.insert(buffer[x, y].glyph) }
@@ -92,13 +92,14 @@ extension Scene {
 
   /// Which steps are seen of all up to the present moment.
   private func drawLadderBar(
-    _ buffer: inout CellBuffer, _ region: Region, _ sheet: LadderSheet
+    _ buffer: inout CellBuffer, _ region: Region, _ sheet: SequenceDiagram
   ) {
-    guard region.rows >= 3, let first = sheet.rungs.first?.place.step,
-      let last = sheet.rungs.last?.place.step
+    guard region.rows >= 3, let first = sheet.diagramRows.first?.place.step,
+      let last = sheet.diagramRows.last?.place.step
     else { return }
     let view = model.ladder
-    let isWhole = sheet.rungs.count == view.shown.count && !view.goesOn.before && !view.goesOn.after
+    let isWhole =
+      sheet.diagramRows.count == view.shown.count && !view.goesOn.before && !view.goesOn.after
     guard !isWhole else { return }
     let rows = region.rows
     let isAtEnd = view.selected == nil
@@ -114,11 +115,13 @@ extension Scene {
 
   /// Where the arrow of a copy ends; nil where its rung is not seen.
   func ladderPlace(ofCopy id: Int, _ region: Region) -> Region? {
-    let rows = LadderPlaces(region, hasHeading: model.ladder.filter.isActive).rows
-    let sheet = ladderSheet(rows.rows)
-    let lanes = ladderLanes(rows, sheet.rungs)
-    for (row, rung) in sheet.rungs.enumerated() {
-      if let copy = rung.copies.first(where: { $0.id == id }), let lane = lanes.lane(of: copy.to) {
+    let rows = LadderLayout(region, hasHeading: model.ladder.filter.isActive).rows
+    let sheet = visibleSequenceDiagram(rows.rows)
+    let lanes = ladderLanes(rows, sheet.diagramRows)
+    for (row, diagramRow) in sheet.diagramRows.enumerated() {
+      if let copy = diagramRow.copies.first(where: { $0.id == id }),
+        let lane = lanes.lane(of: copy.to)
+      {
         return Region(x: lanes.x(lane), y: rows.y + row, columns: 1, rows: 1)
       }
     }
@@ -126,25 +129,27 @@ extension Scene {
   }
 
   /// What can be clicked there.
-  func ladderTarget(at position: Position, _ region: Region) -> Target? {
-    let places = LadderPlaces(region, hasHeading: model.ladder.filter.isActive)
-    if places.heading.contains(position) { return .action(.onPage(LadderAction.filter)) }
+  func ladderTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    let places = LadderLayout(region, hasHeading: model.ladder.filter.isActive)
+    if places.heading.contains(position) { return .action(.onTab(LadderAction.filter)) }
     if places.bar.contains(position) {
       let row = position.y - places.bar.y
       let step = row == places.bar.rows - 1 ? Int.max : world.step * row / places.bar.rows + 1
-      return .action(.onPage(LadderAction.choose(RungPlace(step: step, index: .max))))
+      return .action(.onTab(LadderAction.choose(SequenceDiagramIndex(step: step, index: .max))))
     }
     let row = position.y - places.rows.y
-    let sheet = ladderSheet(places.rows.rows)
-    guard places.rows.contains(position), sheet.rungs.indices.contains(row) else { return nil }
-    let rung = sheet.rungs[row]
-    let lanes = ladderLanes(places.rows, sheet.rungs)
+    let sheet = visibleSequenceDiagram(places.rows.rows)
+    guard places.rows.contains(position), sheet.diagramRows.indices.contains(row) else {
+      return nil
+    }
+    let diagramRow = sheet.diagramRows[row]
+    let lanes = ladderLanes(places.rows, sheet.diagramRows)
     let near = lanes.width >= 5 ? 1 : 0
-    if let copy = rung.copies.first(where: { copy in
+    if let copy = diagramRow.copies.first(where: { copy in
       lanes.lane(of: copy.to).map { abs(lanes.x($0) - position.x) <= near } ?? false
     }) {
-      return .action(.onPage(LadderAction.open(copy.id)))
+      return .action(.onTab(LadderAction.open(copy.id)))
     }
-    return .action(.onPage(LadderAction.choose(rung.place)))
+    return .action(.onTab(LadderAction.choose(diagramRow.place)))
   }
 }

@@ -2,17 +2,19 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// Some steps of a line as a ladder shows them: what was sent in them, and what became of copies in them, whenever
-/// these were sent.
-struct LadderPiece: Sendable {
+/// The part of a sequence diagram that covers a range of steps.
+///
+/// It holds what was sent in those steps, and what happened in them to message copies, whenever
+/// those were sent.
+struct SequenceDiagramChunk: Sendable {
   let first: Int
   /// The last step that has been visited.
   private(set) var last: Int
   /// In the order in which they were sent or happened.
-  private(set) var rungs: [Rung] = []
+  private(set) var diagramRows: [SequenceDiagramRow] = []
 
-  /// Something that becomes of a copy.
-  private struct Turn {
+  /// A change in the state of one message copy, with its step and time.
+  private struct CopyUpdate {
     let step: Int
     let time: Instant
     let change: Change
@@ -21,17 +23,18 @@ struct LadderPiece: Sendable {
   private enum Change {
     /// It says this from here on.
     case altered(Message)
-    case became(CopyFate.Mark)
-    case arrived(Finding, isOvertaken: Bool, isTwin: Bool)
+    case became(DeliveryStatus.Category)
+    case arrived(RuleResult, isOvertaken: Bool, isTwin: Bool)
   }
 
-  /// A message that was kept for a later view is judged on entering it (§4.4).
-  private struct Judgement {
+  /// The verdict on a message that was buffered for a later view, given when the replica enters
+  /// that view (§4.4).
+  private struct DeferredVerdict {
     let step: Int
     let time: Instant
     let replica: ReplicaID
     let message: Message
-    let fate: CopyFate.Mark
+    let fate: DeliveryStatus.Category
     let isTwin: Bool
   }
 
@@ -41,8 +44,8 @@ struct LadderPiece: Sendable {
   }
 
   /// Those of each copy, in order.
-  private var turns: [Int: [Turn]] = [:]
-  private var judgements: [Judgement] = []
+  private var turns: [Int: [CopyUpdate]] = [:]
+  private var judgements: [DeferredVerdict] = []
   /// The highest number that has arrived over each link.
   private var arrived: [Link: Int] = [:]
 
@@ -53,86 +56,91 @@ struct LadderPiece: Sendable {
   }
 
   /// Takes in what happened at the next step.
-  mutating func append(_ happenings: [Happening]) {
+  mutating func append(_ traceEvents: [TraceEvent]) {
     last += 1
-    let start = rungs.count
-    let isAlteredByHand = happenings.contains {
+    let start = diagramRows.count
+    let isAlteredByHand = traceEvents.contains {
       if case .command(.alter) = $0.kind { true } else { false }
     }
-    for happening in happenings {
-      switch happening.kind.ofEither {
+    for traceEvent in traceEvents {
+      switch traceEvent.kind.ofEither {
       case .send(let id, let message, let from, let to, _):
-        add(.init(id: id, to: to), of: message, from: from, happening, after: start)
+        add(.init(id: id, to: to), of: message, from: from, traceEvent, after: start)
       case .duplicate(let id, let other, let message, let from, let to, _):
-        add(.repeated(message, of: other), from, happening, after: start)
-        rungs[rungs.count - 1].copies.append(.init(id: id, to: to))
+        add(.repeated(message, of: other), from, traceEvent, after: start)
+        diagramRows[diagramRows.count - 1].copies.append(.init(id: id, to: to))
       case .receive(let id, _, let from, let to, let finding):
         let link = Link(from: from, to: to)
         let highest = arrived[link] ?? 0
         turn(
-          id, happening,
-          .arrived(finding, isOvertaken: highest > id, isTwin: happening.kind.isOfTwin))
+          id, traceEvent,
+          .arrived(finding, isOvertaken: highest > id, isTwin: traceEvent.kind.isOfTwin))
         arrived[link] = max(highest, id)
       case .drop(let id, let message, let from, let to, .withheld) where !isAlteredByHand:
         // It has a number and should have left; no earlier happening mentions it.
-        add(.init(id: id, to: to), of: message, from: from, happening, after: start)
-        turn(id, happening, .became(.withheld))
-      case .drop(let id, _, _, _, let loss): turn(id, happening, .became(CopyFate.lost(loss).mark))
-      case .hold(let id, _, _, _): turn(id, happening, .became(.held))
-      case .release(let id, _, _, _, _): turn(id, happening, .became(.onItsWay))
-      case .alter(let id, let message, _, _, _): turn(id, happening, .altered(message))
+        add(.init(id: id, to: to), of: message, from: from, traceEvent, after: start)
+        turn(id, traceEvent, .became(.withheld))
+      case .drop(let id, _, _, _, let loss):
+        turn(id, traceEvent, .became(DeliveryStatus.lost(loss).mark))
+      case .hold(let id, _, _, _): turn(id, traceEvent, .became(.held))
+      case .release(let id, _, _, _, _): turn(id, traceEvent, .became(.onItsWay))
+      case .alter(let id, let message, _, _, _): turn(id, traceEvent, .altered(message))
       case .observed(.replica(let replica), .judgedLater(let message, let finding)):
         judgements.append(
-          Judgement(
-            step: happening.step, time: happening.time, replica: replica, message: message,
-            fate: finding.mark, isTwin: happening.kind.isOfTwin))
-      default: if let place = Self.place(happening.kind) { add(place, happening, after: start) }
+          DeferredVerdict(
+            step: traceEvent.step, time: traceEvent.time, replica: replica, message: message,
+            fate: finding.mark, isTwin: traceEvent.kind.isOfTwin))
+      default: if let place = Self.place(traceEvent.kind) { add(place, traceEvent, after: start) }
       }
     }
-    let isAnswer = happenings.contains(where: \.kind.isStatusReceived)
-    for index in start..<rungs.count { rungs[index].status = .init(rungs[index], isAnswer) }
+    let isAnswer = traceEvents.contains(where: \.kind.isStatusReceived)
+    for index in start..<diagramRows.count {
+      diagramRows[index].status = .init(diagramRows[index], isAnswer)
+    }
   }
 
   private mutating func add(
-    _ copy: Rung.Copy, of message: Message, from: Principal, _ happening: Happening,
+    _ copy: SequenceDiagramRow.Copy, of message: Message, from: Principal, _ traceEvent: TraceEvent,
     after start: Int
   ) {
     // The copies of one broadcast share a rung; a second copy to the same recipient has one of its own.
-    let index = rungs.indices[start...].last {
-      guard case .message(let other) = rungs[$0].content, rungs[$0].from == from else {
+    let index = diagramRows.indices[start...].last {
+      guard case .message(let other) = diagramRows[$0].content, diagramRows[$0].from == from else {
         return false
       }
-      return !rungs[$0].copies.contains { $0.to == copy.to } && other == message
+      return !diagramRows[$0].copies.contains { $0.to == copy.to } && other == message
     }
     if let index {
-      rungs[index].copies.append(copy)
+      diagramRows[index].copies.append(copy)
     } else {
-      add(.message(message), from, happening, after: start)
-      rungs[rungs.count - 1].copies.append(copy)
+      add(.message(message), from, traceEvent, after: start)
+      diagramRows[diagramRows.count - 1].copies.append(copy)
     }
   }
 
-  private mutating func add(_ place: Where, _ happening: Happening, after start: Int) {
+  private mutating func add(_ place: Where, _ traceEvent: TraceEvent, after start: Int) {
     let from: Principal? = if case .at(let principal) = place { principal } else { nil }
-    add(.event(happening.kind.ofEither), from, happening, after: start)
+    add(.event(traceEvent.kind.ofEither), from, traceEvent, after: start)
   }
 
   private mutating func add(
-    _ content: Rung.Content, _ from: Principal?, _ happening: Happening, after start: Int
+    _ content: SequenceDiagramRow.Content, _ from: Principal?, _ traceEvent: TraceEvent,
+    after start: Int
   ) {
-    let place = RungPlace(step: happening.step, index: rungs.count - start)
-    rungs.append(Rung(place: place, time: happening.time, from: from, content: content))
+    let place = SequenceDiagramIndex(step: traceEvent.step, index: diagramRows.count - start)
+    diagramRows.append(
+      SequenceDiagramRow(place: place, time: traceEvent.time, from: from, content: content))
   }
 
-  private mutating func turn(_ id: Int, _ happening: Happening, _ change: Change) {
+  private mutating func turn(_ id: Int, _ traceEvent: TraceEvent, _ change: Change) {
     turns[id, default: []].append(
-      Turn(step: happening.step, time: happening.time, change: change))
+      CopyUpdate(step: traceEvent.step, time: traceEvent.time, change: change))
   }
 
   private enum Where { case at(Principal), everywhere }
 
   /// Where something happened that has a rung of its own; nil for what has none.
-  private static func place(_ kind: Happening.Kind) -> Where? {
+  private static func place(_ kind: TraceEvent.Kind) -> Where? {
     switch kind {
     case .crash(let replica), .restart(let replica), .fault(.restartEmpty(let replica)),
       .observed(.replica(let replica), .view(_, _, _)):
@@ -150,15 +158,20 @@ struct LadderPiece: Sendable {
   /// Whether it is known here what has become of a copy up to a step.
   func decides(_ id: Int, upTo step: Int) -> Bool {
     guard let last = turns[id]?.last, last.step <= step else { return false }
-    var outcome = Outcome(fate: .onItsWay)
+    var outcome = DeliveryOutcome(fate: .onItsWay)
     take(last, &outcome)
     return outcome.isLast
   }
 
   /// What the steps up to one of them made of a copy, added to what those before them made of it.
-  func follow(_ copy: Rung.Copy, of rung: Rung, upTo step: Int, _ outcome: inout Outcome) {
+  func follow(
+    _ copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
+    _ outcome: inout DeliveryOutcome
+  ) {
     for turn in turns[copy.id] ?? [] where turn.step <= step { take(turn, &outcome) }
-    if outcome.isForLater, let kept = outcome.step, let message = outcome.message ?? rung.message {
+    if outcome.isForLater, let kept = outcome.step,
+      let message = outcome.message ?? diagramRow.message
+    {
       let judgement = judgements.first {
         $0.step > kept && $0.step <= step && .replica($0.replica) == copy.to
           && $0.isTwin == outcome.isTwin && $0.message == message
@@ -168,14 +181,14 @@ struct LadderPiece: Sendable {
         (outcome.time, outcome.step) = (judgement.time, judgement.step)
       }
     }
-    if !outcome.fate.isLast, let from = rung.from,
+    if !outcome.fate.isLast, let from = diagramRow.from,
       arrived[Link(from: from, to: copy.to)] ?? 0 > copy.id
     {
       outcome.isOvertaken = true
     }
   }
 
-  private func take(_ turn: Turn, _ outcome: inout Outcome) {
+  private func take(_ turn: CopyUpdate, _ outcome: inout DeliveryOutcome) {
     switch turn.change {
     case .altered(let message):
       (outcome.isAltered, outcome.message) = (true, message)

@@ -3,13 +3,13 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What the page Ladder looks at.
-package struct LadderView: Sendable {
+/// The state of the Ladder tab: the filter, the selected row and the rows around it.
+package struct LadderTabState: Sendable {
   package internal(set) var filter = LadderFilter()
   /// The selected rung; nil is the newest, whichever that is.
-  package internal(set) var selected: RungPlace?
+  package internal(set) var selected: SequenceDiagramIndex?
   /// The rungs around the selected one, oldest first; more than any screen shows.
-  private(set) var shown: [Rung] = []
+  private(set) var shown: [SequenceDiagramRow] = []
   /// Where the selected one is among them.
   private(set) var index = 0
   /// There are earlier ones than those, or later ones.
@@ -18,7 +18,7 @@ package struct LadderView: Sendable {
   private(set) var count: Int?
   /// Whether some rungs are still being looked up.
   private(set) var isLookingUp = false
-  private(set) var book = LadderBook()
+  private(set) var cache = SequenceDiagramCache()
   /// How many rungs of a piece the filter lets through, up to which step.
   private var counts: [Int: (last: Int, count: Int)] = [:]
   private var counted = LadderFilter()
@@ -34,7 +34,7 @@ package struct LadderView: Sendable {
   /// With a filter everything is shown that is asked for, and nothing is folded.
   mutating func follow(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     folds = foldsStatus && !filter.isActive
-    let common = book.follow(history)
+    let common = cache.follow(history)
     // On another line there may be another rung at its place.
     if let place = selected, place.step > common { selected = nil }
     if counted != filter { counts = [:] }
@@ -49,27 +49,27 @@ package struct LadderView: Sendable {
     gather(history, &budget)
     lookForEnds(history, inFlight, &budget)
     if filter.isActive { count(history, &budget) }
-    book.forget(farFrom: LadderBook.place(of: selected?.step ?? history.step))
+    cache.evict(farFrom: SequenceDiagramCache.place(of: selected?.step ?? history.step))
   }
 
   /// A piece that is known, or may still be looked up.
   private mutating func piece(
     _ place: Int, _ history: History, _ budget: inout Int
-  ) -> LadderPiece? {
-    if !book.knows(place, of: history) {
+  ) -> SequenceDiagramChunk? {
+    if !cache.hasChunk(place, of: history) {
       guard budget > 0 else {
         isLookingUp = true
         return nil
       }
       budget -= 1
-      book.lookUp(place, of: history)
+      cache.computeChunk(place, of: history)
     }
-    guard let piece = book.pieces[place] else { return nil }
+    guard let piece = cache.pieces[place] else { return nil }
     if filter.isActive {
-      let last = min((place + 1) * LadderBook.stride, history.step)
+      let last = min((place + 1) * SequenceDiagramCache.stride, history.step)
       if counts[place]?.last != last {
         counts[place] = (
-          last, piece.rungs.count { $0.place.step <= last && filter.matches($0) }
+          last, piece.diagramRows.count { $0.place.step <= last && filter.matches($0) }
         )
       }
     }
@@ -79,25 +79,28 @@ package struct LadderView: Sendable {
   /// Whether it is known that the filter lets nothing of a piece through.
   private func isEmpty(_ place: Int, _ history: History) -> Bool {
     guard filter.isActive, let known = counts[place] else { return false }
-    return known.count == 0 && known.last == min((place + 1) * LadderBook.stride, history.step)
+    return known.count == 0
+      && known.last == min((place + 1) * SequenceDiagramCache.stride, history.step)
   }
 
   private mutating func gather(_ history: History, _ budget: inout Int) {
-    let end = RungPlace(step: history.step, index: .max)
+    let end = SequenceDiagramIndex(step: history.step, index: .max)
     let anchor = min(selected ?? end, end)
     let filter = filter
-    let (here, last) = (LadderBook.place(of: anchor.step), LadderBook.place(of: history.step))
+    let (here, last) = (
+      SequenceDiagramCache.place(of: anchor.step), SequenceDiagramCache.place(of: history.step)
+    )
     // One more than is kept tells that it goes on.
-    var before: [Rung] = []
+    var before: [SequenceDiagramRow] = []
     for place in stride(from: here, through: 0, by: -1) where !isEmpty(place, history) {
       guard before.count <= Self.reach, let piece = piece(place, history, &budget) else { break }
-      let those = piece.rungs.filter { $0.place <= anchor && filter.matches($0) }
+      let those = piece.diagramRows.filter { $0.place <= anchor && filter.matches($0) }
       before = Array(folded(those + before).suffix(Self.reach + 1))
     }
-    var after: [Rung] = []
+    var after: [SequenceDiagramRow] = []
     for place in here...last where anchor < end && !isEmpty(place, history) {
       guard after.count <= Self.reach, let piece = piece(place, history, &budget) else { break }
-      let those = piece.rungs.filter {
+      let those = piece.diagramRows.filter {
         $0.place > anchor && $0.place <= end && filter.matches($0)
       }
       after = Array(folded(after + those).prefix(Self.reach + 1))
@@ -109,24 +112,28 @@ package struct LadderView: Sendable {
     index = shown.lastIndex { $0.place <= anchor } ?? 0
   }
 
-  private func folded(_ rungs: [Rung]) -> [Rung] { folds ? rungs.withStatusFolded : rungs }
+  private func folded(_ diagramRows: [SequenceDiagramRow]) -> [SequenceDiagramRow] {
+    folds ? diagramRows.withStatusFolded : diagramRows
+  }
 
   /// The end of what is shown may be decided long after it was sent.
   private mutating func lookForEnds(
     _ history: History, _ inFlight: [Int: Envelope], _ budget: inout Int
   ) {
-    let end = LadderBook.place(of: history.step)
+    let end = SequenceDiagramCache.place(of: history.step)
     // The farther from the selected one, the later.
-    for rung in shown.indices.sorted(by: { abs($0 - index) < abs($1 - index) }).map({ shown[$0] }) {
-      let start = LadderBook.place(of: rung.place.step)
-      let own = book.pieces[start]
-      for copy in rung.copies where inFlight[copy.id] == nil {
+    for diagramRow in shown.indices.sorted(by: { abs($0 - index) < abs($1 - index) }).map({
+      shown[$0]
+    }) {
+      let start = SequenceDiagramCache.place(of: diagramRow.place.step)
+      let own = cache.pieces[start]
+      for copy in diagramRow.copies where inFlight[copy.id] == nil {
         // Mostly it is decided soon.
         if own?.decides(copy.id, upTo: history.step) ?? false { continue }
-        var outcome = Outcome(fate: .onItsWay)
-        for place in start...min(end, start + LadderBook.most / 2) {
+        var outcome = DeliveryOutcome(fate: .onItsWay)
+        for place in start...min(end, start + SequenceDiagramCache.most / 2) {
           guard let piece = piece(place, history, &budget) else { break }
-          piece.follow(copy, of: rung, upTo: history.step, &outcome)
+          piece.follow(copy, of: diagramRow, upTo: history.step, &outcome)
           if outcome.isLast { break }
         }
       }
@@ -135,8 +142,8 @@ package struct LadderView: Sendable {
 
   private mutating func count(_ history: History, _ budget: inout Int) {
     var sum = 0
-    for place in 0...LadderBook.place(of: history.step) {
-      let last = min((place + 1) * LadderBook.stride, history.step)
+    for place in 0...SequenceDiagramCache.place(of: history.step) {
+      let last = min((place + 1) * SequenceDiagramCache.stride, history.step)
       if counts[place]?.last != last { _ = piece(place, history, &budget) }
       sum += counts[place]?.count ?? 0
     }

@@ -2,15 +2,15 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// One row of a ladder: a message to all its recipients, or something that happened at one place.
-struct Rung: Sendable {
+/// One row of a sequence diagram: a message to all its recipients, or an event at one node.
+struct SequenceDiagramRow: Sendable {
   enum Content: Sendable {
     case message(Message)
     /// The network delivers the copy with this number a second time.
     case repeated(Message, of: Int)
-    indirect case event(Happening.Kind)
+    indirect case event(TraceEvent.Kind)
     /// STATUS messages and what answers them, one after the other.
-    case folded(StatusFold)
+    case folded(StatusGroup)
   }
 
   /// One copy of its message.
@@ -19,14 +19,14 @@ struct Rung: Sendable {
     let to: Principal
   }
 
-  let place: RungPlace
+  let place: SequenceDiagramIndex
   let time: Instant
   /// Who sent it, or where it happened; nil where it is of the whole world.
   let from: Principal?
   let content: Content
   var copies: [Copy] = []
   /// What it has to do with STATUS messages, if anything.
-  var status: StatusFold.Part?
+  var status: StatusGroup.Part?
 
   var message: Message? {
     switch content {
@@ -39,8 +39,8 @@ struct Rung: Sendable {
   var lastStep: Int { if case .folded(let fold) = content { fold.lastStep } else { place.step } }
 }
 
-/// Where a rung is on its line: the step, and which of the rungs of that step it is.
-package struct RungPlace: Hashable, Comparable, Sendable {
+/// The position of a row in its branch: the step, and its index among the rows of that step.
+package struct SequenceDiagramIndex: Hashable, Comparable, Sendable {
   package let step: Int
   package let index: Int
 
@@ -49,9 +49,9 @@ package struct RungPlace: Hashable, Comparable, Sendable {
   }
 }
 
-/// What became of a copy up to a moment.
-struct Outcome: Hashable, Sendable {
-  var fate: CopyFate.Mark
+/// What has happened to a message copy up to a given step.
+struct DeliveryOutcome: Hashable, Sendable {
+  var fate: DeliveryStatus.Category
   /// When it was decided; nil while it is not.
   var time: Instant?
   var step: Int?
@@ -70,7 +70,7 @@ struct Outcome: Hashable, Sendable {
   var isLast: Bool { fate.isLast && !isForLater }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   /// Whether the second of two copies of a replica did it.
   var isOfTwin: Bool { if case .ofTwin = self { true } else { false } }
 }

@@ -23,7 +23,7 @@ struct CopyColumns {
 
 /// The list of the copies of a message.
 extension Scene {
-  func copyColumns(_ sending: Sending, _ width: Int) -> CopyColumns {
+  func copyColumns(_ sending: SentMessage, _ width: Int) -> CopyColumns {
     let number = (sending.copies.map { "#\($0.id)".columns }.max() ?? 2) + 1
     let to = max((sending.copies.map { "\(recipient($0))".columns }.max() ?? 2) + 1, 4)
     let fate = (sending.copies.map { fateText($0).columns }.max() ?? 0) + 3
@@ -37,10 +37,10 @@ extension Scene {
   }
 
   /// The fields in which the copies differ, the most telling ones first.
-  private func differingFields(_ sending: Sending) -> [String] {
+  private func differingFields(_ sending: SentMessage) -> [String] {
     guard let first = sending.copies.first?.message else { return [] }
     let names: [String] = sending.copies.filter { $0.message != first }.flatMap {
-      speaker.differences(first, $0.message).map(\.name)
+      formatter.differences(first, $0.message).map(\.name)
     }.uniqued()
     let telling = ["v view", "n sequence", "d digest", "d state digest", "r result", "sender"]
     let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
@@ -50,7 +50,7 @@ extension Scene {
 
   /// `digest B`: what this copy says where not all say the same.
   private func saysText(_ copy: SentCopy, _ fields: [String]) -> String {
-    let own = speaker.fields(copy.message)
+    let own = formatter.fields(copy.message)
     return fields.prefix(3).map { name in
       let value = own.first { $0.name == name }?.brief ?? text(glyphs.empty)
       return "\(Self.word(name)) \(value)"
@@ -66,17 +66,17 @@ extension Scene {
   }
 
   /// Whom a copy goes to: of two copies of a replica that one which gets it.
-  func recipient(_ copy: SentCopy) -> NetEnd {
+  func recipient(_ copy: SentCopy) -> LinkEndpoint {
     let isTwin =
       inFlight.first { $0.id == copy.id }?.toTwin
-      ?? copy.happenings.contains(where: \.kind.isOfTwin)
-    return NetEnd(name: copy.to, isTwin: isTwin)
+      ?? copy.traceEvents.contains(where: \.kind.isOfTwin)
+    return LinkEndpoint(name: copy.to, isTwin: isTwin)
   }
 
   func copySpans(
-    _ copy: SentCopy, _ sending: Sending, _ columns: CopyColumns, _ width: Int
+    _ copy: SentCopy, _ sending: SentMessage, _ columns: CopyColumns, _ width: Int
   ) -> [Span] {
-    let isNew = copy.happenings.last?.step == world.step
+    let isNew = copy.traceEvents.last?.step == world.step
     let isOdd = copy.message != sending.copies.first?.message
     let says = saysText(copy, columns.fields)
     let cut = says.cut(columns: columns.says - 1, ellipsis: text(glyphs.ellipsis))
@@ -85,7 +85,7 @@ extension Scene {
       Span("\(recipient(copy))".left(columns.to), Style(.plain, .bold)),
     ]
     if columns.sent > 0 {
-      let first = copy.happenings.first?.time ?? sending.time
+      let first = copy.traceEvents.first?.time ?? sending.time
       spans.append(Span("\(time(first)) s".left(columns.sent)))
     }
     if columns.says > 0 {
@@ -108,7 +108,7 @@ extension Scene {
   }
 
   /// The verdict in ever fewer words.
-  private func verdictSpans(_ copy: SentCopy, _ sending: Sending) -> [[Span]] {
+  private func verdictSpans(_ copy: SentCopy, _ sending: SentMessage) -> [[Span]] {
     var notes = ""
     if copy.alteration != nil { notes += ", altered" }
     if let original = copy.original { notes += ", duplicate of #\(original)" }
@@ -123,7 +123,7 @@ extension Scene {
         return second.map { $0 + [Span(notes)] } + second
       }
     case .lost(let loss):
-      let reason = speaker.reason(loss, sending.from, copy.to)
+      let reason = formatter.reason(loss, sending.from, copy.to)
       return [[Span("\(mark) \(reason)\(notes)", .fault)]]
     case .held: return [[Span("\(mark) held back until released\(notes)", .quiet)]]
     default: return [[Span("\(mark) in flight\(notes)", .quiet)]]
@@ -131,7 +131,7 @@ extension Scene {
   }
 
   /// `✗ rejected by rule within-watermarks`.
-  private func variants(_ finding: Finding) -> [[Span]] {
+  private func variants(_ finding: RuleResult) -> [[Span]] {
     let mark = mark(finding)
     let style = mark.style
     let spare = finding.isSpareVote ? ", not needed" : ""

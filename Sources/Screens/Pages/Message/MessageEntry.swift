@@ -1,15 +1,16 @@
 internal import Cells
 
-extension Page {
-  package static var message: Page { Page(MessageEntry.self) }
+extension Tab {
+  package static var message: Tab { Tab(MessageTab.self) }
 }
 
-/// One message: its fields, its journey, and what each recipient made of it.
-enum MessageEntry: PageEntry {
+/// The Message tab: one message with its fields, its path through the network, and each recipient's
+/// verdict.
+enum MessageTab: TabDefinition {
   static let title = "Message"
   static let purpose = "the fields, signature and history of one message, which you can also alter"
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key(
       [.up], "↑", MessageAction.move(-1), "copy",
       "select the previous recipient's copy, then the previous message"),
@@ -26,24 +27,24 @@ enum MessageEntry: PageEntry {
       rank: 2),
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [.page(scene, strip.above, draw: Scene.drawMessagePage, click: Scene.messageTarget)]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [.page(scene, bodyLayout.above, draw: Scene.drawMessageTab, click: Scene.messageTarget)]
   }
 
   static func open(_ model: inout Model) { model.showMessage(nil) }
 
-  static func leave(_ model: inout Model) -> Bool {
-    model.page = model.pageBefore
+  static func handleEscape(_ model: inout Model) -> Bool {
+    model.tab = model.previousTab
     return true
   }
 
-  static func turnWheel(
-    _ model: inout Model, by distance: Int, at position: Position, _ strip: Strip
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
   ) -> Bool {
-    guard Scene(model).isTold(at: position, strip.above) else { return false }
-    model.scrollTold(by: distance)
+    guard Scene(model).isInDetails(at: position, bodyLayout.above) else { return false }
+    model.scrollDetails(by: distance)
     return true
   }
 
-  static func settle(_ model: inout Model) { model.settleMessage() }
+  static func refresh(_ model: inout Model) { model.refreshMessageTab() }
 }

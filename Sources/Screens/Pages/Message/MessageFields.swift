@@ -7,12 +7,12 @@ internal import Simulation
 /// What a message says, and who has signed it.
 extension Scene {
   /// Every field by the paper's name, with its value and what it means.
-  func fieldPart(_ copy: SentCopy) -> ToldPart {
-    var part = ToldPart("fields")
-    let fields = speaker.fields(copy.message).filter { $0.name != "signed by" }
+  func fieldPart(_ copy: SentCopy) -> MessageDetailSection {
+    var part = MessageDetailSection("fields")
+    let fields = formatter.fields(copy.message).filter { $0.name != "signed by" }
     let width = min((fields.map(\.name.columns).max() ?? 0) + 2, 18)
     for field in fields {
-      let meaning = speaker.meaning(of: field, in: copy.message, under: settings)
+      let meaning = formatter.meaning(of: field, in: copy.message, under: settings)
       part.add(
         [Span(field.value, Style(.plain, .bold))]
           + (meaning.map { [Span("  \($0)", .quiet)] } ?? []),
@@ -22,23 +22,24 @@ extension Scene {
   }
 
   /// Whom it says it comes from, whose key has really signed it, and what follows.
-  func signaturePart(_ speaker: CopySpeaker) -> ToldPart {
-    var part = ToldPart("signature")
+  func signaturePart(_ formatter: DeliveryFormatter) -> MessageDetailSection {
+    var part = MessageDetailSection("signature")
     func mark(_ isGood: Bool) -> [Span] {
       isGood
         ? [Span("\(text(glyphs.done)) ", .done)] : [Span("\(text(glyphs.refused)) ", .fault)]
     }
-    let own = speaker.signature
+    let own = formatter.signature
     part.add(
       [
-        Span(own.claim, own.isGood ? .plain : .fault), Span(own.rest), Span(speaker.scheme, .quiet),
+        Span(own.claim, own.isGood ? .plain : .fault), Span(own.rest),
+        Span(formatter.scheme, .quiet),
       ],
       after: mark(own.isGood))
-    if let relay = speaker.relay { part.add(relay) }
-    if let inside = speaker.carriedSignatures {
+    if let relay = formatter.relay { part.add(relay) }
+    if let inside = formatter.carriedSignatures {
       part.add([Span(inside.claim, inside.isGood ? .plain : .fault)], after: mark(inside.isGood))
     }
-    for (label, value) in speaker.verification {
+    for (label, value) in formatter.verification {
       part.add([Span(value)], after: [Span(label.left(12), .label)])
     }
     return part

@@ -6,9 +6,9 @@ internal import Simulation
 
 /// One message: every copy of it with its fate, and every detail of the chosen one.
 extension Scene {
-  func drawMessagePage(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = messagePagePlaces(region)
-    guard let sending = model.inspected.sending, let chosen = model.inspected.copy else {
+  func drawMessageTab(_ buffer: inout CellBuffer, _ region: Region) {
+    let places = messageLayout(region)
+    guard let sending = model.messageTab.sending, let chosen = model.messageTab.copy else {
       drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), notSent)
       return
     }
@@ -25,9 +25,9 @@ extension Scene {
 
   /// The details of the chosen copy, under a line that names it.
   private func drawTold(
-    _ buffer: inout CellBuffer, _ places: MessagePlaces, _ copy: SentCopy
+    _ buffer: inout CellBuffer, _ places: MessageLayout, _ copy: SentCopy
   ) {
-    let isReading = model.inspected.isReading
+    let isReading = model.messageTab.isReading
     buffer.horizontalLine(
       at: places.line.origin, length: places.line.columns,
       glyph: isReading ? glyphs.heavy.horizontal : glyphs.light.horizontal,
@@ -38,7 +38,7 @@ extension Scene {
     let told = copyDetails(copy, places)
     for (region, lines) in told {
       let list: ListViewport = ListViewport(
-        region, count: lines.count, offset: model.inspected.scroll)
+        region, count: lines.count, offset: model.messageTab.scroll)
       drawList(&buffer, list, usesEllipsis: false) { lines[$0].spans }
     }
     let most = mostScroll(told)
@@ -50,7 +50,7 @@ extension Scene {
 
   /// Where there is no message: why not, and what leads to one.
   private var notSent: [[Span]] {
-    guard let id = model.inspected.id else {
+    guard let id = model.messageTab.id else {
       return [
         [Span("No message has been sent yet.", Style(.label, .bold))],
         [
@@ -60,7 +60,7 @@ extension Scene {
         ],
       ]
     }
-    guard let later = model.inspected.later else {
+    guard let later = model.messageTab.later else {
       return [
         [Span("#\(id) has not been sent on this branch.", Style(.label, .bold))],
         [
@@ -83,7 +83,7 @@ extension Scene {
 
   /// The first row: the message, its sender, when it left, and whether all recipients get the same.
   private func messageTitle(
-    _ sending: Sending, _ copy: SentCopy, _ width: Int
+    _ sending: SentMessage, _ copy: SentCopy, _ width: Int
   ) -> [Span] {
     let message = copy.message
     let isFaulty = world.isFaultySender(sending.from)
@@ -108,7 +108,7 @@ extension Scene {
   }
 
   /// Whose name it bears, where that is not its sender's.
-  private func claim(_ message: Message, _ sending: Sending) -> Span {
+  private func claim(_ message: Message, _ sending: SentMessage) -> Span {
     guard message.author != sending.from else { return Span("") }
     return message.isOfAuthor
       ? Span(", relayed for \(message.author)")
@@ -119,39 +119,39 @@ extension Scene {
   private func heading(_ message: Message) -> String {
     switch message {
     case .viewChange, .newView: "\(message.kind.rawValue) \(message.view?.description ?? "")"
-    default: speaker.short(message)
+    default: formatter.short(message)
     }
   }
 
-  /// Whether the details of the chosen copy are there.
-  func isTold(at position: Position, _ region: Region) -> Bool {
-    guard model.inspected.copy != nil else { return false }
-    return messagePagePlaces(region).told.contains { $0.contains(position) }
+  /// Whether a position lies in the details of the selected copy.
+  func isInDetails(at position: Position, _ region: Region) -> Bool {
+    guard model.messageTab.copy != nil else { return false }
+    return messageLayout(region).told.contains { $0.contains(position) }
   }
 
   /// What can be clicked there.
-  func messageTarget(at position: Position, _ region: Region) -> Target? {
-    let places = messagePagePlaces(region)
-    guard let sending = model.inspected.sending, let chosen = model.inspected.copy else {
+  func messageTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    let places = messageLayout(region)
+    guard let sending = model.messageTab.sending, let chosen = model.messageTab.copy else {
       return nil
     }
     if let row = places.list.index(at: position) {
-      return .action(.onPage(MessageAction.choose(sending.copies[row].id)))
+      return .action(.onTab(MessageAction.choose(sending.copies[row].id)))
     }
-    if places.line.contains(position) { return .action(.onPage(MessageAction.pane)) }
+    if places.line.contains(position) { return .action(.onTab(MessageAction.pane)) }
     for (region, lines) in copyDetails(chosen, places) {
       let list: ListViewport = ListViewport(
-        region, count: lines.count, offset: model.inspected.scroll)
+        region, count: lines.count, offset: model.messageTab.scroll)
       if let line = list.index(at: position), lines[line].alters {
-        return .action(.onPage(MessageAction.alter))
+        return .action(.onTab(MessageAction.alter))
       }
     }
     return nil
   }
 }
 
-/// Where the parts of the page are, for drawing and for clicking alike.
-struct MessagePlaces {
+/// The regions of the Message tab, shared by drawing and hit testing.
+struct MessageLayout {
   let title, heading, line: Region
   let list: ListViewport
   /// The details of the chosen copy; the second region where there is room for two columns.
@@ -159,17 +159,17 @@ struct MessagePlaces {
 }
 
 extension Scene {
-  func messagePagePlaces(_ region: Region) -> MessagePlaces {
-    let copies = model.inspected.sending?.copies ?? []
+  func messageLayout(_ region: Region) -> MessageLayout {
+    let copies = model.messageTab.sending?.copies ?? []
     let (title, underTitle) = region.split(top: 1)
     let (heading, underHeading) = underTitle.split(top: 1)
     let room = max(underHeading.rows * 2 / 5, 3)
     let (list, underList) = underHeading.split(top: min(copies.count, room))
     let (line, rest) = underList.split(top: 1)
-    let here = copies.firstIndex { $0.id == model.inspected.id } ?? 0
+    let here = copies.firstIndex { $0.id == model.messageTab.id } ?? 0
     let inner = rest.inset(horizontally: 2)
     let isWide = region.columns >= 130
-    return MessagePlaces(
+    return MessageLayout(
       title: title.inset(horizontally: 1), heading: heading.inset(horizontally: 2),
       line: line.inset(horizontally: 1),
       list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: here),

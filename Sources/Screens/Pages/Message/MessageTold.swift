@@ -5,8 +5,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A line of the details of a copy.
-struct ToldLine {
+/// A line in the details of a message copy.
+struct MessageDetailLine {
   var spans: [Span]
   /// A click on it opens the window of alterations.
   var alters = false
@@ -15,18 +15,18 @@ struct ToldLine {
 /// The details of one copy: its verdict, how it differs, its fields, its signature and its journey.
 extension Scene {
   /// The room for the names of the parts.
-  static let toldIndent = 11
+  static let detailIndent = 11
 
   /// The lines of each column, broken to its width.
   func copyDetails(
-    _ copy: SentCopy, _ places: MessagePlaces
-  ) -> [(region: Region, lines: [ToldLine])] {
-    guard let sending = model.inspected.sending else { return [] }
-    let speaker = CopySpeaker(copy, of: sending, to: recipient(copy), in: world, speaker)
+    _ copy: SentCopy, _ places: MessageLayout
+  ) -> [(region: Region, lines: [MessageDetailLine])] {
+    guard let sending = model.messageTab.sending else { return [] }
+    let formatter = DeliveryFormatter(copy, of: sending, to: recipient(copy), in: world, formatter)
     let fate = [
-      verdictPart(speaker, copy), consequencePart(copy), differencePart(copy, sending),
+      verdictPart(formatter, copy), consequencePart(copy), differencePart(copy, sending),
     ]
-    let content = [fieldPart(copy), signaturePart(speaker)]
+    let content = [fieldPart(copy), signaturePart(formatter)]
     let way = [journeyPart(copy, sending), alterationPart(copy, sending)]
     let columns = places.told.count > 1 ? [fate + way, content] : [fate + content + way]
     return zip(places.told, columns).map { region, parts in
@@ -34,24 +34,25 @@ extension Scene {
     }
   }
 
-  func mostScroll(_ told: [(region: Region, lines: [ToldLine])]) -> Int {
+  func mostScroll(_ told: [(region: Region, lines: [MessageDetailLine])]) -> Int {
     told.map { max($0.lines.count - $0.region.rows, 0) }.max() ?? 0
   }
 
   /// How far the details of the chosen copy can be scrolled on the present size of the screen.
   var mostMessageScroll: Int {
-    guard let copy = model.inspected.copy else { return 0 }
-    return mostScroll(copyDetails(copy, messagePagePlaces(currentStrip.above)))
+    guard let copy = model.messageTab.copy else { return 0 }
+    return mostScroll(copyDetails(copy, messageLayout(currentBodyLayout.above)))
   }
 
   // MARK: The verdict
 
   /// What its recipient made of it, or would if it arrived now.
-  private func verdictPart(_ speaker: CopySpeaker, _ copy: SentCopy) -> ToldPart {
-    var part = ToldPart("at \(recipient(copy))")
-    for judgement in speaker.judgements { add(judgement, to: &part) }
-    if let whereabouts = speaker.whereabouts { part.add(whereabouts) }
-    switch speaker.outlook {
+  private func verdictPart(_ formatter: DeliveryFormatter, _ copy: SentCopy) -> MessageDetailSection
+  {
+    var part = MessageDetailSection("at \(recipient(copy))")
+    for judgement in formatter.judgements { add(judgement, to: &part) }
+    if let whereabouts = formatter.whereabouts { part.add(whereabouts) }
+    switch formatter.prediction {
     case .judged(let judgement): add(judgement, to: &part)
     case .lost(let sentence): part.add(sentence)
     case nil: break
@@ -60,7 +61,8 @@ extension Scene {
   }
 
   /// A verdict with its rule, what the rule says and what it protects.
-  private func add(_ judgement: CopySpeaker.Judgement, to part: inout ToldPart) {
+  private func add(_ judgement: DeliveryFormatter.VerdictText, to part: inout MessageDetailSection)
+  {
     let rule = judgement.finding.rule
     part.add(
       [
@@ -77,15 +79,15 @@ extension Scene {
   }
 
   /// What its arrival led to at once.
-  private func consequencePart(_ copy: SentCopy) -> ToldPart {
-    var part = ToldPart("effects")
+  private func consequencePart(_ copy: SentCopy) -> MessageDetailSection {
+    var part = MessageDetailSection("effects")
     var sent: [String] = []
-    for happening in model.inspected.consequences {
-      if case .send(_, let message, copy.to, _, _) = happening.kind {
+    for traceEvent in model.messageTab.consequences {
+      if case .send(_, let message, copy.to, _, _) = traceEvent.kind {
         let kind = message.kind.rawValue
         if !sent.contains(kind) { sent.append(kind) }
       } else if part.lines.count < 6 {
-        part.add(speaker.sentence(happening))
+        part.add(formatter.sentence(traceEvent))
       }
     }
     if !sent.isEmpty { part.add("\(recipient(copy)) sends \(sent.joined(separator: ", ")).") }
@@ -95,20 +97,20 @@ extension Scene {
   // MARK: How it differs
 
   /// Field by field, from what the others get and from what it was before it was altered.
-  private func differencePart(_ copy: SentCopy, _ sending: Sending) -> ToldPart {
-    var part = ToldPart("differs")
+  private func differencePart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
+    var part = MessageDetailSection("differs")
     if copy.message != copy.sent, let alteration = copy.alteration {
-      let rows = speaker.differences(copy.message, copy.sent)
+      let rows = formatter.differences(copy.message, copy.sent)
         .map { "\(Self.word($0.name)) was \($0.other)" }
       part.add(
-        "This copy was altered by hand (\(alteration.text)) and is now \(speaker.short(copy.message)). "
+        "This copy was altered by hand (\(alteration.text)) and is now \(formatter.short(copy.message)). "
           + "When it was sent, \(rows.joined(separator: ", ")).")
     }
     let others: [SentCopy] = sending.copies.filter { $0.message != copy.message }
     for version in others.map(\.message).uniqued() {
       let holders = others.filter { $0.message == version }.map(\.to.description).uniqued().joined(
         separator: ", ")
-      for row in speaker.differences(copy.message, version) {
+      for row in formatter.differences(copy.message, version) {
         part.add(
           [
             Span("\(row.name): ", .label), Span(row.one, .fault),
@@ -121,15 +123,15 @@ extension Scene {
 
   // MARK: Its journey
 
-  private func journeyPart(_ copy: SentCopy, _ sending: Sending) -> ToldPart {
-    var part = ToldPart("history")
-    for happening in copy.happenings {
-      let isNew = happening.step == world.step
+  private func journeyPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
+    var part = MessageDetailSection("history")
+    for traceEvent in copy.traceEvents {
+      let isNew = traceEvent.step == world.step
       part.add(
-        [Span(speaker.sentence(happening))],
+        [Span(formatter.sentence(traceEvent))],
         after: [
-          Span("\(time(happening.time)) s", .plain.changed(if: isNew)),
-          Span("  step \(happening.step)  ", .quiet),
+          Span("\(time(traceEvent.time)) s", .plain.changed(if: isNew)),
+          Span("  step \(traceEvent.step)  ", .quiet),
         ])
     }
     if sending.followed < model.history.step {
@@ -141,12 +143,12 @@ extension Scene {
   // MARK: Altering
 
   /// Whether it can be altered, and what would make it possible.
-  private func alterationPart(_ copy: SentCopy, _ sending: Sending) -> ToldPart {
-    var part = ToldPart("alter")
+  private func alterationPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
+    var part = MessageDetailSection("alter")
     part.alters = true
     let enter = Span("Enter ", Style(.key))
     guard copy.status.isPending else {
-      let end = copy.happenings.last { $0.step <= world.step }?.step ?? sending.step
+      let end = copy.traceEvents.last { $0.step <= world.step }?.step ?? sending.step
       part.add(
         "Only a message in flight can be altered. Press \(ascii("←")) to go back to before step \(end)."
       )
@@ -177,8 +179,8 @@ extension Scene {
   }
 }
 
-/// Some lines under one name.
-struct ToldPart {
+/// A named group of lines in the details of a message copy.
+struct MessageDetailSection {
   let name: String
   /// Each with what stands before it; what follows a break is as far in as the text.
   private(set) var lines: [(head: [Span], text: [Span])] = []
@@ -191,9 +193,9 @@ struct ToldPart {
   mutating func add(_ text: [Span], after head: [Span] = []) { lines.append((head, text)) }
 
   /// Broken to a width: the name at the left of the first, all others as far in.
-  func lines(_ width: Int) -> [ToldLine] {
-    let indent = Scene.toldIndent
-    var told: [ToldLine] = []
+  func lines(_ width: Int) -> [MessageDetailLine] {
+    let indent = Scene.detailIndent
+    var told: [MessageDetailLine] = []
     for line in lines {
       let room = width - indent - line.head.columns
       let rows =
@@ -204,7 +206,8 @@ struct ToldPart {
         }
       for row in rows {
         let name = (told.isEmpty ? name : "").left(indent)
-        told.append(ToldLine(spans: [Span(name, Style(.label, .bold))] + row, alters: alters))
+        told.append(
+          MessageDetailLine(spans: [Span(name, Style(.label, .bold))] + row, alters: alters))
       }
     }
     return told

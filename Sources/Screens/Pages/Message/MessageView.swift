@@ -4,8 +4,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// What the page Message looks at.
-package struct MessageView: Hashable, Sendable {
+/// The state of the Message tab: the selected copy, what is known about it, and the scroll
+/// position.
+package struct MessageTabState: Hashable, Sendable {
   /// The number of the chosen copy; nil while no message has been sent.
   package internal(set) var id: Int?
   /// Whether the arrows scroll the details of the copy; otherwise they choose among the copies.
@@ -13,16 +14,16 @@ package struct MessageView: Hashable, Sendable {
   /// How many lines of the details are scrolled out at the top.
   package internal(set) var scroll = 0
   /// The message with all its copies, as far as they have come; nil where it has not been sent.
-  var sending: Sending?
+  var sending: SentMessage?
   /// The step at which it is sent, where that is after the present moment.
   var later: Int?
   /// What the arrival of the chosen copy led to at once.
-  var consequences: [Happening] = []
+  var consequences: [TraceEvent] = []
   /// What these were found out for.
-  var moment: Known?
+  var moment: CacheKey?
 
-  /// A copy at a moment of a line.
-  struct Known: Hashable {
+  /// The copy, branch and step for which the details were computed.
+  struct CacheKey: Hashable {
     let id: Int
     let branch: Int
     let step: Int
@@ -34,7 +35,7 @@ package struct MessageView: Hashable, Sendable {
 }
 
 /// What the keys of the page Message do.
-enum MessageAction: PageAction {
+enum MessageAction: TabAction {
   /// Moves by some copies down or up; while the user reads, by some lines.
   case move(Int)
   /// To the copy with this number.
@@ -46,7 +47,7 @@ enum MessageAction: PageAction {
   /// To a line of that window.
   case chooseAlteration(Int)
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     model.performOnMessage(self)
     return .none
   }
@@ -55,17 +56,17 @@ enum MessageAction: PageAction {
 extension Model {
   /// To the page, with this copy, or with the one that is selected.
   mutating func showMessage(_ id: Int?) {
-    if page != .message { pageBefore = page }
-    page = .message
+    if tab != .message { previousTab = tab }
+    tab = .message
     overlay = nil
-    inspected = MessageView(id: id ?? selected?.id ?? lastArrived)
+    messageTab = MessageTabState(id: id ?? selected?.id ?? lastArrived)
     selectInspected()
   }
 
   /// The copy that arrived last.
   private var lastArrived: Int? {
-    for happening in history.recent.reversed().joined() {
-      if case .receive(let id, _, _, _, _) = happening.kind.ofEither { return id }
+    for traceEvent in history.recent.reversed().joined() {
+      if case .receive(let id, _, _, _, _) = traceEvent.kind.ofEither { return id }
     }
     return world.copiesSent > 0 ? world.copiesSent : nil
   }
@@ -73,14 +74,14 @@ extension Model {
   mutating func performOnMessage(_ action: MessageAction) {
     switch action {
     case .move(let distance):
-      if inspected.isReading { scrollTold(by: distance) } else { choose(by: distance) }
+      if messageTab.isReading { scrollDetails(by: distance) } else { choose(by: distance) }
     case .choose(let id): choose(id)
     case .pane: turnToReading()
     case .alter: beginAltering()
     case .chooseAlteration(let choice):
       guard case .alterations(let id, let chosen) = overlay else { return }
       if choice == chosen {
-        carryOutAlteration(id, choice)
+        applyAlteration(id, choice)
       } else {
         overlay = .alterations(message: id, choice: choice)
       }
@@ -88,41 +89,41 @@ extension Model {
   }
 
   private mutating func choose(_ id: Int) {
-    (inspected.id, inspected.scroll) = (id, 0)
+    (messageTab.id, messageTab.scroll) = (id, 0)
     selectInspected()
   }
 
   /// Scrolls the details of the copy by a number of lines.
-  mutating func scrollTold(by distance: Int) {
+  mutating func scrollDetails(by distance: Int) {
     let most = Scene(self).mostMessageScroll
-    let target = min(inspected.scroll, most) + distance
+    let target = min(messageTab.scroll, most) + distance
     guard (0...most).contains(target) else {
-      let back = inspected.isReading ? "; Tab returns to the list" : ""
+      let back = messageTab.isReading ? "; Tab returns to the list" : ""
       let end = target < 0 ? "the first" : "the last"
       notice = Notice(
         refusal: (most == 0
           ? "all details are already on the screen" : "this is \(end) line") + back)
       return
     }
-    inspected.scroll = target
+    messageTab.scroll = target
   }
 
   private mutating func turnToReading() {
-    if inspected.isReading {
-      inspected.isReading = false
-    } else if inspected.copy == nil {
+    if messageTab.isReading {
+      messageTab.isReading = false
+    } else if messageTab.copy == nil {
       notice = Notice(refusal: "there is no message to show yet; \(hint(.request))")
     } else if Scene(self).mostMessageScroll == 0 {
       notice = Notice(refusal: "all details are already on the screen")
     } else {
-      inspected.isReading = true
+      messageTab.isReading = true
     }
   }
 
   /// The next copy of the message; beyond the last, the message that was sent next.
   private mutating func choose(by distance: Int) {
-    guard let sending = inspected.sending,
-      let here = sending.copies.firstIndex(where: { $0.id == inspected.id })
+    guard let sending = messageTab.sending,
+      let here = sending.copies.firstIndex(where: { $0.id == messageTab.id })
     else {
       // Before what is sent later, there is what has been sent last by now.
       if distance < 0, world.copiesSent > 0 { return choose(world.copiesSent) }
@@ -143,7 +144,7 @@ extension Model {
       ? Array((last + 1)..<max(min(last + 17, world.copiesSent + 1), last + 1))
       : Array(max(first - 16, 1)..<max(first, 1)).reversed()
     for id in others {
-      if let other = history.sending(of: id), other.copy(id)?.original == nil,
+      if let other = history.sentMessage(of: id), other.copy(id)?.original == nil,
         other.copies.first?.id != first
       {
         return choose(id)
@@ -157,40 +158,40 @@ extension Model {
 
   /// The keys that act on a message act on the one that is shown.
   private mutating func selectInspected() {
-    guard let id = inspected.id, world.inFlight.contains(where: { $0.id == id }) else { return }
+    guard let id = messageTab.id, world.inFlight.contains(where: { $0.id == id }) else { return }
     message = id
     focus = .messages
   }
 
   /// After every input: what the page is to show is known.
-  mutating func settleMessage() {
-    guard page == .message else { return }
-    if inspected.id == nil { inspected.id = selected?.id ?? lastArrived }
-    guard let id = inspected.id else { return }
-    let known = MessageView.Known(
+  mutating func refreshMessageTab() {
+    guard tab == .message else { return }
+    if messageTab.id == nil { messageTab.id = selected?.id ?? lastArrived }
+    guard let id = messageTab.id else { return }
+    let known = MessageTabState.CacheKey(
       id: id, branch: history.branches[history.branch].id, step: history.step, end: history.end)
-    if inspected.moment != known {
-      inspected.moment = known
-      inspected.sending = history.sending(of: id)
-      inspected.later = inspected.sending == nil ? history.stepOfSending(id) : nil
-      inspected.consequences = consequences
+    if messageTab.moment != known {
+      messageTab.moment = known
+      messageTab.sending = history.sentMessage(of: id)
+      messageTab.later = messageTab.sending == nil ? history.stepOfSending(id) : nil
+      messageTab.consequences = consequences
     }
-    let isOnItsWay = inspected.copy?.status.isPending == true
+    let isOnItsWay = messageTab.copy?.status.isPending == true
     if isOnItsWay { message = id }
     if case .alterations(id, _) = overlay, isOnItsWay { return }
     if case .alterations = overlay { overlay = nil }
   }
 
   /// What followed where the chosen copy was received: phases, executions, views, and what was sent.
-  private var consequences: [Happening] {
-    guard let copy = inspected.copy,
-      let arrival = copy.happenings.first(where: {
+  private var consequences: [TraceEvent] {
+    guard let copy = messageTab.copy,
+      let arrival = copy.traceEvents.first(where: {
         if case .receive = $0.kind.ofEither { true } else { false }
       })
     else { return [] }
-    let those = history.happenings(of: arrival.step)
-    return those.drop { $0 != arrival }.dropFirst().filter { happening in
-      switch happening.kind.ofEither {
+    let those = history.traceEvents(of: arrival.step)
+    return those.drop { $0 != arrival }.dropFirst().filter { traceEvent in
+      switch traceEvent.kind.ofEither {
       case .send, .violation: true
       case .observed(_, let observation):
         switch observation {
@@ -204,15 +205,15 @@ extension Model {
 
   /// Why the keys that act on a message on its way cannot act on the one that is shown; nil where they can.
   var inspectedObstacle: String? {
-    guard page == .message, let id = inspected.id else { return nil }
-    guard let sending = inspected.sending, let copy = sending.copy(id) else {
+    guard tab == .message, let id = messageTab.id else { return nil }
+    guard let sending = messageTab.sending, let copy = sending.copy(id) else {
       return "#\(id) has not been sent yet"
     }
     guard let decided = copy.decided?.rounded else { return nil }
     guard case .lost(let loss) = copy.status else {
       return "#\(id) already arrived at \(decided) s; ← steps back"
     }
-    let reason = Scene(self).speaker.reason(loss, sending.from, copy.to)
+    let reason = Scene(self).formatter.reason(loss, sending.from, copy.to)
     return "#\(id) was lost at \(decided) s (\(reason))"
   }
 }

@@ -13,21 +13,21 @@ struct NodePair: Hashable, Sendable {
 }
 
 /// Selecting a link.
-enum NetworkAction: PageAction {
+enum NetworkAction: TabAction {
   case moveLink(Int)
   case chooseLink(NodePair)
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     switch self {
     case .chooseLink(let pair): model.link = pair
     case .moveLink(let distance):
       let scene: Scene = Scene(model)
-      let pairs: [NodePair] = scene.networkLayout(scene.currentStrip.rest).links.map(\.pair)
+      let pairs: [NodePair] = scene.networkLayout(scene.currentBodyLayout.rest).links.map(\.pair)
       let next: Int =
         (model.link.flatMap(pairs.firstIndex) ?? (distance > 0 ? -1 : pairs.count)) + distance
       model.link = pairs.indices.contains(next) ? pairs[next] : nil
     }
-    (model.page, model.focus) = (.network, .replicas)
+    (model.tab, model.focus) = (.network, .replicas)
     return .none
   }
 }

@@ -2,16 +2,16 @@ internal import Cells
 internal import Explanations
 internal import Simulation
 
-extension Page {
-  package static var network: Page { Page(NetworkEntry.self) }
+extension Tab {
+  package static var network: Tab { Tab(NetworkTab.self) }
 }
 
-/// Replicas and clients as nodes, with the messages on the links between them.
-enum NetworkEntry: PageEntry {
+/// The Network tab: replicas and clients as nodes, with the messages on the links between them.
+enum NetworkTab: TabDefinition {
   static let title: String = "Network"
   static let purpose: String = "the links and the current position of every message"
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key(
       [.character("/")], "/", NetworkAction.moveLink(1), "link",
       "select the next link; then d delays it, x cuts it, w holds its messages back and r heals it"
@@ -21,8 +21,8 @@ enum NetworkEntry: PageEntry {
     ).optional,
   ]
 
-  static let words: [PageWord] = [
-    PageWord("network", "list the faulty links and the messages in flight") { model, rest in
+  static let queries: [TabQuery] = [
+    TabQuery("network", "list the faulty links and the messages in flight") { model, rest in
       guard rest.isEmpty else { return nil }
       let scene: Scene = Scene(model.plain)
       return (scene.net.sentences.isEmpty ? ["all links work"] : scene.net.sentences)
@@ -31,17 +31,17 @@ enum NetworkEntry: PageEntry {
     }
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [scene.networkPart("page", strip.rest)] + scene.trafficParts(strip)
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [scene.networkPart("page", bodyLayout.rest)] + scene.inFlightListParts(bodyLayout)
   }
 
-  static func leave(_ model: inout Model) -> Bool {
+  static func handleEscape(_ model: inout Model) -> Bool {
     guard model.link != nil || model.focus == .messages else { return false }
     (model.link, model.focus) = (nil, .replicas)
     return true
   }
 
-  static func settle(_ model: inout Model) {
-    if model.page != .network { model.link = nil }
+  static func refresh(_ model: inout Model) {
+    if model.tab != .network { model.link = nil }
   }
 }

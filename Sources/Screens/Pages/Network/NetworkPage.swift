@@ -6,8 +6,8 @@ internal import Simulation
 
 /// Draws the network, and finds what a click means.
 extension Scene {
-  func networkPart(_ name: String, _ region: Region) -> PicturePart {
-    PicturePart(name, region, click: { $0.networkTarget(at: $1, region) }) { buffer in
+  func networkPart(_ name: String, _ region: Region) -> ScreenPart {
+    ScreenPart(name, region, click: { $0.networkTarget(at: $1, region) }) { buffer in
       let picture: NetworkPicture = networkPicture(region)
       for edge in shownLinks(picture) {
         drawLink(&buffer, edge, picture.faults[edge.pair]?.condition)
@@ -106,11 +106,11 @@ extension Scene {
     buffer.put(more, endingAt: row.endX, y: row.y)
     var subjects: [String] = picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
     var keys: [(Action, String)] =
-      model.page != .network
-      ? model.hasRoomForBothPictures || model.page != .cluster
-        ? [] : [(.onPage(ClusterAction.swapPicture), "diagram")]
+      model.tab != .network
+      ? model.hasRoomForBothPictures || model.tab != .cluster
+        ? [] : [(.onTab(ClusterAction.swapPicture), "diagram")]
       : (subjects.isEmpty ? [] : [(.nextPane, "next replica")]) + [
-        (.down, "select a message"), (.onPage(NetworkAction.moveLink(1)), "select a link"),
+        (.down, "select a message"), (.onTab(NetworkAction.moveLink(1)), "select a link"),
       ]
     if let pair = model.link {
       subjects = ["Link between \(pair.first) and \(pair.second)"]
@@ -141,19 +141,19 @@ extension Scene {
       "#\(envelope.id) \(name) from \(envelope.link.ends.from) to \(envelope.link.ends.to) \(arrival)"
   }
 
-  private func networkTarget(at position: Position, _ region: Region) -> Target? {
+  private func networkTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
       // Another click goes on to the next message of a group.
       let ids: [Int] = label.messages.map(\.id).sorted()
-      return (ids.first { $0 > selectedMessage?.id ?? 0 } ?? ids.first).map(Target.message)
-        ?? .action(.onPage(NetworkAction.chooseLink(label.pair)))
+      return (ids.first { $0 > selectedMessage?.id ?? 0 } ?? ids.first).map(ClickTarget.message)
+        ?? .action(.onTab(NetworkAction.chooseLink(label.pair)))
     }
     if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {
       return if case .replica(let id) = node.name { .replica(id) } else { nil }
     }
     return shownLinks(picture).last { $0.segment.passes(position) }.map {
-      .action(.onPage(NetworkAction.chooseLink($0.pair)))
+      .action(.onTab(NetworkAction.chooseLink($0.pair)))
     }
   }
 }

@@ -21,11 +21,11 @@ struct NetworkPicture {
   private(set) var labels: [Label] = []
   /// The messages in flight that have no label.
   var unlabelled: Int = 0
-  private var taken: Occupancy
+  private var taken: LabelPlacer
 
   init(_ region: Region, _ layout: NetworkLayout) {
     (self.region, self.layout) = (region, layout)
-    taken = Occupancy(region, obstacles: layout.nodes.map(\.region))
+    taken = LabelPlacer(region, obstacles: layout.nodes.map(\.region))
   }
 
   /// Adds the first of several texts that has room over a cell, or a row beside it; false if none has.

@@ -6,7 +6,7 @@ internal import Simulation
 /// What stands in the cells of the page Quorums.
 extension Scene {
   /// The mark of a lamp.
-  func glyph(_ lamp: Lamp) -> Unicode.Scalar {
+  func glyph(_ lamp: VoteStatus) -> Unicode.Scalar {
     switch lamp.state {
     case .counts: glyph(of: lamp.isSpare ? .late : .counts)
     case .otherDigest, .early, .later, .withoutRequests: glyph(of: .kept)
@@ -17,7 +17,7 @@ extension Scene {
   }
 
   /// A lamp in `width` columns: its mark, the letter of its digest and a word, as far as there is room.
-  func quorumCell(_ lamp: Lamp, _ digests: [Digest], width: Int) -> Span {
+  func quorumCell(_ lamp: VoteStatus, _ digests: [Digest], width: Int) -> Span {
     let mark = text(glyph(lamp))
     switch lamp.state {
     case .discarded, .unexpected: return Span("")
@@ -33,7 +33,7 @@ extension Scene {
       fitting(width, words + [plain, mark + short, mark]), style)
   }
 
-  private func style(_ lamp: Lamp, _ digests: [Digest]) -> Style {
+  private func style(_ lamp: VoteStatus, _ digests: [Digest]) -> Style {
     let role = role(of: lamp.digest, among: digests)
     switch lamp.state.fate?.mark {
     case .late: return .quiet
@@ -43,7 +43,7 @@ extension Scene {
   }
 
   /// What follows the letter, the longest first.
-  private func words(_ lamp: Lamp) -> [String] {
+  private func words(_ lamp: VoteStatus) -> [String] {
     if let second = lamp.second, second.digest != lamp.digest {
       let also = "\(text(glyph(of: second.finding.mark)))\(letter(second.digest))"
       return lamp.isOwn ? ["own \(also)", also] : [also]
@@ -61,7 +61,7 @@ extension Scene {
     }
   }
 
-  private func words(_ fate: CopyFate, _ id: Int?) -> [String] {
+  private func words(_ fate: DeliveryStatus, _ id: Int?) -> [String] {
     let name = id.map { "#\($0)" } ?? ""
     switch fate.mark {
     case .onItsWay: return ["\(name) \(fate.arrives.map(time) ?? "")", name]
@@ -115,8 +115,8 @@ extension Scene {
 
   /// The reply of a replica in `width` columns.
   func quorumCell(_ row: ReplyRow, at index: Int, width: Int) -> Span {
-    guard row.lamps.indices.contains(index) else { return Span("") }
-    let lamp = row.lamps[index]
+    guard row.statuses.indices.contains(index) else { return Span("") }
+    let lamp = row.statuses[index]
     let mark = text(glyph(lamp))
     switch lamp.state {
     case .absent: return Span(mark, .quiet)

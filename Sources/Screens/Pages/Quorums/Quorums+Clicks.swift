@@ -5,9 +5,9 @@ internal import Simulation
 
 /// What can be clicked on the page Quorums.
 extension Scene {
-  func quorumsTarget(at position: Position, _ region: Region) -> Target? {
+  func quorumsTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let content = quorumsContent
-    let places = quorumsPlaces(region, content)
+    let places = quorumsLayout(region, content)
     guard
       let index = places.shown.first(where: {
         (places.x($0)..<places.x($0) + places.cell).contains(position.x)
@@ -20,7 +20,7 @@ extension Scene {
     let row = position.y - places.list.y
     guard places.list.contains(position), places.lines.indices.contains(row) else { return nil }
     switch places.lines[row] {
-    case .lamps(let row): return .action(.onPage(QuorumsAction.lamp(row, at: id)))
+    case .lamps(let row): return .action(.onTab(QuorumsAction.lamp(row, at: id)))
     case .head(let kind):
       let n = content.table.sequence
       guard let milestone = kind.milestone, world.askedNumbers(at: id).contains(n.number) else {

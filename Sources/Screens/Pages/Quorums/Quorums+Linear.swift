@@ -5,9 +5,9 @@ internal import PBFT
 internal import Simulation
 
 /// What the linear mode tells of the votes for a number.
-extension QuorumsEntry {
-  static let words: [PageWord] = [
-    PageWord(
+extension QuorumsTab {
+  static let queries: [TabQuery] = [
+    TabQuery(
       "quorums", as: "quorums 2", ofPBFT: true, "show each replica's votes for one sequence number"
     ) { model, words in content(for: model.world).lines(model, words) }
   ]
@@ -16,7 +16,7 @@ extension QuorumsEntry {
 extension [String] {
   /// The first word as a sequence number.
   var firstSequence: SequenceNumber? {
-    firstNumber.flatMap { (1...PageWord.most).contains($0) ? SequenceNumber($0) : nil }
+    firstNumber.flatMap { (1...TabQuery.most).contains($0) ? SequenceNumber($0) : nil }
   }
 }
 
@@ -25,7 +25,7 @@ extension Model {
   func tallyLines(_ n: SequenceNumber) -> [String] {
     var model: Model = self
     model.quorums.sequence = n
-    return model.tallies.flatMap(\.spoken)
+    return model.tallies.flatMap(\.plainLines)
   }
 
   /// How things stand with one sequence number: what the page Quorums shows of it.
@@ -41,6 +41,6 @@ extension Model {
     model.quorums.sequence = n
     model.quorums.strays.follow(history)
     model.quorums.spending.follow(history)
-    return Scene(model).spokenQuorums
+    return Scene(model).plainQuorumLines
   }
 }

@@ -7,13 +7,13 @@ internal import Simulation
 enum QuorumLine: Hashable {
   /// The name of a kind of votes, what it takes, and the tally of each replica.
   case head(VoteKind)
-  case lamps(LampRow)
+  case lamps(VoteRow)
 }
 
-/// A part of the page that can be shown with its lamps or without them.
-struct QuorumPart {
+/// The section of the Quorums tab for one kind of vote, shown with or without its rows of votes.
+struct QuorumSection {
   let kind: VoteKind
-  let rows: [LampRow]
+  let rows: [VoteRow]
   /// Something is missing at the focused replica, or anywhere.
   let isLackedHere: Bool
   let isLacked: Bool
@@ -24,21 +24,21 @@ struct QuorumsContent {
   let table: QuorumTable
   /// The same one step before; what differs is marked.
   let then: QuorumTable
-  let proposals: [LampRow]
-  let parts: [QuorumPart]
-  let replies: [LampRow]
+  let proposals: [VoteRow]
+  let parts: [QuorumSection]
+  let replies: [VoteRow]
 
   /// Every row of lamps, from the top.
-  var rows: [LampRow] { proposals + parts.flatMap(\.rows) + replies }
+  var rows: [VoteRow] { proposals + parts.flatMap(\.rows) + replies }
 
   /// As many lines as there are rows for: first what each replica has of everything, then the lamps of what is selected
   /// or missing, then the replies, then the other lamps.
-  func lines(_ count: Int, selected: LampRow?) -> [QuorumLine] {
+  func lines(_ count: Int, selected: VoteRow?) -> [QuorumLine] {
     var room = count - proposals.count - parts.count
     var replies = selected.map(replies.contains) == true ? replies : []
     replies = Array(replies.prefix(max(room, 0)))
     room -= replies.count
-    var shown = parts.map { _ in [LampRow]() }
+    var shown = parts.map { _ in [VoteRow]() }
     let opened = opened(selected)
     if let opened {
       let rows = parts[opened].rows
@@ -64,7 +64,7 @@ struct QuorumsContent {
   }
 
   /// The part whose lamps come before those of the others.
-  private func opened(_ selected: LampRow?) -> Int? {
+  private func opened(_ selected: VoteRow?) -> Int? {
     parts.firstIndex { part in selected.map(part.rows.contains) ?? false }
       ?? parts.firstIndex { $0.isLackedHere && !$0.rows.isEmpty }
       ?? parts.firstIndex { $0.isLacked && !$0.rows.isEmpty }
@@ -92,7 +92,7 @@ extension Scene {
         replies: replies.map { .reply($0.request) })
     }
     let isTaken = table.checkpoints.rows.contains { row in
-      row.lamps.contains {
+      row.statuses.contains {
         if case .absent = $0.state { false } else { $0.state != .discarded }
       }
     }
@@ -104,31 +104,31 @@ extension Scene {
       replies: table.replies.map { .reply($0.request) })
   }
 
-  private func part(_ block: QuorumBlock, _ table: QuorumTable) -> QuorumPart {
+  private func part(_ block: QuorumBlock, _ table: QuorumTable) -> QuorumSection {
     func isLacked(_ column: QuorumColumn) -> Bool {
       block.voteKind == .checkpoint
         ? !column.isStable : !column.isDiscarded && !column.tally(block.voteKind).isReached
     }
-    return QuorumPart(
+    return QuorumSection(
       kind: block.voteKind, rows: block.rows.map { .vote(block.voteKind, $0.sender) },
       isLackedHere: isLacked(table.columns[model.replica.index]),
       isLacked: table.columns.contains(where: isLacked))
   }
 
   /// Every lamp of the focused replica that can be selected, from the top.
-  var lampRows: [LampRow] { quorumsContent.rows }
+  var lampRows: [VoteRow] { quorumsContent.rows }
 }
 
 extension QuorumTable {
   /// The lamp of a row in a replica's column.
-  func lamp(_ row: LampRow, at replica: ReplicaID) -> Lamp? { lamp(row, in: replica.index) }
+  func lamp(_ row: VoteRow, at replica: ReplicaID) -> VoteStatus? { lamp(row, in: replica.index) }
 
   /// The same by the place of the column; the second copies come after the replicas.
-  func lamp(_ row: LampRow, in column: Int) -> Lamp? {
+  func lamp(_ row: VoteRow, in column: Int) -> VoteStatus? {
     let lamps =
       switch row {
-      case .vote(let kind, let sender): block(kind).rows.first { $0.sender == sender }?.lamps
-      case .reply(let request): replies.first { $0.request == request }?.lamps
+      case .vote(let kind, let sender): block(kind).rows.first { $0.sender == sender }?.statuses
+      case .reply(let request): replies.first { $0.request == request }?.statuses
       }
     guard let lamps, lamps.indices.contains(column) else { return nil }
     return lamps[column]

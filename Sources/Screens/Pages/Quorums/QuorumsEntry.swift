@@ -2,18 +2,18 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-extension Page {
-  package static var quorums: Page { Page(QuorumsEntry.self) }
+extension Tab {
+  package static var quorums: Tab { Tab(QuorumsTab.self) }
 }
 
-/// The votes for one sequence number at each replica.
-enum QuorumsEntry: PageEntry {
+/// The Quorums tab: the votes for one sequence number at each replica.
+enum QuorumsTab: TabDefinition {
   static let title = "Quorums"
   static let purpose =
     "each replica's votes for one sequence number, the missing votes, and the message cost"
-  static let isOfPBFT = true
+  static let requiresPBFT = true
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key(
       [.up], "↑", QuorumsAction.move(-1), "seq", "show the previous sequence number"),
     key(
@@ -30,11 +30,11 @@ enum QuorumsEntry: PageEntry {
     ).named("quorums-lamp"),
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [content(for: scene.world).part(scene, strip.above)]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [content(for: scene.world).part(scene, bodyLayout.above)]
   }
 
-  static func settle(_ model: inout Model) { content(for: model.world).settle(&model) }
+  static func refresh(_ model: inout Model) { content(for: model.world).refresh(&model) }
 
   /// The implementation for the protocol of a simulation.
   static func content(for world: World) -> TabContent<QuorumsAction> {
@@ -43,14 +43,14 @@ enum QuorumsEntry: PageEntry {
 
   /// In PBFT, every replica collects votes.
   private static let certificates: TabContent<QuorumsAction> = TabContent(
-    part: { .page($0, $1, draw: Scene.drawQuorumsPage, click: Scene.quorumsTarget) },
-    settle: { $0.settleQuorums() }, perform: { $0.performOnQuorums($1) },
+    part: { .page($0, $1, draw: Scene.drawQuorumsTab, click: Scene.quorumsTarget) },
+    refresh: { $0.refreshQuorumsTab() }, perform: { $0.performOnQuorums($1) },
     lines: { model, words in words.firstSequence.map(model.quorumLines) })
 
   /// In VR and Multi-Paxos, only the leader counts them.
   private static let tallies: TabContent<QuorumsAction> = TabContent(
     part: { scene, region in
-      PicturePart("page", region) { scene.drawTabulations(&$0, region, scene.model.tallies) }
+      ScreenPart("page", region) { scene.drawTabulations(&$0, region, scene.model.tallies) }
     },
     perform: { model, action in
       guard case .move(let distance) = action else { return model.refuseRowDetails() }

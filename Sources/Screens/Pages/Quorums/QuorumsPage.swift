@@ -5,9 +5,9 @@ internal import Simulation
 
 /// The votes for one sequence number at each replica.
 extension Scene {
-  func drawQuorumsPage(_ buffer: inout CellBuffer, _ region: Region) {
+  func drawQuorumsTab(_ buffer: inout CellBuffer, _ region: Region) {
     let content = quorumsContent
-    let places = quorumsPlaces(region, content)
+    let places = quorumsLayout(region, content)
     put(&buffer, places.title, in: region.inset(horizontally: 1))
     drawHeading(&buffer, places, content.table)
     for (row, line) in places.lines.enumerated() {
@@ -19,8 +19,8 @@ extension Scene {
     drawNamed(&buffer, places.spent, "cost", [Span(fitting(region.columns - 8, spent(content)))])
   }
 
-  /// Where the parts of the page are, for drawing and for clicking alike.
-  struct QuorumsPlaces {
+  /// The regions of the Quorums tab, shared by drawing and hit testing.
+  struct QuorumsLayout {
     let title: [[Span]]
     /// Names, and a row of views where they differ.
     let heading: Region
@@ -35,7 +35,7 @@ extension Scene {
     func x(_ index: Int) -> Int { list.x + label + (index - shown.lowerBound) * cell }
   }
 
-  func quorumsPlaces(_ region: Region, _ content: QuorumsContent) -> QuorumsPlaces {
+  func quorumsLayout(_ region: Region, _ content: QuorumsContent) -> QuorumsLayout {
     let width = max(region.columns - 2, 0)
     let title = titleLines(content, width: width, atMost: region.rows < 12 ? 1 : 2)
     var rest = region.split(top: title.count).rest.inset(horizontally: 1)
@@ -59,7 +59,7 @@ extension Scene {
     func widened(_ region: Region) -> Region {
       Region(x: region.x - 1, y: region.y, columns: region.columns + 2, rows: region.rows)
     }
-    return QuorumsPlaces(
+    return QuorumsLayout(
       title: title, heading: heading, list: list,
       lines: content.lines(list.rows, selected: model.quorums.lamp), label: label, cell: cell,
       shown: first..<first + fitting, lacks: widened(lacks), spent: widened(spent))
@@ -68,7 +68,7 @@ extension Scene {
   // MARK: The heading
 
   private func drawHeading(
-    _ buffer: inout CellBuffer, _ places: QuorumsPlaces, _ table: QuorumTable
+    _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ table: QuorumTable
   ) {
     let y = places.heading.y
     let numbers = QuorumTable.numbers(in: world)
@@ -125,7 +125,7 @@ extension Scene {
   // MARK: A line
 
   private func drawLine(
-    _ buffer: inout CellBuffer, _ places: QuorumsPlaces, _ line: QuorumLine, y: Int,
+    _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ line: QuorumLine, y: Int,
     _ content: QuorumsContent
   ) {
     let (table, then) = (content.table, content.then)
@@ -165,7 +165,7 @@ extension Scene {
   /// The digests among which one is coloured: of requests, or of states.
   private func digests(of kind: Message.Kind, _ table: QuorumTable) -> [Digest] {
     guard kind == .checkpoint else { return table.digests }
-    return table.checkpoints.rows.flatMap { $0.lamps.compactMap(\.digest) }.uniqued()
+    return table.checkpoints.rows.flatMap { $0.statuses.compactMap(\.digest) }.uniqued()
   }
 
   /// The name of a line.
@@ -210,7 +210,7 @@ extension Scene {
   /// `2f=2`: what it takes; where a rule is off, the number alone.
   private func need(_ kind: VoteKind, at n: SequenceNumber) -> String {
     let settings = world.settings(at: n)
-    let need: Need
+    let need: VoteRequirement
     switch kind {
     case .prePrepare: return "need 1"
     case .prepare: need = settings.need(.prepares)
@@ -222,7 +222,7 @@ extension Scene {
 
   /// Arrows at the right where lamps of a part are not all seen.
   private func drawMore(
-    _ buffer: inout CellBuffer, _ places: QuorumsPlaces, _ content: QuorumsContent
+    _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ content: QuorumsContent
   ) {
     for part in content.parts {
       let seen = part.rows.filter { places.lines.contains(.lamps($0)) }

@@ -3,20 +3,21 @@ package import Evidence
 package import PBFT
 package import Simulation
 
-/// What the page Quorums looks at.
-package struct QuorumsView: Sendable {
+/// The state of the Quorums tab: the selected sequence number and vote, the votes that never
+/// counted, and the cost of each request.
+package struct QuorumsTabState: Sendable {
   /// The chosen number; nil follows what is being worked on.
   package internal(set) var sequence: SequenceNumber?
   /// The row of the selected lamp; its column is that of the focused replica.
-  package internal(set) var lamp: LampRow?
+  package internal(set) var lamp: VoteRow?
   /// What is known of votes that never counted.
-  var strays = Recollection(of: .strayVotes)
+  var strays = EventArchive(of: .strayVotes)
   /// What each request has cost.
-  var spending = Spending()
+  var spending = MessageCostTracker()
 }
 
-/// A row of lamps.
-package enum LampRow: Hashable, Sendable {
+/// A row of the vote table: one sender's votes of one kind, or the replies to one request.
+package enum VoteRow: Hashable, Sendable {
   /// The votes of one kind of one sender, by recipient.
   case vote(VoteKind, ReplicaID)
   /// The replies to a request, by sender.
@@ -24,18 +25,18 @@ package enum LampRow: Hashable, Sendable {
 }
 
 /// What the keys of the page Quorums do.
-enum QuorumsAction: PageAction {
+enum QuorumsAction: TabAction {
   /// So many numbers up, or down.
   case move(Int)
   /// To the next lamp of the focused replica.
   case nextLamp
   /// The lamp of this row, in the column of a replica.
-  case lamp(LampRow, at: ReplicaID)
+  case lamp(VoteRow, at: ReplicaID)
   /// The window of reasons, for the number at the focused replica.
   case why
 
-  func perform(on model: inout Model) -> Response {
-    QuorumsEntry.content(for: model.world).perform(&model, self)
+  func perform(on model: inout Model) -> UpdateEffect {
+    QuorumsTab.content(for: model.world).perform(&model, self)
     return .none
   }
 }
@@ -93,22 +94,22 @@ extension Model {
   }
 
   /// A lamp was clicked.
-  private mutating func chooseLamp(_ row: LampRow, at id: ReplicaID) {
+  private mutating func chooseLamp(_ row: VoteRow, at id: ReplicaID) {
     replica = id
     focus = .replicas
     quorums.lamp = row
   }
 
   /// After every input: what the page is to show is known.
-  mutating func settleQuorums() {
+  mutating func refreshQuorumsTab() {
     let showsState = if case .state = overlay { true } else { false }
-    if page == .quorums {
+    if tab == .quorums {
       quorums.strays.follow(history, atMost: Self.partsAtOnce)
       wait(for: quorums.strays.known(of: history))
     }
     // A zoomed replica shows its state too.
-    let zooms = page == .cluster && isZoomed
-    if page == .quorums || showsState || zooms {
+    let zooms = tab == .cluster && isZoomed
+    if tab == .quorums || showsState || zooms {
       quorums.spending.follow(history, atMost: Self.partsAtOnce)
       wait(for: quorums.spending.known(of: history))
     }

@@ -6,29 +6,31 @@ internal import PBFT
 internal import Simulation
 
 /// What the linear mode tells of rules, and of what is not as it should be.
-extension RulesEntry {
-  static let words: [PageWord] = [
-    PageWord("faults", "list the faults that count against f, and the faulty links") {
+extension RulesTab {
+  static let queries: [TabQuery] = [
+    TabQuery("faults", "list the faults that count against f, and the faulty links") {
       model, _ in Scene(model.plain).faultLines
     },
-    PageWord(
+    TabQuery(
       "invariants", "show whether each invariant holds, or when and where it was violated"
     ) { model, _ in
       var model = model.plain
       model.violations.follow(model.history)
       return Scene(model).invariantLines
     },
-    PageWord(
+    TabQuery(
       "rules", ofPBFT: true,
       "list the protocol's rules and how often each accepted or blocked something"
     ) { model, _ in model.ruleLines },
-    PageWord(
+    TabQuery(
       "rule", as: "rule join", followedBy: 1, ofPBFT: true,
       "describe one rule; rule join off disables it"
     ) { model, words in
       do throws(LanguageError) {
         let rule = try Rule(parsing: words[0])
-        return RulesPage.entry(of: rule, in: model.world.settings.protocol).filter { !$0.isEmpty }
+        return RuleCatalogue.entry(of: rule, in: model.world.settings.protocol).filter {
+          !$0.isEmpty
+        }
           + [model.counted(rule)]
       } catch {
         return ["rule \(words[0]): \(error.message)"]
@@ -57,7 +59,7 @@ extension Model {
 extension Scene {
   /// What counts against f, and what is wrong with the links.
   fileprivate var faultLines: [String] {
-    var lines = [speaker.sentence(world.guarantee)]
+    var lines = [formatter.sentence(world.guarantee)]
     let off = settings.takenAway
     if !off.isEmpty {
       lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))")

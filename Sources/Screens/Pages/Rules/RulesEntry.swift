@@ -1,16 +1,16 @@
 internal import Cells
 
-extension Page {
-  package static var rules: Page { Page(RulesEntry.self) }
+extension Tab {
+  package static var rules: Tab { Tab(RulesTab.self) }
 }
 
-/// The catalogue of rules, and how often each has accepted and refused.
-enum RulesEntry: PageEntry {
+/// The Rules tab: the catalogue of rules, and how often each has accepted and rejected something.
+enum RulesTab: TabDefinition {
   static let title = "Rules"
   static let purpose = "the protocol's rules, which you can disable one by one"
-  static let isOfPBFT = true
+  static let requiresPBFT = true
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key([.up], "↑", RulesAction.move(-1), "rule", "select the previous rule"),
     key(
       [.down, .character("j")], "↓ j", RulesAction.move(1), "rule", "select the next rule", rank: 1),
@@ -22,8 +22,8 @@ enum RulesEntry: PageEntry {
       command: "rule NAME off", rank: 0),
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [.page(scene, strip.above, draw: Scene.drawRulesPage, click: Scene.rulesTarget)]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [.page(scene, bodyLayout.above, draw: Scene.drawRulesTab, click: Scene.rulesTarget)]
   }
 
   static func open(_ model: inout Model) { model.showRules() }

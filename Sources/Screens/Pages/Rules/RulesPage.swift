@@ -5,7 +5,7 @@ internal import Simulation
 
 /// The catalogue: every rule with what it protects, what it has done in this run, and whether it is on.
 extension Scene {
-  func drawRulesPage(_ buffer: inout CellBuffer, _ region: Region) {
+  func drawRulesTab(_ buffer: inout CellBuffer, _ region: Region) {
     let places = rulesPlaces(region)
     let columns = RuleColumns(width: places.list.region.columns)
     buffer.put(
@@ -17,8 +17,8 @@ extension Scene {
   }
 
   /// The rule whose row is there.
-  func rulesTarget(at position: Position, _ region: Region) -> Target? {
-    rulesPlaces(region).list.index(at: position).map { .action(.onPage(RulesAction.choose($0))) }
+  func rulesTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    rulesPlaces(region).list.index(at: position).map { .action(.onTab(RulesAction.choose($0))) }
   }
 
   /// Where the parts of the page are.
@@ -86,8 +86,8 @@ extension Scene {
     }
     if let belt = rule.belt {
       lines.append([Span("No known failure without it, because ", .label), Span(belt)])
-    } else if let script = model.script(for: rule) {
-      lines.append([Span("Demo without this rule: ", .label), Span(script)])
+    } else if let scenario = model.scenario(for: rule) {
+      lines.append([Span("Demo without this rule: ", .label), Span(scenario)])
     }
     return lines
   }

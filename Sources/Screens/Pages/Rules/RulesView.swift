@@ -2,7 +2,7 @@ internal import PBFT
 internal import Simulation
 
 /// What the keys of the page Rules do.
-enum RulesAction: PageAction {
+enum RulesAction: TabAction {
   /// So many rules further down, or up.
   case move(Int)
   /// To a rule, by its place in the catalogue.
@@ -10,7 +10,7 @@ enum RulesAction: PageAction {
   /// Switches the selected rule off or on.
   case switchOver
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     switch self {
     case .move(let distance): model.moveRule(by: distance)
     case .choose(let place): model.rule = place
@@ -28,20 +28,20 @@ extension Model {
 
   /// To the page; there first of all to the first rule that is off.
   mutating func showRules() {
-    page = .rules
+    tab = .rules
     if rule == 0, let off = world.settings.takenAway.first {
       rule = rules.firstIndex(of: off) ?? 0
     }
   }
 
   fileprivate mutating func moveRule(by distance: Int) {
-    page = .rules
+    tab = .rules
     rule = moved(rule, by: distance, of: rules.count, "rule")
   }
 
   /// Switches the selected rule at this moment; in the past that opens a branch.
   fileprivate mutating func switchRule() {
-    page = .rules
+    tab = .rules
     act(switchCommand)
   }
 
@@ -57,15 +57,15 @@ extension Model {
   }
 
   /// The script that shows what the rule is for; nil when there is none.
-  func script(for rule: Rule) -> String? {
-    guard let ruleScripts else {
+  func scenario(for rule: Rule) -> String? {
+    guard let ruleScenarios else {
       return rule.cannotBeOff == nil && rule.belt == nil ? "demos/rules/\(rule.name).pbft" : nil
     }
-    let found = ruleScripts.filter { $0 == rule.name || $0.hasPrefix(rule.name + "-") }
+    let found = ruleScenarios.filter { $0 == rule.name || $0.hasPrefix(rule.name + "-") }
     // A longer name may be another rule's.
-    let own = found.filter { script in
+    let own = found.filter { scenario in
       !Rule.allCases.contains {
-        $0 != rule && $0.name.count > rule.name.count && script.hasPrefix($0.name)
+        $0 != rule && $0.name.count > rule.name.count && scenario.hasPrefix($0.name)
       }
     }
     return own.isEmpty

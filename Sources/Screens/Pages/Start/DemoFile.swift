@@ -13,7 +13,7 @@ package struct DemoFile: Hashable, Sendable {
   package let stops: Int?
   package let kind: Kind
   /// What courses ask that it answers.
-  package let topics: [Topic]
+  package let topics: [CourseTopic]
   /// The heading that it is listed under.
   package let group: DemoGroup
   /// Recognises saved sessions of its task, if it has one.
@@ -38,7 +38,7 @@ package struct DemoFile: Hashable, Sendable {
   }
 
   package init(
-    name: String, path: String, title: String, stops: Int?, kind: Kind, topics: [Topic] = [],
+    name: String, path: String, title: String, stops: Int?, kind: Kind, topics: [CourseTopic] = [],
     exercise: ExerciseIdentity? = nil
   ) {
     self.name = name
@@ -55,29 +55,29 @@ package struct DemoFile: Hashable, Sendable {
 extension Model {
   /// The demos that are there, those of the rules last; empty where nobody has looked, or none was found.
   package var demos: [DemoFile] {
-    get { opening.demos }
-    set { opening.demos = newValue }
+    get { startTab.demos }
+    set { startTab.demos = newValue }
   }
 
-  /// Whether what is done is written down, and stays when something else is opened.
-  package var isKept: Bool {
-    get { opening.isKept }
-    set { opening.isKept = newValue }
+  /// Whether the session is written to the journal, and so survives when something else is opened.
+  package var isAutosaved: Bool {
+    get { startTab.isKept }
+    set { startTab.isKept = newValue }
   }
 
   /// The scripts that are there to show what a rule was for, by their names without the ending; nil when
   /// nobody has looked.
-  var ruleScripts: [String]? {
-    let scripts = demos.filter { $0.kind == .rule }.map(\.name)
-    return scripts.isEmpty ? nil : scripts
+  var ruleScenarios: [String]? {
+    let scenarios = demos.filter { $0.kind == .rule }.map(\.name)
+    return scenarios.isEmpty ? nil : scenarios
   }
 
   /// The file that is open, as it is named to the user; nil for a world of one's own.
   package var openFile: String? {
-    get { opening.file }
+    get { startTab.file }
     set {
-      opening.file = newValue
-      opening.choice = demos.firstIndex { $0.path == newValue }.flatMap(startRow(ofDemo:)) ?? 0
+      startTab.file = newValue
+      startTab.choice = demos.firstIndex { $0.path == newValue }.flatMap(startRow(ofDemo:)) ?? 0
     }
   }
 }

@@ -38,7 +38,7 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   }
 
   /// A rule demo is listed with its rule, and any other scenario with its first topic.
-  init(name: String, kind: DemoFile.Kind, topics: [Topic]) {
+  init(name: String, kind: DemoFile.Kind, topics: [CourseTopic]) {
     if kind == .lesson, Self.firstLessons.contains(name) {
       self = .firstLecture
     } else if kind == .rule, let rule = Rule.allCases.first(where: { $0.name == name }) {
@@ -48,7 +48,7 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
     }
   }
 
-  private init(_ topic: Topic) {
+  private init(_ topic: CourseTopic) {
     switch topic {
     case .messages, .prepares, .tallies, .conditions, .twoPhases, .noCommit, .replies,
       .retransmission, .nondeterminism, .tentative:

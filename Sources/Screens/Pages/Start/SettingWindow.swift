@@ -116,7 +116,7 @@ extension Model {
   }
 
   /// Whether the key meant the window; others do what they always do.
-  mutating func takeInSetting(_ key: Key, _ window: SettingWindow) -> Bool {
+  mutating func handleSettingKey(_ key: Key, _ window: SettingWindow) -> Bool {
     var window = window
     let last = window.values.count - (window.takesText ? 0 : 1)
     switch key {
@@ -149,7 +149,7 @@ extension Model {
   }
 
   /// Takes the value of the chosen line, or says why not.
-  mutating func takeValue(_ window: SettingWindow) -> Response {
+  mutating func takeValue(_ window: SettingWindow) -> UpdateEffect {
     guard let value = window.value(window.choice) else {
       notice = Notice(refusal: "type a value for \(window.name) first")
       return .none
@@ -163,7 +163,7 @@ extension Model {
         notice = Notice(refusal: obstacle(to: value, window.subject) ?? "")
         return .none
       }
-      opening.draft = configuration
+      startTab.draft = configuration
       notice = Notice("\(setting.word)=\(value) is set for the new cluster; the last row starts it")
     }
     overlay = nil

@@ -1,15 +1,15 @@
 internal import Cells
 
-extension Page {
-  package static var start: Page { Page(StartEntry.self) }
+extension Tab {
+  package static var start: Tab { Tab(StartTab.self) }
 }
 
-/// The demos, and a new world of your own.
-enum StartEntry: PageEntry {
+/// The Start tab: the list of demos, and the settings for a new cluster.
+enum StartTab: TabDefinition {
   static let title = "Start"
   static let purpose = "lessons, exercises and settings for a new cluster"
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key([.up], "↑", StartAction.move(-1), "choose", "select the previous row"),
     key(
       [.down, .character("j")], "↓ j", StartAction.move(1), "choose", "select the next row",
@@ -30,11 +30,11 @@ enum StartEntry: PageEntry {
   ]
 
   /// Lines of the language open demos and begin worlds.
-  static let words: [PageWord] = []
+  static let queries: [TabQuery] = []
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [.page(scene, strip.above, draw: Scene.drawStartPage, click: Scene.startTarget)]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [.page(scene, bodyLayout.above, draw: Scene.drawStartTab, click: Scene.startTarget)]
   }
 
-  static func settle(_ model: inout Model) { model.settleStart() }
+  static func refresh(_ model: inout Model) { model.refreshStartTab() }
 }

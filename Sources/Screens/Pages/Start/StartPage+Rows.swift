@@ -94,7 +94,7 @@ extension Scene {
     func line(_ text: String) -> [Span] { [Span("Command: ", .label), Span(text, Style(.key))] }
     let kept = [
       Span(
-        model.isKept
+        model.isAutosaved
           ? "Your current session is autosaved (pbftscope resume --list)."
           : "Your current session is not autosaved. To keep it, type :save \"FILE\".", .quiet)
     ]

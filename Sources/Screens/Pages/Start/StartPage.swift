@@ -4,8 +4,8 @@ internal import Simulation
 
 /// The demos, and a new world of your own.
 extension Scene {
-  func drawStartPage(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = startPlaces(region)
+  func drawStartTab(_ buffer: inout CellBuffer, _ region: Region) {
+    let places = startLayout(region)
     for column in places.columns {
       let list: ListViewport = column.list
       for index in list.visibleIndices { draw(&buffer, column.lines[index], list.row(of: index)) }
@@ -16,11 +16,11 @@ extension Scene {
   }
 
   /// What can be clicked there.
-  func startTarget(at position: Position, _ region: Region) -> Target? {
-    for column in startPlaces(region).columns {
+  func startTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    for column in startLayout(region).columns {
       guard let line = column.list.index(at: position), case .row(let place, _) = column.lines[line]
       else { continue }
-      return .action(.onPage(StartAction.point(place)))
+      return .action(.onTab(StartAction.point(place)))
     }
     return nil
   }
@@ -44,7 +44,7 @@ extension Scene {
   }
 
   /// Where the parts of the page are: one column, or two where there is room beside each other.
-  func startPlaces(_ region: Region) -> (columns: [StartColumn], detail: Region) {
+  func startLayout(_ region: Region) -> (columns: [StartColumn], detail: Region) {
     let said = min(4, max(region.rows * 2 / 5, 0))
     let (below, above) = region.split(bottom: said)
     let list = above.split(bottom: said > 0 ? 1 : 0).rest.inset(horizontally: 2)
@@ -63,7 +63,7 @@ extension Scene {
   private func column(_ region: Region, _ chapters: [[StartLine]]) -> StartColumn {
     let lines: [StartLine] = Array(chapters.joined(separator: [.empty]))
     let chosen = lines.firstIndex {
-      if case .row(model.opening.choice, _) = $0 { true } else { false }
+      if case .row(model.startTab.choice, _) = $0 { true } else { false }
     }
     // The heading above the first row is seen with it.
     let row = chosen ?? 0
@@ -95,7 +95,7 @@ extension Scene {
     case .row(let place, let row):
       let inner = region.inset(horizontally: 1)
       put(&buffer, [spans(row, inner.columns)], in: inner)
-      guard place == model.opening.choice else { return }
+      guard place == model.startTab.choice else { return }
       markChosen(&buffer, inner)
     }
   }

@@ -2,12 +2,13 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// What the page Start looks at.
-package struct StartView: Hashable, Sendable {
+/// The state of the Start tab: the demos, the solved exercises, the selected row and the draft
+/// settings.
+package struct StartTabState: Hashable, Sendable {
   /// The demos that are there.
   var demos: [DemoFile] = []
   /// The exercises that have been solved.
-  var solved = Solved()
+  var solved = SolvedExercises()
   /// The file that is open.
   var file: String?
   /// What is done is written down, and stays when something else is opened.
@@ -21,7 +22,7 @@ package struct StartView: Hashable, Sendable {
 }
 
 /// What the keys of the page Start do.
-enum StartAction: PageAction {
+enum StartAction: TabAction {
   /// So many lines down, or up.
   case move(Int)
   /// To the next section (1) or the previous one (-1).
@@ -35,7 +36,7 @@ enum StartAction: PageAction {
   /// The palette, for the name of a demo.
   case find
 
-  func perform(on model: inout Model) -> Response { model.performOnStart(self) }
+  func perform(on model: inout Model) -> UpdateEffect { model.performOnStart(self) }
 }
 
 /// One row of the page Start that can be chosen.
@@ -45,7 +46,7 @@ enum StartRow: Hashable {
   /// A demo by its place in the list.
   case demo(Int)
   /// What courses ask, and the lesson that answers it.
-  case topic(Topic, Int)
+  case topic(CourseTopic, Int)
   case setting(Setting)
   case pace
   case begin
@@ -88,13 +89,13 @@ extension Model {
       starts.append(row)
       row += chapter.rows.count
     }
-    let current: Int = starts.lastIndex { $0 <= opening.choice } ?? 0
+    let current: Int = starts.lastIndex { $0 <= startTab.choice } ?? 0
     return starts[(current + direction + starts.count) % starts.count]
   }
 
   /// Each question with the first lesson about it.
   private var topics: [StartRow] {
-    Topic.allCases.compactMap { topic in
+    CourseTopic.allCases.compactMap { topic in
       demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
         .map { .topic(topic, $0) }
     }
@@ -105,25 +106,25 @@ extension Model {
 
   var startRow: StartRow {
     let rows = startRows
-    return rows[min(max(opening.choice, 0), rows.count - 1)]
+    return rows[min(max(startTab.choice, 0), rows.count - 1)]
   }
 
   /// What the next world is made of.
-  var draft: Configuration { opening.draft ?? world.configuration }
+  var draft: Configuration { startTab.draft ?? world.configuration }
 
-  mutating func performOnStart(_ action: StartAction) -> Response {
-    page = .start
+  mutating func performOnStart(_ action: StartAction) -> UpdateEffect {
+    tab = .start
     switch action {
     case .move(let distance):
-      opening.choice = moved(opening.choice, by: distance, of: startRows.count, "line")
+      startTab.choice = moved(startTab.choice, by: distance, of: startRows.count, "line")
     case .section(let direction):
       let row: Int = startOfSection(direction)
-      if row == opening.choice { notice = Notice(refusal: "there is only one section") }
-      opening.choice = row
+      if row == startTab.choice { notice = Notice(refusal: "there is only one section") }
+      startTab.choice = row
     case .choose: return chooseOnStart()
     case .point(let row):
-      if opening.choice == row { return chooseOnStart() }
-      opening.choice = row
+      if startTab.choice == row { return chooseOnStart() }
+      startTab.choice = row
     case .pointAtValue(let choice):
       guard case .setting(var window) = overlay else { return .none }
       if window.choice == choice { return takeValue(window) }
@@ -134,7 +135,7 @@ extension Model {
     return .none
   }
 
-  private mutating func chooseOnStart() -> Response {
+  private mutating func chooseOnStart() -> UpdateEffect {
     switch startRow {
     case .file(let path): return .open(path)
     case .demo(let place), .topic(_, let place): return .open(demos[place].path)
@@ -146,13 +147,13 @@ extension Model {
   }
 
   /// After every input: what was chosen is still there.
-  mutating func settleStart() {
-    guard opening.choice > 0 else { return }
-    opening.choice = min(opening.choice, startRows.count - 1)
+  mutating func refreshStartTab() {
+    guard startTab.choice > 0 else { return }
+    startTab.choice = min(startTab.choice, startRows.count - 1)
   }
 
   /// A line of the palette about files or worlds.
-  mutating func carryOut(_ command: FileCommand) -> Response {
+  mutating func execute(_ command: FileCommand) -> UpdateEffect {
     switch command {
     case .save(let path): return .save(path)
     case .load(let path, let line): return .load(path, toLine: line)

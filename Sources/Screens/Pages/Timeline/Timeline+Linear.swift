@@ -4,16 +4,16 @@ internal import PBFT
 internal import Simulation
 
 /// What the linear mode tells of branches.
-extension TimelineEntry {
-  static let words: [PageWord] = [
-    PageWord("branches", "list the branches and how each ends") { model, _ in model.branchLines },
-    PageWord("notes", "list the notes on the current branch") { model, _ in model.noteLines },
+extension TimelineTab {
+  static let queries: [TabQuery] = [
+    TabQuery("branches", "list the branches and how each ends") { model, _ in model.branchLines },
+    TabQuery("notes", "list the notes on the current branch") { model, _ in model.noteLines },
   ]
 }
 
 extension Model {
   fileprivate var branchLines: [String] {
-    let speaker = plainSpeaker
+    let formatter = plainFormatter
     return history.branches.indices.map { index in
       let branch = history.branches[index]
       let origin =
@@ -21,7 +21,7 @@ extension Model {
         ?? "the first branch"
       let here = index == history.branch ? " (current)" : ""
       return "\(branch.name)\(here), \(origin), ends at step \(branch.end): "
-        + speaker.summary(summary(of: index))
+        + formatter.summary(summary(of: index))
     }
   }
 

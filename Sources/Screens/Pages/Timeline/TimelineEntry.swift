@@ -1,15 +1,15 @@
 internal import Cells
 
-extension Page {
-  package static var timeline: Page { Page(TimelineEntry.self) }
+extension Tab {
+  package static var timeline: Tab { Tab(TimelineTab.self) }
 }
 
-/// The tree of branches.
-enum TimelineEntry: PageEntry {
+/// The Timeline tab: the tree of branches.
+enum TimelineTab: TabDefinition {
   static let title = "Timeline"
   static let purpose = "the tree of branches you have explored"
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key([.up], "↑", TimelineAction.move(-1), "branch", "select the previous branch"),
     key(
       [.down, .character("j")], "↓ j", TimelineAction.move(1), "branch", "select the next branch",
@@ -19,11 +19,11 @@ enum TimelineEntry: PageEntry {
       rank: 0),
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [.page(scene, strip.above, draw: Scene.drawTimelinePage, click: Scene.branchTarget)]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [.page(scene, bodyLayout.above, draw: Scene.drawTimelineTab, click: Scene.branchTarget)]
   }
 
   static func open(_ model: inout Model) { model.showTimeline() }
 
-  static func settle(_ model: inout Model) { model.settleBranches() }
+  static func refresh(_ model: inout Model) { model.refreshTimelineTab() }
 }

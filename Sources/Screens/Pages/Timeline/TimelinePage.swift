@@ -3,8 +3,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Where the parts of the page of the tree are.
-struct TimelinePlaces {
+/// The regions of the Timeline tab.
+struct TimelineLayout {
   let heading, detail: Region
   let list: ListViewport
   /// The columns of a row.
@@ -14,7 +14,7 @@ struct TimelinePlaces {
 
 /// The tree: every branch as a bar under the one from which it parted, aligned by step.
 extension Scene {
-  func treePlaces(_ region: Region, _ tree: BranchTree) -> TimelinePlaces {
+  func timelineTabLayout(_ region: Region, _ tree: BranchTree) -> TimelineLayout {
     let inside = region.inset(horizontally: 2)
     let (heading, below) = inside.split(top: 1)
     let (list, rest) = below.split(top: min(tree.rows.count, max(below.rows - 5, 1)))
@@ -25,17 +25,17 @@ extension Scene {
     let (right, middle) = others.split(right: 22)
     let bars = middle.inset(right: 1)
     let row = tree.row(of: model.branchChoice)
-    return TimelinePlaces(
+    return TimelineLayout(
       heading: heading, detail: rest.split(top: 1).rest,
       list: ListViewport(list, count: tree.rows.count, centring: row), names: left, bars: bars,
       facts: right,
       bar: TimelineBar(last: tree.end, columns: bars.columns))
   }
 
-  func drawTimelinePage(_ buffer: inout CellBuffer, _ region: Region) {
+  func drawTimelineTab(_ buffer: inout CellBuffer, _ region: Region) {
     let history = model.history
     let tree = BranchTree(history.branches)
-    let places = treePlaces(region, tree)
+    let places = timelineTabLayout(region, tree)
     drawTreeHeading(&buffer, places)
     let verticals = drawVerticals(&buffer, places, tree)
     let present = history.line(of: history.branch)
@@ -59,23 +59,23 @@ extension Scene {
   }
 
   /// The branch whose row is at a place, and its moment if its bar is.
-  func branchTarget(at position: Position, _ region: Region) -> Target? {
+  func branchTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let tree = BranchTree(model.history.branches)
-    let places = treePlaces(region, tree)
+    let places = timelineTabLayout(region, tree)
     guard let row = places.list.index(at: position) else { return nil }
     let index = tree.rows[row].branch
     let branch = model.history.branches[index]
     let cell = position.x - places.bars.x
     let (first, last) = (places.bar.cell(of: branch.fork), places.bar.cell(of: branch.end))
     guard places.bars.contains(position), first...max(first + 1, last) ~= cell else {
-      return .action(.onPage(TimelineAction.choose(index, step: nil)))
+      return .action(.onTab(TimelineAction.choose(index, step: nil)))
     }
     // The last cell is the end, though the cell may have earlier steps too.
     let step = cell >= last ? branch.end : places.bar.step(at: cell)
-    return .action(.onPage(TimelineAction.choose(index, step: max(step, branch.fork))))
+    return .action(.onTab(TimelineAction.choose(index, step: max(step, branch.fork))))
   }
 
-  private func drawTreeHeading(_ buffer: inout CellBuffer, _ places: TimelinePlaces) {
+  private func drawTreeHeading(_ buffer: inout CellBuffer, _ places: TimelineLayout) {
     let y = places.heading.y
     func put(_ text: String, _ x: Int) {
       buffer.put(text, at: Position(x: x, y: y), style: Style(.label, .bold))
@@ -91,7 +91,7 @@ extension Scene {
   ///
   /// Returns the visible rows whose own first cell one of them passes.
   private func drawVerticals(
-    _ buffer: inout CellBuffer, _ places: TimelinePlaces, _ tree: BranchTree
+    _ buffer: inout CellBuffer, _ places: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {
     let (list, first): (Region, Int) = (places.list.region, places.list.first)
     var passed: Set<Int> = []
@@ -149,7 +149,7 @@ extension Scene {
       [
         Span(branch.name, Style(.plain, .bold)), Span("  \(origin)", .label),
         Span(
-          ", ends at step \(branch.end) (\(time(summary.time)) s): " + speaker.summary(summary)),
+          ", ends at step \(branch.end) (\(time(summary.time)) s): " + formatter.summary(summary)),
       ]
     ]
     lines.append(

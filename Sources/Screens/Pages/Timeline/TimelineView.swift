@@ -1,8 +1,8 @@
 internal import Cells
 internal import Simulation
 
-/// What is said of a branch, kept until its end is another.
-struct KnownSummary: Hashable, Sendable {
+/// The summary of a branch, cached until the branch's end changes.
+struct CachedBranchSummary: Hashable, Sendable {
   /// The branch's lasting number.
   let id: Int
   let end: Int
@@ -10,7 +10,7 @@ struct KnownSummary: Hashable, Sendable {
 }
 
 /// What the keys of the page Timeline do.
-enum TimelineAction: PageAction {
+enum TimelineAction: TabAction {
   /// So many branches further down, or up.
   case move(Int)
   /// To the end of the chosen branch.
@@ -18,7 +18,7 @@ enum TimelineAction: PageAction {
   /// This branch, and this step of it where that was meant.
   case choose(Int, step: Int?)
 
-  func perform(on model: inout Model) -> Response {
+  func perform(on model: inout Model) -> UpdateEffect {
     switch self {
     case .move(let distance): model.moveBranch(by: distance)
     case .goThere: model.goToChosenBranch()
@@ -32,8 +32,8 @@ enum TimelineAction: PageAction {
 
 extension Model {
   mutating func showTimeline() {
-    if page != .timeline { branchChoice = history.branch }
-    page = .timeline
+    if tab != .timeline { branchChoice = history.branch }
+    tab = .timeline
   }
 
   fileprivate mutating func moveBranch(by distance: Int) {
@@ -68,20 +68,20 @@ extension Model {
   /// After every input: the choice is a branch that is there, and what is shown of branches is known.
   ///
   /// It follows the present moment to another branch.
-  mutating func settleBranches() {
+  mutating func refreshTimelineTab() {
     let present = history.branches[history.branch].id
     if present != followedBranch || !history.branches.indices.contains(branchChoice) {
       branchChoice = history.branch
     }
     followedBranch = present
-    guard page == .timeline, hasRoom(in: size) else { return }
+    guard tab == .timeline, hasRoom(in: size) else { return }
     let tree = BranchTree(history.branches)
     let scene = Scene(self)
-    let list: ListViewport = scene.treePlaces(scene.currentStrip.above, tree).list
+    let list: ListViewport = scene.timelineTabLayout(scene.currentBodyLayout.above, tree).list
     summaries += Array(repeating: nil, count: max(history.branches.count - summaries.count, 0))
     for row in tree.rows[list.visibleIndices] where known(row.branch) == nil {
       let branch = history.branches[row.branch]
-      summaries[row.branch] = KnownSummary(
+      summaries[row.branch] = CachedBranchSummary(
         id: branch.id, end: branch.end, summary: history.summary(of: row.branch))
     }
   }

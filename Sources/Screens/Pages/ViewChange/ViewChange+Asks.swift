@@ -5,7 +5,7 @@ internal import PBFT
 internal import Simulation
 
 /// Every VIEW-CHANGE with its h, C and P, and where it has arrived.
-extension ViewChangeTelling {
+extension ViewChangePresenter {
   /// How much of each column is shown.
   private struct Columns {
     let showsWhy: Bool
@@ -34,7 +34,7 @@ extension ViewChangeTelling {
   ]
 
   /// The table in several lengths.
-  func asks(_ width: Int) -> ViewChangeSection {
+  func viewChangeTable(_ width: Int) -> ViewChangeSection {
     let columns =
       Self.choices.first { table($0, width).allSatisfy { $0.spans.columns <= width } }
       ?? Self.choices[Self.choices.count - 1]
@@ -72,11 +72,11 @@ extension ViewChangeTelling {
   // MARK: The rows
 
   private func table(_ columns: Columns, _ width: Int) -> [ViewChangeLine] {
-    let ids = speaker.members
+    let ids = formatter.members
     let cells = story.viewChanges.map { sent in
       ids.map { cell(sent.arrival(at: $0), columns.showsTimes) }
     }
-    let senders = story.viewChanges.map(speaker.sender)
+    let senders = story.viewChanges.map(formatter.sender)
     let whens = story.viewChanges.map { when($0, columns.showsWhy) }
     let lows = story.viewChanges.map { "\($0.content.stable.sequence.number)" }
     let signers = story.viewChanges.map { self.signers($0.content, columns.namesSigners) }
@@ -129,7 +129,7 @@ extension ViewChangeTelling {
     max(texts.map(\.columns).max() ?? 0, heading.columns)
   }
 
-  private func when(_ sent: Sent<ViewChange>, _ showsWhy: Bool) -> String {
+  private func when(_ sent: TrackedMessage<ViewChange>, _ showsWhy: Bool) -> String {
     guard let asking = asking(behind: sent) else {
       return scene.time(sent.time) + (showsWhy && isForged(sent) ? " forged" : "")
     }
@@ -138,14 +138,14 @@ extension ViewChangeTelling {
   }
 
   /// When and why the sender left its view; nil if the VIEW-CHANGE was sent before that.
-  func asking(behind sent: Sent<ViewChange>) -> ViewStory.Asking? {
+  func asking(behind sent: TrackedMessage<ViewChange>) -> ViewChangeRecord.Initiation? {
     story.asked[sent.sender.index].flatMap { $0.step <= sent.step ? $0 : nil }
   }
 
   /// Whether a VIEW-CHANGE was sent before the replica that it names left its view.
   ///
   /// The second copy of a replica leaves its view separately, so its messages are not forgeries.
-  func isForged(_ sent: Sent<ViewChange>) -> Bool {
+  func isForged(_ sent: TrackedMessage<ViewChange>) -> Bool {
     guard asking(behind: sent) == nil else { return false }
     return !sent.content.isOfAuthor || world.twin(of: sent.sender) == nil
   }
@@ -174,7 +174,7 @@ extension ViewChangeTelling {
     if detail == 3 { return "\(content.prepared.count)" }
     let views = Set(content.prepared.map(\.view))
     return content.prepared.map { proof in
-      let name = "\(proof.sequence.number):\(scene.speaker.name(of: proof.digest))"
+      let name = "\(proof.sequence.number):\(scene.formatter.name(of: proof.digest))"
       switch detail {
       case 0: return "\(name) (\(proof.view) \(names(proof.prepares.map(\.replica).sorted())))"
       case 1: return "\(name) \(proof.view)"
@@ -186,7 +186,7 @@ extension ViewChangeTelling {
   // MARK: Those without
 
   private func silentLines(_ width: Int) -> [ViewChangeLine] {
-    speaker.silent.map {
+    formatter.silent.map {
       ViewChangeLine([
         Span("\($0.id) ".left(5), Style(.viewChange)),
         Span(scene.fitting(width - 5, $0.why), .quiet),
@@ -196,7 +196,7 @@ extension ViewChangeTelling {
 
   /// All of them in one line.
   private var silentTogether: String? {
-    let silent = speaker.silent
+    let silent = formatter.silent
     guard silent.count > 1 else { return nil }
     let down = silent.map(\.id).filter(world.isCrashed)
     let others = silent.map(\.id).filter { !world.isCrashed($0) }
@@ -208,7 +208,7 @@ extension ViewChangeTelling {
 
   /// Which rule has refused which VIEW-CHANGE where.
   private func refusals(_ width: Int) -> [ViewChangeLine] {
-    speaker.refusedAsks.flatMap { note in
+    formatter.refusedAsks.flatMap { note in
       [
         Span("\(text(glyphs.refused)) ", .fault),
         Span(note.text, Style.plain.changed(if: note.isNew)),

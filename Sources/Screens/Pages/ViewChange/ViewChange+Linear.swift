@@ -4,9 +4,9 @@ internal import PBFT
 internal import Simulation
 
 /// What the linear mode tells of a view change.
-extension ViewChangeEntry {
-  static let words: [PageWord] = [
-    PageWord(
+extension ViewChangeTab {
+  static let queries: [TabQuery] = [
+    TabQuery(
       "view-change", as: "view-change [1]", ofPBFT: true,
       "show the VIEW-CHANGEs for a view, what each replica waits for, and the NEW-VIEW"
     ) { model, words in content(for: model.world).lines(model, words) }
@@ -17,12 +17,12 @@ extension Model {
   /// How things stand with a view: what the page View change shows of it.
   func viewChangeLines(for words: [String]) -> [String]? {
     let number: Int? = words.firstNumber
-    guard words.isEmpty || number.map({ (0...PageWord.most).contains($0) }) == true else {
+    guard words.isEmpty || number.map({ (0...TabQuery.most).contains($0) }) == true else {
       return nil
     }
     let view: View? = number.map { View($0) }
     var model = plain
-    model.viewChange = ViewChangeView()
+    model.viewChange = ViewChangeTabState()
     model.viewChange.memory.follow(history)
     model.viewChange.view = view
     let scene = Scene(model)
@@ -34,6 +34,6 @@ extension Model {
           + (known.isEmpty ? "" : "; views requested so far: \(known)")
       ]
     }
-    return scene.viewChangeTelling.spoken
+    return scene.viewChangePresenter.plainModeLines
   }
 }

@@ -5,9 +5,9 @@ internal import PBFT
 internal import Simulation
 
 /// V, min-s and max-s; where the NEW-VIEW has arrived, and who has refused it.
-extension ViewChangeTelling {
+extension ViewChangePresenter {
   func title(
-    _ derivation: Derivation, _ index: Int, _ width: Int
+    _ derivation: NewViewDerivation, _ index: Int, _ width: Int
   ) -> (long: [ViewChangeLine], short: [ViewChangeLine]) {
     let selection = derivation.selection
     let item: ViewChangeItem? = derivation.newView.map { _ in .newView(index) }
@@ -89,9 +89,9 @@ extension ViewChangeTelling {
 
   /// Who has refused the NEW-VIEW, by which rule and with which values; what is wrong with it, before anybody has.
   private func refusals(
-    _ derivation: Derivation, _ item: ViewChangeItem?, _ width: Int
+    _ derivation: NewViewDerivation, _ item: ViewChangeItem?, _ width: Int
   ) -> [ViewChangeLine] {
-    speaker.refusals(derivation).flatMap { said, isNew in
+    formatter.refusals(derivation).flatMap { said, isNew in
       [
         Span("\(text(glyphs.refused)) ", .fault),
         Span(said, Style(.fault).changed(if: isNew)),
@@ -100,9 +100,9 @@ extension ViewChangeTelling {
   }
 
   /// Where the NEW-VIEW has arrived.
-  func arrivals(_ newView: Sent<NewView>, _ item: ViewChangeItem?) -> ViewChangeLine {
+  func arrivals(_ newView: TrackedMessage<NewView>, _ item: ViewChangeItem?) -> ViewChangeLine {
     var line = ViewChangeLine([Span("delivery", .label)], item, isFirst: false)
-    for id in speaker.members where id != newView.sender {
+    for id in formatter.members where id != newView.sender {
       line.spans.append(Span("  \(id) "))
       let span = cell(newView.arrival(at: id), true)
       let start = line.spans.columns
@@ -116,11 +116,11 @@ extension ViewChangeTelling {
 
   /// V member by member, and the copies of the NEW-VIEW.
   private func opened(
-    _ derivation: Derivation, _ item: ViewChangeItem, _ width: Int
+    _ derivation: NewViewDerivation, _ item: ViewChangeItem, _ width: Int
   ) -> [ViewChangeLine] {
     var lines: [ViewChangeLine] = []
     for member in derivation.members {
-      let text = scene.speaker.short(.viewChange(member))
+      let text = scene.formatter.short(.viewChange(member))
       lines += ViewChangeLine.wrapping(
         [Span("  V  \(member.replica)  \(text)")], width: width, under: item)
     }

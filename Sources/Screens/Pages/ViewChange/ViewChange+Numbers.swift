@@ -7,12 +7,14 @@ internal import Scenarios
 internal import Simulation
 
 /// V, min-s, max-s, and O row by row with the reason of each choice (§4.4).
-extension ViewChangeTelling {
+extension ViewChangePresenter {
   /// One for each NEW-VIEW; before there is one, what it would be now.
   ///
   /// None while the lesson asks for O: the learner is to compute it.
-  var derivations: [Derivation] {
-    let isAsked = scene.model.posed.map { !$0.isRevealed && $0.question.kind == .proposals }
+  var derivations: [NewViewDerivation] {
+    let isAsked = scene.model.activeQuestion.map {
+      !$0.isRevealed && $0.question.kind == .proposals
+    }
     return isAsked == true ? [] : story.derivations(in: world)
   }
 
@@ -34,7 +36,7 @@ extension ViewChangeTelling {
   }
 
   private func rows(
-    _ derivation: Derivation, _ index: Int, _ width: Int
+    _ derivation: NewViewDerivation, _ index: Int, _ width: Int
   ) -> (heading: [ViewChangeLine], lines: [ViewChangeLine]) {
     guard !derivation.rows.isEmpty else {
       return (
@@ -49,8 +51,8 @@ extension ViewChangeTelling {
     let proofs = isRoomy ? byName : counted
     let outcomes = derivation.rows.map { row in
       derivation.newView != nil
-        ? row.proposed.map(scene.speaker.name) ?? text(glyphs.empty)
-        : row.computed.map { scene.speaker.name(of: $0.digest) } ?? text(glyphs.empty)
+        ? row.proposed.map(scene.formatter.name) ?? text(glyphs.empty)
+        : row.computed.map { scene.formatter.name(of: $0.digest) } ?? text(glyphs.empty)
     }
     let number = max(derivation.rows.map { "\($0.sequence.number)".columns }.max() ?? 1, 3)
     let proofWidth = max(proofs.map(\.columns).max() ?? 0, 12)
@@ -66,7 +68,7 @@ extension ViewChangeTelling {
       let style: Style =
         row.isWrong ? .fault : Style(scene.role(of: row.proposed ?? row.computed?.digest), .bold)
       let room = width - number - 2 - proofWidth - 2 - outcomeWidth - 2
-      let because = scene.fitting(room, speaker.reasons(row, derivation))
+      let because = scene.fitting(room, formatter.reasons(row, derivation))
       lines.append(
         ViewChangeLine(
           [
@@ -90,28 +92,28 @@ extension ViewChangeTelling {
     return ([ViewChangeLine([Span(head, Style(.label, .bold))])], lines)
   }
 
-  private func previousRows(_ index: Int) -> [ChoiceRow] {
+  private func previousRows(_ index: Int) -> [NewViewRow] {
     let earlier = then.story.derivations(in: scene.before)
     return earlier[min(index, earlier.count - 1)].rows
   }
 
-  func proofs(_ row: ChoiceRow, byName: Bool) -> String {
+  func proofs(_ row: NewViewRow, byName: Bool) -> String {
     if row.proofs.isEmpty { return "none" }
     return row.proofs.map { proof in
       let holders = byName ? names(proof.holders) : "x\(proof.holders.count)"
-      return "\(scene.speaker.name(of: proof.digest)) \(proof.view) \(holders)"
+      return "\(scene.formatter.name(of: proof.digest)) \(proof.view) \(holders)"
     }.joined(separator: "; ")
   }
 
   /// Each proof of a number in full.
   private func opened(
-    _ row: ChoiceRow, _ derivation: Derivation, _ item: ViewChangeItem, _ width: Int
+    _ row: NewViewRow, _ derivation: NewViewDerivation, _ item: ViewChangeItem, _ width: Int
   ) -> [ViewChangeLine] {
     var texts: [String] = []
     for member in derivation.members {
       for proof in member.prepared where proof.sequence == row.sequence {
         texts.append(
-          "\(member.replica) prepared \(scene.speaker.name(of: proof.digest)) in view "
+          "\(member.replica) prepared \(scene.formatter.name(of: proof.digest)) in view "
             + "\(proof.view.name), with the PRE-PREPARE from \(proof.prePrepare.replica) and PREPAREs from "
             + "\(list(proof.prepares.map(\.replica).sorted()))")
       }
@@ -124,7 +126,7 @@ extension ViewChangeTelling {
         "\(list(without.map(\.replica).sorted())) \(without.count == 1 ? "has" : "have") no prepared certificate for \(row.sequence.label)"
       )
     }
-    if let told = speaker.executed(row) { texts.append(told) }
+    if let told = formatter.executed(row) { texts.append(told) }
     return texts.flatMap {
       ViewChangeLine.wrapping([Span($0)], width: width, indent: 5, under: item)
     }

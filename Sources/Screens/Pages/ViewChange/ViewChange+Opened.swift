@@ -5,9 +5,9 @@ internal import PBFT
 internal import Simulation
 
 /// Where a message has arrived, and what it holds, opened.
-extension ViewChangeTelling {
+extension ViewChangePresenter {
   /// A mark, and beside it since when, until when, or what happened.
-  func cell(_ arrival: Arrival, _ showsTime: Bool) -> Span {
+  func cell(_ arrival: DeliveryRecord, _ showsTime: Bool) -> Span {
     let (words, style) = parts(arrival)
     let mark = text(scene.glyph(of: arrival.fate.mark))
     return Span(
@@ -15,7 +15,7 @@ extension ViewChangeTelling {
       style.changed(if: arrival.step == world.step && arrival.fate != .unsent))
   }
 
-  private func parts(_ arrival: Arrival) -> (String, Style) {
+  private func parts(_ arrival: DeliveryRecord) -> (String, Style) {
     let time = scene.time(arrival.time)
     return switch arrival.fate {
     case .unsent, .unknown: ("", .quiet)
@@ -34,7 +34,7 @@ extension ViewChangeTelling {
     }
   }
 
-  private func word(_ loss: Happening.Loss) -> String {
+  private func word(_ loss: TraceEvent.Loss) -> String {
     switch loss {
     case .dropped, .lossy: "lost"
     case .cut: "cut"
@@ -45,7 +45,7 @@ extension ViewChangeTelling {
   }
 
   func legend(_ width: Int) -> String {
-    let marks = glyphs.ladder
+    let marks = glyphs.delivery
     let parts = [
       (marks.counts, "counted at"), (marks.comingRight, "arrives at"), (marks.held, "held"),
       (marks.refused, "rejected"), (marks.lost, "lost"), (marks.late, "not needed"),
@@ -65,7 +65,7 @@ extension ViewChangeTelling {
 
   /// C and P in full.
   func content(
-    _ sent: Sent<ViewChange>, _ item: ViewChangeItem?, _ width: Int
+    _ sent: TrackedMessage<ViewChange>, _ item: ViewChangeItem?, _ width: Int
   ) -> [ViewChangeLine] {
     let stable = sent.content.stable
     let signers = stable.checkpoints.map(\.replica).sorted()
@@ -86,7 +86,7 @@ extension ViewChangeTelling {
       lines.append([
         Span("P has \(proof.sequence.label) = ", .label),
         Span(
-          "\(scene.speaker.name(of: proof.digest)), prepared in view \(proof.view.name) (PRE-PREPARE from "
+          "\(scene.formatter.name(of: proof.digest)), prepared in view \(proof.view.name) (PRE-PREPARE from "
             + "\(proof.prePrepare.replica), PREPAREs from \(list(proof.prepares.map(\.replica).sorted())))"
         ),
       ])
@@ -101,8 +101,8 @@ extension ViewChangeTelling {
   }
 
   /// To each replica the copy that tells most, to be looked at on the page Message.
-  func journeys<Content>(_ sent: Sent<Content>) -> [ViewChangeLine] {
-    speaker.members.compactMap { id in
+  func journeys<Content>(_ sent: TrackedMessage<Content>) -> [ViewChangeLine] {
+    formatter.members.compactMap { id in
       let arrival = sent.arrival(at: id)
       guard let copy = arrival.id ?? sent.copies.last(where: { $0.to == id })?.id else {
         return nil

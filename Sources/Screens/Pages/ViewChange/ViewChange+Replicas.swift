@@ -5,9 +5,9 @@ internal import PBFT
 internal import Simulation
 
 /// Each replica's part in the change, the replicas that it waits for, and its timer.
-extension ViewChangeTelling {
+extension ViewChangePresenter {
   func replicas(_ width: Int) -> ViewChangeSection {
-    let ids = speaker.members
+    let ids = formatter.members
     let indent = ids.count > 10 ? 6 : 5
     func head(_ id: ReplicaID) -> Span {
       let isLeader = hasBegun ? id == primary : world.leads(id)
@@ -28,10 +28,10 @@ extension ViewChangeTelling {
         .replica(id))
     }
     func isNew(_ id: ReplicaID) -> Bool {
-      then.story.standing(of: id, in: scene.before) != story.standing(of: id, in: world)
+      then.story.progress(of: id, in: scene.before) != story.progress(of: id, in: world)
     }
     let long = ids.flatMap { id -> [ViewChangeLine] in
-      let texts = ([speaker.sentence(id), speaker.timer(id)].filter { !$0.isEmpty }).joined(
+      let texts = ([formatter.sentence(id), formatter.timer(id)].filter { !$0.isEmpty }).joined(
         separator: "; ")
       let wrapped = [Span(texts, Style.plain.changed(if: isNew(id)))].wrapped(width: width - indent)
       return wrapped.enumerated().map { row, spans in
@@ -41,7 +41,7 @@ extension ViewChangeTelling {
       } + secondCopy(id, width, indent) + opened(id, width)
     }
     let lines = ids.flatMap { id in
-      [line(id, speaker.combined(id), isNew: isNew(id))] + secondCopy(id, width, indent)
+      [line(id, formatter.combined(id), isNew: isNew(id))] + secondCopy(id, width, indent)
         + opened(id, width)
     }
     // A user who moves from row to row needs rows.
@@ -51,7 +51,7 @@ extension ViewChangeTelling {
     // A replica and its word stay side by side.
     var together: [[Span]] = [[]]
     for id in ids {
-      let told = [Span("\(id) ", Style(.label, .bold)), Span(speaker.word(id))]
+      let told = [Span("\(id) ", Style(.label, .bold)), Span(formatter.word(id))]
       let line = together[together.count - 1]
       if line.isEmpty || line.columns + 2 + told.columns <= width {
         together[together.count - 1] += (line.isEmpty ? [] : [Span("  ")]) + told

@@ -4,40 +4,46 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Lays out the facts about one view, line by line.
-struct ViewChangeTelling {
+/// Lays out the facts about one view change as the lines of the View change tab.
+struct ViewChangePresenter {
   let scene: Scene
   /// What is to be said, now and one step before.
-  let speaker, then: ViewChangeSpeaker
+  let formatter, then: ViewChangeFormatter
   /// Every view that anybody has asked for.
   let views: [View]
 
-  init(_ scene: Scene, story: ViewStory, then: ViewStory, views: [View], hasBegun: Bool) {
-    let marks = ViewChangeSpeaker.Marks(
+  init(
+    _ scene: Scene, story: ViewChangeRecord, then: ViewChangeRecord, views: [View], hasBegun: Bool
+  ) {
+    let marks = ViewChangeFormatter.Symbols(
       done: scene.text(scene.glyphs.done), refused: scene.text(scene.glyphs.refused),
       onItsWay: scene.text(scene.glyph(of: .onItsWay)), faulty: scene.text(scene.glyphs.faulty))
     self.scene = scene
-    speaker = ViewChangeSpeaker(story, in: scene.world, hasBegun: hasBegun, scene.speaker, marks)
-    self.then = ViewChangeSpeaker(then, in: scene.before, hasBegun: hasBegun, scene.speaker, marks)
+    formatter = ViewChangeFormatter(
+      story, in: scene.world, hasBegun: hasBegun, scene.formatter, marks)
+    self.then = ViewChangeFormatter(
+      then, in: scene.before, hasBegun: hasBegun, scene.formatter, marks)
     self.views = views
   }
 
   var world: World { scene.world }
-  var story: ViewStory { speaker.story }
-  var view: View { speaker.view }
-  var primary: ReplicaID { speaker.primary }
-  var hasBegun: Bool { speaker.hasBegun }
+  var story: ViewChangeRecord { formatter.story }
+  var view: View { formatter.view }
+  var primary: ReplicaID { formatter.primary }
+  var hasBegun: Bool { formatter.hasBegun }
   /// The view as it is said in a sentence.
-  var name: String { speaker.name }
+  var name: String { formatter.name }
   var glyphs: Glyphs { scene.glyphs }
   func text(_ glyph: Unicode.Scalar) -> String { scene.text(glyph) }
-  func need(_ step: Need.Step) -> Need { speaker.need(step) }
-  func names(_ replicas: [ReplicaID]) -> String { speaker.names(replicas) }
-  func list(_ replicas: [ReplicaID]) -> String { speaker.list(replicas) }
+  func need(_ step: VoteRequirement.Step) -> VoteRequirement { formatter.need(step) }
+  func names(_ replicas: [ReplicaID]) -> String { formatter.names(replicas) }
+  func list(_ replicas: [ReplicaID]) -> String { formatter.list(replicas) }
 
   func sections(_ width: Int) -> [ViewChangeSection] {
     guard hasBegun else { return [explanation(width), replicas(width)] }
-    return [asks(width)] + derivations.indices.map { derivation($0, width) } + [replicas(width)]
+    return [viewChangeTable(width)] + derivations.indices.map { derivation($0, width) } + [
+      replicas(width)
+    ]
   }
 
   /// Two lines at most: which view, whose, how many it takes; and how far it has come.
@@ -46,9 +52,10 @@ struct ViewChangeTelling {
     let change = "VIEW CHANGE \(last) \(text(glyphs.arrowRight)) \(view.name)"
     let quorum = need(.newView)
     let facts = [
-      "   new primary \(primary) (\(speaker.order))   needs \(quorum) VIEW-CHANGEs",
-      "   new primary \(primary) (\(speaker.order))   needs \(quorum)",
-      "   primary \(primary) (\(speaker.order))  needs \(quorum.now)", "   primary \(primary)", "",
+      "   new primary \(primary) (\(formatter.order))   needs \(quorum) VIEW-CHANGEs",
+      "   new primary \(primary) (\(formatter.order))   needs \(quorum)",
+      "   primary \(primary) (\(formatter.order))  needs \(quorum.now)", "   primary \(primary)",
+      "",
     ]
     let choice = viewChoice(max(width / 4, 12))
     let room = width - change.columns - (choice.isEmpty ? 0 : choice.spans.columns + 2)
@@ -63,9 +70,9 @@ struct ViewChangeTelling {
         ($0.columns.lowerBound + shift..<$0.columns.upperBound + shift, $0.action)
       }
     }
-    let isNew = speaker.states() != then.states()
+    let isNew = formatter.states() != then.states()
     // Where their names take too much room, the replicas are counted.
-    let texts = [speaker.states(), speaker.states(byName: false)].map {
+    let texts = [formatter.states(), formatter.states(byName: false)].map {
       [Span($0, Style.plain.changed(if: isNew))].wrapped(width: width)
     }
     let state = texts[0].count <= 2 ? texts[0] : texts[1]

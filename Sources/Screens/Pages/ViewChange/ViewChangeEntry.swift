@@ -2,17 +2,17 @@ internal import Cells
 internal import Explanations
 internal import Simulation
 
-extension Page {
-  package static var viewChange: Page { Page(ViewChangeEntry.self) }
+extension Tab {
+  package static var viewChange: Tab { Tab(ViewChangeTab.self) }
 }
 
-/// How one view comes about: who asks for it, and what it takes over.
-enum ViewChangeEntry: PageEntry {
+/// The View change tab: which replicas ask for a view, and which requests the new view re-proposes.
+enum ViewChangeTab: TabDefinition {
   static let title = "View change"
   static let purpose = "timers, VIEW-CHANGE messages, and what the new primary re-proposes"
-  static let isOfPBFT = true
+  static let requiresPBFT = true
 
-  static let keys: [KeyEntry] = [
+  static let keys: [KeyBinding] = [
     key(
       [.up], "↑", ViewChangeAction.move(-1), "row", "select the previous row"),
     key(
@@ -28,11 +28,11 @@ enum ViewChangeEntry: PageEntry {
       rank: 2),
   ]
 
-  static func parts(_ scene: Scene, _ strip: Strip) -> [PicturePart] {
-    [content(for: scene.world).part(scene, strip.above)]
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [content(for: scene.world).part(scene, bodyLayout.above)]
   }
 
-  static func settle(_ model: inout Model) { content(for: model.world).settle(&model) }
+  static func refresh(_ model: inout Model) { content(for: model.world).refresh(&model) }
 
   /// The implementation for the protocol of a simulation.
   static func content(for world: World) -> TabContent<ViewChangeAction> {
@@ -41,18 +41,18 @@ enum ViewChangeEntry: PageEntry {
 
   /// In PBFT, the rows of one view change open to show their certificates.
   private static let certificates: TabContent<ViewChangeAction> = TabContent(
-    part: { .page($0, $1, draw: Scene.drawViewChangePage, click: Scene.viewChangeTarget) },
-    settle: { $0.settleViewChange() }, perform: { $0.performOnViewChange($1) },
+    part: { .page($0, $1, draw: Scene.drawViewChangeTab, click: Scene.viewChangeTarget) },
+    refresh: { $0.refreshViewChangeTab() }, perform: { $0.performOnViewChange($1) },
     lines: { $0.viewChangeLines(for: $1) })
 
   /// In VR and Multi-Paxos, tables show the present state and can only be scrolled.
   private static let tables: TabContent<ViewChangeAction> = TabContent(
     part: { scene, region in
-      PicturePart("page", region) { scene.drawTabulations(&$0, region, scene.model.succession) }
+      ScreenPart("page", region) { scene.drawTabulations(&$0, region, scene.model.succession) }
     },
     perform: { model, action in
       guard case .move(let distance) = action else { return model.refuseRowDetails() }
       model.scrollSuccession(by: distance)
     },
-    lines: { model, _ in model.succession.flatMap(\.spoken) })
+    lines: { model, _ in model.succession.flatMap(\.plainLines) })
 }

@@ -44,8 +44,8 @@ struct ViewChangeSection {
   }
 }
 
-/// Where the parts of the page are, for drawing and for clicking alike.
-struct ViewChangePlaces {
+/// The regions of the View change tab, shared by drawing and hit testing.
+struct ViewChangeLayout {
   let heading: Region
   let list: ListViewport
   let headingLines, lines: [ViewChangeLine]
@@ -53,9 +53,9 @@ struct ViewChangePlaces {
 
 /// How one view comes about.
 extension Scene {
-  private var past: ArraySlice<Happening> { model.viewChange.memory.past(of: model.history) }
+  private var past: ArraySlice<TraceEvent> { model.viewChange.memory.past(of: model.history) }
 
-  var viewsAskedFor: (all: [View], latest: View?) { ViewStory.views(in: past) }
+  var viewsAskedFor: (all: [View], latest: View?) { ViewChangeRecord.views(in: past) }
 
   /// The chosen view, as long as anybody has asked for it; otherwise the one that was begun last.
   var shownView: View? {
@@ -63,27 +63,27 @@ extension Scene {
     return model.viewChange.view.flatMap { views.all.contains($0) ? $0 : nil } ?? views.latest
   }
 
-  /// What the page tells of: the story of the shown view, or of the one that would come.
-  var viewChangeTelling: ViewChangeTelling {
+  /// The presenter for the view that is shown, or for the one that would come next.
+  var viewChangePresenter: ViewChangePresenter {
     let past = past
     let view = shownView
     let coming = world.pbftReplicas.map(\.view).max() ?? View(0)
-    let story = ViewStory(of: view ?? coming.next, past, in: world)
-    let then = ViewStory(of: view ?? coming.next, past, in: before)
-    return ViewChangeTelling(
+    let story = ViewChangeRecord(of: view ?? coming.next, past, in: world)
+    let then = ViewChangeRecord(of: view ?? coming.next, past, in: before)
+    return ViewChangePresenter(
       self, story: story, then: then, views: viewsAskedFor.all, hasBegun: view != nil)
   }
 
   /// The rows that can be chosen, from the top down.
   var viewChangeItems: [ViewChangeItem] {
     let size = model.size == .zero ? Size(columns: 80, rows: 24) : model.size
-    return viewChangePlaces(strip(Layout(size).body).above).lines.compactMap {
+    return viewChangeLayout(bodyLayout(ScreenLayout(size).body).above).lines.compactMap {
       $0.isFirst ? $0.item : nil
     }
   }
 
-  func viewChangePlaces(_ region: Region) -> ViewChangePlaces {
-    let telling = viewChangeTelling
+  func viewChangeLayout(_ region: Region) -> ViewChangeLayout {
+    let telling = viewChangePresenter
     let inside = region.inset(left: 1, right: 1)
     let headingLines = telling.heading(inside.columns)
     let (heading, list) = inside.split(top: min(headingLines.count, max(inside.rows - 4, 1)))
@@ -97,13 +97,13 @@ extension Scene {
     {
       centre = (start + min(end, start + list.rows - 1)) / 2
     }
-    return ViewChangePlaces(
+    return ViewChangeLayout(
       heading: heading, list: ListViewport(list, count: lines.count, centring: centre),
       headingLines: headingLines, lines: lines)
   }
 
-  func drawViewChangePage(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = viewChangePlaces(region)
+  func drawViewChangeTab(_ buffer: inout CellBuffer, _ region: Region) {
+    let places = viewChangeLayout(region)
     put(&buffer, places.headingLines.map(\.spans), in: places.heading)
     let list: ListViewport = places.list
     put(&buffer, places.lines[list.visibleIndices].map(\.spans), in: list.region)
@@ -116,7 +116,7 @@ extension Scene {
 
   /// Where the page tells what has become of a copy; nil where that is not seen.
   func viewChangePlace(ofCopy id: Int, _ region: Region) -> Region? {
-    let places = viewChangePlaces(region)
+    let places = viewChangeLayout(region)
     let list: Region = places.list.region
     for (row, line) in places.lines[places.list.visibleIndices].enumerated() {
       for link in line.links {
@@ -131,8 +131,8 @@ extension Scene {
   }
 
   /// What can be clicked there.
-  func viewChangeTarget(at position: Position, _ region: Region) -> Target? {
-    let places = viewChangePlaces(region)
+  func viewChangeTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    let places = viewChangeLayout(region)
     let heading: ListViewport = ListViewport(
       places.heading, count: places.headingLines.count, offset: 0)
     let line: ViewChangeLine? =
@@ -141,9 +141,9 @@ extension Scene {
     guard let line else { return nil }
     let x: Int = position.x - places.heading.x
     if let link = line.links.first(where: { $0.columns.contains(x) }) {
-      return .action(.onPage(link.action))
+      return .action(.onTab(link.action))
     }
-    return line.item.map { .action(.onPage(ViewChangeAction.choose($0))) }
+    return line.item.map { .action(.onTab(ViewChangeAction.choose($0))) }
   }
 }
 

@@ -3,8 +3,9 @@ internal import Evidence
 package import PBFT
 internal import Simulation
 
-/// What the page View change looks at.
-package struct ViewChangeView: Sendable {
+/// The state of the View change tab: the selected view and row, the expanded rows, and the branch's
+/// VIEW-CHANGE and NEW-VIEW messages.
+package struct ViewChangeTabState: Sendable {
   /// The chosen view; nil is the one that was begun last.
   package internal(set) var view: View?
   /// The chosen row; nil while nobody has chosen one.
@@ -12,7 +13,7 @@ package struct ViewChangeView: Sendable {
   /// The rows that are opened.
   package internal(set) var opened: Set<ViewChangeItem> = []
   /// All VIEW-CHANGE and NEW-VIEW messages of the present line.
-  var memory = Recollection(of: .viewChanges)
+  var memory = EventArchive(of: .viewChanges)
 }
 
 /// A row of the page View change that can be chosen.
@@ -30,7 +31,7 @@ package enum ViewChangeItem: Hashable, Sendable {
 }
 
 /// What the keys of the page View change do.
-enum ViewChangeAction: PageAction {
+enum ViewChangeAction: TabAction {
   /// So many rows down, or up.
   case move(Int)
   /// Opens the chosen row, or closes it.
@@ -42,8 +43,8 @@ enum ViewChangeAction: PageAction {
   /// Chooses a row, and opens or closes it.
   case choose(ViewChangeItem)
 
-  func perform(on model: inout Model) -> Response {
-    ViewChangeEntry.content(for: model.world).perform(&model, self)
+  func perform(on model: inout Model) -> UpdateEffect {
+    ViewChangeTab.content(for: model.world).perform(&model, self)
     return .none
   }
 }
@@ -110,8 +111,8 @@ extension Model {
   }
 
   /// After every input: what the page is to show is known.
-  mutating func settleViewChange() {
-    guard page == .viewChange else { return }
+  mutating func refreshViewChangeTab() {
+    guard tab == .viewChange else { return }
     viewChange.memory.follow(history, atMost: Self.partsAtOnce)
     wait(for: viewChange.memory.known(of: history))
   }

@@ -6,13 +6,20 @@ internal import PBFT
 struct FalseVotes: Adversary {
   private var last: Instant?
 
-  mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter] {
-    if let last, now < last + insider.settings.resendPeriod { return [] }
-    let leader = insider.settings.primary(of: insider.view)
-    guard leader != insider.id else { return [] }
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  {
+    if let last, now < last + nodeContext.settings.resendPeriod { return [] }
+    let leader = nodeContext.settings.primary(of: nodeContext.view)
+    guard leader != nodeContext.id else { return [] }
     last = now
-    let n = (insider.open.last?.sequence ?? insider.node.executed).next
-    return [(insider.say(insider.messages.vote(for: n), in: insider.view), .replica(leader))]
+    let n = (nodeContext.open.last?.sequence ?? nodeContext.node.executed).next
+    return [
+      (
+        nodeContext.makeMessage(nodeContext.messages.vote(for: n), in: nodeContext.view),
+        .replica(leader)
+      )
+    ]
   }
 
   func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }

@@ -6,8 +6,8 @@ enum HugeTimestamp {
 
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
-  ) -> ClientMisconduct.Leaving {
-    ClientMisconduct.Leaving(
+  ) -> ClientFault.OutgoingRequest {
+    ClientFault.OutgoingRequest(
       request: Request(
         request.operation, timestamp: timestamp, client: client.id, by: client.signer),
       to: replica)

@@ -7,7 +7,7 @@ enum Impatient {
 
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
-  ) -> [ClientMisconduct.Leaving] {
+  ) -> [ClientFault.OutgoingRequest] {
     request.toAll(replica, from: client) { _ in request }
   }
 }

@@ -4,9 +4,9 @@ internal import PBFT
 enum OldTimestamps {
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
-  ) -> ClientMisconduct.Leaving {
+  ) -> ClientFault.OutgoingRequest {
     let old = Timestamp(request.timestamp.number - 1)
-    return ClientMisconduct.Leaving(
+    return ClientFault.OutgoingRequest(
       request: Request(
         request.operation, timestamp: old, client: client.id, by: client.signer), to: replica)
   }

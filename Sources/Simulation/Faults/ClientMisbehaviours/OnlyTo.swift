@@ -8,9 +8,9 @@ struct OnlyTo {
 
   func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
-  ) -> [ClientMisconduct.Leaving] {
+  ) -> [ClientFault.OutgoingRequest] {
     // The first time the honest code asks the primary only; when it broadcasts, one copy is enough.
     guard client.retries == 0 || replica == chosen else { return [] }
-    return [ClientMisconduct.Leaving(request: request, to: chosen)]
+    return [ClientFault.OutgoingRequest(request: request, to: chosen)]
   }
 }

@@ -4,7 +4,7 @@ internal import PBFT
 enum TwoOperations {
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
-  ) -> [ClientMisconduct.Leaving] {
+  ) -> [ClientFault.OutgoingRequest] {
     let other = Request(
       .put(key: request.operation.key, value: "other"), timestamp: request.timestamp,
       client: client.id, by: client.signer)

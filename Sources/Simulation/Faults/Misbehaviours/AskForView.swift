@@ -8,7 +8,7 @@ struct AskForView: Adversary {
 
   init(view: View) { self.view = view }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter] {
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard view > replica.view else { return [] }
     if let last, now < last + replica.settings.resendPeriod { return [] }
     last = now
@@ -23,12 +23,14 @@ struct AskForView: Adversary {
 
   func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }
 
-  mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter] {
-    let (call, wanted): (BenignMessage.Content, View) = insider.messages.viewChange(
-      to: view, by: insider.id, executed: insider.node.executed)
-    guard wanted > insider.view else { return [] }
-    if let last, now < last + insider.settings.resendPeriod { return [] }
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  {
+    let (call, wanted): (CrashTolerantMessage.Content, View) = nodeContext.messages.viewChange(
+      to: view, by: nodeContext.id, executed: nodeContext.node.executed)
+    guard wanted > nodeContext.view else { return [] }
+    if let last, now < last + nodeContext.settings.resendPeriod { return [] }
     last = now
-    return insider.others.map { (insider.say(call, in: wanted), .replica($0)) }
+    return nodeContext.others.map { (nodeContext.makeMessage(call, in: wanted), .replica($0)) }
   }
 }

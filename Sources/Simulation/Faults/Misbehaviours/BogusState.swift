@@ -38,7 +38,7 @@ struct BogusState: Adversary {
   }
 
   /// The honest code holds no such state and would not answer.
-  func answers(to message: Message, at replica: Replica) -> [Letter] {
+  func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .state(_, Self.digest) = fetch.item else {
       return []
     }

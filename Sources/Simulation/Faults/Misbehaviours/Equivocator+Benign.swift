@@ -6,9 +6,9 @@ internal import PBFT
 /// decided.
 extension Equivocator {
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
-    let proposal = insider.proposal(in: message)
+    let proposal = nodeContext.proposal(in: message)
     guard let told else { return proposal == nil ? [Outgoing(message)] : [] }
     guard plan.votes else { return [] }
     // It does not propose a request of its stories a second time.
@@ -16,35 +16,37 @@ extension Equivocator {
     return isRepeated ? [] : [Outgoing(message)]
   }
 
-  mutating func ownMessages(of insider: Insider, at now: Instant) -> [Letter] {
-    guard told == nil, insider.leads, let shares = shares(for: insider),
-      let n = insider.open.first?.sequence
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  {
+    guard told == nil, nodeContext.leads, let shares = shares(for: nodeContext),
+      let n = nodeContext.open.first?.sequence
     else { return [] }
-    var digests: [Digest?] = Array(repeating: nil, count: insider.settings.machineCount)
-    var letters: [Letter] = []
+    var digests: [Digest?] = Array(repeating: nil, count: nodeContext.settings.machineCount)
+    var letters: [AddressedMessage] = []
     for share in shares {
       let batch = Batch([share.request])
-      for replica in share.replicas where replica != insider.id {
+      for replica in share.replicas where replica != nodeContext.id {
         digests[replica.index] = batch.digest
-        letters.append((insider.propose(batch, at: n), .replica(replica)))
+        letters.append((nodeContext.propose(batch, at: n), .replica(replica)))
       }
     }
-    told = Told(
-      view: insider.view, sequence: n, digests: digests, requests: shares.map(\.request))
+    told = SentProposals(
+      view: nodeContext.view, sequence: n, digests: digests, requests: shares.map(\.request))
     return letters
   }
 
   /// Which request goes to whom, once it has them all.
   private func shares(
-    for insider: Insider
+    for nodeContext: FaultyNodeContext
   ) -> [(request: Request, replicas: [ReplicaID])]? {
-    let known = insider.open.flatMap(\.batch.requests)
+    let known = nodeContext.open.flatMap(\.batch.requests)
     if plan.shares.isEmpty {
       guard known.count >= 2 else { return nil }
-      let half = (insider.others.count + 1) / 2
+      let half = (nodeContext.others.count + 1) / 2
       return [
-        (known[0], Array(insider.others.prefix(half))),
-        (known[1], Array(insider.others.dropFirst(half))),
+        (known[0], Array(nodeContext.others.prefix(half))),
+        (known[1], Array(nodeContext.others.dropFirst(half))),
       ]
     }
     var shares: [(request: Request, replicas: [ReplicaID])] = []

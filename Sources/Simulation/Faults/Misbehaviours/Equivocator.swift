@@ -9,9 +9,10 @@ internal import PBFT
 struct Equivocator: Adversary {
   let plan: Equivocation
   /// The two stories, once it has told them.
-  var told: Told?
+  var told: SentProposals?
 
-  struct Told: Hashable, Sendable {
+  /// The conflicting proposals that the primary has sent at one sequence number.
+  struct SentProposals: Hashable, Sendable {
     let view: View
     let sequence: SequenceNumber
     /// The digest for each backup, by number; nil for those it has told nothing.
@@ -54,7 +55,7 @@ struct Equivocator: Adversary {
     }
   }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter] {
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard told == nil, replica.isActive, replica.isPrimary, let shares = shares(for: replica)
     else { return [] }
     // The number that the honest code gave to the first of them.
@@ -65,7 +66,7 @@ struct Equivocator: Adversary {
       })
     else { return [] }
     var digests: [Digest?] = Array(repeating: nil, count: replica.settings.machineCount)
-    var messages: [Letter] = []
+    var messages: [AddressedMessage] = []
     for share in shares {
       let batch = Batch([share.request])
       let prePrepare = PrePrepare(
@@ -76,7 +77,7 @@ struct Equivocator: Adversary {
         messages.append((.prePrepare(prePrepare, batch), .replica(backup)))
       }
     }
-    told = Told(
+    told = SentProposals(
       view: replica.view, sequence: slot.sequence, digests: digests,
       requests: shares.map(\.request))
     guard plan.votes else { return messages }

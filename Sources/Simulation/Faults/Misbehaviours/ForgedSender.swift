@@ -12,9 +12,9 @@ struct ForgedSender: Adversary {
   }
 
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
-    guard message.author == .replica(insider.id) else { return [Outgoing(message)] }
-    return [Outgoing(message), Outgoing(message.altered(.sender(name), by: insider.signer))]
+    guard message.author == .replica(nodeContext.id) else { return [Outgoing(message)] }
+    return [Outgoing(message), Outgoing(message.altered(.sender(name), by: nodeContext.signer))]
   }
 }

@@ -19,9 +19,9 @@ struct InventedRequest: Adversary {
   }
 
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
-    guard let (_, n) = insider.proposal(in: message) else { return [Outgoing(message)] }
-    return [Outgoing(insider.propose(insider.invented, at: n))]
+    guard let (_, n) = nodeContext.proposal(in: message) else { return [Outgoing(message)] }
+    return [Outgoing(nodeContext.propose(nodeContext.invented, at: n))]
   }
 }

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// Answers every client with a result that nothing has given.
-struct LiarToClients: Adversary {
+/// The fault `lie-to-clients`: replies to every client with a result that no execution produced.
+struct WrongReplies: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
@@ -13,9 +13,9 @@ struct LiarToClients: Adversary {
   }
 
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
     guard case .reply = message else { return [Outgoing(message)] }
-    return [Outgoing(message.altered(.result("LIE"), by: insider.signer))]
+    return [Outgoing(message.altered(.result("LIE"), by: nodeContext.signer))]
   }
 }

@@ -39,7 +39,7 @@ struct SkippedNumber: Adversary {
     return replica.newView?.prePrepares.last?.sequence ?? replica.low
   }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter] {
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     given = Place(view: replica.view, number: replica.lastAssigned)
     return []
   }

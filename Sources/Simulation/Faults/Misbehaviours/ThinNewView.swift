@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// Begins its view with a V that proves too little.
-struct ThinNewView: Adversary {
+/// The fault `thin-new-view`: sends a NEW-VIEW whose V is not a valid quorum of VIEW-CHANGEs.
+struct InsufficientNewView: Adversary {
   enum Flaw: String, Hashable, Sendable, CaseIterable {
     /// V holds 2f VIEW-CHANGEs.
     case few

@@ -1,8 +1,10 @@
 internal import PBFT
 
-/// Sends its true VIEW-CHANGE to some and one with an empty P to the others: the recipients that are named,
-/// or the upper half.
-struct TwoFaced: Adversary {
+/// The fault `two-faced`: sends its true VIEW-CHANGE to some replicas and one with an empty P to
+/// the others.
+///
+/// The named recipients get the false one; if none are named, the upper half of the replicas does.
+struct ConflictingViewChanges: Adversary {
   /// Whether recipients are named: then only what is for them comes here.
   let isDirected: Bool
 

@@ -1,18 +1,19 @@
 internal import PBFT
 
-/// Proposes as if it led, while it is a backup: every request it gets, once in each view.
-struct Usurper: Adversary {
+/// The fault `usurp`: a backup proposes every request that it receives, once in each view, as if it
+/// were the primary.
+struct ProposingBackup: Adversary {
   /// What it has proposed last, of each client the newest.
   private var proposed: [Request] = []
   private var view = View(0)
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [Letter] {
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard replica.isActive, !replica.isPrimary else { return [] }
     if view != replica.view {
       view = replica.view
       proposed = []
     }
-    var letters: [Letter] = []
+    var letters: [AddressedMessage] = []
     for entry in replica.waiting where !proposed.contains(entry.request) {
       proposed.removeAll { $0.client == entry.request.client }
       proposed.append(entry.request)

@@ -11,7 +11,7 @@ struct Withholding: Adversary {
   }
 
   mutating func outgoing(
-    _ message: Message, to recipient: Principal, from insider: Insider
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
     message.kind == kind ? [] : [Outgoing(message)]
   }

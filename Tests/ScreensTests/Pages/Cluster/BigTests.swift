@@ -4,54 +4,54 @@ import Screens
 import Simulation
 import Testing
 
-/// Fewer things, larger: what is seen from the back row.
-@Suite struct BigTests {
+/// Tests of large mode, which shows fewer things at a size that the back row can read.
+@Suite struct LargeModeTests {
   /// What projectors give at 28 points, and larger screens.
   static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
 
-  @Test(arguments: Moment.allCases)
-  func `the page at every size of a projector`(_ moment: Moment) throws {
-    var stage = try moment.stage()
-    stage.press(.character("+"), .f12)
+  @Test(arguments: GoldenState.allCases)
+  func `the page at every size of a projector`(_ moment: GoldenState) throws {
+    var driver = try moment.driver()
+    driver.press(.character("+"), .f12)
     for (columns, rows) in Self.sizes.dropLast(2) {
       try expectGolden(
-        stage.picture(columns, rows), "big-\(moment.rawValue)-\(columns)x\(rows)")
+        driver.picture(columns, rows), "big-\(moment.rawValue)-\(columns)x\(rows)")
     }
-    stage.press(.character("i"))
-    let ascii = stage.picture(83, 22)
+    driver.press(.character("i"))
+    let ascii = driver.picture(83, 22)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "big-\(moment.rawValue)-83x22-ascii")
   }
 
   @Test func `the line of time is dragged and turned where only large panes fit`() throws {
-    var stage = try Moment.changed.stage()
-    let end = stage.model.history.step
-    _ = stage.model.update(.resize(Size(columns: 55, rows: 17)))
-    func drag(_ stage: inout Stage) {
-      _ = stage.model.update(.mouse(Mouse(.left, .press, at: Position(x: 30, y: 15))))
-      _ = stage.model.update(.mouse(Mouse(.left, .drag, at: Position(x: 26, y: 15))))
+    var driver = try GoldenState.changed.driver()
+    let end = driver.model.history.step
+    _ = driver.model.update(.resize(Size(columns: 55, rows: 17)))
+    func drag(_ driver: inout ScreenDriver) {
+      _ = driver.model.update(.mouse(Mouse(.left, .press, at: Position(x: 30, y: 15))))
+      _ = driver.model.update(.mouse(Mouse(.left, .drag, at: Position(x: 26, y: 15))))
     }
-    var small = stage
+    var small = driver
     _ = small.model.update(.resize(Size(columns: 43, rows: 17)))
     drag(&small)
     #expect(small.model.history.step == end, "what is too small shows no line of time")
-    drag(&stage)
-    let step = stage.model.history.step
+    drag(&driver)
+    let step = driver.model.history.step
     #expect(step > 0 && step < end)
-    _ = stage.model.update(.mouse(Mouse(.left, .release, at: Position(x: 26, y: 15))))
-    _ = stage.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 26, y: 15))))
-    #expect(stage.model.history.step < step)
+    _ = driver.model.update(.mouse(Mouse(.left, .release, at: Position(x: 26, y: 15))))
+    _ = driver.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 26, y: 15))))
+    #expect(driver.model.history.step < step)
   }
 
   @Test
   func `each replica shows how far it is, in blocks and in words, as the world has it`() throws {
-    var stage = try Stage()
-    stage.press(.character("+"))
+    var driver = try ScreenDriver()
+    driver.press(.character("+"))
     var seen: Set<String> = []
     for _ in 0..<60 {
-      stage.press(.right)
-      let world = stage.model.world
-      let picture = stage.picture(160, 45)
+      driver.press(.right)
+      let world = driver.model.world
+      let picture = driver.picture(160, 45)
       let lines = picture.text
       for replica in world.replicas {
         let n = SequenceNumber(1)
@@ -60,7 +60,7 @@ import Testing
         let phase = slot?.phase(in: world.settings) ?? .empty
         let word = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.word
         seen.insert(word)
-        let pane = picture.lines(of: try #require(stage.pane(of: replica.id, 160, 45)))
+        let pane = picture.lines(of: try #require(driver.pane(of: replica.id, 160, 45)))
         #expect(pane.contains { $0.contains(" \(word) ") }, "\(replica.id): \(word)\n\(lines)")
         if word == "pre-prepared" {
           let have = slot?.matchingPrepares(in: world.settings) ?? 0
@@ -77,30 +77,30 @@ import Testing
   }
 
   @Test func `a crash and a view change are as large`() throws {
-    var stage = try Moment.changing.stage()
-    stage.press(.character("+"))
-    let crashed = stage.picture(83, 22).lines(
-      of: try #require(stage.pane(of: ReplicaID(0), 83, 22)))
+    var driver = try GoldenState.changing.driver()
+    driver.press(.character("+"))
+    let crashed = driver.picture(83, 22).lines(
+      of: try #require(driver.pane(of: ReplicaID(0), 83, 22)))
     #expect(crashed.contains { $0.contains("CRASHED") } && crashed.joined().contains("█"))
-    let changing = stage.picture(83, 22).lines(
-      of: try #require(stage.pane(of: ReplicaID(1), 83, 22)))
+    let changing = driver.picture(83, 22).lines(
+      of: try #require(driver.pane(of: ReplicaID(1), 83, 22)))
     #expect(changing.contains { $0.contains("view-changes ●○○") })
-    #expect(stage.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
+    #expect(driver.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
   }
 
   @Test(arguments: [4, 7, 13])
   func `the focused replica is whole at every size and number of replicas`(_ count: Int) throws {
-    var stage = try Stage(replicas: count)
-    stage.press(.step, times: 20)
-    stage.press(.character("+"))
+    var driver = try ScreenDriver(replicas: count)
+    driver.press(.step, times: 20)
+    driver.press(.character("+"))
     for _ in 0..<count {
       for (columns, rows) in Self.sizes {
-        let pane = try #require(stage.pane(of: stage.model.replica, columns, rows))
+        let pane = try #require(driver.pane(of: driver.model.replica, columns, rows))
         #expect(
-          stage.picture(columns, rows).lines(of: pane)[0].contains("\(stage.model.replica) "),
+          driver.picture(columns, rows).lines(of: pane)[0].contains("\(driver.model.replica) "),
           "\(columns)x\(rows)")
       }
-      stage.press(.tab)
+      driver.press(.tab)
     }
   }
 
@@ -108,36 +108,36 @@ import Testing
   func `+ and - say why they cannot go on, and what is too small for all may be large enough`()
     throws
   {
-    var stage = try Stage()
-    #expect(stage.picture(43, 16).text.contains("The terminal is too small"))
-    stage.press(.character("-"))
-    #expect(stage.model.notice?.isRefusal == true && stage.shows("already at normal size"))
-    stage.press(.character("+"))
-    #expect(stage.model.isBig && stage.picture(44, 16).text.contains("R0"))
-    stage.press(.character("+"))
-    #expect(stage.model.isBig && stage.shows("already large"))
-    stage.press(.character("-"))
-    #expect(!stage.model.isBig && stage.model.notice?.isRefusal == false)
+    var driver = try ScreenDriver()
+    #expect(driver.picture(43, 16).text.contains("The terminal is too small"))
+    driver.press(.character("-"))
+    #expect(driver.model.notice?.isRefusal == true && driver.shows("already at normal size"))
+    driver.press(.character("+"))
+    #expect(driver.model.isBig && driver.picture(44, 16).text.contains("R0"))
+    driver.press(.character("+"))
+    #expect(driver.model.isBig && driver.shows("already large"))
+    driver.press(.character("-"))
+    #expect(!driver.model.isBig && driver.model.notice?.isRefusal == false)
   }
 
   @Test func `the last event and what is awaited are said`() throws {
-    var stage = try Moment.changing.stage()
-    stage.press(.character("+"), .left, .right)
+    var driver = try GoldenState.changing.driver()
+    driver.press(.character("+"), .left, .right)
     for (columns, rows) in Self.sizes {
-      let text = stage.picture(columns, rows).text
+      let text = driver.picture(columns, rows).text
       #expect(
         text.contains("requests view 1") && text.contains("Waiting for "), "\(columns)x\(rows)")
     }
   }
 
   @Test func `a click chooses a pane`() throws {
-    var stage = try Moment.request.stage()
-    stage.press(.character("+"))
-    _ = stage.model.update(.resize(Size(columns: 83, rows: 22)))
-    let pane = try #require(stage.pane(of: ReplicaID(2), 83, 22))
+    var driver = try GoldenState.request.driver()
+    driver.press(.character("+"))
+    _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
+    let pane = try #require(driver.pane(of: ReplicaID(2), 83, 22))
     let place = Position(x: pane.x + 3, y: pane.y + 3)
-    _ = stage.model.update(.mouse(Mouse(.left, at: place)))
-    #expect(stage.model.replica == ReplicaID(2))
+    _ = driver.model.update(.mouse(Mouse(.left, at: place)))
+    #expect(driver.model.replica == ReplicaID(2))
   }
 }
 
@@ -146,7 +146,7 @@ extension Key {
   fileprivate static let f12 = Key.function(12)
 }
 
-extension Stage {
+extension ScreenDriver {
   /// Where a replica's pane is.
   func pane(of replica: ReplicaID, _ columns: Int, _ rows: Int) -> Region? {
     parts(of: model, Size(columns: columns, rows: rows)).first { $0.name == "\(replica)" }?.region

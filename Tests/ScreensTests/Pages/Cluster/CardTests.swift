@@ -8,11 +8,11 @@ import Testing
 @Suite struct `Cards and rows` {
   @Test(arguments: 4...16)
   func `every replica is visible with its phase`(_ count: Int) throws {
-    var stage = try Stage("n=\(count)", "run until pre-prepared 1 at all correct")
+    var driver = try ScreenDriver("n=\(count)", "run until pre-prepared 1 at all correct")
     for (columns, rows) in [(60, 18), (80, 24), (120, 36), (200, 60)] {
-      stage.resize(columns, rows)
-      for id in stage.model.world.machines {
-        let words = stage.words(of: "\(id)")
+      driver.resize(columns, rows)
+      for id in driver.model.world.machines {
+        let words = driver.words(of: "\(id)")
         #expect(
           words.contains("\(id) ") && words.contains("prepared") && !words.contains("…"),
           "\(columns): \(words)")
@@ -21,41 +21,41 @@ import Testing
   }
 
   @Test func `a new member has a card`() throws {
-    let stage = try Stage("spare=1 K=4 L=8", "request admin members 0: +R4", "run 3s")
-    #expect(stage.words(of: "R4").contains("R4 backup"))
+    let driver = try ScreenDriver("spare=1 K=4 L=8", "request admin members 0: +R4", "run 3s")
+    #expect(driver.words(of: "R4").contains("R4 backup"))
   }
 
   @Test func `tallies are whole, and never exceed the quorum`() throws {
-    var stage = try Stage("n=16", "run until R12 prepared 1")
+    var driver = try ScreenDriver("n=16", "run until R12 prepared 1")
     for key in "CQCzy" {
-      stage.press(.character(key))
-      let tallies = stage.text.split(separator: "\n")[2..<19].joined(separator: "\n").matches(
+      driver.press(.character(key))
+      let tallies = driver.text.split(separator: "\n")[2..<19].joined(separator: "\n").matches(
         of: #/(\d+)(?:/| of )(\d+)/#)
       #expect(!tallies.isEmpty)
       for tally in tallies where tally.2 != "2" {
         #expect(
           ["6", "10", "11"].contains(tally.2) && Int(tally.1) ?? 0 <= Int(tally.2) ?? 0,
-          "\(stage.text)")
+          "\(driver.text)")
       }
-      stage.press(.step, times: 20)
+      driver.press(.step, times: 20)
     }
   }
 
   @Test func `a VIEW-CHANGE is logged with its view, and a crashed replica is dimmed`() throws {
-    let stage = try Stage("", "crash R0", "step 46")
+    let driver = try ScreenDriver("", "crash R0", "step 46")
     #expect(
-      stage.words(of: "R2").contains("VIEW-CHANGE v1 R1")
-        && stage.words(of: "R2").contains("view-changes ●●○"))
-    let picture = stage.picture(80, 24)
+      driver.words(of: "R2").contains("VIEW-CHANGE v1 R1")
+        && driver.words(of: "R2").contains("view-changes ●●○"))
+    let picture = driver.picture(80, 24)
     #expect((3..<17).allSatisfy { picture[1, $0].style == Style(.frame) })
   }
 
   @Test func `a request has the same colour on every tab`() throws {
-    var stage = try Stage("", "run 1s", "request bob append x b", "run until R1 prepared 2")
+    var driver = try ScreenDriver("", "run 1s", "request bob append x b", "run until R1 prepared 2")
     for tab in "CNDLQMBV" {
-      if tab == "V" { stage.command("fire R1 view-change") }
-      stage.press(.character(tab))
-      let coloured = stage.picture(100, 30).cells.filter {
+      if tab == "V" { driver.command("fire R1 view-change") }
+      driver.press(.character(tab))
+      let coloured = driver.picture(100, 30).cells.filter {
         [.digestA, .digestB, .digestC, .digestD].contains($0.style.role)
       }
       #expect(Set(coloured.filter { $0.glyph == "B" }.map(\.style.role)) == [.digestB], "\(tab)")
@@ -64,57 +64,58 @@ import Testing
 
   @Test func `big mode names each replica's own request at the sequence number in conflict`() throws
   {
-    var stage = try Stage(
+    var driver = try ScreenDriver(
       "K=2 L=4 W=4 seed=3", "equivocate R0 alice/1>R1,R2 bob/1>R3", "request bob append x b",
       "run 570ms")
-    stage.type("+")
-    for (columns, rows) in BigTests.sizes {
-      stage.resize(columns, rows)
-      #expect(stage.words(of: "number").hasPrefix("seq 1 CONFLICT"))
+    driver.type("+")
+    for (columns, rows) in LargeModeTests.sizes {
+      driver.resize(columns, rows)
+      #expect(driver.words(of: "number").hasPrefix("seq 1 CONFLICT"))
       #expect(
-        stage.words(of: "R1").contains("A prepared")
-          && stage.words(of: "R3").contains("B pre-prepared"))
-      #expect(stage.words(of: "R1").contains(#/0-4|h 0 H 4/#))
+        driver.words(of: "R1").contains("A prepared")
+          && driver.words(of: "R3").contains("B pre-prepared"))
+      #expect(driver.words(of: "R1").contains(#/0-4|h 0 H 4/#))
     }
   }
 
   @Test func `larger screens add pictures and longer logs, and # adds details`() throws {
-    var stage = try Stage("", "run 400ms", "request bob append x b", "step 9")
+    var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
     #expect(
-      !stage.shows("seed 1") && stage.lines(of: "next").isEmpty
-        && stage.lines(of: "network").isEmpty)
-    stage.type("#")
+      !driver.shows("seed 1") && driver.lines(of: "next").isEmpty
+        && driver.lines(of: "network").isEmpty)
+    driver.type("#")
     #expect(
-      stage.shows("seed 1") && stage.shows(" next ") && stage.words(of: "in flight").contains("#"))
-    stage.type("#")
-    stage.resize(120, 36)
-    let height = stage.lines(of: "R1").count
-    #expect(stage.words(of: "network").contains("PREPARE B"))
-    stage.type("/")
+      driver.shows("seed 1") && driver.shows(" next ")
+        && driver.words(of: "in flight").contains("#"))
+    driver.type("#")
+    driver.resize(120, 36)
+    let height = driver.lines(of: "R1").count
+    #expect(driver.words(of: "network").contains("PREPARE B"))
+    driver.type("/")
     #expect(
-      stage.lines(of: "network").isEmpty && stage.words(of: "diagram").contains("pre-prepare"))
-    stage.resize(200, 60)
+      driver.lines(of: "network").isEmpty && driver.words(of: "diagram").contains("pre-prepare"))
+    driver.resize(200, 60)
     #expect(
-      !stage.lines(of: "network").isEmpty && !stage.lines(of: "diagram").isEmpty
-        && stage.lines(of: "R1").count > height)
+      !driver.lines(of: "network").isEmpty && !driver.lines(of: "diagram").isEmpty
+        && driver.lines(of: "R1").count > height)
   }
 
   @Test func `the comparison shows every replica and a diagram, and is not safe above a violation`()
     throws
   {
-    var stage = try Stage("", "crash R0", "run 3290ms")
-    stage.type("B")
+    var driver = try ScreenDriver("", "crash R0", "run 3290ms")
+    driver.type("B")
     for (name, count) in [("PBFT", 4), ("VR", 3), ("Multi-Paxos", 3)] {
-      let words = stage.words(of: name)
+      let words = driver.words(of: name)
       #expect(
         words.contains("R0 ✗ CRASHED") && (0..<count).allSatisfy { words.contains("R\($0) ") })
       #expect(words.unicodeScalars.contains { Braille.block.contains($0.value) })
     }
-    stage = try Stage(
+    driver = try ScreenDriver(
       "", "equivocate R0 alice/1>R1 bob/1>R2 votes", "request bob append x b", "run 1s")
-    stage.type("B")
+    driver.type("B")
     #expect(
-      stage.model.world.violations.isEmpty
-        && stage.words(of: "header").hasSuffix("VIOLATED in VR, Multi-Paxos"))
+      driver.model.world.violations.isEmpty
+        && driver.words(of: "header").hasSuffix("VIOLATED in VR, Multi-Paxos"))
   }
 }

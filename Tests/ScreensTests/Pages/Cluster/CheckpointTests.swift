@@ -8,9 +8,9 @@ import Testing
 
 @Suite struct `Checkpoints are seen to come about: CHECKPOINT by CHECKPOINT, then the window moves`
 {
-  private static func stage(_ lines: [String]) throws -> Stage {
-    let script = try Script(parsing: "title \"Checkpoints\"\n" + lines.joined(separator: "\n"))
-    return try Stage(lesson: Lesson(script))
+  private static func driver(_ lines: [String]) throws -> ScreenDriver {
+    let scenario = try Scenario(parsing: "title \"Checkpoints\"\n" + lines.joined(separator: "\n"))
+    return try ScreenDriver(lesson: Lesson(scenario))
   }
 
   /// Worlds in which checkpoints become stable, are lied about, or pass somebody by.
@@ -28,13 +28,13 @@ import Testing
       _ index: Int
     ) throws
   {
-    var stage = try Self.stage(Self.stories[index])
-    for _ in 0..<3 { stage.press(.character(" ")) }
-    let end = stage.model.history.end
+    var driver = try Self.driver(Self.stories[index])
+    for _ in 0..<3 { driver.press(.character(" ")) }
+    let end = driver.model.history.end
     var tallies: Set<String> = []
     for step in stride(from: 1, through: end, by: max(end / 250, 1)) {
-      stage.model.goTo(step: step)
-      let (world, scene) = (stage.model.world, Scene(stage.model))
+      driver.model.goTo(step: step)
+      let (world, scene) = (driver.model.world, Scene(driver.model))
       for replica in world.replicas {
         let status = scene.watermarkLine(replica.id, width: 40).text
         let window = replica.high.number - replica.low.number
@@ -74,15 +74,15 @@ import Testing
 
   @Test
   func `the page Quorums shows the CHECKPOINTs of the next checkpoint with their digests`() throws {
-    var stage = try Self.stage([
+    var driver = try Self.driver([
       "world latency=60ms", "load 100ms", "run until R0 executed 5", "run 61ms",
     ])
-    stage.press(.character(" "), .character("Q"))
-    while stage.model.shownNumber.number > 5 { stage.press(.up) }
-    while stage.model.shownNumber.number < 5 { stage.press(.down) }
-    #expect(stage.shows("CHECKPOINT 5 2f+1"))
-    #expect(stage.picture(120, 36).text.contains("CHECKPOINT 5 2f+1=3"))
-    let digest = try #require(stage.model.world.replicas[0].ownCheckpoints.last?.message.digest)
-    #expect(stage.picture(120, 36).text.contains("✓ \(digest.description.prefix(4))"))
+    driver.press(.character(" "), .character("Q"))
+    while driver.model.shownNumber.number > 5 { driver.press(.up) }
+    while driver.model.shownNumber.number < 5 { driver.press(.down) }
+    #expect(driver.shows("CHECKPOINT 5 2f+1"))
+    #expect(driver.picture(120, 36).text.contains("CHECKPOINT 5 2f+1=3"))
+    let digest = try #require(driver.model.world.replicas[0].ownCheckpoints.last?.message.digest)
+    #expect(driver.picture(120, 36).text.contains("✓ \(digest.description.prefix(4))"))
   }
 }

@@ -10,22 +10,23 @@ import Testing
   @Test
   func `a number has ✓ exactly where what is shown there is what the replica has executed`() throws
   {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     // Without the quorum R1 and R2 execute different requests, and view 1 takes one of them over.
     for line in [
       "rule quorum off", "silence R0", "request bob append x b", "run 200ms",
       "forge R0>R1 PRE-PREPARE v0 n1 alice/1", "forge R0>R2 PRE-PREPARE v0 n1 bob/1",
       "forge R0>R1 COMMIT v0 n1 alice/1", "forge R0>R2 COMMIT v0 n1 bob/1", "run 12s",
-    ] { stage.command(line) }
+    ] { driver.command(line) }
     var executed: [ReplicaID: [SequenceNumber: Digest]] = [:]
     var others = 0
-    for step in 1...stage.model.history.end {
-      stage.model.goTo(step: step)
-      for case .observed(.replica(let id), .executedBatch(let n, let digest)) in stage.model.history
+    for step in 1...driver.model.history.end {
+      driver.model.goTo(step: step)
+      for case .observed(.replica(let id), .executedBatch(let n, let digest)) in driver.model
+        .history
         .recent.last?
         .map(\.kind) ?? []
       { executed[id, default: [:]][n] = digest }
-      let world = stage.model.world
+      let world = driver.model.world
       for own in world.replicas {
         for slot in own.log.slots {
           guard let shown = slot.prePrepare?.digest, let done = executed[own.id]?[slot.sequence]
@@ -37,10 +38,11 @@ import Testing
       }
     }
     #expect(others > 0)
-    #expect(stage.picture(200, 45).text.contains("now holds "))
-    stage.press(.character("Q"), .character("2"), .up)
+    #expect(driver.picture(200, 45).text.contains("now holds "))
+    driver.press(.character("Q"), .character("2"), .up)
     #expect(
-      stage.picture(160, 45).text.contains("R2 executed B at seq 1, although it has now accepted A")
+      driver.picture(160, 45).text.contains(
+        "R2 executed B at seq 1, although it has now accepted A")
     )
   }
 }

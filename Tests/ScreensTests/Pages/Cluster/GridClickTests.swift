@@ -8,97 +8,97 @@ import Testing
 @Suite struct `Clicks on the grid of a pane, on the window of reasons, and on lamps` {
   @Test(arguments: [(80, 24), (100, 28), (160, 45)])
   func `a lamp, a name and a tally of the page Quorums`(_ columns: Int, _ rows: Int) throws {
-    var stage = try QuorumsPageTests.Sight.equivocation.stage()
-    stage.resize(columns, rows)
+    var driver = try QuorumsTabTests.Fixture.equivocation.driver()
+    driver.resize(columns, rows)
     for index in [3, 1, 2] {
-      stage.press(.character("0"))
-      stage.click(try #require(stage.place(of: " R\(index)", below: "▲▼")))
-      #expect(stage.model.replica == ReplicaID(index))
+      driver.press(.character("0"))
+      driver.click(try #require(driver.place(of: " R\(index)", below: "▲▼")))
+      #expect(driver.model.replica == ReplicaID(index))
     }
     // While R3 has the focus, what it lacks is open: the PREPAREs.
-    stage.press(.character("3"))
-    let x = try #require(stage.place(of: " R1", below: "▲▼")).x
-    let y = try #require(stage.place(of: "  R3", below: "PREPARE 2f")).y
-    stage.click(Position(x: x, y: y))
-    #expect(stage.model.replica == ReplicaID(1))
-    #expect(stage.model.quorums.lamp == .vote(.prepare, ReplicaID(3)))
-    #expect(stage.picture(columns, rows).text.contains("vote  R1 stores R3's PREPARE v0 seq 1 B"))
-    stage.press(.character("3"))
-    let end = try #require(stage.place(of: "[R3]", below: "▲▼")).x
-    stage.click(Position(x: end, y: try #require(stage.place(of: "PREPARE 2f")).y))
-    #expect(stage.picture(columns, rows).text.contains("Why R3 has not prepared seq 1"))
+    driver.press(.character("3"))
+    let x = try #require(driver.place(of: " R1", below: "▲▼")).x
+    let y = try #require(driver.place(of: "  R3", below: "PREPARE 2f")).y
+    driver.click(Position(x: x, y: y))
+    #expect(driver.model.replica == ReplicaID(1))
+    #expect(driver.model.quorums.lamp == .vote(.prepare, ReplicaID(3)))
+    #expect(driver.picture(columns, rows).text.contains("vote  R1 stores R3's PREPARE v0 seq 1 B"))
+    driver.press(.character("3"))
+    let end = try #require(driver.place(of: "[R3]", below: "▲▼")).x
+    driver.click(Position(x: end, y: try #require(driver.place(of: "PREPARE 2f")).y))
+    #expect(driver.picture(columns, rows).text.contains("Why R3 has not prepared seq 1"))
   }
 
   @Test(arguments: PictureTests.sizes)
   func `a sequence number and its phase in a card`(_ columns: Int, _ rows: Int) throws {
-    var stage = try Moment.request.stage()
-    stage.resize(columns, rows)
-    for id in stage.model.world.machines {
-      stage.press(.escape, .character("C"))
-      let card = try #require(stage.pane(of: id, columns, rows))
+    var driver = try GoldenState.request.driver()
+    driver.resize(columns, rows)
+    for id in driver.model.world.machines {
+      driver.press(.escape, .character("C"))
+      let card = try #require(driver.pane(of: id, columns, rows))
       let y =
-        card.y + (try #require(stage.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
-      stage.click(Position(x: card.x + 9, y: y))
-      guard case .why(let cell) = stage.model.overlay else {
+        card.y + (try #require(driver.lines(of: "\(id)").firstIndex { $0.contains("prepared") }))
+      driver.click(Position(x: card.x + 9, y: y))
+      guard case .why(let cell) = driver.model.overlay else {
         Issue.record("no window for \(id)")
         continue
       }
       #expect(
         cell.milestone == .committed && cell.sequence == SequenceNumber(1)
-          && stage.model.replica == id)
-      stage.press(.escape)
-      stage.click(Position(x: card.x + 1, y: y))
+          && driver.model.replica == id)
+      driver.press(.escape)
+      driver.click(Position(x: card.x + 1, y: y))
       #expect(
-        stage.model.overlay == nil && stage.model.notice?.text.contains("seq 1 selected") == true)
-      stage.press(.character("Q"))
-      #expect(stage.model.shownNumber == cell.sequence)
+        driver.model.overlay == nil && driver.model.notice?.text.contains("seq 1 selected") == true)
+      driver.press(.character("Q"))
+      #expect(driver.model.shownNumber == cell.sequence)
     }
   }
 
   @Test func `every cell of the window of reasons`() throws {
-    var stage = try Moment.request.stage()
-    stage.resize(100, 28)
-    stage.press(.character("1"), .character("y"))
+    var driver = try GoldenState.request.driver()
+    driver.resize(100, 28)
+    driver.press(.character("1"), .character("y"))
     for milestone in Milestone.all(in: .pbft).reversed() {
-      let x = try #require(stage.place(of: " \(milestone.word) ", below: " seq req ")).x + 2
+      let x = try #require(driver.place(of: " \(milestone.word) ", below: " seq req ")).x + 2
       for n in [2, 1] {
-        let y = try #require(stage.place(of: "┃    \(n) ", below: " seq req ")).y
-        stage.click(Position(x: x, y: y))
-        guard case .why(let cell) = stage.model.overlay else {
+        let y = try #require(driver.place(of: "┃    \(n) ", below: " seq req ")).y
+        driver.click(Position(x: x, y: y))
+        guard case .why(let cell) = driver.model.overlay else {
           Issue.record("the window is gone")
           return
         }
         #expect(cell.sequence == SequenceNumber(n) && cell.milestone == milestone)
       }
     }
-    let step = stage.model.history.step
-    stage.click(Position(x: 50, y: 18))
-    #expect(stage.model.history.step == step)
+    let step = driver.model.history.step
+    driver.click(Position(x: 50, y: 18))
+    #expect(driver.model.history.step == step)
   }
 
   @Test func `a line of a log gives its replica the focus, then opens its message`() throws {
-    var stage = try Moment.request.stage()
-    stage.resize(100, 28)
-    stage.press(.character("0"))
-    let buffer = stage.picture(100, 28)
+    var driver = try GoldenState.request.driver()
+    driver.resize(100, 28)
+    driver.press(.character("0"))
+    let buffer = driver.picture(100, 28)
     let pane = buffer.panes(4)[2]
     let lines = buffer.lines(of: pane)
     let row = try #require(
       lines.firstIndex { $0.contains("← P") })
     let place = Position(x: pane.x + 8, y: pane.y + row)
-    stage.click(place)
-    #expect(stage.model.replica == ReplicaID(2) && stage.model.page == .cluster)
-    stage.click(place)
-    #expect(stage.model.page == .message)
-    let id = try #require(stage.model.inspected.id)
-    let isThere = stage.happenings.contains {
+    driver.click(place)
+    #expect(driver.model.replica == ReplicaID(2) && driver.model.tab == .cluster)
+    driver.click(place)
+    #expect(driver.model.tab == .message)
+    let id = try #require(driver.model.messageTab.id)
+    let isThere = driver.traceEvents.contains {
       if case .receive(id, _, _, .replica(ReplicaID(2)), _) = $0.kind { true } else { false }
     }
     #expect(isThere)
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   fileprivate mutating func click(_ position: Position) {
     _ = model.update(.mouse(Mouse(.left, at: position)))
   }

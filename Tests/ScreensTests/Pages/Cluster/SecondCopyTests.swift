@@ -18,13 +18,13 @@ import Testing
   func `the page Quorums has a column for the second copy, as its own log has it`(_ index: Int)
     throws
   {
-    var stage = try Stage()
-    for line in Self.stories[index] { stage.command(line) }
+    var driver = try ScreenDriver()
+    for line in Self.stories[index] { driver.command(line) }
     var differ = 0
-    for step in 1...stage.model.history.end {
-      stage.model.goTo(step: step)
-      let world = stage.model.world
-      let strays = Array(stage.model.history.happenings(in: 1...step).joined())
+    for step in 1...driver.model.history.end {
+      driver.model.goTo(step: step)
+      let world = driver.model.world
+      let strays = Array(driver.model.history.traceEvents(in: 1...step).joined())
       let table = QuorumTable(SequenceNumber(1), in: world, strays: strays)
       let twins = world.replicas.compactMap { world.twin(of: $0.id) }
       #expect(table.columns.count == world.replicas.count + twins.count)
@@ -36,7 +36,7 @@ import Testing
         #expect(column.prepares.have == slot?.matchingPrepares(in: world.settings) ?? 0)
         #expect(column.commits.have == slot?.matchingCommits() ?? 0)
         let lit = table.commits.rows.count {
-          $0.lamps[world.replicas.count + place].state.isCounted
+          $0.statuses[world.replicas.count + place].state.isCounted
         }
         #expect(lit == column.commits.have, "step \(step)")
         if table.columns[twin.id.index].accepted != column.accepted { differ += 1 }
@@ -53,11 +53,11 @@ import Testing
     for story in [
       ["twin R0 R1 alice | R2 R3 bob"], ["twin R0 alice | bob"], ["twin R0 R2 | alice"],
     ] {
-      var stage = try Stage()
-      for line in story + ["request bob append x b", "run 3s"] { stage.command(line) }
-      for step in 1...stage.model.history.end {
-        stage.model.goTo(step: step)
-        let (scene, world) = (Scene(stage.model), stage.model.world)
+      var driver = try ScreenDriver()
+      for line in story + ["request bob append x b", "run 3s"] { driver.command(line) }
+      for step in 1...driver.model.history.end {
+        driver.model.goTo(step: step)
+        let (scene, world) = (Scene(driver.model), driver.model.world)
         guard let twin = world.twin(of: ReplicaID(0)) else { continue }
         for request in world.clients.compactMap(\.outstanding) {
           func isIn(_ log: Log) -> Bool {
@@ -89,22 +89,22 @@ import Testing
 
   @Test
   func `a copy lacks what was never meant for it because its sender talks to the other`() throws {
-    var stage = try Stage()
-    for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { stage.command(line) }
+    var driver = try ScreenDriver()
+    for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var seen: Set<String> = []
-    for step in 1...stage.model.history.end {
-      stage.model.goTo(step: step)
-      stage.press(.character("Q"), .character("3"))
-      let told = Scene(stage.model).lacks(Scene(stage.model).quorumsContent).text
+    for step in 1...driver.model.history.end {
+      driver.model.goTo(step: step)
+      driver.press(.character("Q"), .character("3"))
+      let told = Scene(driver.model).lacks(Scene(driver.model).quorumsContent).text
       #expect(!told.contains("no longer stored here"), "step \(step): \(told)")
       for words in ["R0 (connected to R3' only)", "R1 (connected to R3 only)"]
       where told.contains(words) {
         seen.insert(words)
       }
-      guard let copy = stage.model.world.inFlight.first(where: \.toTwin) else { continue }
-      stage.model.showMessage(copy.id)
-      stage.press(.control("l"))
-      #expect(stage.shows("#\(copy.id) to R3' "), "step \(step): \(stage.text)")
+      guard let copy = driver.model.world.inFlight.first(where: \.toTwin) else { continue }
+      driver.model.showMessage(copy.id)
+      driver.press(.control("l"))
+      #expect(driver.shows("#\(copy.id) to R3' "), "step \(step): \(driver.text)")
     }
     #expect(seen.count == 2)
   }
@@ -114,17 +114,17 @@ import Testing
 
   @Test(arguments: [(80, 24), (120, 36)])
   func `cards, Quorums and View change name it, at every size`(_ columns: Int, _ rows: Int) throws {
-    var stage = try Stage()
-    stage.command("twin R3 R1 alice | R0 R2 bob")
-    stage.command("run 200ms")
+    var driver = try ScreenDriver()
+    driver.command("twin R3 R1 alice | R0 R2 bob")
+    driver.command("run 200ms")
     for page in ["C", "Q", "V"] {
-      stage.press(.character(Character(page)))
-      #expect(stage.picture(columns, rows).text.contains(Self.name), "\(page)")
+      driver.press(.character(Character(page)))
+      #expect(driver.picture(columns, rows).text.contains(Self.name), "\(page)")
     }
-    stage.command("honest R3")
+    driver.command("honest R3")
     for page in ["C", "Q", "V"] {
-      stage.press(.character(Character(page)))
-      #expect(!stage.picture(columns, rows).text.contains(Self.name), "\(page)")
+      driver.press(.character(Character(page)))
+      #expect(!driver.picture(columns, rows).text.contains(Self.name), "\(page)")
     }
   }
 
@@ -134,24 +134,24 @@ import Testing
       _ word: String
     ) throws
   {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     for line in [
       "run 190ms", "misbehave R1 \(word)", "fire R2 view-change", "fire R3 view-change",
       "fire R0 view-change", "run 12s",
-    ] { stage.command(line) }
+    ] { driver.command(line) }
     var refused: Set<ReplicaID> = []
-    for step in 1...stage.model.history.end {
-      stage.model.goTo(step: step)
-      for case .receive(_, .newView(let newView), _, .replica(let to), let finding) in stage.model
+    for step in 1...driver.model.history.end {
+      driver.model.goTo(step: step)
+      for case .receive(_, .newView(let newView), _, .replica(let to), let finding) in driver.model
         .history.recent.last?.map(\.kind) ?? []
       where newView.view == View(1) && finding.mark == .refused {
         refused.insert(to)
       }
       guard !refused.isEmpty else { continue }
-      stage.press(.character("V"))
-      stage.model.performOnViewChange(.show(View(1)))
+      driver.press(.character("V"))
+      driver.model.performOnViewChange(.show(View(1)))
       let names = refused.sorted().map(\.description).joined(separator: " ")
-      #expect(stage.picture(160, 45).text.contains("rejected by \(names)"), "step \(step)")
+      #expect(driver.picture(160, 45).text.contains("rejected by \(names)"), "step \(step)")
     }
     #expect(refused.count == 3)
   }

@@ -8,18 +8,18 @@ import Testing
 
 @Suite struct `The Diagram tab` {
   @Test func `the normal case grows into the figure of the paper`() throws {
-    var stage = try Stage("")
-    stage.type("D")
+    var driver = try ScreenDriver("")
+    driver.type("D")
     for _ in 0..<29 {
-      #expect(stage.model.shownDiagram.arrows.count == stage.model.world.copiesSent)
-      stage.press(.step)
+      #expect(driver.model.shownDiagram.arrows.count == driver.model.world.copiesSent)
+      driver.press(.step)
     }
-    let diagram = stage.model.shownDiagram
+    let diagram = driver.model.shownDiagram
     #expect(
       diagram.columns.map { kind in diagram.arrows.count { $0.message.kind == kind } } == [
         1, 3, 9, 12, 4,
       ])
-    #expect(stage.words(of: "page").hasPrefix("request pre-prepare prepare commit reply"))
+    #expect(driver.words(of: "page").hasPrefix("request pre-prepare prepare commit reply"))
   }
 
   @Test(arguments: [
@@ -29,46 +29,46 @@ import Testing
   func `a view change has its own diagram, to which the arrows lead back`(
     _ cluster: String, _ headings: String
   ) throws {
-    var stage = try Stage(cluster, "crash R0", "run 3200ms")
-    stage.type("D")
-    #expect(stage.words(of: "page").hasPrefix(headings))
-    stage.command("run until alice/1 accepted")
-    #expect(stage.shows("Seq 1 in"))
-    stage.press(.up)
-    #expect(stage.words(of: "page").hasPrefix(headings))
-    stage.press(.escape)
-    #expect(stage.shows("Seq 1 in"))
+    var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")
+    driver.type("D")
+    #expect(driver.words(of: "page").hasPrefix(headings))
+    driver.command("run until alice/1 accepted")
+    #expect(driver.shows("Seq 1 in"))
+    driver.press(.up)
+    #expect(driver.words(of: "page").hasPrefix(headings))
+    driver.press(.escape)
+    #expect(driver.shows("Seq 1 in"))
   }
 
   @Test func `a checkpoint is one more column`() throws {
-    var stage = try Stage("K=1 L=2", "run 1s")
-    stage.type("D")
+    var driver = try ScreenDriver("K=1 L=2", "run 1s")
+    driver.type("D")
     #expect(
-      stage.words(of: "page").hasPrefix("request pre-prepare prepare commit reply checkpoint"))
+      driver.words(of: "page").hasPrefix("request pre-prepare prepare commit reply checkpoint"))
   }
 
   @Test func `in real time a slow link is a flat arrow`() throws {
-    var stage = try Stage("", "delay R0>R3 500ms", "run 1s")
-    stage.type("D/")
-    let diagram = stage.model.shownDiagram
+    var driver = try ScreenDriver("", "delay R0>R3 500ms", "run 1s")
+    driver.type("D/")
+    let diagram = driver.model.shownDiagram
     let widths = diagram.arrows.filter { $0.message.kind == .prePrepare }.map {
       diagram.span(of: $0, on: .time)
     }.map { $0.upperBound - $0.lowerBound }
-    #expect(widths[2] > 5 * widths[0] && stage.words(of: "page").hasPrefix("0.00 s"))
-    try expectGolden(stage.picture(80, 24), "diagram-time-80x24")
+    #expect(widths[2] > 5 * widths[0] && driver.words(of: "page").hasPrefix("0.00 s"))
+    try expectGolden(driver.picture(80, 24), "diagram-time-80x24")
   }
 
   @Test func `lost, rejected and conflicting messages differ`() throws {
-    var stage = try Stage(
+    var driver = try ScreenDriver(
       "", "equivocate R0", "request bob append x b", "cut R1>R2", "run 200ms",
       "forge R0>R3 PREPARE v0 n1 A", "run 200ms")
-    stage.type("D")
-    let picture = stage.picture(120, 36)
+    driver.type("D")
+    let picture = driver.picture(120, 36)
     #expect(["conflict:", "⊘ = lost", "✗ = rejected"].allSatisfy { picture.text.contains($0) })
     let roles = picture.cells.filter { Braille.block.contains($0.glyph.value) }.map(\.style.role)
     #expect(Set(roles).isSuperset(of: [.digestA, .digestB, .fault]))
-    stage.type("i")
-    #expect(!stage.words(of: "page").contains("?"))
-    try expectGolden(stage.picture(120, 36), "diagram-faults-120x36-ascii")
+    driver.type("i")
+    #expect(!driver.words(of: "page").contains("?"))
+    try expectGolden(driver.picture(120, 36), "diagram-faults-120x36-ascii")
   }
 }

@@ -24,17 +24,17 @@ import Testing
       _ index: Int
     ) throws
   {
-    var stage = try Stage()
-    for line in Self.stories[index] { stage.command(line) }
+    var driver = try ScreenDriver()
+    for line in Self.stories[index] { driver.command(line) }
     // Each by itself.
-    stage.press(.character(";"), .character("z"))
+    driver.press(.character(";"), .character("z"))
     var seen: Set<String> = []
-    for step in 1...stage.model.history.end {
-      stage.model.goTo(step: step)
-      for case .receive(let id, let message, _, .replica(let to), let finding) in stage.model
+    for step in 1...driver.model.history.end {
+      driver.model.goTo(step: step)
+      for case .receive(let id, let message, _, .replica(let to), let finding) in driver.model
         .history.recent.last?.map(\.kind) ?? []
       {
-        let scene = Scene(stage.model)
+        let scene = Scene(driver.model)
         let line = scene.logLines(of: .replica(to), width: 40, atMost: 40).first {
           $0.message == id && $0.end != nil
         }
@@ -42,10 +42,10 @@ import Testing
         seen.insert(logged)
         // On the ladder, at the end of its path.
         let sheet = scene.wholeLadder
-        let inFlight = Dictionary(stage.model.world.inFlight.map { ($0.id, $0) }) { one, _ in one }
-        for rung in sheet.rungs {
-          for copy in rung.copies where copy.id == id {
-            let outcome = sheet.pieces.outcome(of: copy, rung, upTo: step, inFlight: inFlight)
+        let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { one, _ in one }
+        for diagramRow in sheet.diagramRows {
+          for copy in diagramRow.copies where copy.id == id {
+            let outcome = sheet.pieces.outcome(of: copy, diagramRow, upTo: step, inFlight: inFlight)
             #expect(scene.text(scene.glyph(of: outcome.fate)) == logged, "#\(id) at step \(step)")
           }
         }
@@ -55,7 +55,7 @@ import Testing
           case .replica(let sender) = message.author, finding.verdict != .nothingNew
         else { continue }
         if finding.verdict == .accepted {
-          let before = stage.model.history.world(at: step - 1)
+          let before = driver.model.history.world(at: step - 1)
           let slot = before.replicas[to.index].log[n]
           let hadEnough =
             kind == .prepare
@@ -63,8 +63,8 @@ import Testing
             : slot?.matchingCommits() ?? 0 >= before.settings.needs.quorum
           #expect(logged == (hadEnough ? "≡" : "✓"), "#\(id) at step \(step)")
         }
-        let strays = stage.model.history.happenings(in: 1...step).joined()
-        let table = QuorumTable(n, in: stage.model.world, strays: Array(strays))
+        let strays = driver.model.history.traceEvents(in: 1...step).joined()
+        let table = QuorumTable(n, in: driver.model.world, strays: Array(strays))
         guard let lamp = table.lamp(.vote(kind, sender), at: to),
           lamp.digest == message.digest, lamp.view == message.view
         else { continue }
@@ -80,7 +80,7 @@ import Testing
   {
     let shapes = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
     for glyphs in [Glyphs.unicode, .ascii] {
-      let marks = glyphs.ladder
+      let marks = glyphs.delivery
       let fates = [
         marks.counts, marks.kept, marks.late, marks.refused, marks.lost, marks.withheld, marks.held,
         marks.comingRight, marks.comingLeft, marks.unknown,
@@ -92,25 +92,25 @@ import Testing
 
   @Test
   func `what was kept for a later view has on the ladder the mark of its verdict there`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     // R3 hears of view 1 last, and of the votes in it before.
     for line in [
       "run 400ms", "crash R0", "request bob append x b", "delay R1>R3 90ms", "run 5s",
-    ] { stage.command(line) }
+    ] { driver.command(line) }
     var judged = 0
-    for step in 1...stage.model.history.end {
-      for case .observed(.replica(let replica), .judgedLater(let message, let finding)) in stage
+    for step in 1...driver.model.history.end {
+      for case .observed(.replica(let replica), .judgedLater(let message, let finding)) in driver
         .model.history
-        .happenings(in: step...step).joined().map(\.kind)
+        .traceEvents(in: step...step).joined().map(\.kind)
       {
         judged += 1
-        for moment in [step - 1, step, stage.model.history.end] {
-          var then = stage
+        for moment in [step - 1, step, driver.model.history.end] {
+          var then = driver
           then.model.goTo(step: moment)
           then.press(.character("L"))
-          let outcomes = then.model.seenOnLadder(200).flatMap { rung, outcomes in
-            zip(rung.copies, outcomes).filter {
-              rung.message == message && $0.0.to == .replica(replica)
+          let outcomes = then.model.seenOnLadder(200).flatMap { diagramRow, outcomes in
+            zip(diagramRow.copies, outcomes).filter {
+              diagramRow.message == message && $0.0.to == .replica(replica)
             }.map(\.1.fate)
           }
           #expect(outcomes.contains(moment < step ? .kept : finding.mark), "\(moment): \(outcomes)")

@@ -7,58 +7,58 @@ import Testing
 
 @Suite("Pictures of the ladder") struct LadderPictureTests {
   /// A request on bad links: messages are lost, held, doubled, delayed, refused, and overtake each other.
-  static func troubled() throws -> Stage {
-    var stage = try Stage()
-    stage.press(.step, times: 6)
-    stage.command("delay R0>R3 120ms")
-    stage.command("hold R1>R2")
-    stage.command("cut R3>R1")
-    stage.command("silence R3")
-    stage.command("run 60ms")
-    stage.command("duplicate COMMIT R0>R1")
-    stage.command("request bob append x b")
-    stage.command("run 70ms")
-    return stage
+  static func troubled() throws -> ScreenDriver {
+    var driver = try ScreenDriver()
+    driver.press(.step, times: 6)
+    driver.command("delay R0>R3 120ms")
+    driver.command("hold R1>R2")
+    driver.command("cut R3>R1")
+    driver.command("silence R3")
+    driver.command("run 60ms")
+    driver.command("duplicate COMMIT R0>R1")
+    driver.command("request bob append x b")
+    driver.command("run 70ms")
+    return driver
   }
 
   @Test func `messages in every kind of trouble`() throws {
-    var stage = try Self.troubled()
-    stage.press(.character("L"))
-    try expectGolden(stage.picture(80, 24), "ladder-troubled-80x24")
-    stage.press(.up, times: 4)
-    try expectGolden(stage.picture(100, 28), "ladder-selected-100x28")
-    stage.press(.character("i"))
-    try expectGolden(stage.picture(64, 20), "ladder-troubled-64x20-ascii")
+    var driver = try Self.troubled()
+    driver.press(.character("L"))
+    try expectGolden(driver.picture(80, 24), "ladder-troubled-80x24")
+    driver.press(.up, times: 4)
+    try expectGolden(driver.picture(100, 28), "ladder-selected-100x28")
+    driver.press(.character("i"))
+    try expectGolden(driver.picture(64, 20), "ladder-troubled-64x20-ascii")
   }
 
   @Test(arguments: [12, 120])
   func `the time of the selected rung is seen whole, however late it is`(_ seconds: Int) throws {
-    var stage = try Stage()
-    stage.command("load 300ms")
-    stage.command("run \(seconds)s")
-    stage.press(.character("L"), .up, .up)
-    let place = try #require(stage.model.ladder.selected)
-    let sheet = Scene(stage.model).ladderSheet(9)
-    let rung = try #require(sheet.rungs.first { $0.place == place })
-    let time = Scene(stage.model).time(rung.time)
+    var driver = try ScreenDriver()
+    driver.command("load 300ms")
+    driver.command("run \(seconds)s")
+    driver.press(.character("L"), .up, .up)
+    let place = try #require(driver.model.ladder.selected)
+    let sheet = Scene(driver.model).visibleSequenceDiagram(9)
+    let diagramRow = try #require(sheet.diagramRows.first { $0.place == place })
+    let time = Scene(driver.model).time(diagramRow.time)
     #expect(
-      time.columns >= 5 && stage.text.split(separator: "\n").contains { $0.contains("\(time)►") })
+      time.columns >= 5 && driver.text.split(separator: "\n").contains { $0.contains("\(time)►") })
   }
 
   @Test func `what is shown is chosen from a list`() throws {
-    var stage = try Self.troubled()
-    stage.press(.character("L"), .character("/"))
-    stage.press(.down, .right, .down, .down, .down, .down, .down, .enter)
-    try expectGolden(stage.picture(100, 28), "ladder-filter-100x28")
-    stage.press(.escape)
-    try expectGolden(stage.picture(80, 24), "ladder-only-80x24")
+    var driver = try Self.troubled()
+    driver.press(.character("L"), .character("/"))
+    driver.press(.down, .right, .down, .down, .down, .down, .down, .enter)
+    try expectGolden(driver.picture(100, 28), "ladder-filter-100x28")
+    driver.press(.escape)
+    try expectGolden(driver.picture(80, 24), "ladder-only-80x24")
   }
 
   @Test func `thirteen replicas, on a small screens`() throws {
-    var stage = try Stage(replicas: 13)
-    stage.press(.step, times: 40)
-    stage.press(.character("L"))
-    try expectGolden(stage.picture(80, 24), "ladder-13-80x24")
-    try expectGolden(stage.picture(64, 20), "ladder-13-64x20")
+    var driver = try ScreenDriver(replicas: 13)
+    driver.press(.step, times: 40)
+    driver.press(.character("L"))
+    try expectGolden(driver.picture(80, 24), "ladder-13-80x24")
+    try expectGolden(driver.picture(64, 20), "ladder-13-64x20")
   }
 }

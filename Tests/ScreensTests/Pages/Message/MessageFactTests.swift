@@ -5,16 +5,16 @@ import Simulation
 import Testing
 
 /// What the page Message says is what has happened.
-extension MessagePageTests {
+extension MessageTabTests {
   @Test(arguments: [("", "valid under R1's key"), ("as R3", "invalid under R3's key")])
   func `shows the signature, the public key and the result`(claim: String, result: String) throws {
-    var stage = try Stage()
-    stage.model = Model(history: History(Configuration(scheme: .ed25519)))
-    stage.command("forge R1>R2 \(claim) COMMIT v0 n1 null")
-    stage.press(.character("M"))
-    let text = stage.picture(200, 50).text
+    var driver = try ScreenDriver()
+    driver.model = Model(history: History(Configuration(scheme: .ed25519)))
+    driver.command("forge R1>R2 \(claim) COMMIT v0 n1 null")
+    driver.press(.character("M"))
+    let text = driver.picture(200, 50).text
     let check = try #require(
-      stage.model.world.inFlight[0].message.signatureCheck(in: KeyDirectory(seed: 1)))
+      driver.model.world.inFlight[0].message.signatureCheck(in: KeyDirectory(seed: 1)))
     #expect(text.told("result \(result)"), "\(text)")
     for (label, bytes) in [("public key", check.publicKey), ("signature", check.signature)] {
       let start = bytes.prefix(8).map { String(256 + Int($0), radix: 16).dropFirst() }.joined()
@@ -24,26 +24,26 @@ extension MessagePageTests {
 
   @Test(arguments: 1...6) func `what the rows say is what happened`(_ seed: UInt64) throws {
     var random = SplitMix64(seed)
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     let commands = [
       "equivocate R0", "misbehave R2 by-hand", "lose R1>* 30", "hold R3>R1", "crash R3",
       "restart R3", "request alice append y b", "request bob append y c", "run 150ms", "run 400ms",
       "run 2s", "heal", "duplicate #4", "twin R2 R1 alice | R0 R3",
     ]
     for _ in 0..<14 {
-      stage.command(commands[Int(random.next() % UInt64(commands.count))])
-      stage.press(.escape)
+      driver.command(commands[Int(random.next() % UInt64(commands.count))])
+      driver.press(.escape)
     }
-    let all = stage.model.history.happenings(in: 1...max(stage.model.history.end, 1)).joined()
-    stage.press(.character("C"), .character("M"))
+    let all = driver.model.history.traceEvents(in: 1...max(driver.model.history.end, 1)).joined()
+    driver.press(.character("C"), .character("M"))
     for _ in 0..<24 {
-      stage.press(random.next() % 3 == 0 ? .down : .up)
-      let id = try #require(stage.model.inspected.id)
-      let text = stage.picture(160, 45).text
+      driver.press(random.next() % 3 == 0 ? .down : .up)
+      let id = try #require(driver.model.messageTab.id)
+      let text = driver.picture(160, 45).text
       let row = try #require(
         text.split(separator: "\n").first { $0.contains("►#\(id) ") }, "seed \(seed)\n\(text)")
-      for happening in all {
-        switch happening.kind.ofEither {
+      for traceEvent in all {
+        switch traceEvent.kind.ofEither {
         case .receive(id, _, _, let to, let finding):
           #expect(row.contains("arrived") && row.contains("\(to)"), "seed \(seed): \(row)")
           #expect(row.contains(finding.verdict.label), "seed \(seed): \(row)")
@@ -54,12 +54,12 @@ extension MessagePageTests {
         default: break
         }
       }
-      if let envelope = stage.model.world.inFlight.first(where: { $0.id == id }) {
+      if let envelope = driver.model.world.inFlight.first(where: { $0.id == id }) {
         #expect(row.contains(envelope.isHeld ? "held" : "arrives"), "seed \(seed): \(row)")
-        #expect(stage.model.message == id)
+        #expect(driver.model.message == id)
       }
       for (columns, rows) in [(60, 18), (80, 24), (300, 100)] {
-        let text = stage.picture(columns, rows).text
+        let text = driver.picture(columns, rows).text
         #expect(text.contains("►#\(id) "), "seed \(seed) at \(columns)x\(rows)\n\(text)")
       }
     }
@@ -67,23 +67,23 @@ extension MessagePageTests {
 
   @Test(arguments: [4, 7, 13])
   func `every kind of message is told in words, at every size`(_ count: Int) throws {
-    var stage = try Stage(replicas: count)
+    var driver = try ScreenDriver(replicas: count)
     for line in ["load 200ms", "run 3s", "crash R1", "run 2s", "restart R1", "fire R2 view-change"]
     {
-      stage.command(line)
+      driver.command(line)
     }
-    stage.command("run 1s")
+    driver.command("run 1s")
     var seen: Set<String> = []
-    stage.press(.character("M"))
+    driver.press(.character("M"))
     for _ in 0..<160 {
-      stage.press(.up)
-      let row = stage.picture(160, 24).text.split(separator: "\n")[2]
+      driver.press(.up)
+      let row = driver.picture(160, 24).text.split(separator: "\n")[2]
       let kind = Message.Kind.allCases.first { row.contains(" \($0.rawValue) ") }
       #expect(kind != nil, "\(row)")
       guard let kind, seen.insert(kind.rawValue).inserted else { continue }
       for columns in stride(from: 60, through: 200, by: 35) {
         for rows in stride(from: 18, through: 60, by: 9) {
-          let text = stage.picture(columns, rows).text
+          let text = driver.picture(columns, rows).text
           #expect(
             text.contains(kind.rawValue) && text.contains(#/[Ww]aiting/#), "\(columns)x\(rows)")
         }

@@ -4,194 +4,195 @@ import Screens
 import Simulation
 import Testing
 
-/// The page Message.
-@Suite struct MessagePageTests {
+/// Tests of the Message tab.
+@Suite struct MessageTabTests {
   static let sizes = [(64, 20), (80, 24), (100, 28), (160, 45)]
 
-  private func expectGoldens(_ stage: Stage, _ name: String) throws {
+  private func expectGoldens(_ driver: ScreenDriver, _ name: String) throws {
     for (columns, rows) in Self.sizes.dropLast() {
-      try expectGolden(stage.picture(columns, rows), "\(name)-\(columns)x\(rows)")
+      try expectGolden(driver.picture(columns, rows), "\(name)-\(columns)x\(rows)")
     }
   }
 
   /// The PRE-PREPARE of an equivocating primary.
-  static func twoStories() throws -> Stage {
-    var stage = try Stage(request: false)
-    stage.command("equivocate R0")
-    stage.command("request alice append x a")
-    stage.command("request bob append x b")
-    stage.press(.right, .right)
-    try stage.openFirst(.prePrepare)
-    return stage
+  static func twoStories() throws -> ScreenDriver {
+    var driver = try ScreenDriver(request: false)
+    driver.command("equivocate R0")
+    driver.command("request alice append x a")
+    driver.command("request bob append x b")
+    driver.press(.right, .right)
+    try driver.openFirst(.prePrepare)
+    return driver
   }
 
   /// The message that begins view 1.
-  static func newView() throws -> Stage {
-    var stage = try Moment.changing.stage()
-    try stage.step { $0.inFlight.contains { $0.message.kind == .newView } }
-    try stage.openFirst(.newView)
-    return stage
+  static func newView() throws -> ScreenDriver {
+    var driver = try GoldenState.changing.driver()
+    try driver.step { $0.inFlight.contains { $0.message.kind == .newView } }
+    try driver.openFirst(.newView)
+    return driver
   }
 
   /// A COMMIT in another's name, on its way.
-  static func forged() throws -> Stage {
-    var stage = try Moment.request.stage()
-    stage.command("forge R3>R1 as R2 COMMIT v0 n1 a")
-    try stage.open(stage.model.world.copiesSent)
-    return stage
+  static func forged() throws -> ScreenDriver {
+    var driver = try GoldenState.request.driver()
+    driver.command("forge R3>R1 as R2 COMMIT v0 n1 a")
+    try driver.open(driver.model.world.copiesSent)
+    return driver
   }
 
   @Test func `the PRE-PREPARE of an equivocating primary with its two stories`() throws {
-    var stage = try Self.twoStories()
-    #expect(stage.shows("2 versions") && stage.shows("digest A") && stage.shows("digest B"))
-    try expectGoldens(stage, "message-two-stories")
-    stage.press(.character("i"))
-    let ascii = stage.picture(80, 24)
+    var driver = try Self.twoStories()
+    #expect(driver.shows("2 versions") && driver.shows("digest A") && driver.shows("digest B"))
+    try expectGoldens(driver, "message-two-stories")
+    driver.press(.character("i"))
+    let ascii = driver.picture(80, 24)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "message-two-stories-80x24-ascii")
     // To the one that is told otherwise: what differs is said field by field.
-    stage.press(.character("i"), .down, .down)
-    let text = stage.picture(160, 45).text
+    driver.press(.character("i"), .down, .down)
+    let text = driver.picture(160, 45).text
     #expect(text.contains("≠ d digest: B here, but A for R1, R2"), "\(text)")
   }
 
   @Test func `a NEW-VIEW with V and O opened`() throws {
-    var stage = try Self.newView()
-    let text = stage.picture(160, 60).text
+    var driver = try Self.newView()
+    let text = driver.picture(160, 60).text
     #expect(text.contains("NEW-VIEW v1") && text.contains(#/V (R\d) +\1's VIEW-CHANGE/#))
     #expect(text.contains("PRE-PREPARE from R0, PREPAREs from"), "\(text)")
-    try expectGoldens(stage, "message-new-view")
-    stage.resize(80, 24)
-    stage.press(.tab)
-    let top = stage.text
-    stage.press(.down, times: 300)
-    #expect(stage.text != top)
-    let end = stage.text
-    stage.press(.down)
-    #expect(stage.text == end)
-    stage.press(.up)
-    #expect(stage.text != end, "one up from the end is seen")
+    try expectGoldens(driver, "message-new-view")
+    driver.resize(80, 24)
+    driver.press(.tab)
+    let top = driver.text
+    driver.press(.down, times: 300)
+    #expect(driver.text != top)
+    let end = driver.text
+    driver.press(.down)
+    #expect(driver.text == end)
+    driver.press(.up)
+    #expect(driver.text != end, "one up from the end is seen")
   }
 
   @Test func `a forged COMMIT is refused, and it is said why`() throws {
-    var stage = try Self.forged()
-    #expect(stage.shows("would reject the message if it arrived now"))
-    #expect(stage.shows("posing as R2"))
-    stage.press(.character("g"))
-    #expect(stage.shows("rejected by rule authentic"))
-    let text = stage.picture(300, 60).text
+    var driver = try Self.forged()
+    #expect(driver.shows("would reject the message if it arrived now"))
+    #expect(driver.shows("posing as R2"))
+    driver.press(.character("g"))
+    #expect(driver.shows("rejected by rule authentic"))
+    let text = driver.picture(300, 60).text
     #expect(
       text.contains("R1 rejects the message at")
         && text.contains("not signed with the named sender's key"))
     #expect(text.contains("The message claims to come from R2, but it is signed with R3's key"))
-    try expectGoldens(stage, "message-forged")
+    try expectGoldens(driver, "message-forged")
   }
 
   @Test func `what is altered by hand is seen at once`() throws {
-    var stage = try Stage()
-    stage.press(.right)
-    try stage.openFirst(.prePrepare)
-    let id = try #require(stage.model.inspected.id)
-    stage.press(.enter)
+    var driver = try ScreenDriver()
+    driver.press(.right)
+    try driver.openFirst(.prePrepare)
+    let id = try #require(driver.model.messageTab.id)
+    driver.press(.enter)
     #expect(
-      stage.shows("Alter #\(id), in flight to R")
-        && stage.shows("R0 is correct, so its messages cannot be altered"))
+      driver.shows("Alter #\(id), in flight to R")
+        && driver.shows("R0 is correct, so its messages cannot be altered"))
     // Of a correct sender's message only the bytes can be destroyed: that line is chosen.
-    #expect(stage.shows(": alter #\(id) corrupt"))
-    stage.press(.escape)
-    stage.command("misbehave R0 by-hand")
-    stage.press(.enter)
+    #expect(driver.shows(": alter #\(id) corrupt"))
+    driver.press(.escape)
+    driver.command("misbehave R0 by-hand")
+    driver.press(.enter)
     for words in ["view 1", "n 2", "digest bogus", "sender R1", "drop", "repeat 500ms", "stale"] {
-      #expect(stage.picture(80, 40).text.contains(" \(words) "), "\(words)")
+      #expect(driver.picture(80, 40).text.contains(" \(words) "), "\(words)")
     }
-    stage.press(.down)
-    #expect(stage.shows(": alter #\(id) n 2"))
-    stage.press(.enter)
-    #expect(stage.model.overlay == nil)
-    #expect(stage.model.world.inFlight.first { $0.id == id }?.message.sequence == SequenceNumber(2))
-    #expect(stage.shows("seq 2") && stage.shows("altered") && stage.shows("2 versions"))
-    #expect(stage.shows("This copy was altered by hand (n 2)"))
+    driver.press(.down)
+    #expect(driver.shows(": alter #\(id) n 2"))
+    driver.press(.enter)
+    #expect(driver.model.overlay == nil)
+    #expect(
+      driver.model.world.inFlight.first { $0.id == id }?.message.sequence == SequenceNumber(2))
+    #expect(driver.shows("seq 2") && driver.shows("altered") && driver.shows("2 versions"))
+    #expect(driver.shows("This copy was altered by hand (n 2)"))
     // Another value is typed.
-    stage.press(.enter, .character(":"))
-    #expect(stage.shows(": alter #\(id) view 1█"))
-    stage.press(.backspace)
-    stage.type("3")
-    stage.press(.enter)
-    #expect(stage.model.world.inFlight.first { $0.id == id }?.message.view == View(3))
-    #expect(stage.model.page == .message)
+    driver.press(.enter, .character(":"))
+    #expect(driver.shows(": alter #\(id) view 1█"))
+    driver.press(.backspace)
+    driver.type("3")
+    driver.press(.enter)
+    #expect(driver.model.world.inFlight.first { $0.id == id }?.message.view == View(3))
+    #expect(driver.model.tab == .message)
   }
 
   @Test
   func `the keys that act on a message act on the one that is shown, or say why not`() throws {
-    var stage = try Stage()
-    stage.press(.right)
-    try stage.openFirst(.prePrepare)
-    stage.press(.down)
-    let id = try #require(stage.model.inspected.id)
-    stage.press(.character("w"))
-    #expect(stage.model.world.inFlight.first { $0.id == id }?.isHeld == true)
-    #expect(stage.shows("held back until released"))
-    stage.press(.character("w"), .character("x"))
-    #expect(!stage.model.world.inFlight.contains { $0.id == id })
-    #expect(stage.shows("lost") && stage.text.told("a command dropped it"))
+    var driver = try ScreenDriver()
+    driver.press(.right)
+    try driver.openFirst(.prePrepare)
+    driver.press(.down)
+    let id = try #require(driver.model.messageTab.id)
+    driver.press(.character("w"))
+    #expect(driver.model.world.inFlight.first { $0.id == id }?.isHeld == true)
+    #expect(driver.shows("held back until released"))
+    driver.press(.character("w"), .character("x"))
+    #expect(!driver.model.world.inFlight.contains { $0.id == id })
+    #expect(driver.shows("lost") && driver.text.told("a command dropped it"))
     for key in ["x", "g", "w"] {
-      let step = stage.model.history.step
-      stage.press(.character(Character(key)))
-      #expect(stage.shows("#\(id) was lost at"))
-      #expect(stage.model.history.step == step)
+      let step = driver.model.history.step
+      driver.press(.character(Character(key)))
+      #expect(driver.shows("#\(id) was lost at"))
+      #expect(driver.model.history.step == step)
     }
-    stage.press(.enter)
-    #expect(stage.model.overlay == nil && stage.shows("#\(id) was lost at"))
+    driver.press(.enter)
+    #expect(driver.model.overlay == nil && driver.shows("#\(id) was lost at"))
   }
 
   @Test
   func `down leads through the copies and on to the next message, up the same way back`() throws {
-    var stage = try Moment.request.stage()
-    stage.press(.character("M"))
-    stage.press(.up, times: 200)
-    #expect(stage.model.inspected.id == 1 && stage.shows("no message was sent before this one"))
+    var driver = try GoldenState.request.driver()
+    driver.press(.character("M"))
+    driver.press(.up, times: 200)
+    #expect(driver.model.messageTab.id == 1 && driver.shows("no message was sent before this one"))
     var ids = [1]
-    while stage.model.notice == nil || ids.count == 1 {
-      stage.press(.down)
-      if let id = stage.model.inspected.id, id != ids.last { ids.append(id) }
+    while driver.model.notice == nil || ids.count == 1 {
+      driver.press(.down)
+      if let id = driver.model.messageTab.id, id != ids.last { ids.append(id) }
     }
-    #expect(ids == Array(1...stage.model.world.copiesSent))
-    #expect(stage.shows("no message has been sent after this one"))
+    #expect(ids == Array(1...driver.model.world.copiesSent))
+    #expect(driver.shows("no message has been sent after this one"))
   }
 
   @Test
   func `before it is sent, the page says when it will be, and Enter goes there`() throws {
-    var stage = try Moment.request.stage()
-    stage.press(.character("M"))
-    let id = try #require(stage.model.inspected.id)
-    stage.press(.home)
-    #expect(stage.shows("#\(id) has not been sent yet."))
-    #expect(stage.shows("The message is sent at step"))
-    stage.press(.enter)
-    #expect(stage.shows("#\(id) to R"))
-    stage.press(.left)
-    #expect(stage.shows("#\(id) has not been sent yet."))
+    var driver = try GoldenState.request.driver()
+    driver.press(.character("M"))
+    let id = try #require(driver.model.messageTab.id)
+    driver.press(.home)
+    #expect(driver.shows("#\(id) has not been sent yet."))
+    #expect(driver.shows("The message is sent at step"))
+    driver.press(.enter)
+    #expect(driver.shows("#\(id) to R"))
+    driver.press(.left)
+    #expect(driver.shows("#\(id) has not been sent yet."))
   }
 
   @Test
   func `M opens it on what is selected, or else on what arrived last, and Esc leads back`() throws {
-    var stage = try Moment.request.stage()
+    var driver = try GoldenState.request.driver()
     for page in ["R", "T", "C"] {
-      stage.press(.character(Character(page)))
-      let from = stage.model.page
-      stage.press(.character("M"))
-      #expect(stage.model.page == .message)
-      stage.press(.escape)
-      #expect(stage.model.page == from)
+      driver.press(.character(Character(page)))
+      let from = driver.model.tab
+      driver.press(.character("M"))
+      #expect(driver.model.tab == .message)
+      driver.press(.escape)
+      #expect(driver.model.tab == from)
     }
-    stage.press(.down, .down)
-    let selected = stage.model.message
-    stage.press(.enter)
-    #expect(stage.model.inspected.id == selected)
-    while !stage.model.world.inFlight.isEmpty { stage.press(.right) }
-    stage.press(.escape, .character("M"))
-    #expect(stage.shows("arrived") && stage.model.inspected.id != nil)
-    var empty = try Stage(request: false)
+    driver.press(.down, .down)
+    let selected = driver.model.message
+    driver.press(.enter)
+    #expect(driver.model.messageTab.id == selected)
+    while !driver.model.world.inFlight.isEmpty { driver.press(.right) }
+    driver.press(.escape, .character("M"))
+    #expect(driver.shows("arrived") && driver.model.messageTab.id != nil)
+    var empty = try ScreenDriver(request: false)
     empty.press(.character("M"))
     #expect(empty.shows("No message has been sent yet"))
     empty.press(.enter, .down, .tab)
@@ -202,36 +203,36 @@ import Testing
   @Test
   func `a click on a row chooses the copy, one on the way to alter it opens the window`() throws {
     for (columns, rows) in Self.sizes {
-      var stage = try Stage()
-      stage.resize(columns, rows)
-      stage.press(.right)
-      try stage.openFirst(.prePrepare)
-      let first = try #require(stage.model.inspected.id)
+      var driver = try ScreenDriver()
+      driver.resize(columns, rows)
+      driver.press(.right)
+      try driver.openFirst(.prePrepare)
+      let first = try #require(driver.model.messageTab.id)
       for id in [first + 2, first + 1, first] {
-        stage.click(try #require(stage.place(of: "#\(id) ", below: 2)))
-        #expect(stage.model.inspected.id == id, "\(columns)x\(rows)")
+        driver.click(try #require(driver.place(of: "#\(id) ", below: 2)))
+        #expect(driver.model.messageTab.id == id, "\(columns)x\(rows)")
       }
       guard columns == 160 else { continue }
-      stage.click(try #require(stage.place(of: "Enter corrupts this copy", below: 2)))
-      #expect(stage.shows("Alter #\(first)"))
-      stage.click(try #require(stage.place(of: "view 1", below: 2)))
-      #expect(stage.picture(160, 45).text.contains(": alter #\(first) view 1"))
-      stage.click(try #require(stage.place(of: "corrupt ", below: 2)))
-      stage.click(try #require(stage.place(of: "corrupt ", below: 2)))
-      #expect(stage.model.world.inFlight.first { $0.id == first }?.message.isOfAuthor == false)
+      driver.click(try #require(driver.place(of: "Enter corrupts this copy", below: 2)))
+      #expect(driver.shows("Alter #\(first)"))
+      driver.click(try #require(driver.place(of: "view 1", below: 2)))
+      #expect(driver.picture(160, 45).text.contains(": alter #\(first) view 1"))
+      driver.click(try #require(driver.place(of: "corrupt ", below: 2)))
+      driver.click(try #require(driver.place(of: "corrupt ", below: 2)))
+      #expect(driver.model.world.inFlight.first { $0.id == first }?.message.isOfAuthor == false)
     }
   }
 }
 
-fileprivate extension Stage {
+fileprivate extension ScreenDriver {
   /// To the page, with this copy.
   mutating func open(_ id: Int) throws {
     press(.character("M"))
     for _ in 0..<600 {
-      guard let here = model.inspected.id, here != id else { break }
+      guard let here = model.messageTab.id, here != id else { break }
       press(here < id ? .down : .up)
     }
-    try #require(model.inspected.id == id)
+    try #require(model.messageTab.id == id)
   }
 
   /// To the page, with the first copy of a kind that is on its way.
@@ -247,7 +248,7 @@ fileprivate extension Stage {
   }
 
   @discardableResult
-  mutating func click(_ position: Position) -> Response {
+  mutating func click(_ position: Position) -> UpdateEffect {
     model.update(.mouse(Mouse(.left, at: position)))
   }
 

@@ -10,38 +10,39 @@ import Testing
   func `a message is selected by click or key, and inspected, held, delivered or dropped`(
     _ cluster: String
   ) throws {
-    var stage = try Stage(cluster, "step 1")
-    stage.type("N")
-    let label = try #require(stage.network.labels.last)
+    var driver = try ScreenDriver(cluster, "step 1")
+    driver.type("N")
+    let label = try #require(driver.network.labels.last)
     let id = label.messages[0].id
-    stage.mouse(.press, label.region.x, label.region.y)
-    #expect(stage.shows("#\(id) ") && stage.shows("g deliver"))
-    stage.press(.enter)
-    #expect(stage.model.inspected.id == id)
-    stage.press(.escape, .character("w"))
-    #expect(stage.words(of: "page").contains("held PRE"))
-    stage.type("x")
-    stage.press(.up, .character("g"))
-    #expect(stage.shows("deliver #") && stage.scene.lastEvent[0].contains("receives"))
+    driver.mouse(.press, label.region.x, label.region.y)
+    #expect(driver.shows("#\(id) ") && driver.shows("g deliver"))
+    driver.press(.enter)
+    #expect(driver.model.messageTab.id == id)
+    driver.press(.escape, .character("w"))
+    #expect(driver.words(of: "page").contains("held PRE"))
+    driver.type("x")
+    driver.press(.up, .character("g"))
+    #expect(driver.shows("deliver #") && driver.scene.lastEvent[0].contains("receives"))
     #expect(
-      stage.model.history.deed(after: 3) == .command(.drop(.number(id))))
+      driver.model.history.deed(after: 3) == .command(.drop(.number(id))))
   }
 
   @Test func `a link is selected by click or key, and delayed, cut or healed`() throws {
-    var stage = try Stage("")
-    stage.type("N//\\d")
-    #expect(stage.shows("delay R0<>R1 500ms") && stage.shows("slow +500ms"))
+    var driver = try ScreenDriver("")
+    driver.type("N//\\d")
+    #expect(driver.shows("delay R0<>R1 500ms") && driver.shows("slow +500ms"))
     let cell = try #require(
-      stage.network.layout.links.first { $0.pair.first == .replica(ReplicaID(2)) }
+      driver.network.layout.links.first { $0.pair.first == .replica(ReplicaID(2)) }
     ).segment.cell(at: 0.5)
-    stage.mouse(.press, cell.x, cell.y)
-    stage.type("x")
+    driver.mouse(.press, cell.x, cell.y)
+    driver.type("x")
     #expect(
-      stage.shows("cut R2<>R3") && stage.shows("✗ cut") && stage.model.world.linkFaults.count == 4)
-    stage.type("r")
-    #expect(stage.model.world.linkFaults.count == 2)
-    stage.type("3d")
-    #expect(stage.shows("delay R3>* 500ms"))
+      driver.shows("cut R2<>R3") && driver.shows("✗ cut")
+        && driver.model.world.linkFaults.count == 4)
+    driver.type("r")
+    #expect(driver.model.world.linkFaults.count == 2)
+    driver.type("3d")
+    #expect(driver.shows("delay R3>* 500ms"))
   }
 
   @Test(arguments: ["N", "Ni"])
@@ -52,11 +53,11 @@ import Testing
       ("partition R0 | R1", "partition"),
     ]
     let lines = try faults.map { command, word in
-      var stage = try Stage("", command)
-      stage.type(keys)
-      stage.resize(140, 36)
-      let link = stage.network.layout.links[0].segment
-      let row = stage.picture(140, 36).lines(
+      var driver = try ScreenDriver("", command)
+      driver.type(keys)
+      driver.resize(140, 36)
+      let link = driver.network.layout.links[0].segment
+      let row = driver.picture(140, 36).lines(
         of: Region(origin: link.start, size: Size(columns: link.end.x - link.start.x, rows: 1)))[0]
       #expect(word.isEmpty || row.contains(word))
       return row.prefix(24)
@@ -65,18 +66,18 @@ import Testing
   }
 
   @Test func `with many replicas it shows the traffic of the selected one`() throws {
-    var stage = try Stage("n=16", "step 40")
-    stage.type("N5")
-    let shown = stage.network.labels.flatMap(\.messages)
-    #expect(stage.shows("Traffic of R5") && !shown.isEmpty)
+    var driver = try ScreenDriver("n=16", "step 40")
+    driver.type("N5")
+    let shown = driver.network.labels.flatMap(\.messages)
+    #expect(driver.shows("Traffic of R5") && !shown.isEmpty)
     #expect(shown.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
 
   @Test func `plain mode has words for the network, the diagram, phases and skipping`() throws {
-    var model = try Stage("", "cut R0>R3", "crash R2", "step 1").model
+    var model = try ScreenDriver("", "cut R0>R3", "crash R2", "step 1").model
     var said = ""
     for line in ["network", "forward", "diagram", "replicas", "backward"] {
-      _ = model.hear(line) { said += $0 + "\n" }
+      _ = model.handleLine(line) { said += $0 + "\n" }
     }
     for words in [
       "link R0>R3 cut", "#2 PRE-PREPARE for A from R0 to R1 arrives at",

@@ -11,21 +11,21 @@ import Testing
   func `S shows the demos, a world of one's own and the pages of the rules`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var stage = try Stage.starting()
-    try expectGolden(stage.picture(columns, rows), "start-\(columns)x\(rows)")
+    var driver = try ScreenDriver.starting()
+    try expectGolden(driver.picture(columns, rows), "start-\(columns)x\(rows)")
     guard columns == 80 else { return }
-    stage.press(.down, times: 6)
-    stage.press(.enter)
-    try expectGolden(stage.picture(columns, rows), "start-setting-80x24")
-    stage.press(.escape, .character("i"))
-    try expectGolden(stage.picture(columns, rows), "start-ascii-80x24")
+    driver.press(.down, times: 6)
+    driver.press(.enter)
+    try expectGolden(driver.picture(columns, rows), "start-setting-80x24")
+    driver.press(.escape, .character("i"))
+    try expectGolden(driver.picture(columns, rows), "start-ascii-80x24")
   }
 
   @Test func `every row can be reached at every size, and each is seen with what it is`()
     throws
   {
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
-      var stage = try Stage.starting()
+      var driver = try ScreenDriver.starting()
       let words =
         ["normal", "crash", "Rule demo    Without one-vote", "Rule demo    Without join"]
         + ["n ", "K ", "L ", "W ", "batch ", "T ", "client-timeout ", "clients "]
@@ -34,79 +34,80 @@ import Testing
           "vote-wait ",
         ]
         + ["clock ", "skew ", "timer-spread ", "scheme ", "pace ", "Start the new cluster"]
-      stage.press(.pageUp, times: 3)
+      driver.press(.pageUp, times: 3)
       for word in words {
-        let picture = stage.picture(columns, rows)
+        let picture = driver.picture(columns, rows)
         let line = picture.text.split(separator: "\n").first { $0.contains("►\(word)") }
         #expect(line != nil, "\(word) at \(columns)x\(rows):\n\(picture.text)")
-        stage.press(.down)
+        driver.press(.down)
       }
-      stage.press(.down, .pageDown, times: 3)
-      #expect(stage.picture(columns, rows).text.contains("►Start the new cluster"))
+      driver.press(.down, .pageDown, times: 3)
+      #expect(driver.picture(columns, rows).text.contains("►Start the new cluster"))
     }
   }
 
   @Test func `Enter opens a demo, and restarts the one that is open`() throws {
-    var stage = try Stage.starting()
+    var driver = try ScreenDriver.starting()
     #expect(
-      stage.shows("►crash") && stage.shows("open now") && stage.shows("Enter restarts this demo"))
-    #expect(stage.press(.enter) == .open("demos/crash.pbft"))
-    stage.press(.up)
-    #expect(stage.shows(": open normal"))
-    #expect(stage.press(.enter) == .open("demos/normal.pbft"))
-    stage.press(.down, times: 2)
-    #expect(stage.press(.enter) == .open("demos/rules/one-vote.pbft"))
+      driver.shows("►crash") && driver.shows("open now") && driver.shows("Enter restarts this demo")
+    )
+    #expect(driver.press(.enter) == .open("demos/crash.pbft"))
+    driver.press(.up)
+    #expect(driver.shows(": open normal"))
+    #expect(driver.press(.enter) == .open("demos/normal.pbft"))
+    driver.press(.down, times: 2)
+    #expect(driver.press(.enter) == .open("demos/rules/one-vote.pbft"))
   }
 
   @Test func `Tab jumps to the next section, and wraps around at both ends`() throws {
-    var stage: Stage = try Stage.starting()
+    var driver: ScreenDriver = try ScreenDriver.starting()
     for row in ["Rule demo    Without one-vote", "Rule demo    Without join", "n ", "normal"] {
-      stage.press(.tab)
-      #expect(stage.shows("►\(row)"), "\(stage.text)")
+      driver.press(.tab)
+      #expect(driver.shows("►\(row)"), "\(driver.text)")
     }
-    stage.press(.backTab)
-    #expect(stage.shows("►n "), "\(stage.text)")
+    driver.press(.backTab)
+    #expect(driver.shows("►n "), "\(driver.text)")
   }
 
   @Test func `a file that is no demo stands first, and is opened again`() throws {
-    var stage = try Stage.starting()
-    stage.model.openFile = "/lectures/monday.pbft"
-    #expect(stage.shows("The open file") && stage.shows("►/lectures/monday.pbft  open now"))
-    #expect(stage.press(.enter) == .open("/lectures/monday.pbft"))
+    var driver = try ScreenDriver.starting()
+    driver.model.openFile = "/lectures/monday.pbft"
+    #expect(driver.shows("The open file") && driver.shows("►/lectures/monday.pbft  open now"))
+    #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
 
   @Test func `without any demo the page says how a file is opened`() throws {
-    var stage = try Stage()
-    stage.press(.character("S"))
-    #expect(stage.shows("No scenarios were found") && stage.shows("►n "))
-    stage.press(.character("/"))
-    #expect(stage.shows(": open █"))
+    var driver = try ScreenDriver()
+    driver.press(.character("S"))
+    #expect(driver.shows("No scenarios were found") && driver.shows("►n "))
+    driver.press(.character("/"))
+    #expect(driver.shows(": open █"))
   }
 
   @Test func `settings are changed one by one, and Start over asks for that world`() throws {
-    var stage = try Stage.starting()
+    var driver = try ScreenDriver.starting()
     for (setting, downs) in [("n", 3), ("K", 0), ("seed", 1)] {
-      stage.goToRow(setting)
-      stage.press(.enter)
-      stage.press(.down, times: downs)
-      if setting == "K" { stage.press(.up) }
-      stage.press(.enter)
-      #expect(stage.model.overlay == nil)
+      driver.goToRow(setting)
+      driver.press(.enter)
+      driver.press(.down, times: downs)
+      if setting == "K" { driver.press(.up) }
+      driver.press(.enter)
+      #expect(driver.model.overlay == nil)
     }
-    stage.goToRow("latency")
-    stage.press(.enter)
-    stage.type("20ms..300ms")
-    #expect(stage.shows("other value: 20ms..300ms█"))
-    stage.press(.enter)
-    stage.goToRow("Start the new cluster")
-    #expect(stage.shows("Start the new cluster with n=7 K=2 L=10 "))
-    var wanted = stage.model.world.configuration
+    driver.goToRow("latency")
+    driver.press(.enter)
+    driver.type("20ms..300ms")
+    #expect(driver.shows("other value: 20ms..300ms█"))
+    driver.press(.enter)
+    driver.goToRow("Start the new cluster")
+    #expect(driver.shows("Start the new cluster with n=7 K=2 L=10 "))
+    var wanted = driver.model.world.configuration
     wanted.settings.cluster = try #require(Cluster(replicaCount: 7))
     wanted.settings.checkpointInterval = 2
     wanted.seed = 2
     wanted.leastLatency = .milliseconds(20)
     wanted.mostLatency = .milliseconds(300)
-    #expect(stage.press(.enter) == .begin(wanted))
+    #expect(driver.press(.enter) == .begin(wanted))
   }
 
   @Test(arguments: [
@@ -122,108 +123,110 @@ import Testing
   func `what makes no sense is refused with its reason and a value that would do`(
     _ setting: String, _ value: String, _ reason: String, _ help: String
   ) throws {
-    var stage = try Stage.starting()
-    stage.goToRow(setting)
-    stage.press(.enter)
-    stage.type(value)
-    let told = stage.flat(160, 45)
+    var driver = try ScreenDriver.starting()
+    driver.goToRow(setting)
+    driver.press(.enter)
+    driver.type(value)
+    let told = driver.flat(160, 45)
     #expect(told.contains("not possible: ") && told.contains(reason) && told.contains(help))
-    let before = stage.model
-    stage.press(.enter)
-    #expect(stage.model.overlay == before.overlay && stage.model.notice?.isRefusal == true)
-    stage.press(.escape)
-    stage.goToRow("Start the new cluster")
-    #expect(stage.press(.enter) == .begin(stage.model.world.configuration))
+    let before = driver.model
+    driver.press(.enter)
+    #expect(driver.model.overlay == before.overlay && driver.model.notice?.isRefusal == true)
+    driver.press(.escape)
+    driver.goToRow("Start the new cluster")
+    #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
   }
 
   @Test func `the pace is changed at once`() throws {
-    var stage = try Stage.starting()
-    stage.goToRow("pace")
-    stage.press(.enter, .down, .enter)
-    #expect(stage.model.speed == .fast && stage.shows("pace           x2"))
+    var driver = try ScreenDriver.starting()
+    driver.goToRow("pace")
+    driver.press(.enter, .down, .enter)
+    #expect(driver.model.speed == .fast && driver.shows("pace           x2"))
   }
 
   @Test func `time goes on behind the page, and Esc leads back to the cluster`() throws {
-    var stage = try Stage.starting()
-    stage.press(.right, .right)
-    #expect(stage.model.history.step == 3 && stage.model.page == .start)
-    stage.press(.left, .escape)
-    #expect(stage.model.history.step == 2 && stage.model.page == .cluster)
+    var driver = try ScreenDriver.starting()
+    driver.press(.right, .right)
+    #expect(driver.model.history.step == 3 && driver.model.tab == .start)
+    driver.press(.left, .escape)
+    #expect(driver.model.history.step == 2 && driver.model.tab == .cluster)
   }
 
   @Test func `in the palette: open a demo, a file or again, and a world`() throws {
-    var stage = try Stage.starting()
-    stage.type(":open cra")
-    #expect(stage.shows("crash") && stage.shows("The primary crashes"))
-    stage.press(.tab)
-    #expect(stage.press(.enter) == .open("demos/crash.pbft"))
+    var driver = try ScreenDriver.starting()
+    driver.type(":open cra")
+    #expect(driver.shows("crash") && driver.shows("The primary crashes"))
+    driver.press(.tab)
+    #expect(driver.press(.enter) == .open("demos/crash.pbft"))
     for (line, response) in [
-      ("open again", Response.open("demos/crash.pbft")),
+      ("open again", UpdateEffect.open("demos/crash.pbft")),
       ("open NORMAL", .open("demos/normal.pbft")),
       ("open \"a b.pbft\"", .open("a b.pbft")), ("open ./x", .open("./x")),
       ("world", .none), ("open lecture", .open("lecture")), ("world n=17", .none),
     ] {
-      stage.press(.escape, .escape)
-      stage.type(":" + line)
-      #expect(stage.press(.enter) == response, "\(line)")
+      driver.press(.escape, .escape)
+      driver.type(":" + line)
+      #expect(driver.press(.enter) == response, "\(line)")
     }
-    #expect(stage.shows("n = 17 is not a valid cluster size"))
-    stage.press(.control("u"))
-    stage.type("world n=7 K=2 seed=9")
+    #expect(driver.shows("n = 17 is not a valid cluster size"))
+    driver.press(.control("u"))
+    driver.type("world n=7 K=2 seed=9")
     var wanted = Configuration(seed: 9)
     wanted.settings.cluster = try #require(Cluster(replicaCount: 7))
     wanted.settings.checkpointInterval = 2
-    #expect(stage.press(.enter) == .begin(wanted))
+    #expect(driver.press(.enter) == .begin(wanted))
     // Where no file is open, the same world begins again.
-    stage.model.openFile = nil
-    stage.press(.control("u"))
-    stage.type("open again")
-    #expect(stage.press(.enter) == .begin(stage.model.world.configuration))
+    driver.model.openFile = nil
+    driver.press(.control("u"))
+    driver.type("open again")
+    #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
   }
 
   @Test func `a click chooses a row, and a second one does it; in the window too`() throws {
     for (columns, rows) in Self.sizes {
-      var stage = try Stage.starting()
-      stage.size = Size(columns: columns, rows: rows)
-      _ = stage.model.update(.resize(stage.size))
-      let normal = try #require(stage.place(of: "normal"))
-      #expect(stage.click(normal) == .none && stage.picture(columns, rows).text.contains("►normal"))
-      #expect(stage.click(normal) == .open("demos/normal.pbft"))
-      stage.goToRow("n")
-      stage.press(.enter)
-      let five = try #require(stage.place(of: "5   f = 1"))
-      stage.click(five)
-      #expect(stage.model.overlay != nil)
-      stage.click(five)
-      #expect(stage.model.overlay == nil)
-      #expect(stage.picture(columns, rows).text.contains("n              5"))
+      var driver = try ScreenDriver.starting()
+      driver.size = Size(columns: columns, rows: rows)
+      _ = driver.model.update(.resize(driver.size))
+      let normal = try #require(driver.place(of: "normal"))
+      #expect(
+        driver.click(normal) == .none && driver.picture(columns, rows).text.contains("►normal"))
+      #expect(driver.click(normal) == .open("demos/normal.pbft"))
+      driver.goToRow("n")
+      driver.press(.enter)
+      let five = try #require(driver.place(of: "5   f = 1"))
+      driver.click(five)
+      #expect(driver.model.overlay != nil)
+      driver.click(five)
+      #expect(driver.model.overlay == nil)
+      #expect(driver.picture(columns, rows).text.contains("n              5"))
     }
   }
 
   @Test func `another story keeps how it is looked at, and the demos`() throws {
-    var stage = try Stage.starting()
-    stage.press(.character("t"), .character("i"), .character("+"), .character("m"), .character("*"))
-    let was = stage.model
-    stage.model.open(History(Configuration(scheme: .ideal)), nil)
-    let now = stage.model
+    var driver = try ScreenDriver.starting()
+    driver.press(
+      .character("t"), .character("i"), .character("+"), .character("m"), .character("*"))
+    let was = driver.model
+    driver.model.open(History(Configuration(scheme: .ideal)), nil)
+    let now = driver.model
     #expect(now.theme.name == was.theme.name && now.glyphs.isASCII && now.isBig)
     #expect(now.hasMouse == was.hasMouse && now.speed == was.speed && now.demos == was.demos)
-    #expect(now.page == .cluster && now.history.step == 0)
+    #expect(now.tab == .cluster && now.history.step == 0)
   }
 
   @Test func `where nothing is journalled, the page does not say that it is`() throws {
-    var stage = try Stage.starting()
-    #expect(stage.shows("is autosaved (pbftscope resume --list)"))
-    stage.model.isKept = false
-    #expect(stage.shows("is not autosaved. To keep it, type :save"))
+    var driver = try ScreenDriver.starting()
+    #expect(driver.shows("is autosaved (pbftscope resume --list)"))
+    driver.model.isAutosaved = false
+    #expect(driver.shows("is not autosaved. To keep it, type :save"))
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   /// The page with a few demos, the second of which is open.
-  static func starting() throws -> Stage {
-    var stage = try Stage()
-    stage.model.demos =
+  static func starting() throws -> ScreenDriver {
+    var driver = try ScreenDriver()
+    driver.model.demos =
       [("normal", "The normal case", 8), ("crash", "The primary crashes", 9)].map {
         DemoFile(name: $0.0, path: "demos/\($0.0).pbft", title: $0.1, stops: $0.2, kind: .lesson)
       }
@@ -233,9 +236,9 @@ extension Stage {
           name: $0.0, path: "demos/rules/\($0.0).pbft", title: "Without \($0.0): \($0.1)",
           stops: $0.2, kind: .rule)
       }
-    stage.model.openFile = "demos/crash.pbft"
-    stage.press(.character("S"))
-    return stage
+    driver.model.openFile = "demos/crash.pbft"
+    driver.press(.character("S"))
+    return driver
   }
 
   /// Goes to the row that begins with a word.
@@ -255,7 +258,7 @@ extension Stage {
   }
 
   @discardableResult
-  fileprivate mutating func click(_ position: Position) -> Response {
+  fileprivate mutating func click(_ position: Position) -> UpdateEffect {
     model.update(.mouse(Mouse(.left, at: position)))
   }
 

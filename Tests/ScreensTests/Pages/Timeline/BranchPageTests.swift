@@ -6,25 +6,25 @@ import Testing
 
 @Suite struct `The page of the tree` {
   @Test func `every branch is a bar under the one it parted from, aligned by step`() throws {
-    let stage = try Stage.tree()
+    let driver = try ScreenDriver.tree()
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
-      try expectGolden(stage.picture(columns, rows), "timeline-\(columns)x\(rows)")
-      let bars = stage.bars(columns, rows)
-      let names = stage.model.history.branches.map(\.name)
+      try expectGolden(driver.picture(columns, rows), "timeline-\(columns)x\(rows)")
+      let bars = driver.bars(columns, rows)
+      let names = driver.model.history.branches.map(\.name)
       try #require(bars.map(\.name).sorted() == names.sorted(), "at \(columns)x\(rows)")
       let main = try #require(bars.first)
       #expect(main.name == "main" && main.start == 0)
       for bar in bars.dropFirst() {
-        let branch = try #require(stage.model.history.branches.first { $0.name == bar.name })
+        let branch = try #require(driver.model.history.branches.first { $0.name == bar.name })
         let parent = try #require(bars.first { $0.name == names[branch.parent ?? 0] })
         #expect(bar.start > parent.start && bar.start <= parent.end)
       }
       let ends = bars.sorted { $0.end < $1.end }.map { bar in
-        stage.model.history.branches.first { $0.name == bar.name }?.end ?? 0
+        driver.model.history.branches.first { $0.name == bar.name }?.end ?? 0
       }
       #expect(ends == ends.sorted())
     }
-    var ascii = stage
+    var ascii = driver
     ascii.press(.character("i"))
     let picture = ascii.picture(80, 24)
     #expect(picture.isASCII)
@@ -32,10 +32,10 @@ import Testing
   }
 
   @Test func `the facts of each row are those of the world at its end`() throws {
-    let stage = try Stage.tree()
-    let rows = stage.picture(100, 36).text.split(separator: "\n")
-    for (index, branch) in stage.model.history.branches.enumerated() {
-      let world = stage.model.history.world(at: Simulation.Moment(branch: index, step: branch.end))
+    let driver = try ScreenDriver.tree()
+    let rows = driver.picture(100, 36).text.split(separator: "\n")
+    for (index, branch) in driver.model.history.branches.enumerated() {
+      let world = driver.model.history.world(at: Simulation.Moment(branch: index, step: branch.end))
       let view = world.correct.map { world.replicas[$0.index].view.number }.max() ?? 0
       let executed = world.correct.map { world.replicas[$0.index].lastExecuted.number }.max() ?? 0
       let row = try #require(
@@ -49,41 +49,42 @@ import Testing
   @Test func `arrows choose, Enter goes to the end of the chosen branch, o to the next`()
     throws
   {
-    var stage = try Stage.tree()
-    let present = stage.model.history.branch
-    #expect(stage.model.branchChoice == present)
-    let step = stage.model.history.step
-    stage.press(.enter)
-    #expect(stage.model.history.step == step && stage.showsNotice)
+    var driver = try ScreenDriver.tree()
+    let present = driver.model.history.branch
+    #expect(driver.model.branchChoice == present)
+    let step = driver.model.history.step
+    driver.press(.enter)
+    #expect(driver.model.history.step == step && driver.showsNotice)
     var seen: Set<Int> = []
-    for _ in stage.model.history.branches { stage.press(.up) }
-    for _ in stage.model.history.branches {
-      seen.insert(stage.model.branchChoice)
-      stage.press(.down)
+    for _ in driver.model.history.branches { driver.press(.up) }
+    for _ in driver.model.history.branches {
+      seen.insert(driver.model.branchChoice)
+      driver.press(.down)
     }
-    #expect(seen == Set(stage.model.history.branches.indices))
-    for _ in stage.model.history.branches { stage.press(.up) }
-    #expect(stage.model.branchChoice == 0)
-    stage.press(.enter)
-    #expect(stage.model.history.branch == 0 && stage.model.history.step == stage.model.history.end)
-    #expect(stage.shows("main: branch 1 of "))
-    stage.press(.left)
-    #expect(stage.model.history.step == stage.model.history.end - 1)
-    stage.press(.character("o"))
-    #expect(stage.model.history.branch == 1 && stage.model.branchChoice == 1)
-    stage.press(.left, .character("n"))
-    #expect(stage.model.branchChoice == stage.model.history.branches.count - 1)
+    #expect(seen == Set(driver.model.history.branches.indices))
+    for _ in driver.model.history.branches { driver.press(.up) }
+    #expect(driver.model.branchChoice == 0)
+    driver.press(.enter)
+    #expect(
+      driver.model.history.branch == 0 && driver.model.history.step == driver.model.history.end)
+    #expect(driver.shows("main: branch 1 of "))
+    driver.press(.left)
+    #expect(driver.model.history.step == driver.model.history.end - 1)
+    driver.press(.character("o"))
+    #expect(driver.model.history.branch == 1 && driver.model.branchChoice == 1)
+    driver.press(.left, .character("n"))
+    #expect(driver.model.branchChoice == driver.model.history.branches.count - 1)
   }
 
   @Test
   func `a click on a bar goes to that moment of that branch, one on a name chooses it`() throws {
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
-      let stage = try Stage.tree()
-      for bar in stage.bars(columns, rows) {
-        let index = try #require(stage.model.history.branches.firstIndex { $0.name == bar.name })
-        let branch = stage.model.history.branches[index]
+      let driver = try ScreenDriver.tree()
+      for bar in driver.bars(columns, rows) {
+        let index = try #require(driver.model.history.branches.firstIndex { $0.name == bar.name })
+        let branch = driver.model.history.branches[index]
         for x in [bar.start, (bar.start + bar.end) / 2, bar.end] {
-          var other = stage
+          var other = driver
           other.resize(columns, rows)
           other.mouse(.press, bar.x + x, bar.y)
           #expect(other.model.history.branch == index && other.model.branchChoice == index)
@@ -91,35 +92,35 @@ import Testing
           #expect((branch.fork...branch.end).contains(step))
           if x == bar.end { #expect(step == branch.end) }
         }
-        var other = stage
+        var other = driver
         other.resize(columns, rows)
         other.mouse(.press, 4, bar.y)
         #expect(other.model.branchChoice == index)
-        #expect(other.model.history.branch == stage.model.history.branch)
+        #expect(other.model.history.branch == driver.model.history.branch)
       }
     }
   }
 
   @Test func `more branches than rows: the chosen one is always seen`() throws {
-    var stage = try Stage()
-    stage.press(.step, times: 12)
+    var driver = try ScreenDriver()
+    driver.press(.step, times: 12)
     for number in 0..<30 {
-      stage.press(.home, .home)
-      stage.press(.step, times: 1 + number % 4)
-      stage.command("delay R0>R1 \(number + 1)ms")
-      stage.press(.step, times: 4)
+      driver.press(.home, .home)
+      driver.press(.step, times: 1 + number % 4)
+      driver.command("delay R0>R1 \(number + 1)ms")
+      driver.press(.step, times: 4)
     }
-    try #require(stage.model.history.branches.count == 31, "\(stage.text)")
-    stage.press(.character("T"))
+    try #require(driver.model.history.branches.count == 31, "\(driver.text)")
+    driver.press(.character("T"))
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-      for _ in 0..<31 { stage.press(.up) }
+      for _ in 0..<31 { driver.press(.up) }
       for _ in 0..<31 {
-        let name = stage.model.history.branches[stage.model.branchChoice].name
-        let chosen = stage.picture(columns, rows).text.split(separator: "\n").first {
+        let name = driver.model.history.branches[driver.model.branchChoice].name
+        let chosen = driver.picture(columns, rows).text.split(separator: "\n").first {
           $0.hasPrefix(" ►")
         }
         #expect(chosen?.contains(name.prefix(5)) == true, "\(name) at \(columns)x\(rows)")
-        stage.press(.down)
+        driver.press(.down)
       }
     }
   }
@@ -127,73 +128,73 @@ import Testing
   @Test
   func `deep in a tree every name can be read, and a short one leaves the heading its room`() throws
   {
-    var stage = try Stage()
-    stage.press(.step, times: 12)
-    #expect(stage.onTree(60, 18).contains("  branch 0"))
+    var driver = try ScreenDriver()
+    driver.press(.step, times: 12)
+    #expect(driver.onTree(60, 18).contains("  branch 0"))
     for number in 1...30 {
-      stage.press(.left)
-      stage.command("delay R0>R1 \(number)ms")
-      stage.press(.step, times: 3)
+      driver.press(.left)
+      driver.command("delay R0>R1 \(number)ms")
+      driver.press(.step, times: 3)
     }
-    try #require(stage.model.history.branches.count == 31)
+    try #require(driver.model.history.branches.count == 31)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       #expect(
-        stage.onTree(columns, rows).contains(" delay-R0-30 "), "\(stage.onTree(columns, rows))")
-      #expect(stage.onTree(columns, rows).contains(" delay-R0-29 "))
+        driver.onTree(columns, rows).contains(" delay-R0-30 "), "\(driver.onTree(columns, rows))")
+      #expect(driver.onTree(columns, rows).contains(" delay-R0-29 "))
     }
   }
 
   @Test func `the choice stays on its branch when another is forgotten`() throws {
-    var stage = try Stage.tree()
-    stage.command("goto main")
-    stage.press(.character("T"))
-    while stage.model.history.branches[stage.model.branchChoice].name != "silence-R1" {
-      stage.press(.down)
+    var driver = try ScreenDriver.tree()
+    driver.command("goto main")
+    driver.press(.character("T"))
+    while driver.model.history.branches[driver.model.branchChoice].name != "silence-R1" {
+      driver.press(.down)
     }
-    stage.command("forget crash-R0")
-    #expect(stage.model.history.branches.count == 3)
-    #expect(stage.model.history.branches[stage.model.branchChoice].name == "silence-R1")
-    stage.press(.enter)
-    #expect(stage.shows("silence-R1: branch 3 of 3"), "\(stage.text)")
+    driver.command("forget crash-R0")
+    #expect(driver.model.history.branches.count == 3)
+    #expect(driver.model.history.branches[driver.model.branchChoice].name == "silence-R1")
+    driver.press(.enter)
+    #expect(driver.shows("silence-R1: branch 3 of 3"), "\(driver.text)")
   }
 
   @Test func `the notes of the chosen branch are listed, with their steps`() throws {
-    var stage = try Stage.tree()
-    try stage.note("R2 stays up here")
-    stage.press(.character("T"))
-    #expect(stage.shows("\(stage.model.history.step)  \"R2 stays up here\""))
-    stage.press(.up)
-    #expect(!stage.shows("\(stage.model.history.step)  \"R2 stays up here\""))
+    var driver = try ScreenDriver.tree()
+    try driver.note("R2 stays up here")
+    driver.press(.character("T"))
+    #expect(driver.shows("\(driver.model.history.step)  \"R2 stays up here\""))
+    driver.press(.up)
+    #expect(!driver.shows("\(driver.model.history.step)  \"R2 stays up here\""))
   }
 }
 
-extension Stage {
+extension ScreenDriver {
   /// Three branches, one from another: a crash, no crash, and another crash; on the page of the tree.
-  static func tree() throws -> Stage {
-    var stage = try Stage()
-    stage.command("crash R2")
-    stage.command("request bob append x b")
-    stage.press(.step, times: 70)
-    stage.press(.home, .home)
-    stage.press(.step, times: 20)
-    stage.command("restart R2")
-    stage.press(.step, times: 90)
-    stage.press(.stepBack, times: 40)
-    stage.command("crash R0")
-    stage.press(.step, times: 60)
-    stage.press(.home, .home)
-    stage.press(.step, times: 6)
-    stage.command("silence R1")
-    stage.press(.step, times: 30)
-    stage.press(.character("T"))
-    return stage
+  static func tree() throws -> ScreenDriver {
+    var driver = try ScreenDriver()
+    driver.command("crash R2")
+    driver.command("request bob append x b")
+    driver.press(.step, times: 70)
+    driver.press(.home, .home)
+    driver.press(.step, times: 20)
+    driver.command("restart R2")
+    driver.press(.step, times: 90)
+    driver.press(.stepBack, times: 40)
+    driver.command("crash R0")
+    driver.press(.step, times: 60)
+    driver.press(.home, .home)
+    driver.press(.step, times: 6)
+    driver.command("silence R1")
+    driver.press(.step, times: 30)
+    driver.press(.character("T"))
+    return driver
   }
 
   /// The page of the tree.
   func onTree(_ columns: Int, _ rows: Int) -> String {
-    var stage = self
-    stage.press(.character("T"))
-    return stage.picture(columns, rows).text
+    var driver = self
+    driver.press(.character("T"))
+    return driver.picture(columns, rows).text
   }
 
   struct Bar {

@@ -11,42 +11,42 @@ import Testing
 @Suite struct `Why O carries a number over stays on the page View change` {
   @Test
   func `whose P proves a number, of which view, and that the new primary had to fetch it`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     // R1, the next primary, never sees what R2 and R3 have prepared.
     for line in [
       "run until R0 pre-prepared 1", "drop PRE-PREPARE R0>R1 v0 n1", "run until R3 prepared 1",
       "crash R0", "run 6s", "restart R0", "request bob append x b", "run 2s",
-    ] { stage.command(line) }
+    ] { driver.command(line) }
     var told = 0
-    for step in 1...stage.model.history.end {
-      stage.model.goTo(step: step)
-      stage.press(.character("V"))
-      let telling = Scene(stage.model).viewChangeTelling
+    for step in 1...driver.model.history.end {
+      driver.model.goTo(step: step)
+      driver.press(.character("V"))
+      let telling = Scene(driver.model).viewChangePresenter
       guard !telling.story.newViews.isEmpty else { continue }
       told += 1
       let derivation = telling.derivations[0]
       let row = try #require(derivation.rows.first)
       let holders = row.proofs[0].holders.map(\.description).joined(separator: " ")
-      let reason = telling.speaker.reasons(row, derivation)[0]
+      let reason = telling.formatter.reasons(row, derivation)[0]
       let sources: [String] = ["reported by \(holders))", "one certificate (from \(holders))"]
       #expect(
         sources.contains { reason.contains($0) } && reason.contains("view 0"), "\(step): \(reason)")
       #expect(reason.contains(#/R1 ha[sd] only the digest of A/#), "\(step): \(reason)")
-      #expect(stage.shows("A v0 \(holders) "), "\(step): \(stage.text)")
+      #expect(driver.shows("A v0 \(holders) "), "\(step): \(driver.text)")
     }
     #expect(told > 40)
   }
 
   @Test func `O is judged by the rules of the moment at which it was sent`() throws {
-    var stage = try Stage()
+    var driver = try ScreenDriver()
     for line in ["request bob append x b", "run until R0 pre-prepared 2"]
       + (1...3).map({ "drop PRE-PREPARE R0>R\($0) v0 n1" })
       + ["run until R3 prepared 2", "crash R0", "run 6s"]
-    { stage.command(line) }
-    stage.press(.character("V"))
-    let rows = Scene(stage.model).viewChangeTelling.derivations.map(\.rows)
-    #expect(rows.first?.first?.proposed == Batch.null.digest, "\(stage.text)")
-    stage.command("rule null-request off")
-    #expect(Scene(stage.model).viewChangeTelling.derivations.map(\.rows) == rows)
+    { driver.command(line) }
+    driver.press(.character("V"))
+    let rows = Scene(driver.model).viewChangePresenter.derivations.map(\.rows)
+    #expect(rows.first?.first?.proposed == Batch.null.digest, "\(driver.text)")
+    driver.command("rule null-request off")
+    #expect(Scene(driver.model).viewChangePresenter.derivations.map(\.rows) == rows)
   }
 }

@@ -15,20 +15,20 @@ import Testing
   {
     var compared = (held: 0, coming: 0, refused: 0, late: 0, lost: 0)
     for seed in 1...25 {
-      var storm = try ViewChangeStorm(UInt64(seed), replicas: replicas)
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
       for round in 0..<60 {
-        try storm.act()
+        try fuzzer.act()
         let place = Comment(rawValue: "seed \(seed), n = \(replicas), round \(round)")
-        let world = storm.world
-        for view in ViewStory.views(in: storm.past).all {
-          let story = storm.story(of: view)
+        let world = fuzzer.world
+        for view in ViewChangeRecord.views(in: fuzzer.past).all {
+          let story = fuzzer.story(of: view)
           for replica in world.replicas {
             if !world.isCrashed(replica.id) {
               compared.held += checkHeld(story, replica, place)
             }
             for sent in story.viewChanges {
               let arrival = sent.arrival(at: replica.id)
-              let last = storm.last(of: sent.content, at: replica.id)
+              let last = fuzzer.last(of: sent.content, at: replica.id)
               switch arrival.fate {
               case .onItsWay(let arrives):
                 let copy = world.inFlight.first { $0.id == arrival.id }
@@ -39,11 +39,11 @@ import Testing
                 #expect(world.inFlight.first { $0.id == arrival.id }?.isHeld == true, place)
               case .judged(let finding) where finding.verdict == .refused:
                 // It stays refused, however often it comes again.
-                let findings = storm.findings(on: sent.content, at: replica.id)
+                let findings = fuzzer.findings(on: sent.content, at: replica.id)
                 #expect(finding.verdict == .refused && findings.contains(finding), place)
                 compared.refused += 1
               case .judged(let finding) where finding.mark == .late:
-                let findings = storm.findings(on: sent.content, at: replica.id)
+                let findings = fuzzer.findings(on: sent.content, at: replica.id)
                 #expect(findings.contains { $0.verdict == .nothingNew }, place)
                 compared.late += 1
               case .lost(let loss):
@@ -64,7 +64,7 @@ import Testing
   }
 
   /// What a replica holds is what counts in the story, but for those whose sender has gone on.
-  private func checkHeld(_ story: ViewStory, _ replica: Replica, _ comment: Comment) -> Int {
+  private func checkHeld(_ story: ViewChangeRecord, _ replica: Replica, _ comment: Comment) -> Int {
     guard replica.view == story.view, !replica.isActive else { return 0 }
     var count = 0
     for sent in story.viewChanges where sent.sender != replica.id {
@@ -89,14 +89,14 @@ import Testing
   ) throws {
     var (sent, wrong, previews) = (0, 0, 0)
     for seed in 101...140 {
-      var storm = try ViewChangeStorm(UInt64(seed), replicas: replicas)
-      for _ in 0..<60 { try storm.act() }
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
+      for _ in 0..<60 { try fuzzer.act() }
       let place = Comment(rawValue: "seed \(seed), n = \(replicas)")
-      let world = storm.world
-      for view in ViewStory.views(in: storm.past).all {
-        let story = storm.story(of: view)
+      let world = fuzzer.world
+      for view in ViewChangeRecord.views(in: fuzzer.past).all {
+        let story = fuzzer.story(of: view)
         for newView in story.newViews {
-          let derivation = Derivation(
+          let derivation = NewViewDerivation(
             from: newView.content.viewChanges, newView, rulesOff: world.rulesOff)
           // Recomputed plainly: for each number the digest proved in the highest view of V.
           let plain = plainO(newView.content.viewChanges)
@@ -110,7 +110,7 @@ import Testing
           for entry in story.entered.compactMap({ $0?.selection }) where story.newViews.count == 1 {
             #expect(entry == derivation.selection, place)
           }
-          previews += checkPreview(storm, story, newView, place)
+          previews += checkPreview(fuzzer, story, newView, place)
         }
       }
     }
@@ -119,10 +119,11 @@ import Testing
 
   /// One step before, the page told what the new primary held already, and it is in V.
   private func checkPreview(
-    _ storm: ViewChangeStorm, _ story: ViewStory, _ newView: Sent<NewView>, _ comment: Comment
+    _ fuzzer: ViewChangeFuzzer, _ story: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
+    _ comment: Comment
   ) -> Int {
-    let world = storm.history.world(at: newView.step - 1)
-    let before = ViewStory(of: story.view, storm.past, in: world)
+    let world = fuzzer.history.world(at: newView.step - 1)
+    let before = ViewChangeRecord(of: story.view, fuzzer.past, in: world)
     guard world.replicas[newView.sender.index].view == story.view,
       !world.isFaulty(newView.sender)
     else { return 0 }
@@ -130,7 +131,7 @@ import Testing
     #expect(held.count == world.settings.needs.newView - 1, comment)
     #expect(held.allSatisfy(newView.content.viewChanges.contains), comment)
     #expect(
-      before.standing(of: newView.sender, in: world)
+      before.progress(of: newView.sender, in: world)
         == .collects(have: held.count, need: world.settings.need(.newView)), comment)
     return 1
   }
@@ -150,19 +151,19 @@ import Testing
   func `when each replica asked, joined and entered is as it happened`(_ replicas: Int) throws {
     var (joins, timeouts) = (0, 0)
     for seed in 201...215 {
-      var storm = try ViewChangeStorm(UInt64(seed), replicas: replicas)
-      for _ in 0..<50 { try storm.act() }
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
+      for _ in 0..<50 { try fuzzer.act() }
       let place = Comment(rawValue: "seed \(seed), n = \(replicas)")
-      for view in ViewStory.views(in: storm.past).all {
-        let story = storm.story(of: view)
-        for id in storm.world.cluster.replicas {
-          let asked = storm.happenings.first { $0.kind.begins(view, at: id, active: false) }
-          let entered = storm.happenings.last { $0.kind.begins(view, at: id, active: true) }
+      for view in ViewChangeRecord.views(in: fuzzer.past).all {
+        let story = fuzzer.story(of: view)
+        for id in fuzzer.world.cluster.replicas {
+          let asked = fuzzer.traceEvents.first { $0.kind.begins(view, at: id, active: false) }
+          let entered = fuzzer.traceEvents.last { $0.kind.begins(view, at: id, active: true) }
           #expect(story.asked[id.index]?.time == asked?.time, place)
           #expect(story.entered[id.index]?.time == entered?.time, place)
           guard let asked else { continue }
           // It joined where the rule of f + 1 came to hold at the same step; else its timer ran out.
-          let joined = storm.happenings.contains {
+          let joined = fuzzer.traceEvents.contains {
             guard case .observed(.replica(id), .held(let finding)) = $0.kind else { return false }
             return $0.step == asked.step && finding.rule == .join && finding.verdict == .accepted
           }
@@ -178,15 +179,15 @@ import Testing
   func `where each replica stands, and what it lacks, is what it holds`(_ replicas: Int) throws {
     var seen: Set<String> = []
     for seed in 301...320 {
-      var storm = try ViewChangeStorm(UInt64(seed), replicas: replicas)
+      var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
       for round in 0..<50 {
-        try storm.act()
+        try fuzzer.act()
         let place = Comment(rawValue: "seed \(seed), n = \(replicas), round \(round)")
-        let world = storm.world
-        guard let view = ViewStory.views(in: storm.past).latest else { continue }
-        let story = storm.story(of: view)
+        let world = fuzzer.world
+        guard let view = ViewChangeRecord.views(in: fuzzer.past).latest else { continue }
+        let story = fuzzer.story(of: view)
         for own in world.replicas {
-          let standing = story.standing(of: own.id, in: world)
+          let standing = story.progress(of: own.id, in: world)
           let held = Set(own.viewChanges.filter { $0.view >= view }.map(\.replica))
           seen.insert("\(standing)".prefix { $0 != "(" }.description)
           switch standing {
@@ -196,12 +197,12 @@ import Testing
           case .notAsked: #expect(own.view < view, place)
           case .collects(let have, let need):
             #expect(own.isPrimary && !own.isActive && have <= need.now, place)
-            let lacks = Set(story.lacks(own.id, in: world).map(\.sender))
+            let lacks = Set(story.missingViewChanges(own.id, in: world).map(\.sender))
             let exact = own.viewChanges.filter { $0.view == view }.map(\.replica)
             #expect(lacks.union(exact) == Set(world.cluster.replicas), place)
           case .waitsForOthers(let have, let need):
             #expect(have == held.count && have < need.now, place)
-            let lacks = Set(story.lacks(own.id, in: world).map(\.sender))
+            let lacks = Set(story.missingViewChanges(own.id, in: world).map(\.sender))
             #expect(lacks == Set(world.cluster.replicas).subtracting(held), place)
           case .waitsForNewView(let fate):
             #expect(held.count >= world.settings.needs.quorum || fate != nil, place)

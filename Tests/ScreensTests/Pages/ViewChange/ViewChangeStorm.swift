@@ -4,10 +4,10 @@ import PBFT
 import Simulation
 import Testing
 
-/// A world in which much goes wrong, and all that happened in it.
-struct ViewChangeStorm {
+/// A simulation with many random faults, and all its trace events.
+struct ViewChangeFuzzer {
   private(set) var history: History
-  private(set) var happenings: [Happening] = []
+  private(set) var traceEvents: [TraceEvent] = []
   private var random: SplitMix64
   let seed: UInt64
 
@@ -47,27 +47,28 @@ struct ViewChangeStorm {
       case 11: .release(message)
       case 12:
         .misbehave(
-          ReplicaID(1), Misconduct([.hideProofs, .twoFaced, .omitInNewView, .byHand][below(4)]))
+          ReplicaID(1),
+          FaultSpecification([.hideProofs, .twoFaced, .omitInNewView, .byHand][below(4)]))
       default: .run(.milliseconds(20 + below(400)))
       }
     // What cannot be done now is not done.
-    if world.obstacle(to: command) == nil { happenings += try history.perform(command) }
+    if world.obstacle(to: command) == nil { traceEvents += try history.perform(command) }
   }
 
   /// The story of a view as the page has it.
-  func story(of view: View) -> ViewStory { ViewStory(of: view, past, in: world) }
+  func story(of view: View) -> ViewChangeRecord { ViewChangeRecord(of: view, past, in: world) }
 
-  var past: ArraySlice<Happening> {
-    var memory = Recollection(of: .viewChanges)
+  var past: ArraySlice<TraceEvent> {
+    var memory = EventArchive(of: .viewChanges)
     memory.follow(history)
     return memory.past(of: history)
   }
 }
 
-extension ViewChangeStorm {
+extension ViewChangeFuzzer {
   /// What a replica has made of a VIEW-CHANGE, each time that it came.
-  func findings(on content: ViewChange, at replica: ReplicaID) -> [Finding] {
-    happenings.compactMap {
+  func findings(on content: ViewChange, at replica: ReplicaID) -> [RuleResult] {
+    traceEvents.compactMap {
       if case .receive(_, .viewChange(content), _, .replica(replica), let finding) = $0.kind {
         finding
       } else {
@@ -77,9 +78,9 @@ extension ViewChangeStorm {
   }
 
   /// What happened last to a copy of a VIEW-CHANGE for a replica.
-  func last(of content: ViewChange, at replica: ReplicaID) -> Happening.Kind? {
-    happenings.last { happening in
-      switch happening.kind {
+  func last(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
+    traceEvents.last { traceEvent in
+      switch traceEvent.kind {
       case .receive(_, .viewChange(content), _, .replica(replica), _),
         .drop(_, .viewChange(content), _, .replica(replica), _):
         true
@@ -89,7 +90,7 @@ extension ViewChangeStorm {
   }
 }
 
-extension Happening.Kind {
+extension TraceEvent.Kind {
   func begins(_ view: View, at replica: ReplicaID, active: Bool) -> Bool {
     if case .observed(.replica(replica), .view(view, active, _)) = self { true } else { false }
   }
