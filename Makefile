@@ -13,7 +13,7 @@ TEST_OPTIONS = --scratch-path .build-test -debug-info-format none --disable-inde
 TEST = PBFTSCOPE_BUILD=test SWIFT_BACKTRACE=interactive=no \
   swift test $(TEST_OPTIONS) --skip-build --disable-xctest
 # These tests wait for a real terminal, so they run apart from the tests that keep the CPU busy.
-TERMINAL_TESTS = ^(ProgramTests|TerminalTests|HouseTests)
+TERMINAL_TESTS = ^(ProgramTests|TerminalTests|IntegrationTests)
 
 PREFIX = /usr/local
 

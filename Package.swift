@@ -54,8 +54,8 @@ let package = Package(
   platforms: [.macOS(.v13)],
   products: [
     .library(name: "PBFT", targets: ["PBFT"]),
-    .library(name: "Simulation", targets: ["Simulation"]),
-    .library(name: "Evidence", targets: ["Evidence"]),
+    .library(name: "Simulation", targets: ["Simulation", "Benign"]),
+    .library(name: "Evidence", targets: ["Evidence", "Benign"]),
     .executable(name: "pbftscope", targets: ["pbftscope"]),
   ],
   dependencies: [
@@ -68,18 +68,24 @@ let package = Package(
     // Replication and PBFT keep cross-module optimisation: the simulator inlines their code.
     .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: library),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: library),
-    .target(name: "Benign", dependencies: ["PBFT"], swiftSettings: hotLibrary),
-    .target(name: "Simulation", dependencies: ["PBFT", "Benign"], swiftSettings: hotLibrary),
+    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hotLibrary),
+    // The former name of CrashTolerant, for dependents that import it.
+    .target(name: "Benign", dependencies: ["CrashTolerant"], swiftSettings: common),
     .target(
-      name: "Evidence", dependencies: ["PBFT", "Benign", "Simulation"], swiftSettings: hotLibrary),
+      name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: hotLibrary),
+    .target(
+      name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
+      swiftSettings: hotLibrary),
     .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: coldLibrary),
     .target(
       name: "Explanations",
-      dependencies: ["PBFT", "Benign", "Simulation", "Evidence", "Language"],
+      dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
       swiftSettings: coldLibrary),
     .target(
       name: "Scenarios",
-      dependencies: ["PBFT", "Benign", "Simulation", "Evidence", "Language", "Explanations"],
+      dependencies: [
+        "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations",
+      ],
       swiftSettings: coldLibrary),
     .target(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
@@ -128,7 +134,7 @@ let package = Package(
     .testTarget(
       name: "SimulationTests",
       dependencies: [
-        "PBFT", "Benign", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
+        "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
         "Search", "Export", "SeedSupport",
       ],
       swiftSettings: common),
@@ -148,13 +154,13 @@ let package = Package(
     .testTarget(
       name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: common),
     .testTarget(
-      name: "HouseTests",
+      name: "IntegrationTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
         "Teaching", "Export", "Cells", "Screens", "SeedSupport", "GoldenSupport", "TmuxSupport",
         "pbftscope",
       ],
-      exclude: ["Stories", "SecondProtocol/Golden", "Compatibility/engine-revision.txt"],
+      exclude: ["ScenarioFiles", "CustomProtocol/Golden", "Compatibility/engine-revision.txt"],
       swiftSettings: common),
     .testTarget(
       name: "LanguageTests",

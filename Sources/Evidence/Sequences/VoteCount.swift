@@ -1,0 +1,41 @@
+internal import CrashTolerant
+package import PBFT
+package import Simulation
+
+/// Progress towards a quorum.
+package struct VoteCount: Hashable, Sendable {
+  package let kind: Message.Kind
+  /// Never more than `need`.
+  package let have: Int
+  package let need: Int
+
+  package init(_ kind: Message.Kind, have: Int, need: Int) {
+    (self.kind, self.have, self.need) = (kind, min(have, need), need)
+  }
+
+  package init(_ kind: Message.Kind, _ tally: QuorumTally) {
+    self.init(kind, have: tally.have, need: tally.need)
+  }
+}
+
+extension World {
+  /// The votes that a replica holds for the view that it is changing to; nil if it is not changing.
+  package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
+    guard viewStatus(of: id)?.isActive == false else { return nil }
+    if let own = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: own)) }
+    if let own = paxos(id) {
+      return VoteCount(.promise, have: own.promises.count, need: settings.needs.newView)
+    }
+    // In VR only the new primary collects logs (VRR 4.2).
+    guard let own = viewstamped(id), own.status == .viewChange, own.isPrimary else { return nil }
+    return VoteCount(.doViewChange, have: own.offers.count, need: settings.needs.newView)
+  }
+
+  /// The largest number of matching replies that a client holds for its request (§4.1).
+  package func replyVotes(at client: Client) -> VoteCount {
+    let matching: [Int] = client.replies.map { reply in
+      client.replies.count { $0.result == reply.result }
+    }
+    return VoteCount(.reply, have: matching.max() ?? 0, need: settings.need(.replies).now)
+  }
+}

@@ -1,0 +1,90 @@
+internal import CrashTolerant
+internal import PBFT
+internal import Simulation
+
+/// Why nobody leads in VR or Multi-Paxos, and why a replica is still recovering.
+extension WaitAnalyser {
+  /// What keeps the owner of the highest view from leading; only the clients of `requests` matter.
+  func whyNoLeader(for requests: [Request]) -> Reason {
+    let all: [ReplicaSummary] = world.summaries
+    let up: [ReplicaSummary] = all.filter { !world.isCrashed($0.id) }
+    let view: View = (up.isEmpty ? all : up).map(\.view).max() ?? View(0)
+    let owner: ReplicaSummary = world.summary(of: world.settings.primary(of: view))
+    let timers: [Reason] =
+      up.compactMap { timer(.replica($0.id), .viewChange) }
+      + requests.compactMap { timer(.client($0.client), .retry) }
+    if world.isCrashed(owner.id) {
+      return Reason(.primary(owner.id, view, .crashed), remedy: .restart(owner.id), timers)
+    }
+    let obstacles: [Reason] =
+      electionFaults(among: up.map(\.id)) + world.machines.filter(world.isCrashed).map(down)
+    let trouble: Reason.PrimaryProblem? =
+      isRecovering(owner.id)
+      ? .recovering
+      : owner.view < view
+        ? .elsewhere(owner.view, isActive: owner.isActive) : owner.isActive ? .steppedDown : nil
+    if let trouble, trouble == .recovering || trouble == .steppedDown {
+      // Only another view helps, and only a request or a timer starts one.
+      let backup: ReplicaID? = up.first { !isRecovering($0.id) }?.id
+      let unheard: [Reason] =
+        backup.map { id in requests.compactMap { fault(.request, .client($0.client), .replica(id)) }
+        } ?? []
+      return completed(
+        Reason(
+          .primary(owner.id, view, trouble),
+          remedy: timers.isEmpty ? backup.map { .fire(.replica($0), .viewChange) } : nil,
+          obstacles + unheard + (timers.isEmpty ? [whyNothingRequested] : timers)))
+    }
+    // A message to a crashed replica brings nothing.
+    let useful: [Envelope] = inFlight.filter { copy in
+      guard case .replica = copy.from, case .replica(let to) = copy.to else { return false }
+      return copy.message.view == view && !world.isCrashed(to)
+    }
+    let next: Envelope? = useful.first { $0.to == .replica(owner.id) } ?? useful.first
+    return completed(
+      Reason(
+        trouble.map { .primary(owner.id, view, $0) } ?? tally(of: owner),
+        (next.map { [travelling($0)] } ?? []) + obstacles + timers))
+  }
+
+  /// What a VR replica that has lost its disk waits for (VRR 4.3); nil for any other.
+  func whyRecovering(_ id: ReplicaID) -> Reason? {
+    guard isRecovering(id) else { return nil }
+    let own: Principal = .replica(id)
+    let causes: [Reason] = world.machines.filter { $0 != id }.compactMap { other in
+      if world.isCrashed(other) { return down(other) }
+      if isRecovering(other) { return Reason(.recovering(other)) }
+      let peer: Principal = .replica(other)
+      let copy: Envelope? = inFlight.first {
+        ($0.from, $0.to, $0.message.kind) == (peer, own, .recoveryResponse)
+          || ($0.from, $0.to, $0.message.kind) == (own, peer, .recovery)
+      }
+      return copy.map(travelling) ?? fault(.recovery, own, peer)
+        ?? fault(.recoveryResponse, peer, own)
+    }
+    return completed(Reason(.recovering(id), causes + (timer(own, .resend).map { [$0] } ?? [])))
+  }
+
+  private func isRecovering(_ id: ReplicaID) -> Bool {
+    world.viewstamped(id)?.status == .recovering
+  }
+
+  /// The message that supports a new leader.
+  private var support: Message.Kind { world.protocol?.viewChangeVoteKind ?? .promise }
+
+  private func tally(of owner: ReplicaSummary) -> Reason.Fact {
+    let have: Int =
+      world.viewstamped(owner.id)?.offers.count ?? world.paxos(owner.id)?.promises.count ?? 0
+    return .election(
+      support, owner.view, at: owner.id, have: have, need: world.settings.needs.newView)
+  }
+
+  private func electionFaults(among replicas: [ReplicaID]) -> [Reason] {
+    replicas.flatMap { from in
+      replicas.filter { $0 != from }.compactMap { to in
+        kind(.elect).flatMap { fault($0, .replica(from), .replica(to)) }
+          ?? fault(support, .replica(from), .replica(to))
+      }
+    }
+  }
+}

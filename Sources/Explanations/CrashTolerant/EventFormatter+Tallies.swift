@@ -1,0 +1,76 @@
+internal import CrashTolerant
+internal import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// How far a number has come where replicas trust one another: who leads counts, and the others are told.
+extension EventFormatter {
+  package func tallies(of n: SequenceNumber, in world: World) -> [TextTable] {
+    let rows: [[String]] = world.machines.map { replica in
+      let entry: LogEntry = entry(at: n, of: replica, in: world)
+      return [
+        "\(replica)", world.isCrashed(replica) ? "crashed" : world.summary(of: replica).role,
+        entry.value, world.leads(replica) ? entry.votes : "", entry.isDecided ? "yes" : "",
+        n <= world.lastExecuted(of: replica) ? "yes" : "",
+      ]
+    }
+    let phases: [String] = Milestone.all(in: `protocol`).map(\.word)
+    let headings: [String] =
+      ["replica", "role", phases[0], `protocol`.voteKind.rawValue] + phases.dropFirst()
+    let need = VoteRequirement(.prepares, in: cluster, now: nil)
+    let rule =
+      `protocol` == .paxos
+      ? "A value is chosen when \(cluster.quorum) replicas have accepted it in the same ballot "
+        + "(Paxos Made Simple, section 2.2)."
+      : "A request is committed when the primary has \(pluralised(need.paper, "PREPARE-OK")) from the backups "
+        + "(VR Revisited, section 4.1)."
+    return [
+      TextTable(
+        "Votes for \(n.label)", headings, rows: rows,
+        remarks: [
+          rule,
+          "Only the \(terms.primary) counts votes. The other replicas trust its result.",
+        ]),
+      spending(in: world),
+    ]
+  }
+
+  /// What a replica holds at one sequence number.
+  private struct LogEntry {
+    /// `A`, and in Multi-Paxos the ballot: `A in 1.1`.
+    var value: String = ""
+    /// `1 of 1`; empty if it counts none.
+    var votes: String = ""
+    var isDecided: Bool
+  }
+
+  private func entry(at n: SequenceNumber, of replica: ReplicaID, in world: World) -> LogEntry {
+    func tally(_ have: Int, of need: Int) -> String { "\(min(have, need)) of \(need)" }
+    if let own = world.paxos(replica) {
+      return LogEntry(
+        value: own[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" } ?? "",
+        votes: own.votes(for: n).map { tally($0.count, of: world.settings.needs.quorum) } ?? "",
+        isDecided: own[n]?.isChosen ?? false)
+    }
+    var entry: LogEntry = LogEntry(isDecided: n <= world.lastExecuted(of: replica))
+    if let own = world.viewstamped(replica), n <= own.end {
+      if n > .zero { entry.value = name(of: own.entries[n.number - 1].digest) }
+      entry.votes = tally(own.holders(of: n), of: world.settings.needs.prepares)
+    }
+    return entry
+  }
+
+  /// How many messages there have been, kind by kind.
+  private func spending(in world: World) -> TextTable {
+    let kinds = Message.Kind.all(in: `protocol`)
+    let counts = kinds.map { kind in
+      world.copiesSent(like: LinkPattern(from: nil, to: nil, only: MessageFilter(kind)))
+    }
+    let rows = zip(kinds, counts).filter { $1 > 0 }.map { kind, count in
+      [kind.rawValue, kind.role(in: `protocol`).rawValue, "\(count)"]
+    }
+    return TextTable(
+      "Messages so far: \(counts.reduce(0, +))", ["message", "role", "sent"], rows: rows)
+  }
+}

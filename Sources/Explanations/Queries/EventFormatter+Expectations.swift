@@ -1,0 +1,156 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// Why a condition is not true.
+extension EventFormatter {
+  /// The reasons, line by line, as `why` gives them; a cause stands further in than what it causes.
+  package func whyNot(_ condition: Condition, in world: World) -> [String] {
+    if world.protocol == nil || world.holds(condition) { return [] }
+    switch condition {
+    case .and(let one, let other): return whyNot(world.holds(one) ? other : one, in: world)
+    case .or(let one, _): return whyNot(one, in: world)
+    case .among(_, let inner): return whyNot(inner, in: world)
+    case .not(let inner): return whyTrue(inner, in: world)
+    case .phase(let phase, let n, let name, let scope):
+      let milestone = Milestone.allCases.first { $0.word == phase.word }
+      return cell(milestone, n, scope, condition, name, in: world)
+    case .executed(let n, let name, let scope):
+      return cell(.executed, n, scope, condition, name, in: world)
+    case .accepted(let name, _): return answer(.client(name.client), in: world)
+    case .view(let view, let scope), .changing(let view, let scope):
+      guard let replica = failing(condition, scope, in: world),
+        let own = world.viewStatus(of: replica)
+      else { return [] }
+      let state = "\(own.isActive ? "is in" : "is changing to") \(terms.view) \(own.view.name)"
+      let reason = own.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
+      let colon: String = reason.isEmpty ? "" : ":"
+      return ["\(replica) \(state)\(colon)"] + reason.map { "  " + $0 }
+    case .stable(_, let scope):
+      guard let replica = failing(condition, scope, in: world), let own = world.pbft(replica) else {
+        return []
+      }
+      let tally = world.nextCheckpoint(at: own)
+      let held = tally.map {
+        "; it has \($0.tally.have) of \($0.tally.need) required CHECKPOINTs for "
+          + "\($0.sequence.label)"
+      }
+      return [
+        "\(replica)'s last stable checkpoint is at \(own.low.label)\(held ?? "")"
+      ]
+    case .value(let key, _, let scope):
+      guard let replica = failing(condition, scope, in: world) else { return [] }
+      let value = world.state(of: replica).store[key]
+      return ["\(replica) has \(value.map { "\(key) = \(written($0))" } ?? "no value for \(key)")"]
+    case .refused(let rule, let scope):
+      let others: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
+      return others.filter(world.holds).map {
+        "the rule gave a verdict other than `refused`; write `\($0.text)` instead"
+      }
+    case .measure, .notYet, .nothingNew, .acceptedRule, .sent, .contains, .disk, .crashed, .faulty,
+      .timer,
+      .violated, .idle, .time:
+      return []
+    }
+  }
+
+  /// Why a number has not come so far at a replica of which that was expected; or that it has, with another request.
+  private func cell(
+    _ milestone: Milestone?, _ n: SequenceNumber, _ scope: Scope, _ condition: Condition,
+    _ name: DigestName?, in world: World
+  ) -> [String] {
+    guard let milestone, n > .zero, let replica = failing(condition, scope, in: world) else {
+      return []
+    }
+    if name != nil, world.hasReached(milestone, n, at: replica) {
+      return world.digest(at: n, of: replica).map {
+        ["\(replica) has \(self.name(of: $0)) at \(n.label)"]
+      } ?? []
+    }
+    return answer(.cell(replica, milestone, n), in: world)
+  }
+
+  /// The first replica that is meant and of which the condition is not true.
+  private func failing(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID? {
+    if case .replica(let replica) = scope {
+      return replica.index < world.machines.count ? replica : nil
+    }
+    return world.correct.first { !world.holds(condition.about(of: $0)) }
+  }
+
+  /// What makes a condition true that should not be.
+  private func whyTrue(_ condition: Condition, in world: World) -> [String] {
+    switch condition {
+    case .violated(let invariant):
+      let violation = world.violations.first { invariant == nil || $0.invariant == invariant }
+      return violation.map { [sentence($0)] } ?? []
+    case .phase(let phase, let n, _, .replica(let replica)) where n > .zero:
+      guard let milestone = Milestone.allCases.first(where: { $0.word == phase.word }),
+        world.hasReached(milestone, n, at: replica)
+      else { return [] }
+      return answer(.cell(replica, milestone, n), in: world)
+    case .executed(let n, _, .replica(let replica)) where n > .zero:
+      return answer(.cell(replica, .executed, n), in: world)
+    case .and(let one, _): return whyTrue(one, in: world)
+    case .or(let one, let other): return whyTrue(world.holds(one) ? one : other, in: world)
+    default: return []
+    }
+  }
+}
+
+/// Why a condition does not become true by itself.
+extension EventFormatter {
+  /// What has gone past it, in a sentence; nil where it may still come true by itself.
+  ///
+  /// Views, last executed numbers and h never go back (§4.2, §4.3, §4.4), but by a restart with an empty disk.
+  package func whyPassed(_ condition: Condition, in world: World) -> String? {
+    if !world.supports(.inspection) || world.holds(condition) { return nil }
+    switch condition {
+    case .and(let one, let other):
+      return whyPassed(one, in: world) ?? whyPassed(other, in: world)
+    case .or(let one, let other):
+      guard whyPassed(other, in: world) != nil else { return nil }
+      return whyPassed(one, in: world)
+    case .measure(let measure, let relation, let wanted, let scope) where relation != .atLeast:
+      return passed(scope, in: world) { own in
+        let (now, place) =
+          switch measure {
+          case .executed: (own.lastExecuted.number, "seq \(wanted)")
+          case .view, .changing: (own.view.number, "view \(View(wanted).name)")
+          case .stable: (own.watermarks?.lowerBound.number ?? 0, "the checkpoint at seq \(wanted)")
+          }
+        return now > wanted ? "\(own.id) is already past \(place) and will not go back" : nil
+      }
+    case .not(.violated):
+      return "an invariant has already been violated"
+    default: return nil
+    }
+  }
+
+  /// What is so at the one replica that is meant, or at those of all correct ones that it takes.
+  private func passed(
+    _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
+  ) -> String? {
+    switch scope {
+    case .replica(let id): return reason(world.summary(of: id))
+    case .allCorrect:
+      return world.correct.compactMap { reason(world.summary(of: $0)) }.first
+    case .anyCorrect:
+      let reasons = world.correct.map { reason(world.summary(of: $0)) }
+      return reasons.contains(nil) ? nil : reasons.first ?? nil
+    }
+  }
+
+  /// What is missing and its first cause on one line, for learners; empty where nobody knows.
+  package func briefly(whyNot condition: Condition, in world: World) -> String {
+    whyNot(condition, in: world).withoutRemedies.prefix(2).map(\.trimmed).joined(separator: " ")
+  }
+}
+
+extension [String] {
+  /// Reasons without the commands that would help: those are left to the learner to find.
+  package var withoutRemedies: [String] {
+    map { $0.replacing(#/ \((try |start with )?`[^`]*`\)/#, with: "") }
+  }
+}

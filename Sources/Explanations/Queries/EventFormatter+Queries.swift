@@ -1,0 +1,116 @@
+package import Evidence
+package import Language
+internal import PBFT
+package import Simulation
+
+/// Answers to questions about a world.
+extension EventFormatter {
+  /// The answer, line by line; a cause stands further in than what it causes.
+  package func answer(_ query: Query, in world: World) -> [String] {
+    guard world.supports(.inspection) else { return [world.refusalForGuests] }
+    switch query {
+    case .progress:
+      let lines = world.progress().flatMap(lines)
+      return lines.isEmpty ? ["no client is waiting for a result"] : lines
+    case .client(let client):
+      let lines = world.progress().filter { $0.request.client == client }.flatMap(lines)
+      return lines.isEmpty ? ["\(client) has no outstanding request"] : lines
+    case .cell(let replica, let milestone, let n):
+      guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
+      guard let reason = world.whyNot(milestone, n, at: replica) else {
+        return [
+          world.pbft(replica).map { reached(milestone, n, $0) }
+            ?? "\(replica) has \(milestone.word) \(n.label)\(holding(n, at: replica, in: world))"
+        ]
+      }
+      let remedies = world.remedies(for: reason, milestone, n, at: replica)
+      return ["\(replica) has not \(milestone.word) \(n.label)\(Self.act(remedies)):"]
+        + lines(reason, remedies).map { "  " + $0 }
+    }
+  }
+
+  /// The answer for one who has just heard the question: its reasons alone, each a sentence without its place in the
+  /// chain.
+  package func reasons(_ query: Query, in world: World) -> [String] {
+    let lines = answer(query, in: world)
+    let reasons = lines.count > 1 && lines[0].hasSuffix(":") ? lines.dropFirst() : lines[...]
+    return reasons.map(\.trimmed)
+  }
+
+  /// What to do first: ` (try `run until R2 committed 3`)`.
+  private static func act(_ remedies: Remedies) -> String {
+    remedies.acts.first.map { " (\(remedies.isEnough ? "try " : "start with ")`\($0.text)`)" } ?? ""
+  }
+
+  /// A chain as lines; a rule that is off, and that no link of it names, comes last.
+  package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
+    let lines = lines(reason)
+    guard case .rule(let rule, isOn: true)? = remedies.acts.first else { return lines }
+    let off = self.lines(Reason(.ruleOff(rule), remedy: remedies.acts.first))[0]
+    return lines.contains { $0.hasSuffix(off) } ? lines : lines + ["  " + off]
+  }
+
+  private func lines(_ waiting: WaitingRequest) -> [String] {
+    ["\(waiting.request) is waiting:"] + lines(waiting.reason).map { "  " + $0 }
+  }
+
+  /// ` (A)`, what a replica holds at a number.
+  private func holding(_ n: SequenceNumber, at replica: ReplicaID, in world: World) -> String {
+    world.digest(at: n, of: replica).map { " (\(name(of: $0)))" } ?? ""
+  }
+
+  /// Why a cell is not empty: what it rests on, as far as that is still held.
+  private func reached(
+    _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
+  ) -> String {
+    let done = "\(replica.id) has \(milestone.word) \(n.label)"
+    guard n > replica.low else {
+      return
+        "\(replica.id) has discarded the messages for \(n.label), because its stable checkpoint "
+        + "at \(replica.low.label) covers them"
+    }
+    guard let slot = replica.log[n], let accepted = slot.prePrepare else {
+      return "\(done); its last executed sequence number is \(replica.lastExecuted.number)"
+    }
+    let proposal = "\(name(of: accepted.digest)) in \(label(accepted.view))"
+    func withVotes(_ kind: String, _ voters: [ReplicaID], _ need: VoteRequirement, _ rule: Rule)
+      -> String
+    {
+      let votes = "\(kind)s from \(Self.list(voters.sorted()))"
+      if voters.count < need.now {
+        let isOff = replica.settings.rulesOff.contains(rule)
+        let note: String =
+          isOff ? " with only \(votes), because the rule \(rule.name) is disabled" : ""
+        return "\(done) (\(proposal))\(note)"
+      }
+      return "\(done) (\(proposal)): it has \(votes) (\(need) needed)"
+    }
+    let settings = replica.settings
+    switch milestone {
+    case .logged, .accepted, .chosen: return done
+    case .prePrepared: return "\(done): \(accepted.replica) proposed \(proposal)"
+    case .prepared:
+      let voters = slot.prepares.filter { $0.digest == accepted.digest }.map(\.replica)
+      return withVotes("PREPARE", voters, settings.need(.prepares), .prepared)
+    case .committed, .executed:
+      let voters = slot.commits.filter { $0.digest == accepted.digest }.map(\.replica)
+      return withVotes("COMMIT", voters, settings.need(.quorum), .committed)
+    }
+  }
+}
+
+extension EventFormatter {
+  /// What there is at the end of a branch: `view 1, executed seq 3, no violations`.
+  package func summary(_ branch: BranchSummary) -> String {
+    let violations =
+      switch branch.violations {
+      case 0: "no violations"
+      case 1: "1 violation"
+      default: "\(branch.violations) violations"
+      }
+    let view = branch.view.map { "view \($0.name), " } ?? ""
+    let executed: String =
+      branch.executed > .zero ? "executed \(branch.executed.label)" : "nothing executed"
+    return "\(view)\(executed), \(violations)"
+  }
+}

@@ -1,0 +1,65 @@
+internal import PBFT
+internal import Simulation
+
+/// What replicas and clients tell of themselves, in the trace.
+extension Trace {
+  /// The kind of the line, and its fields.
+  static func content(
+    of observation: Observation, at owner: Principal
+  ) -> (String, [(String, JSON)]) {
+    let replica = ("replica", JSON.name(owner))
+    switch observation {
+    case .judged(let finding): return ("judged", [("at", .name(owner))] + finding.fields)
+    case .judgedLater(let message, let finding):
+      return ("judged", [("at", .name(owner))] + message.fields + finding.fields)
+    case .held(let finding): return ("rule", [("at", .name(owner))] + finding.fields)
+    case .phase(let phase, let view, let n, let digest, let finding):
+      let place = [replica, ("view", .view(view))]
+      return ("phase", place + state(n, digest) + [("phase", .string(phase.word))] + finding.fields)
+    case .executed(let n, let index, let request, let result, let skipped):
+      let place = [replica, ("sequence", .number(n.number)), ("index", .number(index))]
+      let outcome = [("result", JSON.string(result)), ("skipped", .bool(skipped))]
+      return ("execute", place + request.fields + outcome)
+    case .executedBatch(let n, let digest): return ("executed", [replica] + state(n, digest))
+    case .stable(let proof, let low, let high):
+      let watermarks = [("h", JSON.number(low.number)), ("H", .number(high.number))]
+      let place = proof.digest.map { state(proof.sequence, $0) } ?? []
+      return ("stable", [replica] + place + watermarks)
+    case .transferred(let n, let digest): return ("transfer", [replica] + state(n, digest))
+    case .view(let view, let active, let entrance):
+      let fields = [
+        replica, ("view", .view(view)),
+        ("status", .string(active ? "active" : "changing")),
+      ]
+      let selection = entrance.map { [("selection", JSON.object($0.selection.fields))] } ?? []
+      return ("view", fields + selection)
+    case .accepted(let timestamp, let result, let replicas):
+      return (
+        "accept",
+        [
+          ("client", .name(owner)), ("timestamp", .number(timestamp.number)),
+          ("result", .string(result)), ("from", .array(replicas.map { .name($0) })),
+        ]
+      )
+    case .requested(let request): return ("request", request.fields)
+    case .epoch(let members): return ("epoch", [("at", .name(owner))] + members.fields)
+    }
+  }
+
+  /// A number and what stands there: a batch, or the state after it.
+  private static func state(_ n: SequenceNumber, _ digest: Digest) -> [(String, JSON)] {
+    [("sequence", .number(n.number)), ("digest", .digest(digest))]
+  }
+}
+
+extension StableRecord {
+  /// What is written: its kind, view, sequence number and digest, where it has them.
+  var fields: [(String, JSON)] {
+    var fields: [(String, JSON)] = [("record", .string(word))]
+    if let view { fields.append(("view", .view(view))) }
+    if let sequence { fields.append(("sequence", .number(sequence.number))) }
+    if let digest { fields.append(("digest", .digest(digest))) }
+    if let rule { fields.append(("rule", .string(rule.name))) }
+    return fields
+  }
+}

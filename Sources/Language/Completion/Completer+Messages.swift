@@ -1,0 +1,128 @@
+internal import PBFT
+internal import Simulation
+
+/// What travels on links, one message of it, and what is made of it.
+extension Completer {
+  /// Shares of what is sent.
+  var shares: [Completion] {
+    ["10%", "50%", "100%"].map { Completion($0, "a percentage of the messages") }
+  }
+
+  private static func isKind(_ word: String) -> Bool {
+    Message.Kind(rawValue: word.uppercased()) != nil
+  }
+
+  /// `COMMIT R1>R2 v0 n1..3`, and what may stand behind it.
+  func traffic(_ rest: [String], _ more: [Completion] = []) -> [Completion] {
+    var rest = rest[...]
+    let hasKind = rest.first.map(Self.isKind) ?? false
+    if hasKind { rest.removeFirst() }
+    guard rest.popFirst() != nil else { return links + (hasKind ? [] : kinds) }
+    return filters(&rest) + (rest.isEmpty ? more : [])
+  }
+
+  /// `v0` and `n1`, as far as they are not there yet; takes off those that are.
+  func filters(_ rest: inout ArraySlice<String>) -> [Completion] {
+    var filters = [
+      Completion("v0", "a view, or a range of views: v0..2"),
+      Completion("n1", "a sequence number, or a range: n1..3"),
+    ]
+    while let word = rest.first?.lowercased(), word.dropFirst().first?.isNumber == true,
+      let known = filters.firstIndex(where: { $0.text.first == word.first })
+    {
+      filters.remove(at: known)
+      rest.removeFirst()
+    }
+    return rest.isEmpty ? filters : []
+  }
+
+  /// A message on its way: by its number, or word by word what it is; `others` are possible too behind that.
+  func message(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
+    let ifAny = Completion("if", "if any: do nothing if no message matches")
+    if rest.last?.lowercased() == "if" {
+      return [Completion("any", "do nothing if no message matches")]
+    }
+    if rest.contains(where: { $0.lowercased() == "if" }) { return [] }
+    guard let first = rest.first else {
+      return context.messages.map { Completion("#\($0.number)", $0.description) } + kinds
+    }
+    if first.hasPrefix("#") { return rest.count == 1 ? [ifAny] : [] }
+    guard Self.isKind(first) else { return others() }
+    let known = others()
+    let plain = traffic(rest, [ifAny])
+    return plain + known.filter { !plain.contains($0) }
+  }
+
+  /// A message, and what is done to it.
+  func alteration(_ rest: [String]) -> [Completion] {
+    let words = Alteration.words.map { $0.lowercased() }
+    guard let index = rest.firstIndex(where: { words.contains($0.lowercased()) }) else {
+      let isNamed = rest.first?.hasPrefix("#") == true || rest.count > 1
+      return isNamed ? alterations + message(rest).filter { $0.text != "if" } : message(rest)
+    }
+    let behind = Array(rest[(index + 1)...])
+    guard let set = ViewChangeSet(rawValue: rest[index].uppercased()) else {
+      return behind.isEmpty ? content(of: rest[index]) : []
+    }
+    switch behind.count {
+    case 0: return entries(of: set)
+    case 1: return alterations.filter { Alteration.entryWords.contains($0.text) }
+    case 2: return content(of: behind[1])
+    default: return []
+    }
+  }
+
+  /// The elements of C, P, V or O.
+  func entries(of set: ViewChangeSet) -> [Completion] {
+    set.isNumbered ? [Completion("1", "the entry for this sequence number")] : replicas
+  }
+
+  private func content(of word: String) -> [Completion] {
+    switch word.lowercased() {
+    case "view": [Completion("1", "a view")]
+    case "n": [Completion("1", "a sequence number")]
+    case "digest": digests
+    case "sender": replicas
+    case "result": [Completion("LIE", "a result")]
+    case "repeat": durations
+    default: []
+    }
+  }
+
+  private var alterations: [Completion] {
+    zip(
+      Alteration.words,
+      [
+        "change the view", "change the sequence number", "change the digest",
+        "change the claimed sender", "change the result in a REPLY", "withhold it",
+        "send a second copy after this delay", "replace it with an earlier message",
+        "corrupt some bytes (works on any message)",
+        "alter a CHECKPOINT in a VIEW-CHANGE: C R2 drop",
+        "alter a prepared certificate in a VIEW-CHANGE: P 1 view 3",
+        "alter a VIEW-CHANGE in a NEW-VIEW: V R2 drop",
+        "alter a PRE-PREPARE in a NEW-VIEW: O 1 digest null",
+      ]
+    ).map { Completion($0, $1) }
+  }
+}
+
+/// What a forged VIEW-CHANGE claims: `stable n10 bogus from R0 R1 R2 prepared n11 v0 A`.
+extension Completer {
+  func claims(after words: ArraySlice<String>) -> [Completion] {
+    let prepared = Completion("prepared", "claim a prepared certificate in P: prepared n1 v0 A")
+    let words = words.map { $0.lowercased() }
+    guard let last = words.lastIndex(where: { ["stable", "from", "prepared"].contains($0) }) else {
+      return [Completion("stable", "claim a stable checkpoint in C: stable n10 bogus"), prepared]
+    }
+    switch (words[last], words.count - last - 1) {
+    case ("from", 0): return replicas
+    case ("from", _): return replicas + [prepared]
+    case (_, 0): return [Completion("n10", "a sequence number")]
+    case ("stable", 1), ("prepared", 2): return digests
+    case ("prepared", 1): return [Completion("v0", "a view")]
+    case ("stable", _):
+      return [Completion("from", "the claimed senders of the CHECKPOINTs"), prepared]
+    default: return [prepared]
+    }
+  }
+}

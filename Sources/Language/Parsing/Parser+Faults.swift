@@ -1,0 +1,124 @@
+package import PBFT
+package import Simulation
+
+extension Parser {
+  /// `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
+  mutating func misconduct() throws(LanguageError) -> FaultSpecification {
+    let words = FaultKind.allCases.map(\.word)
+    let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
+    let kind = try word(as: "a Byzantine behaviour", expected, among: words) { text in
+      FaultKind.allCases.first { $0.word == text.lowercased() }
+    }
+    let parameter = try parameter(of: kind)
+    return FaultSpecification(kind, parameter, target: try target())
+  }
+
+  private mutating func parameter(
+    of kind: FaultKind
+  ) throws(LanguageError) -> FaultSpecification.Parameter? {
+    switch kind.form {
+    case .none: return nil
+    case .message:
+      let expected = "a message type, such as COMMIT"
+      let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
+      return .message(try messageKind(token, expected))
+    case .client: return .client(try client())
+    case .time: return .time(try duration())
+    case .view: return .view(try view())
+    case .replica: return .replica(try replica())
+    case .count:
+      let counts = FaultKind.counts
+      let expected = "a number from \(counts.lowerBound) to \(counts.upperBound)"
+      return .count(try number(as: "a valid count", expected, in: counts))
+    case .words(let words):
+      guard let token = next, !nextIs("to"), !nextIs("n"), !nextIs("v") else { return nil }
+      guard token.kind == .word, words.contains(token.text.lowercased()) else {
+        throw unexpected(words.joined(separator: ", "), among: words)
+      }
+      skip()
+      return .word(token.text.lowercased())
+    }
+  }
+
+  /// `to R1,R2 n 1..3 v 0..2`, each of them or none, in this order.
+  private mutating func target() throws(LanguageError) -> FaultTarget {
+    var recipients: [Principal]?
+    if take("to") {
+      var named = [try principal()]
+      while take(sign: ",") {
+        let token = next
+        let principal = try principal()
+        if let token, named.contains(principal) {
+          throw mistake("\(principal) is named twice", at: token)
+        }
+        named.append(principal)
+      }
+      recipients = named
+    }
+    let numbers = take("n") ? try range("sequence numbers") : nil
+    let views = take("v") ? try range("views") : nil
+    if !isAtEnd { throw unexpected("`to`, `n` or `v`, in this order") }
+    return FaultTarget(
+      to: recipients,
+      numbers: numbers.map { SequenceNumber($0.lowerBound)...SequenceNumber($0.upperBound) },
+      views: views.map { View($0.lowerBound)...View($0.upperBound) })
+  }
+}
+
+extension Parser {
+  /// Whether the next word names a client of this world or has the form of one.
+  var nextIsClient: Bool {
+    guard let next, next.kind == .word else { return false }
+    return vocabulary.looksLikeClient(next.text) || vocabulary.client(named: next.text) != nil
+  }
+
+  /// `alice only-to R2`, `alice mute`.
+  mutating func clientMisconduct() throws(LanguageError) -> Command {
+    let client = try client()
+    let words = ClientFault.words
+    let expected = "a client fault: \(words.joined(separator: ", "))"
+    let token = try word(expected, among: words)
+    let misconduct: ClientFault
+    switch token.text.lowercased() {
+    case "only-to": misconduct = .onlyTo(try replica())
+    case "mute": misconduct = .mute
+    case "slow": misconduct = .slow(try duration())
+    case "old-timestamps": misconduct = .oldTimestamps
+    case "two-operations": misconduct = .twoOperations
+    case "huge-timestamp": misconduct = .hugeTimestamp
+    case "impatient": misconduct = .impatient
+    case "unsigned": misconduct = .unsigned
+    default:
+      throw mistake(
+        "\(token.shown) is not a client fault", at: token, expected, among: words)
+    }
+    return .misbehaveClient(client, misconduct)
+  }
+}
+
+extension ClientFault {
+  /// As the language writes it: `only-to R2`.
+  var text: String {
+    switch self {
+    case .onlyTo(let replica): "only-to \(replica)"
+    case .slow(let duration): "slow \(duration.text)"
+    default: word
+    }
+  }
+
+  /// What it does, in a sentence about the client.
+  package func sentence(_ client: ClientID) -> String {
+    let what =
+      switch self {
+      case .onlyTo(let replica): "sends its requests to \(replica) only"
+      case .mute: "sends nothing"
+      case .slow(let duration): "sends everything \(duration.text) late"
+      case .oldTimestamps: "gives each request the previous timestamp"
+      case .twoOperations: "sends different replicas different operations with one timestamp"
+      case .hugeTimestamp: "gives each request a timestamp that is far too high"
+      case .impatient: "sends each request to all replicas at once, then again every 100ms"
+      case .unsigned: "sends requests with invalid signatures"
+      }
+    return "from now on \(client) \(what); clients do not count against f"
+  }
+}

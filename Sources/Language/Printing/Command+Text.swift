@@ -1,0 +1,181 @@
+internal import PBFT
+package import Simulation
+
+extension Command {
+  /// The line of the language that says this; parsed again, it gives the same command.
+  package var text: String {
+    switch self {
+    case .step: "step"
+    case .run(let time): "run \(time.text)"
+    case .runUntil(let condition, nil): "run until \(condition.text)"
+    case .runUntil(let condition, let time?): "run until \(condition.text) within \(time.text)"
+    case .deliver(let message): "deliver \(message.text)"
+    case .drop(let message): "drop \(message.text)"
+    case .duplicate(let message): "duplicate \(message.text)"
+    case .hold(let message): "hold \(message.text)"
+    case .release(let message): "release \(message.text)"
+    case .alter(let message, let alteration): "alter \(message.text) \(alteration.text)"
+    case .ifAny(let command): "\(command.text) if any"
+    case .among(let protocols, let command): "\(Language.among(protocols)) \(command.text)"
+    case .request(let client, let operation): "request \(client) \(operation.text)"
+    case .load(let pause): "load \(pause?.text ?? "off")"
+    case .crash(let replica): "crash \(replica)"
+    case .restart(let replica): "restart \(replica)"
+    case .restartEmpty(let replica): "restart \(replica) amnesia"
+    case .corruptState(let replica): "corrupt \(replica)"
+    case .fire(let principal, let timer): "fire \(principal) \(timer.word)"
+    case .spreadTimers(let time):
+      time > .seconds(0) ? "timers spread \(time.text)" : "timers tie"
+    case .delay(let link, let time): "delay \(link.text) \(time.text)"
+    case .jitter(let link, let time): "jitter \(link.text) \(time.text)"
+    case .holdLink(let link):
+      link.only.kind == nil ? "hold \(link.text)" : "hold every \(link.text)"
+    case .cut(let link): "cut \(link.text)"
+    case .lose(let link, let percent): "lose \(link.text) \(percent)%"
+    case .duplicateLink(let link, let percent): "duplicate \(link.text) \(percent)%"
+    case .heal(nil): "heal"
+    case .heal(let link?): "heal \(link.text)"
+    case .partition(let groups): "partition " + groups.map(Self.group).joined(separator: " | ")
+    case .timeout(let replica, let time): "timeout \(replica) \(time.text)"
+    case .rule(let rule, let isOn): "rule \(rule.name) \(isOn ? "on" : "off")"
+    case .twin(let replica, []): "twin \(replica)"
+    case .twin(let replica, let groups):
+      "twin \(replica) " + groups.map(Self.group).joined(separator: " | ")
+    case .silence(let replica): "silence \(replica)"
+    case .equivocate(let replica, let how): "equivocate \(replica)\(how.text)"
+    case .misbehave(let replica, let misconduct): "misbehave \(replica) \(misconduct.text)"
+    case .honest(let replica): "honest \(replica)"
+    case .misbehaveClient(let client, let how): "misbehave \(client) \(how.text)"
+    case .honestClient(let client): "honest \(client)"
+    case .forge(let forgery): "forge \(forgery.text)"
+    }
+  }
+
+  private static func group(_ members: [Principal]) -> String {
+    members.map(\.description).joined(separator: " ")
+  }
+}
+
+extension Equivocation {
+  /// What follows the replica, with the blank before it.
+  fileprivate var text: String {
+    let parts = shares.map { share in
+      " \(share.request)>" + share.replicas.map(\.description).joined(separator: ",")
+    }
+    return parts.joined() + (votes ? " votes" : "")
+  }
+}
+
+extension Forgery {
+  /// As the language writes it: `R0>R1 as R2 COMMIT v0 n1 A`.
+  package var text: String {
+    "\(from)>\(to) " + (claim.map { "as \($0) " } ?? "") + content.text
+  }
+}
+
+extension Forgery.Content {
+  /// As the language writes it: `COMMIT v0 n1 A`.
+  package var text: String {
+    switch self {
+    case .request(let name): "REQUEST \(name)"
+    case .prePrepare(let view, let n, let digest): "PRE-PREPARE \(view) \(n) \(digest.text)"
+    case .prepare(let view, let n, let digest): "PREPARE \(view) \(n) \(digest.text)"
+    case .commit(let view, let n, let digest): "COMMIT \(view) \(n) \(digest.text)"
+    case .checkpoint(let n, let digest): "CHECKPOINT \(n) \(digest.text)"
+    case .reply(let view, let name, let result): "REPLY \(view) \(name) \(written(result))"
+    case .viewChange(let view, let checkpoint, let proofs):
+      "VIEW-CHANGE \(view)" + (checkpoint?.text ?? "")
+        + proofs.map { " prepared \($0.sequence) \($0.view) \($0.digest.text)" }.joined()
+    case .newView(let view, let members, let emptyO):
+      "NEW-VIEW \(view)" + Self.from(members) + (emptyO ? " empty" : "")
+    case .status(let view): "STATUS \(view)"
+    case .fetch(let n, let digest): "FETCH \(n) \(digest.text)"
+    case .data(let n, let digest): "DATA \(n) \(digest.text)"
+    case .dataState(let n): "DATA state \(n)"
+    case .told(let kind, let told): "\(kind.rawValue) \(told.text)"
+    case .epoch(let epoch, let members, let signers):
+      "EPOCH \(epoch)" + members.map { " \($0)" }.joined() + Self.from(signers)
+    }
+  }
+
+  /// ` from R0 R1 R2`; empty for nobody.
+  fileprivate static func from(_ members: [ReplicaID]) -> String {
+    (members.isEmpty ? "" : " from") + members.map { " \($0)" }.joined()
+  }
+}
+
+extension Forgery.CrashTolerantFields {
+  /// As the language writes it: `v1 n1 of v9 alice/1 bob/1`.
+  fileprivate var text: String {
+    let words =
+      ["\(view)"] + (sequence.map { ["\($0)"] } ?? []) + (origin.map { ["of", "\($0)"] } ?? [])
+      + digests.map(\.text)
+    return words.joined(separator: " ")
+  }
+}
+
+extension Forgery.ClaimedCheckpoint {
+  /// As the language writes it, with the blank before it: ` stable n10 bogus from R0 R1 R2`.
+  fileprivate var text: String {
+    " stable \(sequence) \(digest.text)" + Forgery.Content.from(signers)
+  }
+}
+
+extension ViewChangeSet.Entry {
+  /// As the language writes it: `2`, `R3`.
+  var text: String {
+    switch self {
+    case .number(let n): "\(n.number)"
+    case .replica(let replica): replica.description
+    }
+  }
+}
+
+extension Alteration {
+  /// As the language writes it: `view 3`, `repeat 500ms`.
+  package var text: String {
+    switch self {
+    case .view(let view): "view \(view.name)"
+    case .sequence(let n): "n \(n.number)"
+    case .digest(let name): "digest \(name.text)"
+    case .sender(let replica): "sender \(replica)"
+    case .result(let result): "result \(written(result))"
+    case .withheld: "drop"
+    case .repeated(let duration): "repeat \(duration.text)"
+    case .stale: "stale"
+    case .corrupt: "corrupt"
+    case .entry(let set, let entry, let inner): "\(set.rawValue) \(entry.text) \(inner.text)"
+    }
+  }
+}
+
+extension TimeCommand {
+  /// The line of the language that says this; parsed again, it gives the same.
+  package var text: String {
+    switch self {
+    case .forward(let count): "step \(count)"
+    case .back(1): "back"
+    case .back(let count): "back \(count)"
+    case .backFor(let time): "back \(time.text)"
+    case .backUntil(let condition): "back until \(condition.text)"
+    case .next(let landmark): "next \(landmark.text)"
+    case .previous(let landmark): "back \(landmark.text)"
+    case .goTo(nil, nil): "goto end"
+    // A branch may be called like a time.
+    case .goTo(nil, let name?):
+      TimeLiteral.microseconds(name) == nil ? "goto \(name)" : "goto end of \(name)"
+    case .goToTime(let instant): "goto \(instant.text)"
+    case .goTo(let step?, nil): "goto \(step)"
+    case .goTo(let step?, let name?): "goto \(step) of \(name)"
+    case .name(let name): "name \(name)"
+    case .note(let text): "note \(quoted(text))"
+    case .breakAt(let condition): "break \(condition.text)"
+    case .breakOff(nil): "break off"
+    case .breakOff(let condition?): "break off \(condition.text)"
+    case .watch(let watchExpression): "watch \(watchExpression.text)"
+    case .watchOff(nil): "watch off"
+    case .watchOff(let watchExpression?): "watch off \(watchExpression.text)"
+    case .forget(let name): "forget \(name)"
+    }
+  }
+}

@@ -1,0 +1,230 @@
+/// What a new view takes over: *O*, computed from *V* (§4.4).
+///
+/// The new primary computes it to propose, and every backup computes it again to check: one function for
+/// both.
+public struct Selection: Hashable, Sendable {
+  /// Why a number carries its digest into the new view.
+  public enum Reason: Hashable, Sendable {
+    /// A proof of this view, held by these members of V, was the one of the highest view.
+    case proof(View, from: [ReplicaID])
+    /// No member of V proves anything for this number.
+    case null
+  }
+
+  /// One number of O.
+  public struct Row: Hashable, Sendable {
+    public let sequence: SequenceNumber
+    public let digest: Digest
+    public let reason: Reason
+  }
+
+  /// *min-s*: the latest stable checkpoint in V.
+  public let minS: SequenceNumber
+  /// *max-s*: the highest number with a proof in V.
+  public let maxS: SequenceNumber
+  /// The proof of the checkpoint at min-s.
+  public let stable: StableProof
+  /// A row for each number above min-s up to max-s.
+  public let rows: [Row]
+  /// How many numbers up to max-s have no row, because there would be more than `mostRows`.
+  public let omitted: Int
+  /// *O* as the NEW-VIEW had it with which the view was entered, where that does not follow from V; nil where it does.
+  ///
+  /// Only without the rule `new-view-computed` is it ever taken.
+  public internal(set) var believed: [PrePrepare]?
+
+  /// What the view begins with: each number and its digest.
+  public var taken: [(sequence: SequenceNumber, digest: Digest)] {
+    believed?.map { ($0.sequence, $0.digest) } ?? rows.map { ($0.sequence, $0.digest) }
+  }
+
+  /// As many rows as the largest window can hold.
+  ///
+  /// With watermarks there are never more; without them one PRE-PREPARE for n = 1,000,000 makes an O of a million, so
+  /// the number of rows is limited.
+  public static let mostRows = 4_000
+
+  /// Computes O from V.
+  ///
+  /// The VIEW-CHANGEs must have been found valid.
+  public init(from viewChanges: [ViewChange], rulesOff: RuleSet) {
+    // min-s is the latest stable checkpoint in V, max-s the highest sequence number in a P of V (§4.4).
+    var stable = StableProof.start
+    for viewChange in viewChanges where viewChange.stable.sequence > stable.sequence {
+      stable = viewChange.stable
+    }
+    let minS = stable.sequence
+    var maxS = minS
+    for viewChange in viewChanges {
+      for proof in viewChange.prepared { maxS = max(maxS, proof.sequence) }
+    }
+    var rows: [Row] = []
+    let last = min(maxS, minS + Self.mostRows)
+    for number in minS.number..<last.number {
+      let n = SequenceNumber(number + 1)
+      // Of several proofs for n the one of the highest view is taken; without one, null (§4.4).
+      var chosen: PreparedProof?
+      for viewChange in viewChanges {
+        for proof in viewChange.prepared where proof.sequence == n {
+          let better =
+            rulesOff.contains(.highestView)
+            ? proof.view < chosen?.view ?? View(.max) : proof.view > chosen?.view ?? View(-1)
+          if better { chosen = proof }
+        }
+      }
+      if let chosen {
+        let holders = viewChanges.filter { viewChange in
+          viewChange.prepared.contains {
+            $0.sequence == n && $0.view == chosen.view && $0.digest == chosen.digest
+          }
+        }.map(\.replica).sorted()
+        rows.append(
+          Row(sequence: n, digest: chosen.digest, reason: .proof(chosen.view, from: holders)))
+      } else if !rulesOff.contains(.nullRequest) {
+        rows.append(Row(sequence: n, digest: Batch.null.digest, reason: .null))
+      }
+    }
+    self.minS = minS
+    self.maxS = maxS
+    self.stable = stable
+    self.rows = rows
+    omitted = maxS.number - last.number
+  }
+}
+
+extension Selection {
+  /// What claims have settled.
+  init(minS: SequenceNumber, maxS: SequenceNumber, stable: StableProof, rows: [Row]) {
+    (self.minS, self.maxS, self.stable, self.rows) = (minS, maxS, stable, rows)
+    omitted = 0
+  }
+
+  /// The rules that made O, row by row: which proof won and which lost, and which numbers are filled with null.
+  static func findings(
+    on viewChanges: [ViewChange], _ selection: Selection, _ off: RuleSet
+  ) -> [RuleResult] {
+    var findings: [RuleResult] = []
+    for row in selection.rows {
+      let n = row.sequence
+      guard case .proof(let view, _) = row.reason else {
+        findings.append(.accepted(.nullRequest, Values(.n, n.number)))
+        continue
+      }
+      if !off.contains(.highestView) {
+        findings.append(.accepted(.highestView, Values(.n, n.number, .view, view.number)))
+        var losers: [View] = []
+        for proof in viewChanges.lazy.flatMap(\.prepared)
+        where proof.sequence == n && proof.view < view && !losers.contains(proof.view) {
+          losers.append(proof.view)
+        }
+        for loser in losers.sorted() {
+          findings.append(
+            .refused(
+              .highestView, Values(.n, n.number, .view, loser.number, .need, view.number)))
+        }
+      }
+    }
+    return findings
+  }
+}
+
+/// Whether the VIEW-CHANGEs that there are settle what the new view takes over.
+extension Selection {
+  public enum Choice: Hashable, Sendable {
+    case decided(Selection)
+    /// It takes more VIEW-CHANGEs.
+    case waits(Shortage)
+  }
+
+  /// What is missing: VIEW-CHANGEs, a checkpoint that enough members hold, or members who say that nothing prepared at a
+  /// number.
+  public struct Shortage: Hashable, Sendable {
+    /// Nil where there is no checkpoint to start from.
+    public let sequence: SequenceNumber?
+    public let have: Int
+    public let need: Int
+  }
+
+  /// What the new view takes over: one function for the new primary, for the backups that check it, and for whoever
+  /// watches.
+  ///
+  /// Proofs settle it at once: the VIEW-CHANGEs must have been found valid. Claims are weighed against each other.
+  public static func choose(
+    from viewChanges: [ViewChange], by members: Membership, logSize: Int, rulesOff: RuleSet
+  ) -> Choice {
+    let claims = viewChanges.compactMap { viewChange in
+      if case .claims(let claims) = viewChange.evidence { claims } else { nil }
+    }
+    return claims.isEmpty
+      ? .decided(Selection(from: viewChanges, rulesOff: rulesOff))
+      : weigh(claims, by: members, logSize: logSize)
+  }
+
+  /// The decision procedure for claims (Castro and Liskov, TOCS 2002).
+  ///
+  /// Of two digests that both could be chosen neither was committed; the order of the digests decides.
+  private static func weigh(
+    _ claims: [Claims], by members: Membership, logSize: Int
+  ) -> Choice {
+    let (quorum, weak) = (members.cluster.quorum, members.cluster.weak)
+    // The last checkpoint that f + 1 hold, and that no quorum has left behind.
+    let checkpoints = claims.flatMap(\.checkpoints).filter { one in
+      claims.count { $0.checkpoints.contains(one) } >= weak
+        && claims.count { $0.low <= one.sequence } >= quorum
+    }
+    guard let start = checkpoints.max(by: { $0.sequence < $1.sequence }) else {
+      let most = claims.flatMap(\.checkpoints).map { one in
+        claims.count { $0.checkpoints.contains(one) }
+      }.max()
+      return claims.count < quorum
+        ? .waits(Shortage(sequence: nil, have: claims.count, need: quorum))
+        : .waits(Shortage(sequence: nil, have: most ?? 0, need: weak))
+    }
+    var rows: [Row] = []
+    var last = start.sequence
+    for number in start.sequence.number..<(start.sequence + logSize).number {
+      let n = SequenceNumber(number + 1)
+      if let chosen = choice(at: n, claims, quorum: quorum, weak: weak) {
+        rows.append(Row(sequence: n, digest: chosen.digest, reason: .proof(chosen.view, from: [])))
+        // A null that prepared is a request like others; only those that fill a gap at the end are left out.
+        last = n
+        continue
+      }
+      let have = claims.count { claim in
+        claim.low < n && !claim.prepared.contains { $0.sequence == n }
+      }
+      guard have >= quorum else {
+        return .waits(Shortage(sequence: n, have: have, need: quorum))
+      }
+      rows.append(Row(sequence: n, digest: Batch.null.digest, reason: .null))
+    }
+    return .decided(
+      Selection(
+        minS: start.sequence, maxS: last,
+        stable: StableProof(sequence: start.sequence, digest: start.digest, checkpoints: []),
+        rows: rows.filter { $0.sequence <= last }))
+  }
+
+  /// What was prepared at a number, if it can be believed, and if nothing else can have been committed there.
+  private static func choice(
+    at n: SequenceNumber, _ claims: [Claims], quorum: Int, weak: Int
+  ) -> Claims.Entry? {
+    let prepared = Set(claims.flatMap(\.prepared).filter { $0.sequence == n }).sorted {
+      ($1.view, $0.digest) < ($0.view, $1.digest)
+    }
+    return prepared.first { one in
+      // A1: a quorum prepared nothing there that is later, or other in the same view.
+      let agreeing = claims.count { claim in
+        claim.low < n
+          && claim.prepared.allSatisfy { $0.sequence != n || $0.view < one.view || $0 == one }
+      }
+      // A2: one correct replica has pre-prepared it, in that view or later.
+      let vouching = claims.count { claim in
+        claim.prePrepared.contains {
+          $0.sequence == n && $0.digest == one.digest && $0.view >= one.view
+        }
+      }
+      return agreeing >= quorum && vouching >= weak
+    }
+  }
+}

@@ -1,0 +1,104 @@
+internal import CrashTolerant
+internal import Evidence
+internal import Explanations
+package import Language
+internal import PBFT
+package import Simulation
+
+extension AnswerExpression {
+  /// Its value at this moment.
+  ///
+  /// - Throws: `CommandError` for what names a replica or a client that there is not, and where the cluster contradicts what
+  ///   is stated.
+  package func value(in world: World) throws(CommandError) -> AnswerValue {
+    switch self {
+    case .whether(let condition):
+      try world.resolve(condition)
+      return .truth(world.holds(condition))
+    case .who(let condition):
+      try world.resolve(condition)
+      return .replicas(world.members.replicas.filter { world.holds(condition.about(of: $0)) })
+    case .watchExpression(let watchExpression):
+      try world.check(watchExpression)
+      return AnswerValue(world.value(of: watchExpression))
+    case .primary(let view): return .replica(world.settings(of: view).primary(of: view))
+    case .copies(let pattern): return .number(world.copiesSent(like: pattern))
+    case .votes(let replica, let kind, let n):
+      return .number(try world.tally(of: kind, n, at: replica).have)
+    case .lack(let replica, let kind, let n):
+      let tally = try world.tally(of: kind, n, at: replica)
+      return .number(max(tally.need - tally.have, 0))
+    case .digest(let replica, let n):
+      let digest = world.digest(at: n, of: replica)
+      return .digest(digest.map(world.formatter.name) ?? "none")
+    case .proposals(let replica):
+      try world.require(.certificates)
+      let proposed = world.pbft(replica)?.newView?.prePrepares ?? []
+      return .proposals(
+        proposed.map { AnswerValue.Proposal($0.sequence, world.formatter.name(of: $0.digest)) })
+    case .size(.n): return .number(world.cluster.replicaCount)
+    case .size(.f): return .number(world.cluster.faultsTolerated)
+    case .size(.quorum): return .number(world.cluster.quorum)
+    case .stated(let fact, let condition):
+      if let condition {
+        try world.resolve(condition)
+        guard world.holds(condition) else {
+          throw CommandError(
+            "the scenario's answer is \(fact.text), but its condition `\(condition.text)` is false")
+        }
+      }
+      return fact
+    }
+  }
+}
+
+extension World {
+  /// How many votes of a kind a replica holds that count, of how many that it takes.
+  fileprivate func tally(
+    of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID
+  ) throws(CommandError) -> (have: Int, need: Int) {
+    guard let own = pbft(replica) else { return try leadersTally(of: kind, n, at: replica) }
+    let facts = slotSummary(of: n, at: own)
+    switch kind {
+    case .prePrepare: return (facts.prePrepare == nil ? 0 : 1, 1)
+    case .prepare: return (facts.prepares.have, facts.prepares.need)
+    case .commit: return (facts.commits.have, facts.commits.need)
+    case .checkpoint:
+      let tally = checkpointTally(of: n, at: own).tally
+      return (tally.have, tally.need)
+    default:
+      throw CommandError("PBFT has no \(kind.rawValue) message", help: "ask for PREPARE or COMMIT")
+    }
+  }
+
+  /// The same in VR and Multi-Paxos, where only the leader counts votes.
+  private func leadersTally(of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID)
+    throws(CommandError) -> (have: Int, need: Int)
+  {
+    try require(.inspection)
+    let vote: Message.Kind = settings.protocol.voteKind
+    guard kind == vote, summary(of: replica).leads else {
+      throw CommandError(
+        "in \(protocolName) only the leader counts votes, and the votes are \(vote.rawValue) messages",
+        help: "ask the leader, as in `R0 has \(vote.rawValue) \(n.number)`")
+    }
+    if let own = viewstamped(replica) { return (own.holders(of: n), settings.needs.prepares) }
+    // The votes for a chosen value are discarded, and no more are needed.
+    return (
+      paxos(replica)?.votes(for: n)?.count ?? 0,
+      hasReached(.chosen, n, at: replica) ? 0 : settings.needs.quorum
+    )
+  }
+}
+
+extension AnswerValue {
+  /// What a gauge shows.
+  init(_ value: WatchExpression.Value) {
+    switch value {
+    case .number(let number): self = .number(number)
+    case .status(let status): self = .word(status.rawValue)
+    case .milestone(let milestone): self = .word(milestone?.word ?? "not proposed")
+    case .text(let text): self = .word(text ?? "nothing")
+    }
+  }
+}

@@ -1,0 +1,82 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The sentences about the last event, the next event and what is awaited; each list has its longest first.
+extension Scene {
+  var lastEvent: [String] {
+    // While time runs through housekeeping, the sentence stays on the last event that mattered.
+    let step: Int =
+      model.isRunning ? min(model.motion?.firstStep ?? world.step, world.step) : world.step
+    if let command = model.history.skippedCommand(at: step) {
+      return ["`\(command.text)` was skipped because it no longer applies."]
+    }
+    guard step > 0 else {
+      return [hinting("Nothing has happened yet; ", .begin), "Nothing has happened yet."]
+    }
+    return Narrator(world).sentences(model.history.traceEvents(of: step))
+  }
+
+  /// Found by letting the next event happen in a copy of the simulation.
+  var nextEvent: [String] {
+    var command: Command = .step
+    switch model.history.nextDeed {
+    case .wait: return ["Time passes."]
+    case .skipped(let command):
+      return ["`\(command.text)` will be skipped because it no longer applies."]
+    case .command(let given): command = given
+    case .steps: break
+    case nil:
+      guard world.next == nil else { break }
+      let idle: String = "no events are pending"
+      return [model.hasOpenTask ? idle : hinting(idle + "; ", idleHint)]
+    }
+    var future: World = world
+    guard let event = try? future.perform(command) else { return ["nothing"] }
+    return Narrator(future).sentences(event).map { "\(time(future.now)) s  \($0)" }
+  }
+
+  var awaited: [String] {
+    let things: [String] = Narrator(world, suggestsCommands: !model.hasOpenTask).awaited
+    guard things.isEmpty else { return things.map { "Waiting for \($0)" } }
+    let idle: String = "No client is waiting"
+    return model.lesson == nil ? [hinting(idle + "; ", .request), idle] : [idle]
+  }
+
+  private var idleHint: NextStepHint {
+    model.lesson?.isOver == false ? .nextStop : .requestOrCommand
+  }
+
+  /// A sentence with a hint, which names the user's own keys.
+  private func hinting(_ text: String, _ hint: NextStepHint) -> String {
+    let whole: String = text + ascii(model.hint(hint))
+    return model.isPlainMode ? whole : model.keys.translated(whole)
+  }
+}
+
+/// Where one is, and how things are, in sentences of one fact each.
+extension Scene {
+  var whereLines: [String] {
+    let history = model.history
+    let name = history.branches[history.branch].name
+    var lines = [
+      "step \(history.step) of \(history.end) on branch \(name), \(EventFormatter.seconds(world.now))"
+    ]
+    lines.append("\(cluster.replicaCount) replicas, \(views.spoken)")
+    lines.append(formatter.sentence(world.guarantee))
+    let off = settings.takenAway
+    if !off.isEmpty { lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))") }
+    lines.append(
+      world.gravestViolation.map { "VIOLATED: \(formatter.sentence($0))" }
+        ?? "safe: no invariant is violated")
+    if let note = history.note(at: history.step) { lines.append("note: \(note)") }
+    lines += watchedLines
+    return lines + [
+      "last event: \(lastEvent[0])", "next event: \(nextEvent[0])",
+      "waiting: \(Narrator(world, suggestsCommands: !model.hasOpenTask).reasonsForWaiting)",
+    ]
+  }
+}

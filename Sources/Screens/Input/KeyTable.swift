@@ -1,0 +1,358 @@
+package import Cells
+internal import Language
+internal import Simulation
+
+/// One entry of the key table; the footer, the help, the command palette and key handling are all
+/// derived from it.
+package struct KeyBinding: Hashable, Sendable {
+  /// The chapters of the help.
+  package enum Group: Hashable, Sendable, CaseIterable {
+    case time, replica, message, look
+    /// The keys that mean this on one page alone.
+    case page(Tab)
+    case program
+
+    /// All of them, in order.
+    package static let allCases: [Group] =
+      [.time, .replica, .message, .look] + Tab.allCases.map(Group.page) + [.program]
+
+    /// The heading.
+    package var title: String {
+      switch self {
+      case .time: "Running and stepping"
+      case .replica: "Selected replica"
+      case .message: "Selected message"
+      case .look: "Tabs and display"
+      case .page(let page): "\(page.title) tab"
+      case .program: "General"
+      }
+    }
+
+    /// The page on which the keys of the chapter mean this; nil for those that mean it everywhere.
+    var page: Tab? { if case .page(let page) = self { page } else { nil } }
+  }
+
+  package internal(set) var keys: [Key]
+  package let action: Action
+  /// What the keys are called.
+  package internal(set) var label: String
+  /// A word or two for the footer.
+  package let hint: String
+  /// What it does, and its command does.
+  package let effect: String
+  /// What is true of the keys alone.
+  package let aside: String?
+  package let group: Group
+  /// The command of the language that does the same, as a pattern.
+  package let command: String?
+  /// The lower, the earlier it gets a place in the footer; nil never.
+  package let rank: Int?
+  /// A user's own binding may take its last key without a warning, so that older settings files stay valid.
+  private(set) var isOptional: Bool = false
+
+  /// The name in the settings file, where a release has used one that does not follow from the hint.
+  private(set) var releasedName: String?
+
+  func named(_ name: String) -> KeyBinding {
+    var entry: KeyBinding = self
+    entry.releasedName = name
+    return entry
+  }
+
+  var optional: KeyBinding {
+    var entry: KeyBinding = self
+    entry.isOptional = true
+    return entry
+  }
+
+  init(
+    _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ effect: String,
+    _ aside: String? = nil, in group: Group, command: String? = nil, rank: Int? = nil
+  ) {
+    self.keys = keys
+    self.action = action
+    self.label = label
+    self.hint = hint
+    self.effect = effect
+    self.aside = aside
+    self.group = group
+    self.command = command
+    self.rank = rank
+  }
+
+  /// A sentence for the help.
+  package var help: String {
+    effect.sentenceCased + (aside.map { " (\($0))" } ?? "")
+  }
+}
+
+/// The default key bindings; a ``KeyMap`` is this table with the user's changes.
+package enum KeyTable {
+  package static let table: [KeyBinding] =
+    time + replica + message + look + Tab.allCases.flatMap { $0.definition.keys } + program
+
+  private static let replica = [
+    KeyBinding(
+      [.character("b")], "b", .faults, "faults",
+      "open the menu of all faults", in: .replica,
+      rank: 6),
+    KeyBinding(
+      (0...9).map { .character(Character(String($0))) }, "0-9", .focus(0), "focus",
+      "select replica R0 to R9", "use Tab for higher numbers", in: .replica),
+    KeyBinding(
+      [.character("c")], "c", .crash, "crash", "crash the replica", "press again to restart it",
+      in: .replica, command: "crash R0", rank: 2),
+    KeyBinding(
+      [.character("r")], "r", .restart, "restart", "restart the replica from its disk",
+      in: .replica, command: "restart R0"),
+    KeyBinding(
+      [.character("d")], "d", .delay, "delay",
+      "delay the replica's outgoing messages by 500 ms", "press again to restore its links",
+      in: .replica,
+      command: "delay R0>* 500ms", rank: 2),
+    KeyBinding(
+      [.character("e")], "e", .equivocate, "equivocate",
+      "make the replica send conflicting messages to two halves of the cluster",
+      "press again to stop; for a primary, this also sends two client requests",
+      in: .replica, command: "equivocate R0", rank: 2),
+    KeyBinding(
+      [.character("u")], "u", .silence, "silence",
+      "silence the replica, so that it receives but never sends", "press again to stop",
+      in: .replica,
+      command: "silence R0", rank: 11),
+    KeyBinding(
+      [.character("f")], "f", .fire, "fire timer",
+      "make the replica's view-change timer expire now",
+      in: .replica, command: "fire R0 view-change"),
+    KeyBinding(
+      [.character("&")], "&", .members, "members",
+      "request a reconfiguration that adds or removes the replica", in: .replica,
+      command: "request admin members 0: +R0"),
+    KeyBinding(
+      [.character("y")], "y", .why, "why",
+      "explain the last event, and what the selected replica is waiting for", in: .replica, rank: 3
+    ),
+    KeyBinding(
+      [.character("k")], "k", .state, "state",
+      "show the replica's key-value store, disk, last replies and pending requests",
+      in: .replica,
+      rank: 12),
+  ]
+
+  private static let message = [
+    KeyBinding(
+      [.up], "↑", .up, "select", "select the previous message in flight", in: .message),
+    KeyBinding(
+      [.down, .character("j")], "↓ j", .down, "select",
+      "select the next message in flight", in: .message, rank: 14),
+    KeyBinding(
+      [.enter], "Enter", .inspect, "inspect",
+      "show the message's fields, signature and delivery status",
+      in: .message, rank: 9),
+    KeyBinding(
+      [.character("g")], "g", .deliver, "deliver", "deliver the message now", in: .message,
+      command: "deliver #1", rank: 13),
+    KeyBinding(
+      [.character("x")], "x", .drop, "drop", "drop the message", in: .message, command: "drop #1",
+      rank: 8),
+    KeyBinding(
+      [.character("w")], "w", .hold, "hold", "hold back the message", "press again to release it",
+      in: .message, command: "hold #1"),
+  ]
+
+  private static let look =
+    Tab.allCases.map { page -> KeyBinding in
+      let entry = KeyBinding(
+        [.character(page.letter)], String(page.letter), .page(page),
+        page.title, "open the \(page.title) tab: \(page.definition.purpose)", in: .look,
+        rank: page == .ladder ? 17 : nil)
+      return page == .network || page == .diagram ? entry.optional : entry
+    } + [
+      KeyBinding(
+        [.tab], "Tab", .nextPane, "pane",
+        "select the next pane: each replica, then the messages in flight",
+        in: .look),
+      KeyBinding([.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .look),
+      KeyBinding(
+        [.character("z")], "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back",
+        in: .look, rank: 16),
+      KeyBinding(
+        [.character("+"), .character("=")], "+", .bigger, "bigger",
+        "switch to the large display, for projectors", in: .look, rank: 21),
+      KeyBinding(
+        [.character("-")], "-", .smaller, "smaller", "switch back to the normal display", in: .look),
+      KeyBinding(
+        [.character("!")], "!", .invariants, "invariants",
+        "list the invariants, and when and where any was violated", in: .look,
+        rank: 23),
+      KeyBinding(
+        [.character(";")], ";", .foldStatus, "STATUS",
+        "collapse or expand status reports (STATUS messages) and their answers in logs and on the Ladder tab",
+        in: .look),
+      KeyBinding(
+        [.character("#")], "#", .details, "details",
+        "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
+        in: .look, rank: 10
+      ).optional,
+      KeyBinding(
+        [.character("t")], "t", .theme, "theme",
+        "switch theme: dark, light, high contrast or no colour",
+        in: .look, rank: 18),
+      KeyBinding(
+        [.character("i")], "i", .glyphs, "ASCII",
+        "toggle between ASCII and line-drawing characters",
+        in: .look),
+      KeyBinding(
+        [.character("m")], "m", .mouse, "mouse",
+        "toggle mouse support", "turn it off to select text in the terminal", in: .look),
+      KeyBinding(
+        [.character("s")], "s", .picture, "picture",
+        "save a screenshot as SVG and as text", in: .look),
+      KeyBinding(
+        [.control("l")], "Ctrl-L", .redraw, "redraw", "redraw the screen", in: .look),
+    ]
+
+  private static let program = [
+    KeyBinding(
+      [.character("n")], "n", .request, "request", "send a new client request", in: .program,
+      command: "request alice append x a", rank: 4),
+    KeyBinding(
+      [.character("a")], "a", .load, "auto",
+      "send requests at regular intervals", "press again to stop",
+      in: .program, command: "load 300ms", rank: 19),
+    KeyBinding(
+      [.character(":")], ":", .palette, "cmd", "open the command prompt",
+      in: .program, rank: 6),
+    KeyBinding(
+      [.character("A")], "A", .ask, "ask",
+      "get a quiz question about the current step, or answer the open question", in: .program,
+      rank: 9),
+    KeyBinding(
+      [.character("E")], "E", .exercises, "exercises",
+      "list the exercises and select the next unsolved one", in: .program),
+    KeyBinding(
+      [.character("H")], "H", .hands, "hands",
+      "record how many students chose each answer", in: .program),
+    KeyBinding(
+      [.character("?"), .function(1)], "? F1", .help, "help", "show this help", in: .program),
+    KeyBinding(
+      [.function(3)], "F3", .legend, "legend", "show the legend of symbols and abbreviations",
+      in: .program),
+    KeyBinding(
+      [.function(2)], "F2", .tour, "tour", "start the five-step tour",
+      "press again or Esc to leave it",
+      in: .program),
+    KeyBinding(
+      [.escape], "Esc", .close, "close",
+      "close the open window, or go back to the Cluster tab", "never quits",
+      in: .program),
+    KeyBinding(
+      [.character("q"), .control("c")], "q", .quit, "quit", "quit", "closes the open window first",
+      in: .program),
+  ]
+}
+
+/// The keys of time: every verb forward with its twin backward.
+extension KeyTable {
+  static let time = [
+    KeyBinding(
+      [.character(" ")], "space", .advance, "run",
+      "run or pause", "in a lesson, go to the next stop",
+      in: .time, rank: 1),
+    KeyBinding(
+      [.backspace], "Bksp", .retreat, "stop back", "go back to the lesson's previous stop",
+      in: .time),
+    KeyBinding(
+      [.right], "→", .skip(1), "forward", "step to the next event that changes protocol state",
+      "skips replicas' status reports, duplicates and deliveries to crashed replicas", in: .time,
+      rank: 0),
+    KeyBinding(
+      [.left], "←", .skip(-1), "backward",
+      "step back to the previous event that changed protocol state", in: .time, rank: 5),
+    KeyBinding(
+      [.character("l")], "l", .forward, "step", "step forward exactly one event", in: .time,
+      command: "step 1"
+    ).optional,
+    KeyBinding(
+      [.character("h")], "h", .back, "back", "step back exactly one event", in: .time,
+      command: "back"
+    )
+    .optional,
+    KeyBinding(
+      [.pageDown], "PgDn", .turn(1), "next page",
+      "step forward one event", "in a lesson, go to the next stop",
+      in: .time),
+    KeyBinding(
+      [.pageUp], "PgUp", .turn(-1), "page back",
+      "step back one event", "in a lesson, go to the previous stop", in: .time),
+    KeyBinding(
+      [.character("]")], "]", .next(.phase), "phase",
+      "jump to the next phase of a request", in: .time, command: "next phase", rank: 7),
+    KeyBinding(
+      [.character("[")], "[", .previous(.phase), "phase back", "jump to the previous phase",
+      in: .time, command: "back phase", rank: 15),
+    KeyBinding(
+      [.character("}")], "}", .next(.event), "event",
+      "jump to the next major event: a view change, fault, timeout, rejected message, "
+        + "stable checkpoint, state transfer or invariant violation",
+      in: .time,
+      command: "next event",
+      rank: 10),
+    KeyBinding(
+      [.character("{")], "{", .previous(.event), "event back", "jump to the previous major event",
+      in: .time, command: "back event", rank: 16),
+    KeyBinding(
+      [.character(")")], ")", .next(.view), "view", "jump to the start of the next view",
+      in: .time,
+      command: "next view",
+      rank: 20),
+    KeyBinding(
+      [.character("(")], "(", .previous(.view), "view back", "jump back to the start of a view",
+      in: .time, command: "back view"),
+    KeyBinding(
+      [.character(">")], ">", .scrub(1), "scrub",
+      "move one column forward on the timeline at the bottom",
+      in: .time),
+    KeyBinding(
+      [.character("<")], "<", .scrub(-1), "scrub back",
+      "move one column back on the timeline at the bottom",
+      in: .time),
+    KeyBinding(
+      [.character("p")], "p", .places, "places",
+      "open the jump menu, which counts the events of each kind", in: .time, rank: 12),
+    KeyBinding(
+      [.character("'")], "'", .watchExpressions, "values",
+      "list the selected replica's variables, such as its view, to watch one or find its changes",
+      in: .time, command: "watch R1 view", rank: 22),
+    KeyBinding(
+      [.home], "Home", .first, "start",
+      "go to the step at which the scenario opened", "press again for step 0", in: .time,
+      command: "goto 0"),
+    KeyBinding(
+      [.end], "End", .last, "end", "go to the last step simulated so far", in: .time,
+      command: "goto end"
+    ),
+    KeyBinding(
+      [.character(".")], ".", .runOrPause, "run/pause", "run the simulation",
+      "press again to pause; a lesson pauses at its next stop", in: .time, command: "run 1s"),
+    KeyBinding(
+      [.character(",")], ",", .runBackOrPause, "run back",
+      "run backwards or pause", "a breakpoint set with :break stops a run in either direction",
+      in: .time),
+    KeyBinding(
+      [.function(5)], "F5", .runFromStart, "replay", "replay from the start, or start the lesson",
+      "press twice to restart a lesson", in: .time),
+    KeyBinding([.character("*")], "*", .faster, "faster", "run faster", in: .time),
+    KeyBinding([.character("_")], "_", .slower, "slower", "run slower", in: .time),
+    KeyBinding(
+      [.character("\"")], "\"", .note, "note", "add a note to the current step", in: .time),
+    KeyBinding(
+      [.character("v")], "v", .compare, "compare",
+      "compare two branches of the history side by side", in: .time,
+      rank: 13),
+    KeyBinding(
+      [.character("o")], "o", .nextBranch, "other branch",
+      "switch to the next branch", "going back and doing something different creates a branch",
+      in: .time),
+  ]
+}

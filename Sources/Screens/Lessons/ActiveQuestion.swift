@@ -1,0 +1,195 @@
+internal import Cells
+internal import Language
+internal import PBFT
+package import Scenarios
+internal import Simulation
+
+/// The user's response to a question, and the solution once it is revealed.
+package struct QuestionResponse: Hashable, Sendable {
+  package internal(set) var guess: StudentAnswer?
+  /// How many hands have gone up for each choice.
+  var hands: [Int] = []
+  /// What is right; nil until it is revealed.
+  package internal(set) var solution: Solution?
+}
+
+/// The question that is on the screen, with the user's response so far.
+package struct ActiveQuestion: Hashable, Sendable {
+  package let question: Question
+  package let answered: QuestionResponse
+
+  package var isRevealed: Bool { answered.solution != nil }
+}
+
+extension Lesson {
+  /// The line of the script at which a stop waits; nil at the end of the page.
+  func line(of stop: Int) -> Int? { stops.indices.contains(stop) ? stops[stop] : nil }
+
+  /// The question that a stop asks, or whose answer it tells.
+  func asked(at stop: Int) -> Scenario.QuestionBlock? {
+    line(of: stop).flatMap { scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0) }
+  }
+
+  fileprivate func activeQuestion(at stop: Int) -> ActiveQuestion? {
+    guard let asked = asked(at: stop) else { return nil }
+    var answered = answers[asked.ask] ?? QuestionResponse()
+    // One who has turned back does not see again what is right.
+    if line(of: stop) == asked.ask { answered.solution = nil }
+    return ActiveQuestion(question: asked.question, answered: answered)
+  }
+}
+
+extension Model {
+  /// The question on the screen, if there is one.
+  package var activeQuestion: ActiveQuestion? {
+    if let quizSession { return quizSession.activeQuestion }
+    guard let lesson, let stop = lesson.lastPassed(in: history) else { return nil }
+    return lesson.activeQuestion(at: stop)
+  }
+
+  /// Takes an answer, and goes on to reveal what is right.
+  mutating func answer(_ guess: StudentAnswer) {
+    if quizSession != nil {
+      quizSession?.take(guess)
+      return
+    }
+    guard let activeQuestion, let lesson, let stop = lesson.lastPassed(in: history),
+      let asked = lesson.asked(at: stop)
+    else {
+      notice = Notice(refusal: "there is no question to answer here")
+      return
+    }
+    guard !activeQuestion.isRevealed else {
+      notice = Notice(refusal: "the answer has already been shown; \(hint(.nextStop))")
+      return
+    }
+    self.lesson?.answers[asked.ask, default: QuestionResponse()].guess = guess
+    nextStop()
+  }
+
+  /// Takes a key that picks a choice or starts a typed answer; false if it has its usual meaning.
+  mutating func beginAnswer(with key: Key) -> Bool {
+    guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed,
+      keys.action(for: key, on: tab) != .quit
+    else { return false }
+    if let choice = activeQuestion.question.choice(for: character) {
+      answer(.choice(choice))
+    } else if activeQuestion.question.canBegin(with: character, letters: world.letters.count) {
+      open("answer \(character)")
+    } else {
+      return false
+    }
+    return true
+  }
+
+  mutating func execute(_ command: ClassroomCommand) throws(LanguageError) -> UpdateEffect {
+    switch command {
+    case .ask: askOrAnswer()
+    case .answer(let text):
+      guard let activeQuestion else {
+        notice = Notice(refusal: "there is no question to answer here")
+        return .none
+      }
+      answer(try activeQuestion.question.guess(parsing: text, in: Vocabulary(world.configuration)))
+    case .hands(let hands): raise(hands)
+    case .hint: giveHint()
+    case .solution: showSolution()
+    case .reset: return resetExercise()
+    case .goOn: return perform(.advance)
+    }
+    return .none
+  }
+
+  private mutating func raise(_ hands: [Int]) {
+    guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
+      let stop = lesson.lastPassed(in: history), let asked = lesson.asked(at: stop)
+    else {
+      notice = Notice(refusal: "there is no multiple-choice question here")
+      return
+    }
+    guard hands.count <= activeQuestion.question.choices.count else {
+      notice = Notice(
+        refusal: "the question has only \(activeQuestion.question.choices.count) choices")
+      return
+    }
+    self.lesson?.answers[asked.ask, default: QuestionResponse()].hands = hands
+  }
+}
+
+/// A question as the lesson shows it.
+extension Scene {
+  /// What stands below the question: the choices or what is to be typed; then what is right, and why.
+  func lines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
+    let answered = activeQuestion.answered
+    guard let solution = answered.solution else {
+      return activeQuestion.question.choices.isEmpty
+        ? [typing(activeQuestion)] : choices(activeQuestion, width: width)
+    }
+    var lines = answered.hands.isEmpty ? [] : choices(activeQuestion, width: width)
+    var told = [
+      Span(
+        "\(text(glyphs.done)) Answer: \(activeQuestion.question.answer(solution))",
+        Style(.done, .bold))
+    ]
+    if let guess = answered.guess, !solution.isRight(guess) {
+      let remark = solution.remark(on: guess).map { ": \($0)" } ?? ""
+      told.append(
+        Span(
+          "  \(text(glyphs.refused)) \(activeQuestion.question.text(of: guess))\(remark)", .fault))
+    }
+    lines += told.wrapped(width: width)
+    lines += [Span(solution.reasons.joined(separator: "; "))].wrapped(width: width)
+    return lines
+  }
+
+  private func typing(_ activeQuestion: ActiveQuestion) -> [Span] {
+    let kind = activeQuestion.question.kind ?? .word
+    if model.isPlainMode, activeQuestion.answered.guess == nil {
+      return [Span("type `answer` followed by \(kind.expected)")]
+    }
+    guard let guess = activeQuestion.answered.guess else {
+      return [Span("type \(kind.expected)", .label)]
+    }
+    return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
+  }
+
+  /// The choices in one row where they have room, else a row each; with hands, a bar each.
+  private func choices(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
+    let (question, answered) = (activeQuestion.question, activeQuestion.answered)
+    let spans = question.choices.enumerated().map { place, choice in
+      let isTaken = answered.guess == .choice(place)
+      let isRight = answered.solution?.right.contains(place) == true
+      return [
+        Span(question.hasLabels ? "\(place + 1)) " : "[", Style(.key)),
+        Span(isRight ? "\(text(glyphs.done)) " : "", .done),
+        Span(choice, isTaken ? Style(.plain, [.bold, .underline]) : .plain),
+        Span(question.hasLabels ? "" : "]", Style(.key)),
+      ]
+    }
+    guard answered.hands.isEmpty else { return bars(spans, answered.hands, width: width) }
+    let row = spans.flatMap { $0 + [Span("   ")] }.dropLast()
+    return row.reduce(0) { $0 + $1.columns } <= width
+      ? [Array(row)] : spans.flatMap { $0.wrapped(width: width) }
+  }
+
+  private func bars(_ choices: [[Span]], _ hands: [Int], width: Int) -> [[Span]] {
+    let names = min(choices.map(\.columns).max() ?? 0, width / 2)
+    let most = max(hands.max() ?? 0, 1)
+    let room = max(width - names - 8, 1)
+    return choices.enumerated().map { place, choice in
+      let count = hands.indices.contains(place) ? hands[place] : 0
+      let bar = String(repeating: text(glyphs.full), count: count * room / most)
+      let isCut = choice.columns > names
+      let name =
+        (choice.wrapped(width: isCut ? names - 1 : names).first ?? [])
+        + (isCut ? [Span(text(glyphs.ellipsis))] : [])
+      let gap = String(repeating: " ", count: max(names - name.columns, 0) + 2)
+      return name + [Span(gap), Span(bar, Style(.lesson)), Span(" \(count)", Style(.plain, .bold))]
+    }
+  }
+
+  /// The key that does something, in the characters that may be used.
+  func key(_ action: Action) -> String {
+    ascii(model.keys.entry(action)?.firstLabel ?? "")
+  }
+}

@@ -1,0 +1,115 @@
+package import Cells
+internal import Language
+internal import PBFT
+package import Simulation
+
+/// What the program does with files while the screen is open.
+extension Model {
+  /// Shows a notice, such as the result of a file operation, until the next key.
+  package mutating func showNotice(_ text: String) {
+    overlay = nil
+    notice = Notice(text)
+  }
+
+  /// Shows the report on a replayed session: one line as a notice, more in a window.
+  package mutating func show(report lines: [String]) {
+    if lines.count > 1 {
+      overlay = .replayReport(lines, scroll: 0)
+    } else if let line = lines.first {
+      notice = Notice(line + (notice.map { "; " + $0.text } ?? ""))
+    }
+  }
+
+  /// Says why nothing was done with a file.
+  ///
+  /// Where it was asked for in the palette, there, so that the line can be mended.
+  ///
+  /// - Parameters:
+  ///   - text: The reason, in one line.
+  ///   - isQuoting: The keys in it stay as the user wrote them, even if they mean something else now.
+  package mutating func refuse(_ text: String, isQuoting: Bool = false) {
+    if overlay == .palette {
+      prompt.refusal = text
+    } else {
+      notice = Notice(refusal: text, isQuoting: isQuoting)
+    }
+  }
+
+  /// Another story in the place of this one; how it is looked at stays.
+  package mutating func open(_ history: History, _ lesson: Lesson?) {
+    var model = Model(history: history, lesson: lesson, theme: theme, glyphs: glyphs)
+    model.size = size
+    model.speed = speed
+    model.keys = keys
+    model.followsTerminal = followsTerminal
+    model.hasMotion = hasMotion
+    model.hasMouse = hasMouse
+    model.isLarge = isLarge
+    (model.wantsDetails, model.prefersDiagram) = (wantsDetails, prefersDiagram)
+    model.demos = demos
+    model.solved = solved
+    model.isAutosaved = isAutosaved
+    model.isPlainMode = isPlainMode
+    model.printsBriefly = printsBriefly
+    model.runsWorkInSlices = runsWorkInSlices
+    model.isStopped = isStopped
+    (model.pasted, model.effort) = (pasted, effort)
+    self = model
+  }
+}
+
+/// What is looked at where nobody presses keys: for pictures that are made without a screen.
+extension Model {
+  /// Shows a page at a size, with nothing over it and nothing answered.
+  package mutating func show(_ page: Tab, at size: Size) {
+    (overlay, hasMotion) = (nil, false)
+    _ = perform(.page(page))
+    notice = nil
+    _ = update(.resize(size))
+  }
+
+  /// Starts on a tab, unless the protocol has none of that kind.
+  package mutating func start(on page: Tab) {
+    if page != self.tab { _ = perform(.page(page)) }
+  }
+
+  /// Plays the lesson to one of its stops, or to its end (nil).
+  ///
+  /// Returns what went wrong on the way, if anything did.
+  package mutating func playLesson(to stop: Int? = nil) -> String? {
+    while let lesson, !lesson.isOver, lesson.reached.count < stop ?? .max {
+      _ = update(.key(.character(" ")))
+      if let notice, notice.isRefusal { return notice.text }
+    }
+    guard let stop, let lesson, lesson.reached.indices.contains(stop - 1),
+      lesson.lastPassed(in: history) != stop - 1
+    else { return nil }
+    goTo(step: 0)
+    for _ in 0..<stop { _ = update(.key(.character(" "))) }
+    return notice.flatMap { $0.isRefusal ? $0.text : nil }
+  }
+
+  /// Goes to a step of the present line.
+  package mutating func goTo(step: Int) {
+    let start = start
+    act(.goTo(step: step, branch: nil))
+    updatePreviousWorld(start)
+  }
+
+  /// The title of a picture of the screen, for readers who cannot see it.
+  package var pictureTitle: String {
+    "PBFTScope: the \(tab.title) tab, step \(history.step) of branch "
+      + "\(history.branches[history.branch].name)"
+  }
+
+  /// What there is to see, in sentences.
+  package var pictureDescription: String {
+    Scene(self).whereLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
+      separator: " ")
+  }
+
+  /// What the files of a picture are called, without their endings: `pbftscope-main-57-ladder`.
+  package var pictureName: String {
+    "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(tab.typedTitle)"
+  }
+}

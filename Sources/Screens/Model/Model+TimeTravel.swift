@@ -1,0 +1,220 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// Forward and back, each with its twin.
+extension Model {
+  /// Carries out what concerns the history itself.
+  ///
+  /// False, with the reason as the notice, if it cannot be done.
+  @discardableResult
+  mutating func act(_ command: TimeCommand) -> Bool {
+    finish(PendingWork(command, in: history))
+  }
+
+  /// Reports a time command, and keeps the selection of the Timeline tab on its branch.
+  mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
+    if case .forget = command {
+      lesson?.renumber(work.names, as: history)
+      branchChoice = history.index(named: work.names[branchChoice]) ?? history.branch
+    }
+    if case .note(let text) = command, let note = work.note, !text.isEmpty {
+      notice = Notice("replaced the note \"\(note)\"")
+    } else if let told = confirmation(command) {
+      notice = Notice(told)
+    }
+    reportBreakpoint()
+  }
+
+  /// The answer to a command whose effect is not on the screen; nil for the others.
+  private func confirmation(_ command: TimeCommand) -> String? {
+    switch command {
+    case .note(let text): text.isEmpty ? "removed the note at step \(history.step)" : nil
+    case .name(let name): "this branch is now called \(name)"
+    case .breakAt(let condition): "breakpoint set: \(condition.text)"
+    case .breakOff(let condition):
+      condition.map { "breakpoint removed: \($0.text)" } ?? "all breakpoints removed"
+    case .watch(let watchExpression): "watching \(watchExpression.text)"
+    case .watchOff(let watchExpression):
+      "stopped watching \(watchExpression?.text ?? "all values")"
+    case .forget(let name): "deleted branch \(name) and all branches that started from it"
+    case .forward, .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime: nil
+    }
+  }
+
+  /// Reports the breakpoint that was reached, if any.
+  mutating func reportBreakpoint() {
+    if let condition = history.stoppedAt {
+      notice = Notice("stopped at a breakpoint: \(condition.text)")
+    }
+  }
+
+  /// One event forward: what is known already, or something new.
+  ///
+  /// False, with the reason as the notice, if there is none.
+  @discardableResult
+  mutating func advance() -> Bool {
+    guard history.step < history.end || world.next != nil else {
+      notice = Notice(refusal: nothingMore)
+      isRunning = false
+      return false
+    }
+    do {
+      try history.advance()
+      return true
+    } catch {
+      notice = Notice(refusal: error.description)
+      isRunning = false
+      return false
+    }
+  }
+
+  /// Why time does not go on, and what makes it.
+  var nothingMore: String {
+    lesson.map { !$0.isOver } == true
+      ? "no events are pending; \(hint(.nextStop))"
+      : "no events are pending; \(hint(.request))"
+  }
+
+  /// Back to where the world opened, and from there to its start.
+  ///
+  /// What a page or a session had done by then is seldom what one wants to see again.
+  mutating func goHome() {
+    let (branch, step) = opened
+    if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
+      act(.goTo(step: step, branch: nil))
+      notice = Notice("the simulation opened at this step; press Home again for step 0")
+    } else {
+      goToStart()
+    }
+  }
+
+  mutating func goToStart() {
+    if history.step == 0 { notice = Notice(refusal: "already at the first step") }
+    act(.goTo(step: 0, branch: nil))
+  }
+
+  mutating func goToEnd() {
+    isRunning = false
+    guard history.step < history.end else {
+      notice = Notice(refusal: "this is the last step simulated so far; \(hint(.goOn))")
+      return
+    }
+    act(.goTo(step: nil, branch: nil))
+  }
+
+  mutating func goToNextBranch() {
+    isRunning = false
+    guard history.branches.count > 1 else {
+      notice = Notice(
+        refusal: "there is only one branch; go back and do something different to create another")
+      return
+    }
+    go(to: (history.branch + 1) % history.branches.count)
+  }
+
+  /// To the end of a branch, and tells which it is.
+  mutating func go(to branch: Int) {
+    let name = history.branches[branch].name
+    guard act(.goTo(step: nil, branch: name)) else { return }
+    notice = Notice("\(name): branch \(branch + 1) of \(history.branches.count)")
+  }
+
+  // MARK: The bar
+
+  /// To the next or the previous cell of the bar; at least one step.
+  mutating func moveOnBar(by distance: Int) {
+    isRunning = false
+    let bar = bar
+    let cell = bar.cell(of: history.step)
+    if distance > 0 {
+      guard history.step < history.end else {
+        notice = Notice(refusal: "this is the last step simulated so far; \(hint(.goOn))")
+        return
+      }
+      var next = cell + 1
+      while bar.steps(of: next) == nil, next < bar.columns - 1 { next += 1 }
+      history.seek(max(history.step + 1, bar.steps(of: next)?.lowerBound ?? history.end))
+    } else {
+      guard history.step > 0 else {
+        notice = Notice(refusal: "already at the first step")
+        return
+      }
+      var next = cell - 1
+      while bar.steps(of: next) == nil, next > 0 { next -= 1 }
+      history.seek(min(history.step - 1, bar.steps(of: next)?.lowerBound ?? 0))
+    }
+  }
+
+  /// To the moment under the pointer, whose button is held.
+  mutating func scrub(to position: Position) {
+    guard hasRoom(in: size) else { return }
+    let scene = Scene(self)
+    let place = scene.timelineRowLayout(ScreenLayout(size).timeline).bar
+    let step = scene.timelineBar(place).step(at: position.x - place.x)
+    if step != history.step { act(.goTo(step: step, branch: nil)) }
+  }
+
+  /// The bar as it is drawn; before the size is known, as on a screen of 80 columns.
+  private var bar: TimelineBar {
+    let size = size.isEmpty ? Size(columns: 80, rows: 24) : size
+    let scene = Scene(self)
+    return scene.timelineBar(scene.timelineRowLayout(ScreenLayout(size).timeline).bar)
+  }
+}
+
+/// Stepping by hand: one event, or over housekeeping to the next event that matters.
+extension Model {
+  /// Housekeeping can go on for ever, so one step passes over no more than this.
+  private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
+
+  var skippedText: String { "\(pluralised(skipped, "routine event")) skipped" }
+
+  mutating func forward() {
+    isRunning = false
+    let animation: StepAnimation = StepAnimation(from: self)
+    guard advance() else { return }
+    reportBreakpoint()
+    animate(animation)
+  }
+
+  mutating func skipForward() {
+    isRunning = false
+    let animation: StepAnimation = StepAnimation(from: self)
+    skipped = max(advanceOverHousekeeping().count - 1, 0)
+    if notice == nil { reportBreakpoint() }
+    animate(animation)
+  }
+
+  mutating func skipBack() {
+    let animation: StepAnimation = StepAnimation(from: self)
+    let last: Int = max(history.step - 1, 0)
+    let target: Int = history.lastSignificantStep(
+      in: max(last - Self.skipLimit.events, 0)...last, isStop: isMarked)
+    guard act(.back(last - target + 1)) else { return }
+    skipped = last - target
+    animate(animation)
+  }
+
+  /// Goes on to the next event that is not housekeeping; returns the time of each event on the way.
+  mutating func advanceOverHousekeeping() -> [Instant] {
+    let deadline: Instant = world.now + Self.skipLimit.time
+    var times: [Instant] = []
+    while advance() {
+      times.append(world.now)
+      guard history.isAfterHousekeeping, history.stoppedAt == nil, !isMarked(history.step),
+        times.count <= Self.skipLimit.events, world.now < deadline,
+        history.step < history.end || world.next != nil
+      else { break }
+    }
+    return times
+  }
+
+  /// A step with a note or a lesson's stop is never passed over.
+  private func isMarked(_ step: Int) -> Bool {
+    history.note(at: step) != nil
+      || lesson?.reached.contains { $0.step == step && $0.isOnLine(of: history) } == true
+  }
+}

@@ -1,0 +1,180 @@
+internal import Cells
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The regions of the Cluster tab; a part that is not shown has no rows.
+struct ClusterLayout {
+  /// All replicas.
+  let replicas: Region
+  /// One for each replica; none if they get a row each.
+  let cards: [Region]
+  let clients: Region
+  /// For the network, the diagram, or both.
+  let pictures: Region
+
+  init(_ region: Region, count: Int, hasPictures: Bool) {
+    let perRow: Int = max(region.columns / (count <= 5 ? ReplicaCard.leastSize.columns : 20), 1)
+    let cardRows: Int = (count + perRow - 1) / perRow
+    let hasCards: Bool = cardRows * ReplicaCard.leastSize.rows < region.rows
+    let wanted: Int =
+      hasCards ? max(cardRows * 12, min(max(region.rows / 2, 15), region.rows - 13)) : count + 1
+    let (top, bottom): (Region, Region) = region.split(
+      top: hasPictures && region.rows - wanted > 10 ? wanted + 1 : .max)
+    pictures = bottom
+    // The clients give way if that lets every replica have a whole row.
+    (clients, replicas) = top.split(bottom: !hasCards && top.rows == count + 1 ? 0 : 1)
+    cards =
+      hasCards
+      ? Array(
+        replicas.rows(cardRows).flatMap { $0.columns((count + cardRows - 1) / cardRows) }.prefix(
+          count)) : []
+  }
+}
+
+extension Model {
+  /// Whether the Cluster tab may show the network or the diagram below the cards.
+  var hasRoomForPictures: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
+
+  /// Whether they fit side by side.
+  var hasRoomForBothPictures: Bool { hasRoomForPictures && size.columns >= 160 }
+}
+
+extension Scene {
+  func clusterLayout(_ region: Region) -> ClusterLayout {
+    ClusterLayout(region, count: machineCount, hasPictures: model.hasRoomForPictures)
+  }
+
+  func clusterParts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
+    if model.isBig, !(model.isZoomed && model.focus == .messages) {
+      return bigParts(bodyLayout.rest)
+    }
+    if model.isZoomed { return zoomParts(bodyLayout.rest) }
+    let places: ClusterLayout = clusterLayout(bodyLayout.rest)
+    let replicas: [ScreenPart] =
+      places.cards.isEmpty
+      ? replicaRowParts(places.replicas, discussedSequence)
+      : cards(in: places.cards).map { card in
+        ScreenPart("\(card.id)", card.region, click: { $0.target(at: $1, in: card) }) {
+          draw(&$0, card)
+        }
+      }
+    return replicas + [ScreenPart("clients", places.clients) { drawClients(&$0, places.clients) }]
+      + pictureParts(places.pictures) + inFlightListParts(bodyLayout)
+  }
+
+  private func pictureParts(_ region: Region) -> [ScreenPart] {
+    guard region.rows > 0 else { return [] }
+    guard model.hasRoomForBothPictures else {
+      return [
+        model.prefersDiagram ? diagramPart("diagram", region) : networkPart("network", region)
+      ]
+    }
+    let halves: [Region] = region.columns(2, gap: 2)
+    return [networkPart("network", halves[0]), diagramPart("diagram", halves[1])]
+  }
+}
+
+/// A row for each replica, where cards do not fit; in several blocks side by side if rows are few.
+extension Scene {
+  func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [ScreenPart] {
+    let ids: [ReplicaID] = world.machines
+    let height: Int = max(region.rows - 1, 1)
+    let blocks: [Region] = region.inset(horizontally: 1).columns(
+      (ids.count + height - 1) / height, gap: 1)
+    let perBlock: Int = (ids.count + blocks.count - 1) / blocks.count
+    let table: Table = replicaTable(n, width: blocks.last?.columns ?? 0)
+    return blocks.map { block in
+      ScreenPart("heading", block.row(0)) { put(&$0, [table.heading], in: block.row(0)) }
+    }
+      + ids.map { id in
+        let row: Region = blocks[id.index / perBlock].row(1 + id.index % perBlock)
+        return ScreenPart("\(id)", row, click: { _, _ in .replica(id) }) {
+          put(&$0, [table.row(id.index)], in: row)
+        }
+      }
+  }
+
+  private func replicaTable(_ n: SequenceNumber, width: Int) -> Table {
+    func column(_ heading: String, spare: Int = 0, _ cell: (ReplicaID) -> Span) -> Table.Column {
+      let cells: [Span] = world.machines.map {
+        world.isCrashed($0) ? Span(cell($0).text, Style(.frame)) : cell($0)
+      }
+      return Table.Column(heading: heading, cells: cells, spare: spare)
+    }
+    let progress: [SequenceProgress] = world.machines.map { world.progress(of: n, at: $0) }
+    let sent: [String] = world.machines.map {
+      equivocation(at: n, by: $0).map { letter($0.digest) }.joined(separator: " and ")
+    }
+    let isWide: Bool = width >= 56
+    return Table(
+      [
+        Table.Column(
+          heading: isWide ? "replica" : "",
+          cells: world.machines.map { nameLabel($0, width: isWide ? 17 : 5) }),
+        column("", spare: 3) { viewLabel($0, width: 10) },
+        column("") { sent[$0.index].isEmpty ? badge(progress[$0.index], padded: width >= 30) : "" },
+        column("seq \(n.number)", spare: 1) {
+          sent[$0.index].isEmpty
+            ? phaseLabel(progress[$0.index]) : Span("sent " + sent[$0.index], .fault)
+        },
+        column("votes", spare: 2) { quorumLabel(n, at: $0, width: isWide ? 18 : 5) },
+        column("timer", spare: 4) { timerBar($0, width: 10) },
+        column("watermarks", spare: 6) { watermarkLine($0, width: 0).first ?? "" },
+        column("links", spare: 5) { linkLabel($0, width: 14).first ?? "" },
+      ], width: width)
+  }
+}
+
+/// The row below the cards: what each client waits for or has got, and what is in flight.
+extension Scene {
+  func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
+    let row: Region = region.inset(horizontally: 1)
+    guard row.rows > 0 else { return }
+    let active: [Client] =
+      world.clients.filter { $0.outstanding != nil }
+      + world.clients.filter { $0.outstanding == nil && $0.accepted != nil }
+    func line(_ count: Int, isLong: Bool) -> [Span] {
+      let shown: [Client] = active.prefix(count).sorted { $0.id < $1.id }
+      return shown.map {
+        [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: isLong)
+      }.joined(separator: ["   "])
+        + (count < active.count ? [Span("   +\(active.count - count) more", .quiet)] : [])
+    }
+    let clients: [Span] = fitting(
+      row.columns - 24,
+      [line(active.count, isLong: true)]
+        + (0...active.count).reversed().map { line($0, isLong: false) })
+    put(&buffer, [clients], in: row)
+    guard !inFlight.isEmpty else { return }
+    let all: [Message.Kind] = inFlight.map(\.message.kind)
+    let kinds: [[Span]] = all.uniqued().map { kind in
+      [Span("\(all.count { $0 == kind }) \(kind.rawValue)", Style(Role(kind)))]
+    }
+    let end: [Span] = [Span(" in flight", .quiet)]
+    buffer.put(
+      fitting(
+        row.columns - clients.columns - 3,
+        [
+          kinds.joined(separator: [", "]) + end, [Span("\(inFlight.count) messages", .quiet)] + end,
+          [Span("\(inFlight.count)", .quiet)] + end, [],
+        ]),
+      endingAt: row.endX, y: row.y)
+  }
+
+  private func clientState(_ client: Client, isLong: Bool) -> [Span] {
+    guard let request = client.outstanding else {
+      return [
+        Span(isLong ? "got the result \"\(client.accepted?.result ?? "")\" " : "", Style(.client)),
+        Span(text(glyphs.done), .done),
+      ]
+    }
+    return (world.proposal(of: request).map { [badge($0), " "] } ?? [])
+      + [
+        Span(isLong ? "\(request.operation.text), " : "", Style(.client)),
+        voteLabel(world.replyVotes(at: client), width: .max),
+        Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .quiet),
+      ]
+  }
+}

@@ -1,0 +1,255 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The pane with the focus alone: a replica with all that it holds, or the messages on their way.
+extension Scene {
+  func zoomParts(_ rest: Region) -> [ScreenPart] {
+    guard model.focus == .replicas else {
+      return [
+        ScreenPart("messages", rest, click: { $0.messageRow(at: $1, rest) }) {
+          drawMessageTable(&$0, rest)
+        }
+      ]
+    }
+    return [ScreenPart("\(model.replica)", rest) { drawZoomed(&$0, rest, model.replica) }]
+  }
+
+  private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID) {
+    let inside = drawZoomFrame(
+      &buffer, region, [" ", title(replica, width: region.columns - 6), " "])
+    let places = zoomLayout(inside, replica)
+    let grid: Region = places.grid
+    put(&buffer, places.status, in: places.left)
+    let table = Table(sequenceColumns(replica, places.numbers), width: grid.columns)
+    buffer.put(table.heading, at: grid.origin, maxWidth: grid.columns)
+    put(&buffer, places.numbers.indices.map(table.row), in: grid.inset(top: 1))
+    if let state = places.state { put(&buffer, stateLines, in: state.inset(top: 1)) }
+    drawLog(&buffer, places.log, of: .replica(replica))
+  }
+
+  /// The contents and regions of a zoomed pane, shared by drawing and wheel scrolling.
+  struct ZoomLayout {
+    /// All but the log where that stands beside it.
+    let left: Region
+    let status: [[Span]]
+    let numbers: [SequenceNumber]
+    let grid: Region
+    /// Where the state stands, if there is room for it.
+    let state: Region?
+    let log: Region
+  }
+
+  func zoomLayout(_ inside: Region, _ replica: ReplicaID) -> ZoomLayout {
+    let isWide = inside.columns >= 100
+    let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
+    let holdings = holdings(replica)
+    let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
+    let links = net.labels(of: replica).prefix(1).map {
+      [Span("links".left(9), .label), Span($0, Style(.notice))]
+    }
+    let status =
+      [summary] + otherQuorums(replica, width: left.columns).map { [$0] } + links
+      + (isWide ? holdings.prefix(1) : holdings[...])
+    let least = isWide ? 0 : min(6, left.rows / 3)
+    let told = Array(status.prefix(max(left.rows - least - 2, 1)))
+    let rest = left.split(top: told.count).rest
+    let room = max(rest.rows - least - 1, 0)
+    let shown = Array(numbersInUse(replica).suffix(room))
+    let (grid, below) = rest.split(top: min(shown.count, room) + 1)
+    return ZoomLayout(
+      left: left, status: told, numbers: shown, grid: grid, state: isWide ? below : nil,
+      log: isWide ? right.split(left: 2).rest : below)
+  }
+
+  /// A frame as of what has the focus, with the way back in its lower edge.
+  func drawZoomFrame(
+    _ buffer: inout CellBuffer, _ region: Region, _ title: [Span]
+  ) -> Region {
+    let inside = buffer.box(
+      region, title: title, lines: glyphs.heavy, style: Style(.focus), ellipsis: glyphs.ellipsis)
+    buffer.put(
+      [Span(" z: zoom out ", .label)], endingAt: region.endX - 2, y: region.endY - 1,
+      maxWidth: max(region.columns - 4, 0))
+    return inside
+  }
+
+  private func numbersInUse(_ id: ReplicaID) -> [SequenceNumber] {
+    world.pbft(id).map { world.slotsInUse(at: $0).map(\.sequence) }
+      ?? world.nodeSummary(of: id, last: model.size.rows)?.numbers.map(\.sequence) ?? []
+  }
+
+  /// Its timers, its state and the requests that wait, a line each.
+  private func holdings(_ id: ReplicaID) -> [[Span]] {
+    func timers(_ alarms: [PendingTimer]) -> [PendingTimer] {
+      alarms.filter { $0.owner == .replica(id) && !$0.isTwin }
+    }
+    let running = timers(alarms).map { "\($0.name.word) in \(remaining(until: $0.due)) s" }
+    let isSet = timers(alarms).map(\.due) != timers(alarmsBefore).map(\.due)
+    let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
+    func pending(in world: World) -> [Request]? { world.pbft(id)?.waiting.map(\.request) }
+    let waiting: [String]? = pending(in: world)?.map { "\($0) \($0.operation.text)" }
+    func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
+      let told = values.isEmpty ? "none" : values.joined(separator: ", ")
+      let style: Style = values.isEmpty ? .quiet : .plain
+      return [Span(name.left(9), .label), Span(told, style.changed(if: isNew))]
+    }
+    return [
+      line("timers", running, isNew: isSet),
+      line("state", entries, isNew: hasChanged { $0.state(of: id).store }),
+    ]
+      + (waiting.map { [line("waiting", $0, isNew: hasChanged(pending))] } ?? [])
+  }
+
+  /// Every sequence number with its request, its phase and its tallies.
+  private func sequenceColumns(_ id: ReplicaID, _ numbers: [SequenceNumber]) -> [Table.Column] {
+    let rows: [SequenceProgress] = numbers.map { world.progress(of: $0, at: id) }
+    let votes: [Span] = rows.map { row in
+      Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? "")
+    }
+    return [
+      Table.Column(heading: "seq", cells: numbers.map { Span("\($0.number)", .plain.bold) }),
+      Table.Column(heading: "", cells: rows.map { badge($0) }),
+      Table.Column(heading: "phase", cells: rows.map(phaseLabel)),
+    ]
+      + (world.pbft(id).map { numberColumns($0, numbers) } ?? [
+        Table.Column(heading: "votes", cells: votes)
+      ])
+  }
+
+  /// In PBFT: what each request is, and who has voted for it.
+  private func numberColumns(
+    _ replica: Replica, _ numbers: [SequenceNumber]
+  ) -> [Table.Column] {
+    let was = before.pbft(replica.id) ?? replica
+    let rows = numbers.map {
+      (now: world.slotSummary(of: $0, at: replica), then: before.slotSummary(of: $0, at: was))
+    }
+    func column(
+      _ heading: String, spare: Int = 0,
+      _ cell: (_ now: SlotSummary, _ then: SlotSummary) -> Span
+    ) -> Table.Column {
+      .init(heading: heading, cells: rows.map { cell($0.now, $0.then) }, spare: spare)
+    }
+    return [
+      column("requests", spare: 3) { now, _ in
+        Span(
+          now.batch?.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ") ?? "",
+          Style(.client))
+      },
+      column("prepared", spare: 4) { now, _ in
+        Span(
+          now.certificate.map { "\(letter($0.digest)) in \($0.view)" } ?? "", Style(.viewChange))
+      },
+      column("PREPAREs") { now, then in voted(now.prepares, then.prepares, .prepare) },
+      column("from", spare: 2) { now, _ in voters(now, now.preparers) },
+      column("COMMITs") { now, then in voted(now.commits, then.commits, .commit) },
+      column("from", spare: 2) { now, _ in voters(now, now.committers) },
+    ]
+  }
+
+  private func voted(_ now: QuorumTally, _ then: QuorumTally, _ role: Role) -> Span {
+    let style = now.have >= now.need ? Style(role, .bold) : now.have > 0 ? .plain : .quiet
+    return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != then))
+  }
+
+  /// The voters; after a colon the digest, where it is not the proposed one.
+  private func voters(_ number: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
+    let names = votes.sorted { $0.replica < $1.replica }.map { vote in
+      number.matches(vote)
+        ? "\(vote.replica)" : "\(vote.replica):\(letter(vote.digest))"
+    }
+    return Span(names.joined(separator: " "))
+  }
+}
+
+/// The messages on their way as a table, in the order in which they arrive.
+extension Scene {
+  func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
+    let title = [Span(" in flight \(inFlight.count) ", Style(.focus))]
+    let inside = drawZoomFrame(&buffer, region, title)
+    let list: ListViewport = messageRows(region)
+    let shown = Array(inFlight[list.visibleIndices])
+    guard !shown.isEmpty else {
+      buffer.put(
+        model.keys.translated("no message is in flight; press n to send a new request"),
+        at: inside.origin,
+        style: .quiet, maxWidth: inside.columns, ellipsis: glyphs.ellipsis)
+      return
+    }
+    let table = Table(messageColumns(shown), width: list.region.columns)
+    buffer.put(table.heading, at: inside.origin.moved(right: 1), maxWidth: list.region.columns)
+    for (row, envelope) in shown.enumerated() {
+      let line = list.region.row(row)
+      put(&buffer, [table.row(row)], in: line)
+      if envelope.id == model.selected?.id { markChosen(&buffer, line) }
+    }
+  }
+
+  /// The rows of the list, and how many messages have been scrolled over.
+  func messageRows(_ region: Region) -> ListViewport {
+    let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
+    let chosen = inFlight.firstIndex { $0.id == model.selected?.id } ?? 0
+    return ListViewport(list, count: inFlight.count, centring: chosen)
+  }
+
+  /// The message whose row is at a place.
+  func messageRow(at position: Position, _ region: Region) -> ClickTarget? {
+    messageRows(region).index(at: position).map { .message(inFlight[$0].id) }
+  }
+
+  private func messageColumns(_ shown: [Envelope]) -> [Table.Column] {
+    let earlier = Set(before.inFlight.map(\.id))
+    func column(
+      _ heading: String, spare: Int = 0, _ cell: (Envelope) -> Span
+    ) -> Table.Column { .init(heading: heading, cells: shown.map(cell), spare: spare) }
+    let arrow = text(glyphs.arrowRight)
+    return [
+      column("#") { Span("#\($0.id)", Style.quiet.changed(if: !earlier.contains($0.id))) },
+      column("link") { Span("\($0.link.ends.from)\(arrow)\($0.link.ends.to)") },
+      column("message") { Span($0.message.kind.rawValue, style($0.message)) },
+      column("view", spare: 1) { Span($0.message.view.map(\.description) ?? "") },
+      column("seq") { Span(number(of: $0.message)) },
+      column("for") {
+        Span($0.message.requestDigest.map(letter) ?? "", Style(role(of: $0.message.requestDigest)))
+      },
+      column("content", spare: 4) { Span(content($0.message)) },
+      column("signer", spare: 5) { Span(signer($0)) },
+      column("sent", spare: 2) { Span(time($0.sent), .quiet) },
+      column("arrives") { envelope in
+        Span(
+          envelope.due.map { "\(time($0)) s" } ?? "\(text(glyphs.held)) held",
+          envelope.isHeld ? Style(.notice) : .plain)
+      },
+    ]
+  }
+
+  /// The number that a message is about, if it is about one.
+  private func number(of message: Message) -> String {
+    switch message {
+    case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data:
+      message.sequence.map { "\($0.number)" } ?? ""
+    default: ""
+    }
+  }
+
+  /// The content of a message beyond its view, number and digest.
+  private func content(_ message: Message) -> String {
+    switch message {
+    case .request(let request): "\(request) \(request.operation.text)"
+    case .reply(let reply): "\(reply.client)/\(reply.timestamp.number) \(reply.result)"
+    case .viewChange(let change): "\(change.prepared.count) prepared"
+    case .newView(let newView): "\(newView.prePrepares.count) re-proposed"
+    default: ""
+    }
+  }
+
+  /// Who signed it, where that is not who sent it.
+  private func signer(_ envelope: Envelope) -> String {
+    let author = envelope.message.author
+    return author == envelope.from ? "" : "\(author)"
+  }
+}

@@ -1,0 +1,203 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+extension Tab {
+  package static var cluster: Tab { Tab(ClusterTab.self) }
+}
+
+/// The Cluster tab: every replica with its phases and its log.
+enum ClusterTab: TabDefinition {
+  static let title = "Cluster"
+  static let purpose = "each replica's phases, timer and log"
+
+  static let keys: [KeyBinding] = [
+    key(
+      [.character("/")], "/", ClusterAction.swapPicture, "swap",
+      "switch between the diagram and the network below the replicas (large screens only)"
+    ).optional
+  ]
+
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    scene.clusterParts(bodyLayout)
+  }
+
+  static func legend(_ scene: Scene) -> [LegendChapter] { scene.clusterLegend }
+
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
+  ) -> Bool {
+    model.scrollClusterLog(by: distance, at: position, bodyLayout)
+    return true
+  }
+
+  static func refresh(_ model: inout Model) { model.refreshLogScroll() }
+}
+
+/// What the linear mode tells of replicas, and of clients.
+extension ClusterTab {
+  static let queries: [TabQuery] = [
+    TabQuery(
+      "replicas", ofPBFT: true,
+      "list each replica's view, watermarks, last executed request and timer"
+    ) { model, _ in Scene(model.plain).replicaLines },
+    TabQuery(
+      "state", as: "state R1", ofPBFT: true,
+      "show a replica's key-value state, disk and last replies"
+    ) { model, words in
+      guard case .replica(let id)? = model.node(named: words.first) else {
+        return nil
+      }
+      model.replica = id
+      return model.stateLines(of: id)
+    },
+    TabQuery(
+      "log", as: "log R1 [40]", ofPBFT: true,
+      "list the latest events at a replica or client (20 by default)"
+    ) { model, words in
+      guard let node = model.node(named: words.first) else { return nil }
+      return model.logLines(of: node, last: words.dropFirst().first.flatMap { Int($0) } ?? 20)
+    },
+  ]
+}
+
+extension Model {
+  /// `R2`, `alice`; nil for nobody of this world.
+  fileprivate func node(named name: String?) -> Principal? {
+    (world.machines.map { .replica($0) } + world.clients.map { .client($0.id) })
+      .first { $0.description.lowercased() == name?.lowercased() }
+  }
+
+  /// The last happenings at a replica or client, oldest first.
+  fileprivate func logLines(of node: Principal, last count: Int) -> [String] {
+    let count = min(max(count, 1), 10_000)
+    var found: [TraceEvent] = []
+    visitPast { traceEvent in
+      guard traceEvent.kind.ofEither.place == node else { return }
+      found.append(traceEvent)
+      if found.count > 2 * count { found.removeFirst(found.count - count) }
+    }
+    guard !found.isEmpty else { return ["nothing has happened at \(node)"] }
+    return found.suffix(count).map(plainFormatter.plain)
+  }
+
+  /// The state of a replica, its disk, and what the last requests have cost.
+  fileprivate func stateLines(of replica: ReplicaID) -> [String] {
+    var model = plain
+    model.replica = replica
+    model.quorums.spending.follow(history)
+    return Scene(model).stateLines.map(\.text).filter { !$0.isEmpty }
+  }
+
+  private func visitPast(_ body: (TraceEvent) -> Void) {
+    guard history.step > 0 else { return }
+    history.visit(1...history.step) { those in those.forEach(body) }
+  }
+}
+
+extension Scene {
+  /// Each replica in a line.
+  fileprivate var replicaLines: [String] {
+    if !world.supports(.certificates) {
+      return (formatter.leaderChangeTables(in: world).first?.plainLines ?? []) + phaseLines
+    }
+    return world.pbftReplicas.map { replica in
+      let id = replica.id
+      var words = [
+        replica.isActive ? "view \(replica.view.name)" : "changing to view \(replica.view.name)"
+      ]
+      if world.isCrashed(id) {
+        words.insert("crashed", at: 0)
+      } else if world.leads(id) {
+        words.insert("primary", at: 0)
+      }
+      words += world.activeFaults(of: id).isEmpty ? [] : ["Byzantine"]
+      words += [
+        "watermarks \(replica.low.number) to \(replica.high.number)",
+        "stable checkpoint \(replica.stable.sequence.number)",
+        "last executed \(replica.lastExecuted.label)",
+      ]
+      if !world.isCrashed(id), let timer = viewChangeTimer(of: id) {
+        words.append("view-change timer expires at \(time(timer.due)) s")
+      }
+      return "\(id): \(words.joined(separator: ", "))"
+    } + phaseLines
+  }
+
+  /// The phase of the sequence number under discussion at each replica.
+  private var phaseLines: [String] {
+    guard world.lastSequence > .zero else { return [] }
+    let n: SequenceNumber = discussedSequence
+    return world.machines.map { id in
+      let sent: [String] = equivocation(at: n, by: id).map { letter($0.digest) }
+      return "at \(id): "
+        + (sent.isEmpty
+          ? formatter.sentence(world.progress(of: n, at: id))
+          : "seq \(n.number) sent as " + sent.joined(separator: " and "))
+    }
+  }
+}
+
+extension TraceEvent.Kind {
+  /// The replica or client at which it happened; for a message that leaves, its sender.
+  fileprivate var place: Principal? {
+    switch self {
+    case .send(_, _, let from, _, _), .hold(_, _, let from, _), .release(_, _, let from, _, _),
+      .drop(_, _, let from, _, _), .duplicate(_, _, _, let from, _, _),
+      .alter(_, _, let from, _, _):
+      from
+    case .receive(_, _, _, let to, _): to
+    case .observed(let principal, _), .timerSet(let principal, _, _), .timerFired(let principal, _),
+      .timerStopped(let principal, _):
+      principal
+    case .crash(let replica), .restart(let replica), .write(let replica, _): .replica(replica)
+    case .command, .fault, .violation, .ofTwin: nil
+    }
+  }
+}
+
+/// The marks of the Cluster tab.
+extension Scene {
+  var clusterLegend: [LegendChapter] {
+    [
+      LegendChapter(
+        title: "Phase symbols",
+        lines: [
+          (mark(glyphs.received), "a vote received, such as a PREPARE or COMMIT"),
+          (mark(glyphs.kept), "a vote still needed for the quorum"),
+          (mark(glyphs.empty), "nothing yet"),
+          (mark(glyphs.done, .done), "done: executed, accepted, or true"),
+          (
+            Span("text", .plain.underline),
+            "underlined, or coloured in a log: changed by the last step"
+          ),
+        ]),
+      LegendChapter(
+        title: "Replica symbols",
+        lines: [
+          (mark(glyphs.primary, Style(.leader)), "the primary of its view"),
+          (
+            mark(glyphs.crashed, .fault),
+            "crashed: sends and receives nothing, and keeps only its disk"
+          ),
+          (mark(glyphs.faulty, .fault), "is or was Byzantine, or has lost its disk"),
+          (word("R3'"), "a second copy of R3 with the same key, started by :twin"),
+        ]),
+      LegendChapter(
+        title: "Symbols in a replica's log",
+        lines: [
+          (word(text(glyphs.sent) + text(glyphs.got)), "sent, received"),
+          (mark(glyphs.differs), "a vote for another request"),
+          (mark(glyphs.delivery.refused, .fault), "rejected; the next line gives the reason"),
+          (mark(glyphs.delivery.counts, .done), "accepted (shown when zoomed)"),
+          (
+            mark(glyphs.delivery.kept),
+            "buffered, or a vote for another request (shown when zoomed)"
+          ),
+          (mark(glyphs.delivery.late), "not needed (shown when zoomed)"),
+        ]),
+    ]
+  }
+}

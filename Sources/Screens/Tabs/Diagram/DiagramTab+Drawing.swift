@@ -1,0 +1,296 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The screen positions of the lines of a diagram.
+struct DiagramLayout {
+  let heading, names, plot: Region
+  /// The nodes that have room, from the top.
+  let nodes: [Principal]
+  /// The rows from one line to the next; clients stand closer to each other.
+  let pitch: Int
+  private let closeLines: Int
+
+  init(_ region: Region, _ diagram: MessageDiagram, nameWidth: Int, selected: ReplicaID) {
+    let (top, body): (Region, Region) = region.split(
+      top: region.rows > diagram.nodes.count || nameWidth > 6 ? 1 : 0)
+    heading = top.inset(left: nameWidth)
+    (names, plot) = body.split(left: nameWidth)
+    var shown: [Principal] = Array(diagram.nodes.prefix(body.rows))
+    if !shown.isEmpty, !shown.contains(.replica(selected)) {
+      shown[shown.count - 1] = .replica(selected)
+    }
+    nodes = shown
+    closeLines = max(shown.count { if case .client = $0 { true } else { false } } - 1, 0)
+    // Wide names have the phase in a second row.
+    pitch = min(
+      max(
+        (body.rows - closeLines - (nameWidth > 6 ? 2 : 1)) / max(shown.count - closeLines - 1, 1), 1
+      ), 8)
+  }
+
+  func x(_ position: Double) -> Int {
+    plot.x + Int((position * Double(max(plot.columns - 1, 0))).rounded())
+  }
+
+  func y(_ node: Principal) -> Int? {
+    nodes.firstIndex(of: node).map {
+      plot.y + min($0, closeLines) + max($0 - closeLines, 0) * pitch
+    }
+  }
+}
+
+/// The frame of a diagram: its lines, names, headings and caption.
+extension Scene {
+  func diagramPart(_ name: String, _ region: Region) -> ScreenPart {
+    let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
+    func places(_ diagram: MessageDiagram) -> DiagramLayout {
+      let isDense: Bool = 2 * diagram.nodes.count >= area.rows
+      return DiagramLayout(
+        area, diagram, nameWidth: area.columns < 70 ? 7 : isDense ? 21 : 17, selected: model.replica
+      )
+    }
+    return ScreenPart(
+      name, region,
+      click: { _, position in
+        let places: DiagramLayout = places(model.shownDiagram)
+        return world.machines.first { places.y(.replica($0)) == position.y }.map(
+          ClickTarget.replica)
+      }
+    ) { buffer in
+      let diagram: MessageDiagram = model.shownDiagram
+      drawDiagram(&buffer, diagram, places(diagram))
+      put(&buffer, [diagramCaption(diagram, places(diagram), width: caption.columns)], in: caption)
+    }
+  }
+
+  func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
+    guard places.plot.columns > diagram.columns.count else { return }
+    let n: SequenceNumber? = if case .sequence(let n, _) = diagram.subject { n } else { nil }
+    for node in places.nodes {
+      guard let y = places.y(node) else { continue }
+      let area: Region = places.names.inset(top: y - places.names.y, right: 1).split(
+        top: places.pitch
+      ).top
+      var line: Unicode.Scalar = glyphs.light.horizontal
+      if case .replica(let id) = node {
+        if world.isCrashed(id) { line = glyphs.dashed }
+        put(&buffer, lineLabel(id, n, area.size), in: area)
+      } else {
+        put(&buffer, [[Span("\(node)", Style(.client, .bold))]], in: area)
+      }
+      buffer.horizontalLine(
+        at: Position(x: places.plot.x, y: area.y), length: places.plot.columns, glyph: line,
+        style: Style(.frame))
+    }
+    if places.heading.rows > 0 { drawHeadings(&buffer, diagram, places) }
+    drawArrows(&buffer, diagram, places)
+  }
+
+  /// A replica's name, and given room its phase, or its view if the diagram has no sequence number.
+  private func lineLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
+    guard size.columns >= 14, !world.isCrashed(id) else {
+      return [
+        [
+          model.tab == .compare
+            ? title(id, width: size.columns) : nameLabel(id, width: size.columns)
+        ]
+      ]
+    }
+    let width: Int = size.rows > 1 ? size.columns : size.columns - 6
+    let phase: [Span] = phaseLine(n ?? discussedSequence, at: id, width: width)
+    let state: [Span] = n == nil ? [viewLabel(id, width: width)] : phase
+    let name: Span = nameLabel(id, width: size.rows > 1 ? size.columns : 5)
+    guard size.rows > 1 else {
+      return [fitting(size.columns, [[name, Span("".left(6 - name.columns))] + state, [name]])]
+    }
+    return [[name], state]
+      + (n.map {
+        world.progress(of: $0, at: id).votes != nil || !equivocation(at: $0, by: id).isEmpty
+          ? [[quorumLabel($0, at: id, width: width)]] : []
+      } ?? [phase])
+  }
+
+  private func drawHeadings(
+    _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout
+  ) {
+    // In a conflict the colours stand for requests, so the headings have none.
+    var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
+      index, kind in
+      let span: ClosedRange<Double> = diagram.span(ofColumn: index)
+      return (
+        (span.lowerBound + span.upperBound) / 2,
+        Span(
+          kind.rawValue.lowercased(), Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
+      )
+    }
+    if model.diagram.axis == .time {
+      let length: Int =
+        diagram.times.upperBound.microseconds - diagram.times.lowerBound.microseconds
+      headings = (0...4).map { quarter in
+        (
+          Double(quarter) / 4,
+          Span(
+            "\(time(diagram.times.lowerBound + Duration(microseconds: length * quarter / 4))) s",
+            .label)
+        )
+      }
+    } else if let last = diagram.arrows.last,
+      let index = diagram.columns.firstIndex(of: last.message.kind),
+      headings.reduce(0, { $0 + $1.span.columns + 1 }) > places.plot.columns
+    {
+      // Some of the headings would look like all of them, so only the latest phase is named.
+      headings = [headings[index]]
+    }
+    var row: LabelPlacer = LabelPlacer(places.heading, obstacles: [])
+    for (position, span) in headings {
+      let cell: Position = Position(x: places.x(position), y: places.heading.y)
+      if let place = row.claim(width: span.columns, over: cell, lead: 0.5, rows: [0]) {
+        buffer.put([span], at: place.origin)
+      }
+    }
+  }
+
+  /// The subject, and a key to whatever unusual is in the picture.
+  private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramLayout, width: Int)
+    -> [Span]
+  {
+    var items: [[Span]] = [[Span(title(diagram.subject), .plain.bold)]]
+    if diagram.digests.count > 1 {
+      items.append([
+        Span("conflict: ", .fault), badge(diagram.digests[0]), " against ",
+        badge(diagram.digests[1]), " (dashed)",
+      ])
+    }
+    for (mark, word) in Self.markedFates
+    where diagram.arrows.contains(where: { $0.fate.mark == mark }) {
+      items.append([
+        Span(text(glyph(of: mark)), style(of: mark, .plain)), Span(" = \(word) message", .quiet),
+      ])
+    }
+    if diagram.arrows.contains(where: { $0.fate.mark == .onItsWay }) {
+      items.append([Span(text(glyphs.delivery.travelling)), Span(" = in flight", .quiet)])
+    }
+    if showsOwnVotesOnly { items.append([Span("only votes to or from \(model.replica)", .quiet)]) }
+    if places.nodes.count < diagram.nodes.count {
+      items.append([
+        Span(
+          "\(diagram.nodes.count - places.nodes.count) more replicas: \(key(.nextPane)) selects",
+          .quiet)
+      ])
+    }
+    if model.diagram.axis == .time {
+      items.append(diagram.columns.map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
+    }
+    return fitting(
+      width, (1...items.count).reversed().map { Array(items.prefix($0).joined(separator: ["   "])) }
+    )
+  }
+
+  func title(_ subject: MessageDiagram.Subject) -> String {
+    switch subject {
+    case .request(let client, let timestamp): "Request \(timestamp.number) of \(client)"
+    case .sequence(let n, let view): "Seq \(n.number) in \(formatter.terms.view) \(view.name)"
+    case .viewChange(let view): "Change to \(formatter.terms.view) \(view.name)"
+    case .checkpoint(let n): "Checkpoint \(n.number)"
+    }
+  }
+
+  /// The diagram in words: a line for each column and sender.
+  func lines(of diagram: MessageDiagram) -> [String] {
+    var lines: [String] = [title(diagram.subject)]
+    for kind in diagram.columns {
+      let arrows: [MessageDiagram.Arrow] = diagram.arrows.filter { $0.message.kind == kind }
+      if arrows.isEmpty { lines.append("\(kind.rawValue): none yet") }
+      for sender in diagram.nodes where arrows.contains(where: { $0.from == sender }) {
+        let ends: [String] = arrows.filter { $0.from == sender }.map { arrow in
+          let fate: String =
+            Self.markedFates.first { $0.mark == arrow.fate.mark }?.word
+            ?? (arrow.fate.hasArrived ? "arrived" : "in flight")
+          return (diagram.side(of: arrow).map { letter($0) + " " } ?? "") + "to \(arrow.to) \(fate)"
+        }
+        lines.append("\(kind.rawValue) from \(sender): " + ends.joined(separator: ", "))
+      }
+    }
+    return lines
+  }
+}
+
+/// The arrows of a diagram.
+extension Scene {
+  /// The fates that have a mark of their own.
+  static let markedFates: [(mark: DeliveryStatus.Category, word: String)] = [
+    (.lost, "lost"), (.refused, "rejected"), (.held, "held"),
+  ]
+
+  /// With many replicas, all-to-all arrows would fill their column.
+  var showsOwnVotesOnly: Bool { machineCount > 5 && world.supports(.certificates) }
+
+  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
+    // Marks lie over all lines, and those of a higher rank over others.
+    var marks: [(rank: Int, cell: Position, span: Span)] = []
+    let own: Principal? = showsOwnVotesOnly ? .replica(model.replica) : nil
+    // Where lines cross, a cell takes the colour of the last: that is the rival request.
+    func isRival(_ arrow: MessageDiagram.Arrow) -> Bool {
+      diagram.side(of: arrow).map { $0 != diagram.digests[0] } ?? false
+    }
+    for arrow in diagram.arrows.filter({ !isRival($0) }) + diagram.arrows.filter(isRival)
+    where arrow.sent <= now {
+      if let own, arrow.from != own, arrow.to != own,
+        [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
+      {
+        continue
+      }
+      guard let top = places.y(arrow.from), let bottom = places.y(arrow.to) else { continue }
+      let span: ClosedRange<Double> = diagram.span(of: arrow, on: model.diagram.axis)
+      let start: Int = places.x(span.lowerBound)
+      // The head stays clear of the arrows that leave next.
+      let segment: Segment = Segment(
+        from: Position(x: start, y: top),
+        to: Position(x: max(places.x(span.upperBound) - 1, start), y: bottom))
+      let side: Digest? = diagram.side(of: arrow)
+      // A message that has just left already has a short line.
+      let (fate, extent): (DeliveryStatus.Category, Double) = (
+        arrow.fate.mark, max(arrow.extent(at: now), 0.15)
+      )
+      let colour: Style = side.map { Style(role(of: $0)) } ?? style(arrow.message)
+      let pattern: Segment.Pattern =
+        fate == .lost ? .dotted : isRival(arrow) ? .dashed : .solid
+      buffer.draw(
+        segment, part: 0...extent, pattern, style: fate == .refused ? .fault : colour,
+        isASCII: glyphs.isASCII)
+      marks.append((1, segment.start, Span(text(glyphs.received), colour)))
+      if fate == .lost || fate == .held || fate == .refused {
+        // A rejection stands before the head, which accepted messages may share.
+        marks.append(
+          (
+            4, segment.cell(at: fate == .refused ? 0.85 * extent : extent),
+            Span(text(glyph(of: fate)), style(of: fate, colour))
+          ))
+      } else if extent == 1, arrow.fate.hasArrived {
+        // A vote for another request than the recipient's does not count there.
+        let differs: Bool =
+          if case .judged(let finding) = arrow.fate { finding.rule == .voteForOtherDigest } else {
+            false
+          }
+        marks.append(
+          (
+            differs ? 1 : 2, segment.end,
+            Span(text(differs ? glyphs.differs : glyphs.arrowRight), colour)
+          ))
+      } else {
+        marks.append((0, segment.cell(at: extent), Span(text(glyphs.delivery.travelling), colour)))
+      }
+      if let side, arrow.message.kind.role(in: settings.protocol) == .propose {
+        marks.append((3, segment.cell(at: extent), badge(side, padded: false)))
+      }
+    }
+    for mark in marks.sorted(by: { $0.rank < $1.rank })
+    where mark.cell.x + mark.span.columns <= places.plot.endX {
+      buffer.put([mark.span], at: mark.cell)
+    }
+  }
+}

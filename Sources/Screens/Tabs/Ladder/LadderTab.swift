@@ -1,0 +1,83 @@
+internal import Cells
+
+extension Tab {
+  package static var ladder: Tab { Tab(LadderTab.self) }
+}
+
+/// The Ladder tab: a sequence diagram of every message from sender to recipient, with time running
+/// downwards.
+enum LadderTab: TabDefinition {
+  static let title = "Ladder"
+  static let purpose = "a sequence diagram of all messages, with time running down"
+
+  static let keys: [KeyBinding] = [
+    key([.up], "↑", LadderAction.move(-1), "row", "select the previous row"),
+    key(
+      [.down, .character("j")], "↓ j", LadderAction.move(1), "row",
+      "select the next row; after the last, follow new events", rank: 4),
+    key(
+      [.enter], "Enter", LadderAction.inspect, "message",
+      "open the selected message in the Message tab, preferring a copy still in flight", rank: 3),
+    key(
+      [.character("/")], "/", LadderAction.filter, "filter",
+      "filter by message type, replica or client, sequence number or view", rank: 2),
+  ]
+
+  /// In the linear mode the log of each replica takes its place.
+  static let queries: [TabQuery] = []
+
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [.page(scene, bodyLayout.rest, draw: Scene.drawLadderTab, click: Scene.ladderTarget)]
+      + scene.inFlightListParts(bodyLayout)
+  }
+
+  static func legend(_ scene: Scene) -> [LegendChapter] { scene.ladderLegend }
+
+  static func handleEscape(_ model: inout Model) -> Bool { model.handleEscapeOnLadder() }
+
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
+  ) -> Bool {
+    guard bodyLayout.inFlight.contains(position) else { return false }
+    model.select(by: distance)
+    return true
+  }
+
+  static func refresh(_ model: inout Model) { model.refreshLadderTab() }
+}
+
+/// The marks that the page Ladder has brought in.
+extension Scene {
+  var ladderLegend: [LegendChapter] {
+    [LegendChapter(title: "Message symbols (all tabs)", lines: diagramRowMarks)]
+  }
+
+  /// Those of messages stand for the same on every page.
+  private var diagramRowMarks: [(mark: Span, meaning: String)] {
+    let ladder = glyphs.delivery
+    let heads = ladderMarks.map { mark in
+      let left = mark.left == mark.right ? "" : text(mark.left)
+      return (mark: word(text(mark.right) + left), meaning: mark.meaning)
+    }
+    let travelling = ladder.travelling == glyphs.mark ? "" : text(ladder.travelling)
+    return heads + [
+      (mark(ladder.unknown), "outcome still loading"),
+      (mark(glyphs.received), "the sender"),
+      (
+        word(text(glyphs.mark) + travelling),
+        "a local event; on an arrow during a run, the current position of the message"
+      ),
+      (
+        word(text(ladder.copiedPath) + text(ladder.copiedPath)), "the arrow of a duplicated message"
+      ),
+      (
+        word(text(glyphs.dashed) + text(glyphs.dashed)),
+        "an injected fault or a violation, drawn across all replicas"
+      ),
+      (
+        mark(glyphs.dashedDown),
+        "a replica or client with a faulty link; the top row of the screen names the link"
+      ),
+    ]
+  }
+}

@@ -1,0 +1,288 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The rows of a sequence diagram that are to be drawn, with what is known about their message
+/// copies.
+struct SequenceDiagram {
+  /// Oldest first.
+  let diagramRows: [SequenceDiagramRow]
+  let pieces: [SequenceDiagramChunk]
+  var selected: SequenceDiagramIndex?
+  /// Whether it shows when each copy arrived, where there is room.
+  var tellsTimes = false
+}
+
+/// Lanes as columns, time downwards, a row for each message to all its recipients.
+extension Scene {
+  /// The names of the lanes, the lanes, and the rungs on them.
+  func drawDiagramRows(
+    _ buffer: inout CellBuffer, _ names: Int, _ lanes: SequenceDiagramLanes,
+    _ sheet: SequenceDiagram
+  ) {
+    drawLaneHeads(&buffer, names, lanes)
+    let inFlight = Dictionary(self.inFlight.map { ($0.id, $0) }) { first, _ in first }
+    for row in 0..<lanes.region.rows {
+      let y = lanes.region.y + row
+      let step = row < sheet.diagramRows.count ? sheet.diagramRows[row].place.step : world.step
+      for (index, lane) in lanes.owners.enumerated() {
+        buffer[lanes.x(index), y] = laneCell(lane, atStep: step)
+      }
+      guard row < sheet.diagramRows.count else { continue }
+      let diagramRow = sheet.diagramRows[row]
+      let outcomes = diagramRow.copies.map {
+        sheet.pieces.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
+      }
+      draw(&buffer, diagramRow, outcomes, y, lanes, inFlight, tellsTimes: sheet.tellsTimes)
+      if sheet.selected == diagramRow.place {
+        // From behind the time; where that has no room, the mark of what is new makes some.
+        let isLong = time(sheet.diagramRows[row].time).columns >= SequenceDiagramLanes.timeWidth - 1
+        let start = SequenceDiagramLanes.timeWidth - (isLong ? 0 : 1)
+        markChosen(&buffer, lanes.region.row(row).inset(left: start))
+      }
+    }
+  }
+
+  private func draw(
+    _ buffer: inout CellBuffer, _ diagramRow: SequenceDiagramRow, _ outcomes: [DeliveryOutcome],
+    _ y: Int,
+    _ lanes: SequenceDiagramLanes, _ inFlight: [Int: Envelope], tellsTimes: Bool
+  ) {
+    let isNew = diagramRow.lastStep == world.step
+    let told = time(diagramRow.time)
+    let x = lanes.region.x
+    buffer.put(
+      told, at: Position(x: x + max(SequenceDiagramLanes.timeWidth - 2 - told.columns, 0), y: y),
+      style: .quiet.changed(if: isNew))
+    let style = style(diagramRow)
+    let room = max(lanes.labels.columns - 1, 0)
+    let label = Span(fitting(room, labels(diagramRow)), style)
+    let spans =
+      if case .message(let message) = diagramRow.content { colouring(message, in: label) } else {
+        [label]
+      }
+    buffer.put(
+      spans, at: Position(x: lanes.labels.x, y: y),
+      maxWidth: room, ellipsis: glyphs.ellipsis)
+    if case .folded(let fold) = diagramRow.content {
+      for lane in fold.senders.compactMap(lanes.lane) {
+        buffer[lanes.x(lane), y] = Cell(startGlyph(diagramRow), style.bold)
+      }
+      return
+    }
+    guard let from = diagramRow.from else {
+      // What is of the whole world goes across all lanes.
+      let length = lanes.x(lanes.owners.count - 1) - lanes.x(0) + 1
+      buffer.horizontalLine(
+        at: Position(x: lanes.x(0), y: y), length: length, glyph: glyphs.dashed, style: style)
+      return
+    }
+    guard let sender = lanes.lane(of: from) else { return }
+    drawPath(&buffer, diagramRow, outcomes, y, lanes, sender)
+    let ways = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
+      lanes.lane(of: copy.to).map { (copy: copy, outcome: outcome, target: $0) }
+    }.filter { $0.target != sender }
+    for way in ways {
+      drawHead(
+        &buffer, way.outcome, from: lanes.x(sender), to: lanes.x(way.target), y,
+        width: lanes.width, style: style, isNew: isNew, tellsTime: tellsTimes)
+    }
+    for way in ways where way.outcome.fate == .onItsWay {
+      guard let envelope = inFlight[way.copy.id] else { continue }
+      drawTraveller(&buffer, envelope, from: lanes.x(sender), to: lanes.x(way.target), y, style)
+    }
+    buffer[lanes.x(sender), y] = Cell(startGlyph(diagramRow), style.bold)
+  }
+
+  private func drawPath(
+    _ buffer: inout CellBuffer, _ diagramRow: SequenceDiagramRow, _ outcomes: [DeliveryOutcome],
+    _ y: Int,
+    _ lanes: SequenceDiagramLanes, _ sender: Int
+  ) {
+    // Nobody saw the way of what never left.
+    let ends = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
+      outcome.fate == .withheld ? nil : lanes.lane(of: copy.to)
+    }
+    guard let least = ends.min(), let most = ends.max() else { return }
+    let (left, right) = (lanes.x(min(least, sender)), lanes.x(max(most, sender)))
+    let glyph =
+      if case .repeated = diagramRow.content { glyphs.delivery.copiedPath } else {
+        glyphs.light.horizontal
+      }
+    buffer.horizontalLine(
+      at: Position(x: left, y: y), length: right - left, glyph: glyph, style: style(diagramRow))
+  }
+
+  private func drawHead(
+    _ buffer: inout CellBuffer, _ outcome: DeliveryOutcome, from start: Int, to end: Int, _ y: Int,
+    width: Int, style: Style, isNew: Bool, tellsTime: Bool
+  ) {
+    let isRight = end > start
+    let decidedNow = outcome.step == world.step && !isNew
+    let head = self.style(of: outcome.fate, style)
+    buffer[end, y] = Cell(glyph(of: outcome.fate, isRight: isRight), head.changed(if: decidedNow))
+    var marks = ""
+    if outcome.isAltered { marks += text(glyphs.differs) }
+    if outcome.isOvertaken {
+      marks += text(isRight ? glyphs.delivery.overtakenRight : glyphs.delivery.overtakenLeft)
+    }
+    let when = tellsTime && outcome.fate.hasArrived ? outcome.time.map(time) ?? "" : ""
+    // At least one piece of the path is left to be seen.
+    let said = fitting(
+      width - 2, isRight ? [when + marks, marks, String(marks.suffix(1))] : [marks + when, marks])
+    guard said.columns <= width - 2 else { return }
+    var column = isRight ? end - said.columns : end + 1
+    for scalar in said.unicodeScalars {
+      let isMark = marks.unicodeScalars.contains(scalar)
+      buffer[column, y] = Cell(scalar, isMark ? head : .quiet)
+      column += 1
+    }
+  }
+
+  /// What travels, where it is by now, while time runs.
+  private func drawTraveller(
+    _ buffer: inout CellBuffer, _ envelope: Envelope, from start: Int, to end: Int, _ y: Int,
+    _ style: Style
+  ) {
+    guard model.isRunning, let instant = model.shownInstant, let due = envelope.due,
+      due > envelope.sent
+    else {
+      return
+    }
+    let way = due.microseconds - envelope.sent.microseconds
+    let gone = min(max(instant.microseconds - envelope.sent.microseconds, 0), way)
+    let x = start + (end - start) * gone / way
+    if x != start, x != end { buffer[x, y] = Cell(glyphs.delivery.travelling, style.bold) }
+  }
+}
+
+/// How the parts of a rung look, and what they say.
+extension Scene {
+  func style(_ diagramRow: SequenceDiagramRow) -> Style {
+    switch diagramRow.content {
+    case .message(let message), .repeated(let message, _): style(message)
+    case .folded: Style(Role(.status))
+    case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .quiet
+    case .event(.restart): Style(.notice)
+    case .event(.observed(_, .view)): Style(.viewChange, .bold)
+    case .event(.observed(_, .accepted)): Style(.done)
+    case .event(.fault(.restartEmpty)), .event(.fault(.heal)), .event(.fault(.honest)):
+      Style(.notice)
+    case .event: .fault
+    }
+  }
+
+  /// What a rung says, the longest first.
+  func labels(_ diagramRow: SequenceDiagramRow) -> [String] {
+    switch diagramRow.content {
+    case .message(let message): return labels(message)
+    case .repeated(let message, let other):
+      return labels(message).flatMap { ["\($0) (#\(other) again)", "\($0) again"] }.sorted {
+        $0.columns > $1.columns
+      }
+    case .event(let kind): return labels(kind, diagramRow.from)
+    case .folded(let fold): return fold.texts
+    }
+  }
+
+  private func labels(_ message: Message) -> [String] {
+    let short = "\(message.kind.short) \(subject(message))"
+    var labels = [formatter.short(message)]
+    let known = world.settings.protocol
+    if message.kind.isFalseFriend(in: known) {
+      labels.insert("\(labels[0]) (\(message.kind.role(in: known).rawValue))", at: 0)
+    }
+    switch message {
+    case .prePrepare, .prepare, .commit:
+      // The view before the rest, where not all has room.
+      let view = message.view.map { "\($0) " } ?? ""
+      if let n = message.sequence, let digest = message.requestDigest {
+        labels.append("\(message.kind.rawValue) \(view)\(n.number):\(letter(digest))")
+      }
+      labels.append("\(message.kind.short) \(view)\(subject(message))")
+    default: labels.append("\(message.kind.rawValue) \(subject(message))")
+    }
+    return labels + [short]
+  }
+
+  private func labels(_ kind: TraceEvent.Kind, _ from: Principal?) -> [String] {
+    let name = from?.description ?? ""
+    switch kind {
+    case .crash: return ["\(name) crashes"]
+    case .restart: return ["\(name) restarts"]
+    case .fault(.restartEmpty): return ["\(name) restarts with an empty disk", "\(name) restarts"]
+    case .fault(let command): return [command.text]
+    case .timerFired(_, let timer):
+      return [
+        "\(name) \(timer.word) timer expires", "\(name) \(timer.word) timer", "\(name) timer",
+      ]
+    case .observed(_, .view(let view, let active, _)):
+      return [
+        "\(name) \(active ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
+        "\(active ? "enters" : "requests") \(formatter.short(view))",
+      ]
+    case .observed(.client(let client), .accepted(let timestamp, let result, _)):
+      let request = "\(client)/\(timestamp.number)"
+      return ["\(request) accepted: \(result)", "\(request) accepted", request]
+    case .violation(let violation):
+      return ["violated: \(formatter.sentence(violation))", "\(violation.invariant.name) violated"]
+    default: return [""]
+    }
+  }
+
+  /// What stands at the sender, or where something happened.
+  func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
+    switch diagramRow.content {
+    case .message, .folded: glyphs.received
+    case .repeated: glyphs.delivery.copied
+    case .event(.crash): glyphs.crashed
+    case .event(.observed(_, .accepted)): glyphs.done
+    case .event: glyphs.mark
+    }
+  }
+
+  /// The mark of what has become of a message: on every page, and at the end of its path.
+  func glyph(of fate: DeliveryStatus.Category, isRight: Bool = true) -> Unicode.Scalar {
+    let ladder = glyphs.delivery
+    return switch fate {
+    case .onItsWay: isRight ? ladder.comingRight : ladder.comingLeft
+    case .held: ladder.held
+    case .counts: ladder.counts
+    case .kept: ladder.kept
+    case .late: ladder.late
+    case .refused: ladder.refused
+    case .lost: ladder.lost
+    case .withheld: ladder.withheld
+    case .unknown: ladder.unknown
+    case .absent: glyphs.empty
+    }
+  }
+
+  func style(of fate: DeliveryStatus.Category, _ style: Style) -> Style {
+    switch fate {
+    case .refused, .lost, .withheld: .fault
+    case .held: Style(.notice)
+    case .late, .unknown, .absent: .quiet
+    case .onItsWay, .counts, .kept: style.bold
+    }
+  }
+
+  /// Every mark of messages, to the right and to the left, with its meaning; the most frequent first.
+  var ladderMarks: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
+    let ladder = glyphs.delivery
+    return [
+      (ladder.counts, ladder.counts, "accepted"),
+      (ladder.comingRight, ladder.comingLeft, "in flight"),
+      (ladder.refused, ladder.refused, "rejected"), (ladder.lost, ladder.lost, "lost"),
+      (ladder.late, ladder.late, "not needed"), (ladder.kept, ladder.kept, "buffered"),
+      (ladder.held, ladder.held, "held"),
+      (ladder.overtakenRight, ladder.overtakenLeft, "overtaken"),
+      (ladder.copied, ladder.copied, "duplicate"),
+      (ladder.withheld, ladder.withheld, "withheld"),
+      (glyphs.differs, glyphs.differs, "altered"),
+    ]
+  }
+}

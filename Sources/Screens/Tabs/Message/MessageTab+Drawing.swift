@@ -1,0 +1,319 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// One message: every copy of it with its fate, and every detail of the chosen one.
+extension Scene {
+  func drawMessageTab(_ buffer: inout CellBuffer, _ region: Region) {
+    let places = messageLayout(region)
+    guard let sending = model.messageTab.sending, let chosen = model.messageTab.copy else {
+      drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), notSent)
+      return
+    }
+    put(&buffer, [messageTitle(sending, chosen, places.title.columns)], in: places.title)
+    let width: Int = places.list.region.columns
+    let columns = copyColumns(sending, width)
+    buffer.put(
+      columns.heading, at: places.heading.origin, style: .label, maxWidth: places.heading.columns)
+    drawList(&buffer, places.list, selected: sending.copies.firstIndex { $0.id == chosen.id }) {
+      copySpans(sending.copies[$0], sending, columns, width)
+    }
+    drawTold(&buffer, places, chosen)
+  }
+
+  /// The details of the chosen copy, under a line that names it.
+  private func drawTold(
+    _ buffer: inout CellBuffer, _ places: MessageLayout, _ copy: SentCopy
+  ) {
+    let isReading = model.messageTab.isReading
+    buffer.horizontalLine(
+      at: places.line.origin, length: places.line.columns,
+      glyph: isReading ? glyphs.heavy.horizontal : glyphs.light.horizontal,
+      style: Style(isReading ? .focus : .frame))
+    let name = " #\(copy.id) to \(recipient(copy)) "
+    buffer.put(
+      name, at: places.line.origin.moved(right: 2), style: isReading ? Style(.focus) : .label)
+    let told = copyDetails(copy, places)
+    for (region, lines) in told {
+      let list: ListViewport = ListViewport(
+        region, count: lines.count, offset: model.messageTab.scroll)
+      drawList(&buffer, list, usesEllipsis: false) { lines[$0].spans }
+    }
+    let most = mostScroll(told)
+    if most > 0 {
+      let keys = isReading ? "\(ascii("↑ ↓")) scroll, Tab: back to the list" : "Tab: scroll details"
+      buffer.put([Span(" \(keys) ", .label)], endingAt: places.line.endX - 2, y: places.line.y)
+    }
+  }
+
+  /// Where there is no message: why not, and what leads to one.
+  private var notSent: [[Span]] {
+    guard let id = model.messageTab.id else {
+      return [
+        [Span("No message has been sent yet.", Style(.label, .bold))],
+        [
+          Span(
+            model.keys.translated("Press n to send a request. Press \(ascii("→")) to step forward.")
+          )
+        ],
+      ]
+    }
+    guard let later = model.messageTab.later else {
+      return [
+        [Span("#\(id) has not been sent on this branch.", Style(.label, .bold))],
+        [
+          Span(
+            model.keys.translated(
+              "\(ascii("→")) steps forward, o switches branch, M or Esc returns to other messages.")
+          )
+        ],
+      ]
+    }
+    return [
+      [Span("#\(id) has not been sent yet.", Style(.label, .bold))],
+      [
+        Span(
+          "The message is sent at step \(later), and this is step \(model.history.step). "
+            + "Press \(ascii("→")) to step forward or Enter to jump there.")
+      ],
+    ]
+  }
+
+  /// The first row: the message, its sender, when it left, and whether all recipients get the same.
+  private func messageTitle(
+    _ sending: SentMessage, _ copy: SentCopy, _ width: Int
+  ) -> [Span] {
+    let message = copy.message
+    let isFaulty = world.isFaultySender(sending.from)
+    let name = colouring(message, in: Span(heading(message), style(message).bold))
+    let short = Span(" (\(message.kind.short))", .quiet)
+    let from = [
+      Span("  from "), Span("\(sending.from)", Style(.plain, .bold)),
+      Span(isFaulty ? " \(text(glyphs.faulty)) faulty" : "", .fault), claim(message, sending),
+    ]
+    let isNew = sending.step == world.step
+    let when = Span("  sent \(time(sending.time)) s", .plain.changed(if: isNew))
+    let step = Span(", step \(sending.step)", .quiet)
+    let stories = Set(sending.copies.map(\.message)).count
+    let versions =
+      stories > 1 ? [Span("  \(text(glyphs.differs)) \(stories) versions", .fault)] : []
+    return fitting(
+      width,
+      [
+        name + [short] + from + [when, step] + versions, name + from + [when, step] + versions,
+        name + from + [when] + versions, name + from + versions,
+      ])
+  }
+
+  /// Whose name it bears, where that is not its sender's.
+  private func claim(_ message: Message, _ sending: SentMessage) -> Span {
+    guard message.author != sending.from else { return Span("") }
+    return message.isOfAuthor
+      ? Span(", relayed for \(message.author)")
+      : Span(", posing as \(message.author)", .fault)
+  }
+
+  /// What a message is, without what has a row of its own below.
+  private func heading(_ message: Message) -> String {
+    switch message {
+    case .viewChange, .newView: "\(message.kind.rawValue) \(message.view?.description ?? "")"
+    default: formatter.short(message)
+    }
+  }
+
+  /// Whether a position lies in the details of the selected copy.
+  func isInDetails(at position: Position, _ region: Region) -> Bool {
+    guard model.messageTab.copy != nil else { return false }
+    return messageLayout(region).told.contains { $0.contains(position) }
+  }
+
+  /// What can be clicked there.
+  func messageTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    let places = messageLayout(region)
+    guard let sending = model.messageTab.sending, let chosen = model.messageTab.copy else {
+      return nil
+    }
+    if let row = places.list.index(at: position) {
+      return .action(.onTab(MessageAction.choose(sending.copies[row].id)))
+    }
+    if places.line.contains(position) { return .action(.onTab(MessageAction.pane)) }
+    for (region, lines) in copyDetails(chosen, places) {
+      let list: ListViewport = ListViewport(
+        region, count: lines.count, offset: model.messageTab.scroll)
+      if let line = list.index(at: position), lines[line].alters {
+        return .action(.onTab(MessageAction.alter))
+      }
+    }
+    return nil
+  }
+}
+
+/// The regions of the Message tab, shared by drawing and hit testing.
+struct MessageLayout {
+  let title, heading, line: Region
+  let list: ListViewport
+  /// The details of the chosen copy; the second region where there is room for two columns.
+  let told: [Region]
+}
+
+extension Scene {
+  func messageLayout(_ region: Region) -> MessageLayout {
+    let copies = model.messageTab.sending?.copies ?? []
+    let (title, underTitle) = region.split(top: 1)
+    let (heading, underHeading) = underTitle.split(top: 1)
+    let room = max(underHeading.rows * 2 / 5, 3)
+    let (list, underList) = underHeading.split(top: min(copies.count, room))
+    let (line, rest) = underList.split(top: 1)
+    let here = copies.firstIndex { $0.id == model.messageTab.id } ?? 0
+    let inner = rest.inset(horizontally: 2)
+    let isWide = region.columns >= 130
+    return MessageLayout(
+      title: title.inset(horizontally: 1), heading: heading.inset(horizontally: 2),
+      line: line.inset(horizontally: 1),
+      list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: here),
+      told: isWide ? inner.columns(2, gap: 4) : [inner])
+  }
+}
+
+/// How wide the columns of the list of copies are, and what stands in them.
+struct CopyColumns {
+  let number: Int
+  let to: Int
+  /// When each was sent; zero where there is no room for it.
+  let sent: Int
+  /// The names of the fields in which the copies differ.
+  let fields: [String]
+  let says: Int
+  let fate: Int
+
+  var heading: String {
+    "copy".left(number) + "to".left(to) + (sent > 0 ? "sent".left(sent) : "")
+      + (says > 0 ? "value".left(says) : "") + "status".left(fate) + "verdict"
+  }
+}
+
+/// The list of the copies of a message.
+extension Scene {
+  func copyColumns(_ sending: SentMessage, _ width: Int) -> CopyColumns {
+    let number = (sending.copies.map { "#\($0.id)".columns }.max() ?? 2) + 1
+    let to = max((sending.copies.map { "\(recipient($0))".columns }.max() ?? 2) + 1, 4)
+    let fate = (sending.copies.map { fateText($0).columns }.max() ?? 0) + 3
+    let sent = width >= 96 ? 9 : 0
+    let fields = differingFields(sending)
+    let says = (sending.copies.map { saysText($0, fields).columns }.max() ?? 0) + 2
+    let room = max(width - number - to - sent - fate - 20, 0)
+    return CopyColumns(
+      number: max(number, 5), to: to, sent: sent, fields: fields,
+      says: fields.isEmpty ? 0 : min(says, max(room, 10)), fate: fate)
+  }
+
+  /// The fields in which the copies differ, the most telling ones first.
+  private func differingFields(_ sending: SentMessage) -> [String] {
+    guard let first = sending.copies.first?.message else { return [] }
+    let names: [String] = sending.copies.filter { $0.message != first }.flatMap {
+      formatter.differences(first, $0.message).map(\.name)
+    }.uniqued()
+    let telling = ["v view", "n sequence", "d digest", "d state digest", "r result", "sender"]
+    let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
+    // The requests differ because their digest does; the sender is told with the signature.
+    return known.contains("d digest") ? known.filter { $0 != "m requests" } : known
+  }
+
+  /// `digest B`: what this copy says where not all say the same.
+  private func saysText(_ copy: SentCopy, _ fields: [String]) -> String {
+    let own = formatter.fields(copy.message)
+    return fields.prefix(3).map { name in
+      let value = own.first { $0.name == name }?.brief ?? text(glyphs.empty)
+      return "\(Self.word(name)) \(value)"
+    }.joined(separator: ", ")
+  }
+
+  /// `digest` of `d digest`: the word beside the paper's letter, or `seq`.
+  static func word(_ field: String) -> String {
+    let words = field.split(separator: " ")
+    if field == "n sequence" { return "seq" }
+    return words.count > 1 && words[0].count == 1
+      ? words.dropFirst().joined(separator: " ") : field
+  }
+
+  /// Whom a copy goes to: of two copies of a replica that one which gets it.
+  func recipient(_ copy: SentCopy) -> LinkEndpoint {
+    let isTwin =
+      inFlight.first { $0.id == copy.id }?.toTwin
+      ?? copy.traceEvents.contains(where: \.kind.isOfTwin)
+    return LinkEndpoint(name: copy.to, isTwin: isTwin)
+  }
+
+  func copySpans(
+    _ copy: SentCopy, _ sending: SentMessage, _ columns: CopyColumns, _ width: Int
+  ) -> [Span] {
+    let isNew = copy.traceEvents.last?.step == world.step
+    let isOdd = copy.message != sending.copies.first?.message
+    let says = saysText(copy, columns.fields)
+    let cut = says.cut(columns: columns.says - 1, ellipsis: text(glyphs.ellipsis))
+    var spans = [
+      Span("#\(copy.id)".left(columns.number), .quiet),
+      Span("\(recipient(copy))".left(columns.to), Style(.plain, .bold)),
+    ]
+    if columns.sent > 0 {
+      let first = copy.traceEvents.first?.time ?? sending.time
+      spans.append(Span("\(time(first)) s".left(columns.sent)))
+    }
+    if columns.says > 0 {
+      spans += [Span(cut, isOdd ? .fault : .plain), Span("".left(columns.says - cut.columns))]
+    }
+    let fate = fateText(copy)
+    spans += [Span(fate, .plain.changed(if: isNew)), Span("".left(columns.fate - fate.columns))]
+    return spans + fitting(width - spans.columns, verdictSpans(copy, sending))
+  }
+
+  private func fateText(_ copy: SentCopy) -> String {
+    let decided = copy.decided.map { "\(time($0)) s" } ?? ""
+    return switch copy.status {
+    case .onItsWay(let due): "arrives \(time(due)) s"
+    case .held: "held"
+    case .lost(.withheld): "withheld \(decided)"
+    case .lost: "lost \(decided)"
+    default: "arrived \(decided)"
+    }
+  }
+
+  /// The verdict in ever fewer words.
+  private func verdictSpans(_ copy: SentCopy, _ sending: SentMessage) -> [[Span]] {
+    var notes = ""
+    if copy.alteration != nil { notes += ", altered" }
+    if let original = copy.original { notes += ", duplicate of #\(original)" }
+    let mark = text(glyph(of: copy.status.mark))
+    switch copy.status {
+    case .judged(let finding):
+      return variants(finding).flatMap { first -> [[Span]] in
+        guard let later = copy.judgedLater else { return [first + [Span(notes)], first] }
+        let second = variants(later.finding).map {
+          first + [Span(", at \(time(later.time)) s ")] + $0
+        }
+        return second.map { $0 + [Span(notes)] } + second
+      }
+    case .lost(let loss):
+      let reason = formatter.reason(loss, sending.from, copy.to)
+      return [[Span("\(mark) \(reason)\(notes)", .fault)]]
+    case .held: return [[Span("\(mark) held back until released\(notes)", .quiet)]]
+    default: return [[Span("\(mark) in flight\(notes)", .quiet)]]
+    }
+  }
+
+  /// `✗ rejected by rule within-watermarks`.
+  private func variants(_ finding: RuleResult) -> [[Span]] {
+    let mark = mark(finding)
+    let style = mark.style
+    let spare = finding.isSpareVote ? ", not needed" : ""
+    return [
+      [mark, Span(" \(finding.verdict.label) by rule \(finding.rule.name)\(spare)", style)],
+      [mark, Span(" \(finding.verdict.label) by \(finding.rule.name)\(spare)", style)],
+      [mark, Span(" \(finding.verdict.label)\(spare)", style)],
+      [mark, Span(" \(finding.verdict == .accepted ? "accepted" : finding.rule.name)", style)],
+      [mark, Span(" \(finding.verdict.label)", style)],
+    ]
+  }
+}

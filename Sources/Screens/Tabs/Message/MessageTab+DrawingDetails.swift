@@ -1,0 +1,257 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// A line in the details of a message copy.
+struct MessageDetailLine {
+  var spans: [Span]
+  /// A click on it opens the window of alterations.
+  var alters = false
+}
+
+/// The details of one copy: its verdict, how it differs, its fields, its signature and its journey.
+extension Scene {
+  /// The room for the names of the parts.
+  static let detailIndent = 11
+
+  /// The lines of each column, broken to its width.
+  func copyDetails(
+    _ copy: SentCopy, _ places: MessageLayout
+  ) -> [(region: Region, lines: [MessageDetailLine])] {
+    guard let sending = model.messageTab.sending else { return [] }
+    let formatter = DeliveryFormatter(copy, of: sending, to: recipient(copy), in: world, formatter)
+    let fate = [
+      verdictPart(formatter, copy), consequencePart(copy), differencePart(copy, sending),
+    ]
+    let content = [fieldPart(copy), signaturePart(formatter)]
+    let way = [journeyPart(copy, sending), alterationPart(copy, sending)]
+    let columns = places.told.count > 1 ? [fate + way, content] : [fate + content + way]
+    return zip(places.told, columns).map { region, parts in
+      (region, parts.flatMap { $0.lines(region.columns) })
+    }
+  }
+
+  func mostScroll(_ told: [(region: Region, lines: [MessageDetailLine])]) -> Int {
+    told.map { max($0.lines.count - $0.region.rows, 0) }.max() ?? 0
+  }
+
+  /// How far the details of the chosen copy can be scrolled on the present size of the screen.
+  var mostMessageScroll: Int {
+    guard let copy = model.messageTab.copy else { return 0 }
+    return mostScroll(copyDetails(copy, messageLayout(currentBodyLayout.above)))
+  }
+
+  // MARK: The verdict
+
+  /// What its recipient made of it, or would if it arrived now.
+  private func verdictPart(_ formatter: DeliveryFormatter, _ copy: SentCopy) -> MessageDetailSection
+  {
+    var part = MessageDetailSection("at \(recipient(copy))")
+    for judgement in formatter.judgements { add(judgement, to: &part) }
+    if let whereabouts = formatter.whereabouts { part.add(whereabouts) }
+    switch formatter.prediction {
+    case .judged(let judgement): add(judgement, to: &part)
+    case .lost(let sentence): part.add(sentence)
+    case nil: break
+    }
+    return part
+  }
+
+  /// A verdict with its rule, what the rule says and what it protects.
+  private func add(_ judgement: DeliveryFormatter.VerdictText, to part: inout MessageDetailSection)
+  {
+    let rule = judgement.finding.rule
+    part.add(
+      [
+        Span(judgement.head), Span(rule.name, Style(.plain, .bold)), Span(": \(judgement.reason)"),
+      ], after: [mark(judgement.finding), Span(" ")])
+    let known = settings.protocol
+    let sentence = cluster.counted(rule.sentence(in: known))
+    let source: String = rule.section(in: known)
+    let section: String = source.first?.isNumber == true ? "section \(source)" : source
+    part.add([
+      Span("Rule (\(section)): \(sentence) ", .quiet),
+      Span(rule.protects.sentence, .quiet),
+    ])
+  }
+
+  /// What its arrival led to at once.
+  private func consequencePart(_ copy: SentCopy) -> MessageDetailSection {
+    var part = MessageDetailSection("effects")
+    var sent: [String] = []
+    for traceEvent in model.messageTab.consequences {
+      if case .send(_, let message, copy.to, _, _) = traceEvent.kind {
+        let kind = message.kind.rawValue
+        if !sent.contains(kind) { sent.append(kind) }
+      } else if part.lines.count < 6 {
+        part.add(formatter.sentence(traceEvent))
+      }
+    }
+    if !sent.isEmpty { part.add("\(recipient(copy)) sends \(sent.joined(separator: ", ")).") }
+    return part
+  }
+
+  // MARK: How it differs
+
+  /// Field by field, from what the others get and from what it was before it was altered.
+  private func differencePart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
+    var part = MessageDetailSection("differs")
+    if copy.message != copy.sent, let alteration = copy.alteration {
+      let rows = formatter.differences(copy.message, copy.sent)
+        .map { "\(Self.word($0.name)) was \($0.other)" }
+      part.add(
+        "This copy was altered by hand (\(alteration.text)) and is now \(formatter.short(copy.message)). "
+          + "When it was sent, \(rows.joined(separator: ", ")).")
+    }
+    let others: [SentCopy] = sending.copies.filter { $0.message != copy.message }
+    for version in others.map(\.message).uniqued() {
+      let holders = others.filter { $0.message == version }.map(\.to.description).uniqued().joined(
+        separator: ", ")
+      for row in formatter.differences(copy.message, version) {
+        part.add(
+          [
+            Span("\(row.name): ", .label), Span(row.one, .fault),
+            Span(" here, but \(row.other) for \(holders)"),
+          ], after: [Span("\(text(glyphs.differs)) ", .fault)])
+      }
+    }
+    return part
+  }
+
+  // MARK: Its journey
+
+  private func journeyPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
+    var part = MessageDetailSection("history")
+    for traceEvent in copy.traceEvents {
+      let isNew = traceEvent.step == world.step
+      part.add(
+        [Span(formatter.sentence(traceEvent))],
+        after: [
+          Span("\(time(traceEvent.time)) s", .plain.changed(if: isNew)),
+          Span("  step \(traceEvent.step)  ", .quiet),
+        ])
+    }
+    if sending.followed < model.history.step {
+      part.add("This history covers events only up to step \(sending.followed).")
+    }
+    return part
+  }
+
+  // MARK: Altering
+
+  /// Whether it can be altered, and what would make it possible.
+  private func alterationPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
+    var part = MessageDetailSection("alter")
+    part.alters = true
+    let enter = Span("Enter ", Style(.key))
+    guard copy.status.isPending else {
+      let end = copy.traceEvents.last { $0.step <= world.step }?.step ?? sending.step
+      part.add(
+        "Only a message in flight can be altered. Press \(ascii("←")) to go back to before step \(end)."
+      )
+      return part
+    }
+    if world.isFaultySender(sending.from) {
+      part.add([
+        enter, Span("alters this copy. \(sending.from) is faulty, so it can sign anything."),
+      ])
+      return part
+    }
+    part.add([enter, Span("corrupts this copy, as a faulty network could.")])
+    switch sending.from {
+    case .replica(let replica):
+      part.add([
+        Span("\(replica) is correct, so its signed messages cannot be forged. "),
+        Span("\(replica.index) e ", Style(.key)), Span("makes \(replica) faulty, and "),
+        Span(": misbehave \(replica) by-hand", Style(.key)),
+        Span(" makes it faulty only in the messages you alter or forge."),
+      ])
+    case .client(let client):
+      part.add([
+        Span("\(client) is correct, so its signed messages cannot be forged. "),
+        Span(": misbehave \(client) mute", Style(.key)), Span(" makes \(client) faulty."),
+      ])
+    }
+    return part
+  }
+}
+
+/// A named group of lines in the details of a message copy.
+struct MessageDetailSection {
+  let name: String
+  /// Each with what stands before it; what follows a break is as far in as the text.
+  private(set) var lines: [(head: [Span], text: [Span])] = []
+  var alters = false
+
+  init(_ name: String) { self.name = name }
+
+  mutating func add(_ text: String) { add([Span(text)]) }
+
+  mutating func add(_ text: [Span], after head: [Span] = []) { lines.append((head, text)) }
+
+  /// Broken to a width: the name at the left of the first, all others as far in.
+  func lines(_ width: Int) -> [MessageDetailLine] {
+    let indent = Scene.detailIndent
+    var told: [MessageDetailLine] = []
+    for line in lines {
+      let room = width - indent - line.head.columns
+      let rows =
+        room < 16
+        ? (line.head + line.text).wrapped(width: max(width - indent, 1))
+        : line.text.wrapped(width: room).enumerated().map { place, row in
+          (place == 0 ? line.head : [Span("".left(line.head.columns))]) + row
+        }
+      for row in rows {
+        let name = (told.isEmpty ? name : "").left(indent)
+        told.append(
+          MessageDetailLine(spans: [Span(name, Style(.label, .bold))] + row, alters: alters))
+      }
+    }
+    return told
+  }
+}
+
+/// What a message says, and who has signed it.
+extension Scene {
+  /// Every field by the paper's name, with its value and what it means.
+  func fieldPart(_ copy: SentCopy) -> MessageDetailSection {
+    var part = MessageDetailSection("fields")
+    let fields = formatter.fields(copy.message).filter { $0.name != "signed by" }
+    let width = min((fields.map(\.name.columns).max() ?? 0) + 2, 18)
+    for field in fields {
+      let meaning = formatter.meaning(of: field, in: copy.message, under: settings)
+      part.add(
+        [Span(field.value, Style(.plain, .bold))]
+          + (meaning.map { [Span("  \($0)", .quiet)] } ?? []),
+        after: [Span(field.name.left(width), .label)])
+    }
+    return part
+  }
+
+  /// Whom it says it comes from, whose key has really signed it, and what follows.
+  func signaturePart(_ formatter: DeliveryFormatter) -> MessageDetailSection {
+    var part = MessageDetailSection("signature")
+    func mark(_ isGood: Bool) -> [Span] {
+      isGood
+        ? [Span("\(text(glyphs.done)) ", .done)] : [Span("\(text(glyphs.refused)) ", .fault)]
+    }
+    let own = formatter.signature
+    part.add(
+      [
+        Span(own.claim, own.isGood ? .plain : .fault), Span(own.rest),
+        Span(formatter.scheme, .quiet),
+      ],
+      after: mark(own.isGood))
+    if let relay = formatter.relay { part.add(relay) }
+    if let inside = formatter.carriedSignatures {
+      part.add([Span(inside.claim, inside.isGood ? .plain : .fault)], after: mark(inside.isGood))
+    }
+    for (label, value) in formatter.verification {
+      part.add([Span(value)], after: [Span(label.left(12), .label)])
+    }
+    return part
+  }
+}

@@ -1,0 +1,150 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The title of the page Quorums: the number, the view, and what each digest stands for.
+extension Scene {
+  /// The number, the view, and what each digest stands for.
+  func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
+    let n = model.shownNumber
+    let table = content.table
+    let view = viewWords(table)
+    var spans = [
+      Span(" \(n.label) ", Style(.focus, .reverse)), Span("  \(view)", .label),
+    ]
+    if content.proposals.isEmpty {
+      let why = "discarded by every replica (section 4.3). The checkpoint proof:"
+      return Array(([spans[0], Span("  \(why)", .label)]).wrapped(width: width).prefix(rows))
+    }
+    if table.digests.isEmpty { spans.append(Span("   no messages yet", .quiet)) }
+    // Where there is no room for the operations, the names of the requests tell as much.
+    let texts = [true, false].map { isLong in
+      (spans + table.digests.flatMap { legend($0, table, isLong: isLong) }).wrapped(width: width)
+    }
+    let lines = texts[0].count <= rows ? texts[0] : texts[1]
+    guard lines.count > rows else { return lines }
+    return Array(lines.prefix(rows - 1))
+      + [lines[rows - 1] + [Span(" " + lines[rows].text)]]
+  }
+
+  /// A digest in its colour, what it stands for, and who holds a proof of it from an earlier view.
+  private func legend(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> [Span] {
+    let style = Style(role(of: digest, among: table.digests), .bold)
+    var spans = [
+      Span("  "), Span(letter(digest), style),
+      Span(" = \(meaning(digest, table, isLong: isLong))"),
+    ]
+    let proved = table.columns.filter { column in
+      column.certificate.map { $0.digest == digest && (!column.isActive || $0.view != column.view) }
+        ?? false
+    }
+    if let view = proved.first?.certificate?.view {
+      let names =
+        proved.count == table.columns.count
+        ? "all" : proved.map(\.name).joined(separator: " ")
+      spans.append(Span(", prepared in \(view) at \(names)", Style(.viewChange)))
+    }
+    return spans
+  }
+
+  /// Which view the votes are of.
+  private func viewWords(_ table: QuorumTable) -> String {
+    guard table.isOfOneView else { return "views differ" }
+    let leaving = table.columns.filter { !$0.isActive }.map(\.name)
+    let view = "view \(table.view.name)"
+    guard !leaving.isEmpty else {
+      return "\(view), primary \(world.settings(of: table.view).primary(of: table.view))"
+    }
+    return leaving.count == table.columns.count
+      ? "\(view), left by all" : "\(view), left by \(leaving.joined(separator: " "))"
+  }
+
+  /// What a digest stands for.
+  private func meaning(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> String {
+    if digest == Batch.null.digest { return isLong ? "the null request" : "null" }
+    guard let batch = table.batches.first(where: { $0.digest == digest }) else {
+      return isLong ? "an unknown request" : "unknown"
+    }
+    return batch.requests.map { isLong ? "\($0.operation.text) (\($0))" : "\($0)" }
+      .joined(separator: isLong ? ", " : "+")
+  }
+}
+
+/// What the page Quorums says below its table.
+extension Scene {
+  func quorumFormatter(_ content: QuorumsContent) -> QuorumFormatter {
+    QuorumFormatter(content.table, in: world, formatter)
+  }
+
+  /// What has become of the selected lamp; nil where none is selected.
+  func lampText(_ content: QuorumsContent) -> [Span]? {
+    guard let row = model.quorums.lamp, let lamp = content.table.lamp(row, at: model.replica)
+    else { return nil }
+    let formatter = quorumFormatter(content)
+    return switch row {
+    case .reply(let request): [Span(formatter.sentence(lamp, replyTo: request))]
+    case .vote: [Span(formatter.sentence(lamp, at: content.table.columns[model.replica.index]))]
+    }
+  }
+
+  /// What the focused replica lacks for the number, and why each of it.
+  func lacks(_ content: QuorumsContent) -> [Span] {
+    [Span(quorumFormatter(content).lacks(model.replica, of: model.shownNumber))]
+  }
+}
+
+/// How many messages a request has cost.
+extension Scene {
+  /// The messages of each request of the number, the longest text first.
+  func spent(_ content: QuorumsContent) -> [String] {
+    let table = content.table
+    let requests = table.digests.flatMap { digest in
+      table.batches.first { $0.digest == digest }?.requests ?? []
+    }
+    let names = requests.map { RequestName($0) }.uniqued()
+    let ideal = Cost(ofOneRequestIn: world.settings(at: table.sequence).members.cluster)
+    guard !names.isEmpty else {
+      return [
+        "in the normal case, a request costs \(ideal.total) messages: \(parts(ideal))",
+        "in the normal case, a request costs \(ideal.total) messages",
+      ]
+    }
+    let costs = names.map { ($0, model.quorums.spending.cost(of: $0, upTo: world.step)) }
+    if let batch: Cost = costs.first?.1, batch.sharers > 1, batch.sharers == costs.count {
+      let shared: Int = batch.prePrepares + batch.prepares + batch.commits
+      let votes: String = "\(batch.sharers) requests shared \(shared) messages"
+      return ["\(votes) (PRE-PREPARE, PREPARE and COMMIT)", votes]
+    }
+    let whole: String = costs.map { "\($0.0) used \(costLabel($0.1))" }.joined(separator: ", ")
+    let summed: String = costs.map { "\($0.0) used \($0.1.total) messages (\(sum($0.1)))" }
+      .joined(separator: ", ")
+    let short: String = costs.map { "\($0.0) used \($0.1.total)" }.joined(separator: ", ")
+    let normal: String = "normal case: \(ideal.total)"
+    return [
+      "\(whole); normal case: \(costLabel(ideal))", "\(whole); \(normal)",
+      "\(summed); \(normal)", "\(short) messages; \(normal)", "\(short) messages",
+    ]
+  }
+
+  /// `1+3+9+12+4 by phase`.
+  private func sum(_ cost: Cost) -> String {
+    "\(cost.requests)+\(cost.prePrepares)+\(cost.prepares)+\(cost.commits)+\(cost.replies) by phase"
+  }
+
+  /// `29 (1 REQUEST, 3 PRE-PREPARE, 9 PREPARE, 12 COMMIT, 4 REPLY)`.
+  func costLabel(_ cost: Cost) -> String {
+    "\(cost.total) (\(parts(cost)))"
+      + (cost.sharers > 1 ? ", votes shared by \(cost.sharers) requests" : "")
+  }
+
+  private func parts(_ cost: Cost) -> String {
+    let parts: [(count: Int, kind: Message.Kind)] = [
+      (cost.requests, .request), (cost.prePrepares, .prePrepare), (cost.prepares, .prepare),
+      (cost.commits, .commit), (cost.replies, .reply),
+    ]
+    return parts.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")
+  }
+}

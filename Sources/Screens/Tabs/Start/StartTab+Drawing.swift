@@ -1,0 +1,235 @@
+internal import Cells
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The demos, and a new world of your own.
+extension Scene {
+  func drawStartTab(_ buffer: inout CellBuffer, _ region: Region) {
+    let places = startLayout(region)
+    for column in places.columns {
+      let list: ListViewport = column.list
+      for index in list.visibleIndices { draw(&buffer, column.lines[index], list.row(of: index)) }
+      drawMore(&buffer, list.region, from: list.first, of: list.count)
+    }
+    guard places.detail.rows > 0 else { return }
+    drawDetails(&buffer, startDetail(model.startRow), in: places.detail, of: region)
+  }
+
+  /// What can be clicked there.
+  func startTarget(at position: Position, _ region: Region) -> ClickTarget? {
+    for column in startLayout(region).columns {
+      guard let line = column.list.index(at: position), case .row(let place, _) = column.lines[line]
+      else { continue }
+      return .action(.onTab(StartAction.point(place)))
+    }
+    return nil
+  }
+}
+
+/// A line of the page.
+enum StartLine {
+  case heading(String)
+  /// What can be chosen, with its place among all.
+  case row(Int, StartRow)
+  case empty
+  /// What is said where there is nothing to choose.
+  case remark(String)
+}
+
+extension Scene {
+  /// Lines below one another, scrolled so that the chosen one is seen.
+  struct StartColumn {
+    let list: ListViewport
+    let lines: [StartLine]
+  }
+
+  /// Where the parts of the page are: one column, or two where there is room beside each other.
+  func startLayout(_ region: Region) -> (columns: [StartColumn], detail: Region) {
+    let said = min(4, max(region.rows * 2 / 5, 0))
+    let (below, above) = region.split(bottom: said)
+    let list = above.split(bottom: said > 0 ? 1 : 0).rest.inset(horizontally: 2)
+    let chapters = startLines
+    guard list.columns >= 156, chapters.count > 2 else {
+      return ([column(list, chapters)], below.inset(horizontally: 2))
+    }
+    let (left, right) = list.split(left: (list.columns - 4) / 2)
+    let rest = right.split(left: 4).rest
+    return (
+      [column(left, chapters.dropLast()), column(rest, chapters.suffix(1))],
+      below.inset(horizontally: 2)
+    )
+  }
+
+  private func column(_ region: Region, _ chapters: [[StartLine]]) -> StartColumn {
+    let lines: [StartLine] = Array(chapters.joined(separator: [.empty]))
+    let chosen = lines.firstIndex {
+      if case .row(model.startTab.choice, _) = $0 { true } else { false }
+    }
+    // The heading above the first row is seen with it.
+    let row = chosen ?? 0
+    let list: ListViewport = ListViewport(region, count: lines.count, centring: row <= 1 ? 0 : row)
+    return StartColumn(list: list, lines: lines)
+  }
+
+  /// The chapters, each with its heading.
+  private var startLines: [[StartLine]] {
+    var place = 0
+    return model.startChapters.map { chapter in
+      var lines = [StartLine.heading(chapter.title)]
+      for row in chapter.rows {
+        lines.append(.row(place, row))
+        place += 1
+      }
+      if chapter.rows.isEmpty {
+        lines.append(.remark("No scenarios were found in ./demos. Press / to open a file by name."))
+      }
+      return lines
+    }
+  }
+
+  private func draw(_ buffer: inout CellBuffer, _ line: StartLine, _ region: Region) {
+    switch line {
+    case .empty: break
+    case .heading(let title): put(&buffer, [[Span(title, Style(.label, .bold))]], in: region)
+    case .remark(let text): put(&buffer, [[Span("  " + text, .quiet)]], in: region)
+    case .row(let place, let row):
+      let inner = region.inset(horizontally: 1)
+      put(&buffer, [spans(row, inner.columns)], in: inner)
+      guard place == model.startTab.choice else { return }
+      markChosen(&buffer, inner)
+    }
+  }
+}
+
+/// What the rows of the page Start say, and what is said below about the chosen one.
+extension Scene {
+  func spans(_ row: StartRow, _ width: Int) -> [Span] {
+    switch row {
+    case .file(let path): return [Span("\(path)  ", Style(.key)), openNow]
+    case .demo(let place): return spans(model.demos[place], width)
+    case .topic(let topic, let place):
+      let name = label(model.demos[place])
+      let room = max(width - name.columns - 2, 0)
+      return [
+        Span(topic.question.cut(columns: room, ellipsis: text(glyphs.ellipsis)).left(room + 2)),
+        Span(name, Style(.key)),
+      ]
+    case .setting(let setting):
+      let value = setting.text(in: model.draft)
+      let isChanged = value != setting.text(in: world.configuration)
+      return self.setting(setting.word, value, setting.explanation, isChanged)
+    case .pace:
+      return self.setting("pace", model.speed.word, "the playback speed", false)
+    case .begin: return [Span(beginning(width), Style(.key))]
+    }
+  }
+
+  private var openNow: Span { Span("open now", .done) }
+
+  private func spans(_ demo: DemoFile, _ width: Int) -> [Span] {
+    let name = Span(label(demo).left(12) + " ", Style(.key))
+    let isOpen = demo.path == model.openFile
+    let end =
+      demo.kind == .exercise && (!isOpen || model.solved.fewest[demo.name] != nil)
+      ? [solved(demo)]
+      : isOpen
+        ? [openNow]
+        : demo.stops.map { [Span(pluralised($0, "stop"), .quiet)] }
+          ?? [Span("session", .quiet)]
+    let room = max(width - name.columns - end.columns - 2, 0)
+    let title = demo.title.cut(columns: room, ellipsis: text(glyphs.ellipsis))
+    return [name, Span(title.left(room + 2))] + end
+  }
+
+  /// Whether an exercise is solved, and with how many commands at best.
+  private func solved(_ demo: DemoFile) -> Span {
+    guard let count = model.solved.fewest[demo.name] else { return Span("to do", .quiet) }
+    return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)
+  }
+
+  /// The kind and number of a demo, such as `Lesson 4`; the name of a file that has no number.
+  private func label(_ demo: DemoFile) -> String {
+    let number: Int? = Int(demo.name.prefix { $0.isNumber })
+    return switch demo.kind {
+    case .lesson: number.map { "Lesson \($0)" } ?? demo.name
+    case .exercise: number.map { "Exercise \($0)" } ?? demo.name
+    case .rule: "Rule demo"
+    }
+  }
+
+  private func setting(
+    _ name: String, _ value: String, _ explanation: String, _ isChanged: Bool
+  ) -> [Span] {
+    [
+      Span(name.left(15), Style(.key)),
+      Span(
+        (value + (isChanged ? " \(text(glyphs.mark))" : "")).left(16),
+        isChanged ? Style(.notice, .bold) : .plain),
+      Span(ascii(explanation), .quiet),
+    ]
+  }
+
+  /// The row that starts over, with as many settings of the new world as it has room for.
+  private func beginning(_ width: Int) -> String {
+    let draft = model.draft
+    func beginRow(_ settings: [Setting]) -> String {
+      "Start the new cluster with "
+        + settings.map { "\($0.word)=\($0.text(in: draft))" }.joined(separator: " ")
+    }
+    return fitting(
+      width,
+      [
+        beginRow([
+          .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clients, .seed, .latency,
+        ]),
+        beginRow([.replicas, .checkpoints, .log, .seed, .latency]),
+        beginRow([.replicas, .checkpoints, .log, .seed]),
+      ])
+  }
+
+  /// What Enter does there, and the line that does the same.
+  func startDetail(_ row: StartRow) -> [[Span]] {
+    func line(_ text: String) -> [Span] { [Span("Command: ", .label), Span(text, Style(.key))] }
+    let kept = [
+      Span(
+        model.isAutosaved
+          ? "Your current session is autosaved (pbftscope resume --list)."
+          : "Your current session is not autosaved. To keep it, type :save \"FILE\".", .quiet)
+    ]
+    switch row {
+    case .file: return [[Span("Enter restarts this file.")], line("open again"), kept]
+    case .demo(let place):
+      let demo = model.demos[place]
+      let isOpen = demo.path == model.openFile
+      let title = [Span(demo.title, Style(.plain, .bold))]
+      let enter =
+        isOpen
+        ? "Enter restarts this demo. "
+        : demo.kind == .exercise
+          ? "Enter opens the exercise. "
+          : "Enter opens the demo. "
+      return [title, [Span(enter)] + line(isOpen ? "open again" : "open \(demo.name)"), kept]
+    case .topic(let topic, let place):
+      let section = topic.section.isEmpty ? "" : " (section \(topic.section) of the paper)"
+      return [
+        [Span(topic.question, Style(.plain, .bold)), Span(section, .quiet)],
+        [Span("Enter opens the lesson. ")]
+          + line("open \(model.demos[place].name)"),
+        kept,
+      ]
+    case .setting(let setting):
+      return [
+        [Span(setting.word, Style(.plain, .bold)), Span(": \(ascii(setting.explanation)).")],
+        [Span("Enter changes this setting. The last row starts the new cluster.")],
+      ]
+    case .pace:
+      return [
+        [Span("pace", Style(.plain, .bold)), Span(": \(model.speed.meaning).")],
+        [Span("Enter changes the pace. The keys * and _ change it on any tab.")],
+      ]
+    case .begin:
+      return [line("world \(model.draft.text)"), kept]
+    }
+  }
+}

@@ -1,0 +1,102 @@
+internal import Cells
+
+/// Defines a tab: its name, its keys, and how it is drawn, clicked and printed in plain mode.
+///
+/// Requirements that most tabs don't need have default implementations.
+protocol TabDefinition: Sendable {
+  /// The name in the tab bar.
+  static var title: String { get }
+
+  /// The name in settings and benchmarks, whose first letter is the tab's key.
+  ///
+  /// It follows from the title unless a release has used another.
+  static var word: String { get }
+
+  /// What is found there, in a few words.
+  static var purpose: String { get }
+
+  /// Whether the tab shows something that only PBFT has.
+  static var requiresPBFT: Bool { get }
+
+  /// The keys that mean something of their own there.
+  static var keys: [KeyBinding] { get }
+
+  /// The pieces of its picture, each with what can be clicked on it.
+  ///
+  /// They fill what the rows below every page leave free: `strip.above`.
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
+
+  /// The plain-mode commands that print what the tab shows.
+  static var queries: [TabQuery] { get }
+
+  /// The marks that it has brought in.
+  static func legend(_ scene: Scene) -> [LegendChapter]
+
+  /// Shows it.
+  static func open(_ model: inout Model)
+
+  /// Handles Esc; returns false if Esc should leave the tab.
+  static func handleEscape(_ model: inout Model) -> Bool
+
+  /// Scrolls what is under the pointer; returns false if the wheel should act like the arrow keys.
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
+  ) -> Bool
+
+  /// Brings the state of this tab up to date; called after every input, whichever tab is shown.
+  static func refresh(_ model: inout Model)
+}
+
+extension TabDefinition {
+  static var word: String { Tab.typed(title) }
+
+  static var requiresPBFT: Bool { false }
+
+  static var keys: [KeyBinding] { [] }
+
+  static func legend(_ scene: Scene) -> [LegendChapter] { [] }
+
+  static func open(_ model: inout Model) { model.tab = Tab(self) }
+
+  static func handleEscape(_ model: inout Model) -> Bool { false }
+
+  static func handleWheel(
+    _ model: inout Model, by distance: Int, at position: Position, _ bodyLayout: BodyLayout
+  ) -> Bool { false }
+
+  static func refresh(_ model: inout Model) {}
+
+  /// A line of the key table for what a key does on this page alone.
+  static func key(
+    _ keys: [Key], _ label: String, _ action: some TabAction, _ hint: String, _ help: String,
+    command: String? = nil, rank: Int? = nil
+  ) -> KeyBinding {
+    KeyBinding(
+      keys, label, .onTab(action), hint, help, in: .page(Tab(self)), command: command,
+      rank: rank)
+  }
+}
+
+/// An action that a key or a click performs on one tab only.
+protocol TabAction: Hashable, Sendable {
+  /// Does it.
+  func perform(on model: inout Model) -> UpdateEffect
+}
+
+/// A type-erased `TabAction`, so that `Action` can hold the action of any tab.
+package struct AnyTabAction: Sendable {
+  let action: any TabAction
+}
+
+extension AnyTabAction: Hashable {
+  package static func == (one: AnyTabAction, other: AnyTabAction) -> Bool {
+    AnyHashable(one.action) == AnyHashable(other.action)
+  }
+
+  package func hash(into hasher: inout Hasher) { hasher.combine(AnyHashable(action)) }
+}
+
+extension Action {
+  /// Wraps an action that belongs to one tab.
+  static func onTab(_ action: some TabAction) -> Action { .own(AnyTabAction(action: action)) }
+}

@@ -1,0 +1,197 @@
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// What clients can do to others, and mostly to themselves; it does not count against f.
+extension FaultMenu {
+  /// The lines for one client.
+  static func kinds(for client: ClientID, in world: World) -> [FaultMenuTemplate] {
+    let group = "Client \(client)"
+    let backup =
+      world.summaries.last { world.settings(of: $0.view).primary(of: $0.view) != $0.id }?.id
+      ?? ReplicaID(0)
+    let misconducts: [(ClientFault, title: String, sentence: String)] = [
+      (
+        .onlyTo(backup), "sends to one backup only",
+        "The client sends its requests only to this backup, which forwards them to the primary."
+      ),
+      (.mute, "sends nothing", "The client never sends its requests."),
+      (
+        .slow(.seconds(3)), "sends late",
+        "The client sends every message 3 s late."
+      ),
+      (
+        .oldTimestamps, "reuses old timestamps",
+        "The client sends each request with the timestamp of the previous one."
+      ),
+      (
+        .twoOperations, "sends conflicting requests",
+        "The client sends one operation to half of the replicas and another to the rest, with the same timestamp."
+      ),
+      (
+        .hugeTimestamp, "uses a huge timestamp",
+        "The client gives all its requests the same huge timestamp, so only the first is executed."
+      ),
+      (
+        .impatient, "floods all replicas",
+        "The client sends each request to all replicas immediately, and again every 100 ms."
+      ),
+      (.unsigned, "uses invalid signatures", "No replica can verify the client's requests."),
+    ]
+    return misconducts.map { misconduct in
+      FaultMenuTemplate(
+        group: group, word: misconduct.0.word, title: misconduct.title,
+        sentence: misconduct.sentence,
+        command: { _, _ in .misbehaveClient(client, misconduct.0) },
+        isOn: { $1.misconduct(of: client)?.word == misconduct.0.word })
+    } + [
+      FaultMenuTemplate(
+        group: group, word: "honest", title: "stops misbehaving",
+        sentence: "The client follows the protocol again.",
+        command: { _, _ in .honestClient(client) })
+    ]
+  }
+}
+
+/// Telling one backup this and another that.
+extension FaultMenu {
+  static let equivocating = [
+    FaultMenuTemplate(
+      group: "Outgoing messages", word: "equivocate", title: "sends conflicting messages",
+      sentence:
+        "As primary, the replica proposes one request to half of the backups and another to the rest, "
+        + "with the same sequence number.",
+      command: { replica, _ in .equivocate(replica, Equivocation()) },
+      isOn: {
+        misbehaves($0, $1) {
+          if case .equivocation(let plan) = $0 { plan.shares.isEmpty } else { false }
+        }
+      }),
+    FaultMenuTemplate(
+      group: "Outgoing messages", word: "equivocate to one", title: "deceives one backup",
+      sentence:
+        "The last backup gets a different request for the same sequence number, and the primary then "
+        + "goes silent. Press Tab to edit the recipients.",
+      command: { .equivocate($0, oneDeceived(by: $0, in: $1)) },
+      isOn: {
+        misbehaves($0, $1) {
+          if case .equivocation(let plan) = $0 { !plan.shares.isEmpty } else { false }
+        }
+      },
+      delay: { replica, world in
+        // It proposes what clients have signed: it cannot invent a request.
+        let asked = world.clients.compactMap { $0.outstanding.map { RequestName($0) } }
+        let missing = oneDeceived(by: replica, in: world).shares.map(\.request)
+          .filter { !asked.contains($0) }
+        guard !missing.isEmpty else { return nil }
+        let names = missing.map(\.description).joined(separator: " and ")
+        return "\(replica) needs \(names) first (press n to send the next request)"
+      }),
+  ]
+
+  /// Two requests; the second goes only to the last backup: `alice/1>R1,R2 bob/1>R3`.
+  ///
+  /// They are what the first two clients wait for, or would ask for next; of one client, its next two.
+  private static func oneDeceived(by primary: ReplicaID, in world: World) -> Equivocation {
+    let backups = world.members.replicas.filter { $0 != primary }
+    let clients = world.clients.prefix(2)
+    var requests = clients.map { client in
+      client.outstanding.map { RequestName($0) }
+        ?? RequestName(client.id, client.lastTimestamp.next)
+    }
+    if requests.count == 1 {
+      requests.append(RequestName(requests[0].client, requests[0].timestamp.next))
+    }
+    guard requests.count == 2, let last = backups.last else { return Equivocation() }
+    return Equivocation(shares: [
+      .init(requests[0], Array(backups.dropLast())), .init(requests[1], [last]),
+    ])
+  }
+}
+
+/// Other members, where machines stand by: no fault, but what somebody does about one.
+extension FaultMenu {
+  static func memberKinds(in world: World) -> [FaultMenuTemplate] {
+    guard let administrator = world.administrator else { return [] }
+    return [
+      FaultMenuTemplate(
+        group: "Reconfiguration", word: "members", title: "joins or leaves the cluster",
+        sentence:
+          "The administrator requests the change. It takes effect at all replicas after the next checkpoint.",
+        command: { .request(administrator, .members($1.change(of: $0))) },
+        delay: { $1.numbers(after: $1.change(of: $0)) }),
+      FaultMenuTemplate(
+        group: "Reconfiguration", word: "replace", title: "swaps a member for a spare",
+        sentence: "One replica leaves and another joins, so the cluster keeps its size.",
+        command: {
+          .request(administrator, .members($1.replacement(of: $0) ?? $1.change(of: $0)))
+        },
+        delay: { replica, world in
+          world.replacement(of: replica).map { world.numbers(after: $0) }
+        }),
+    ]
+  }
+}
+
+/// The lines about the whole network: in two, and whole again.
+extension FaultMenu {
+  static let network = [
+    partition("partition", "splits into two halves") { others in
+      Array(others.prefix((others.count - 1) / 2))
+    },
+    partition("partition 2", "splits into two different halves") { others in
+      Array(others.dropFirst((others.count - 1) / 2).prefix((others.count - 1) / 2))
+    },
+    FaultMenuTemplate(
+      group: "Whole network", word: "heal", title: "restores every link",
+      sentence: "Every link works normally again, and messages that were held back are released.",
+      command: { _, _ in .heal(nil) }),
+  ]
+
+  /// The focused replica with some of the others on one side; each client stays with one half of them.
+  private static func partition(
+    _ word: String, _ title: String, _ friends: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
+  ) -> FaultMenuTemplate {
+    @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
+      let ids = world.machines
+      // Counted on from the focused one, so that each has neighbours of its own.
+      let others = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
+      let near = ([replica] + friends(Array(others))).sorted()
+      let clients = world.clients.map { Principal.client($0.id) }
+      let half = (clients.count + 1) / 2
+      return [
+        near.map(Principal.replica) + clients.prefix(half),
+        ids.filter { !near.contains($0) }.map(Principal.replica) + clients.dropFirst(half),
+      ]
+    }
+    return FaultMenuTemplate(
+      group: "Whole network", word: word, title: title,
+      sentence:
+        "No messages pass between the two sides until the links are healed. Each side still works internally.",
+      command: { .partition(groups($0, $1)) },
+      isOn: { replica, world in
+        Set(NetworkSummary(world).groups.map { Set($0.map(\.name)) })
+          == Set(groups(replica, world).map { Set($0) })
+      })
+  }
+}
+
+/// The lines about the view-change timers of all replicas together: the races that are worth seeing.
+extension FaultMenu {
+  static let timers = [
+    FaultMenuTemplate(
+      group: "Running view-change timers", word: "tie", title: "all expire together",
+      sentence:
+        "All running timers expire when the last one is due, so their replicas send VIEW-CHANGE at the same time.",
+      command: { _, _ in .spreadTimers(by: .seconds(0)) },
+      isOn: { $1.areTimersSpread(by: .seconds(0)) }),
+    FaultMenuTemplate(
+      group: "Running view-change timers", word: "spread",
+      title: "expire one after another",
+      sentence:
+        "The timers are delayed to expire in replica order, 300 ms apart. "
+        + "After f + 1 VIEW-CHANGEs, the other replicas join (section 4.5.2).",
+      command: { _, _ in .spreadTimers(by: World.ordinarySpread) },
+      isOn: { $1.areTimersSpread(by: World.ordinarySpread) }),
+  ]
+}

@@ -1,0 +1,208 @@
+package import PBFT
+package import Simulation
+
+/// A randomised PBFT run: a phase in which every kind of fault is injected, then a phase without
+/// faults.
+///
+/// The seed determines the configuration, at most f Byzantine replicas and every action, so the
+/// same seed gives the same run in every process.
+package struct RandomWalk: Sendable {
+  package let seed: UInt64
+  package private(set) var trial: Trial
+  /// Its choices.
+  package var randomSource: RandomSource
+  /// The adversaries, faulty from the start.
+  package let faulty: [ReplicaID]
+
+  /// The client that is faulty from the start, if there is one; it does not count against f.
+  package let faultyClient: ClientID?
+
+  /// Whether other members take over again and again.
+  let changesMembers: Bool
+
+  /// A walk that has not begun, in a cluster that does without some rules.
+  package init(
+    seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
+    mixed isMixed: Bool = false, keepingTraceEvents keepsTraceEvents: Bool = false
+  ) {
+    self.seed = seed
+    self.changesMembers = changesMembers
+    var randomSource = RandomSource(seed)
+    var configuration = Self.configuration(seed, rulesOff, &randomSource)
+    if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
+    if isMixed { Self.mixFeatures(into: &configuration, &randomSource) }
+    trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
+    let cluster = configuration.settings.cluster
+    let faultCount =
+      randomSource.one(of: [0, 1, 1, 1]) * randomSource.number(1...cluster.faultsTolerated)
+    var others = cluster.replicas
+    var faulty: [ReplicaID] = []
+    for _ in 0..<faultCount {
+      // The first primary is the most interesting one.
+      let first = configuration.settings.primary(of: View(0))
+      let place = others.firstIndex(of: first).flatMap { randomSource.chance(40) ? $0 : nil }
+      faulty.append(others.remove(at: place ?? randomSource.below(others.count)))
+    }
+    self.faulty = faulty
+    let count = configuration.clientCount
+    faultyClient = count > 1 && randomSource.chance(30) ? ClientID(randomSource.below(count)) : nil
+    self.randomSource = randomSource
+    for replica in faulty {
+      // Guilty from the start: what it says before it first lies is no fact about correct replicas.
+      attempt(.misbehave(replica, FaultSpecification(.byHand)))
+      behave(replica)
+    }
+    if let faultyClient { attempt(.misbehaveClient(faultyClient, clientMisconduct())) }
+  }
+
+  private static func configuration(
+    _ seed: UInt64, _ rulesOff: RuleSet, _ randomSource: inout RandomSource
+  ) -> Configuration {
+    let cluster = randomSource.chance(12) ? Cluster(replicaCount: 7) ?? .four : .four
+    let interval = randomSource.one(of: [2, 2, 3, 5])
+    let logSize = interval * randomSource.one(of: [1, 2, 2, 2, 3])
+    let settings = Settings(
+      cluster: cluster, checkpointInterval: interval, logSize: logSize,
+      assignAhead: min(logSize, randomSource.number(1...5)),
+      batchSize: randomSource.one(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.one(of: [500, 2_000, 2_000, 5_000])),
+      clientTimeout: .milliseconds(randomSource.one(of: [300, 1_000, 1_000, 3_000])),
+      rulesOff: rulesOff, primaries: randomSource.chance(20) ? .permuted(seed: seed) : .inTurn,
+      idleInterval: randomSource.chance(12) ? .milliseconds(randomSource.number(300...3_000)) : nil)
+    return Configuration(
+      settings: settings, seed: seed, clientCount: randomSource.number(1...3),
+      leastLatency: .milliseconds(randomSource.one(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.one(of: [60, 100, 100, 250])), scheme: .ideal)
+  }
+
+  /// How many rounds a storm has by default.
+  package static let roundCount = 150
+
+  /// Walks to the end, or until the caller stops it, and says how it went.
+  package static func outcome(
+    of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
+    until isOver: () -> Bool = { false }
+  ) -> WalkOutcome {
+    var walk = RandomWalk(
+      seed: seed, rulesOff: rulesOff, changingMembers: changingMembers, mixed: mixed)
+    walk.finish(until: isOver)
+    return walk.outcome
+  }
+
+  /// The storm, the calm after it, and all that still waits.
+  ///
+  /// A walk that violates an invariant ends there.
+  package mutating func finish(until isOver: () -> Bool = { false }) {
+    if trial.isMixed { injectAimedFaults() } else { injectFaults() }
+    guard world.violations.isEmpty else { return }
+    trial.recover(until: isOver)
+  }
+
+  /// In every fifth world some faults concern only some messages, parts of them or one replica's patience.
+  ///
+  /// The others keep the stories that they had before there were such faults.
+  var isSubtle: Bool { seed % 5 == 4 }
+
+  package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
+
+  package var world: World { trial.world }
+  var replicas: [ReplicaID] { world.machines }
+  var clients: [ClientID] { world.clients.map(\.id) }
+  var everybody: [Principal] {
+    replicas.map { Principal.replica($0) } + clients.map { Principal.client($0) }
+  }
+
+  /// Carries out a command if it makes sense now.
+  mutating func attempt(_ command: Command) { trial.attempt(command) }
+}
+
+/// The storm: everything at once.
+extension RandomWalk {
+  /// What happens in one round.
+  static let rounds: [RandomSource.WeightedChoice<RandomAction>] = [
+    .init(22) { $0.request() },
+    .init(28) { $0.disturbMessage() },
+    .init(12) { $0.disturbLink() },
+    .init(6) { $0.attempt(.heal(nil)) },
+    .init(6) { $0.crashOrRestart() },
+    .init(3) { $0.attempt(.fire(.replica($0.randomSource.one(of: $0.replicas)), .viewChange)) },
+    .init(2) { $0.attempt(.fire(.replica($0.randomSource.one(of: $0.replicas)), .resend)) },
+    .init(1) { $0.attempt(.fire(.replica($0.randomSource.one(of: $0.replicas)), .idle)) },
+    .init(2) { $0.attempt(.fire(.client($0.randomSource.one(of: $0.clients)), .retry)) },
+    .init(3) { $0.attempt(.run(.milliseconds($0.randomSource.number(100...1_500)))) },
+    .init(2) { if let client = $0.faultyClient { $0.misbehave(client) } },
+    .init(18) { if !$0.faulty.isEmpty { $0.lie($0.randomSource.one(of: $0.faulty)) } },
+  ]
+
+  /// Runs some hundreds of deliveries, interleaved with every fault that the network and at most f
+  /// Byzantine replicas can cause.
+  package mutating func injectFaults(rounds: Int = RandomWalk.roundCount) {
+    for _ in 0..<rounds {
+      attempt(.run(.milliseconds(randomSource.number(0...40))))
+      randomSource.draw(from: Self.rounds)(&self)
+      if changesMembers, randomSource.chance(8) { changeMembers() }
+      if !world.violations.isEmpty { return }
+    }
+  }
+}
+
+/// What clients ask for; at most one of them is faulty.
+extension RandomWalk {
+  mutating func request() {
+    let client = randomSource.one(of: clients)
+    guard world.clients[client.index].queue.count < 2 else { return }
+    attempt(.request(client, .append(key: "x", value: "\(client.index)")))
+  }
+
+  mutating func misbehave(_ client: ClientID) {
+    switch randomSource.below(10) {
+    case 0: attempt(.honestClient(client))
+    case 1..<4: alter(messagesOf: .client(client))
+    default: attempt(.misbehaveClient(client, clientMisconduct()))
+    }
+  }
+
+  mutating func clientMisconduct() -> ClientFault {
+    switch randomSource.below(8) {
+    case 0: .onlyTo(randomSource.one(of: replicas))
+    case 1: .mute
+    case 2: .slow(.milliseconds(randomSource.number(1...4_000)))
+    case 3: .oldTimestamps
+    case 4: .twoOperations
+    case 5: .hugeTimestamp
+    case 6: .impatient
+    default: .unsigned
+    }
+  }
+}
+
+/// Other members: never so few that more than f of them would be faulty.
+extension RandomWalk {
+  mutating func changeMembers() {
+    guard let administrator = world.clients.last, administrator.id.isAdministrator,
+      administrator.queue.isEmpty
+    else { return }
+    let members = world.members
+    let joining = some(of: replicas.filter { !members.contains($0) })
+    let leaving = some(of: members.replicas)
+    let next = members.replicas.filter { !leaving.contains($0) } + joining
+    guard !(joining + leaving).isEmpty, let cluster = Cluster(replicaCount: next.count),
+      next.count(where: faulty.contains) <= cluster.faultsTolerated
+    else { return }
+    // Now and then it comes too late, or too early.
+    let epoch = randomSource.chance(90) ? members.epoch : members.epoch + 1
+    attempt(
+      .request(
+        administrator.id, .members(MembershipChange(for: epoch, joining: joining, leaving: leaving))
+      ))
+  }
+
+  /// None, one or two of them.
+  private mutating func some(of machines: [ReplicaID]) -> [ReplicaID] {
+    var (left, chosen) = (machines, [ReplicaID]())
+    for _ in 0..<randomSource.below(3) where !left.isEmpty {
+      chosen.append(left.remove(at: randomSource.below(left.count)))
+    }
+    return chosen
+  }
+}

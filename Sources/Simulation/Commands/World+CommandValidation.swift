@@ -1,0 +1,171 @@
+internal import PBFT
+
+/// What makes a command impossible here: found before anything is changed.
+extension World {
+  func check(_ command: Command) throws(CommandError) {
+    try checkProtocolSupport(command)
+    switch command {
+    case .step, .run: break
+    case .runUntil(let condition, _): try resolve(condition)
+    case .deliver(let reference), .drop(let reference): _ = try place(of: reference)
+    case .duplicate(let reference): _ = try findOrRecall(reference)
+    case .alter(let reference, let alteration): try check(alteration, of: reference)
+    case .ifAny(let inner): try checkIfAny(inner)
+    case .among(let protocols, let inner): try check(inner, among: protocols)
+    case .hold(let reference):
+      guard try !find(reference, isHeld: false).envelope.isHeld else {
+        throw CommandError(
+          "the message is already held back", help: "use `release` to let it continue")
+      }
+    case .release(let reference):
+      guard try find(reference, isHeld: true).envelope.isHeld else {
+        throw CommandError("the message is not held back", help: "use `hold` to hold it back")
+      }
+    case .request(let client, let operation):
+      try check(.client(client))
+      try check(operation)
+    case .load(let interval):
+      guard let interval else { return }
+      guard interval >= .milliseconds(1) else {
+        throw CommandError(
+          "a request every \(interval.inLargestUnit) is too frequent",
+          help: "the minimum interval is 1ms")
+      }
+    case .crash(let replica):
+      try check(.replica(replica))
+      guard !isCrashed(replica) else {
+        throw CommandError(
+          "\(replica) has already crashed", help: "use `restart \(replica)` to start it again")
+      }
+    case .restart(let replica), .restartEmpty(let replica):
+      try check(.replica(replica))
+      guard isCrashed(replica) else {
+        throw CommandError("\(replica) is running", help: "run `crash \(replica)` first")
+      }
+    case .corruptState(let replica): try checkIsUp(replica)
+    case .fire(let owner, let name): try check(owner, fires: name)
+    case .spreadTimers(let distance): try checkSpread(by: distance)
+    case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
+      try checkNetwork(command)
+    case .rule(let rule, let isOn): try check(rule, isOn: isOn)
+    case .silence, .equivocate, .misbehave, .honest, .forge: try checkFaultCommand(command)
+    case .twin(let replica, let groups): try checkTwin(replica, groups)
+    case .misbehaveClient(let client, let misconduct):
+      try check(.client(client))
+      switch misconduct {
+      case .onlyTo(let replica): try check(.replica(replica))
+      case .slow(let duration) where duration > .seconds(3_600):
+        throw CommandError(
+          "the delay cannot exceed one hour", help: "use `mute` to send nothing at all")
+      default: break
+      }
+    case .honestClient(let client):
+      try check(.client(client))
+      guard clientFaults[client.index] != nil else {
+        throw CommandError(
+          "\(client) is not misbehaving", help: "use `misbehave \(client) …` to make it faulty")
+      }
+    }
+  }
+
+  /// Time is the same in all worlds, and so is what happens by itself.
+  private func check(
+    _ inner: Command, among protocols: [ReplicationProtocol]
+  ) throws(CommandError) {
+    switch inner {
+    case .step, .run, .runUntil, .among:
+      throw CommandError(
+        "time cannot advance for only some protocols", help: "remove `in`, as in `run 1s`")
+    default: if protocols.contains(settings.protocol) { try check(inner) }
+    }
+  }
+
+  func check(_ principal: Principal) throws(CommandError) {
+    switch principal {
+    case .replica(let replica):
+      guard replica.index < settings.machineCount else {
+        throw CommandError(
+          "there is no replica \(replica)",
+          help: "the replicas are R0 to R\(settings.machineCount - 1)")
+      }
+    case .client(let client):
+      guard client.index < clients.count else {
+        throw CommandError(
+          "there is no client \(client)",
+          help: "the clients are \(clients.map(\.id.description).joined(separator: ", "))")
+      }
+    }
+  }
+
+  private func check(_ owner: Principal, fires name: TimerName) throws(CommandError) {
+    try check(owner, has: name)
+    switch owner {
+    case .replica(let replica):
+      guard !isCrashed(replica) else {
+        throw CommandError(
+          "\(replica) has crashed, so its timers are not running",
+          help: "run `restart \(replica)` first")
+      }
+    case .client(let client):
+      guard clients[client.index].outstanding != nil else {
+        throw CommandError(
+          "\(client) has no outstanding request", help: "send a request to start its timer")
+      }
+    }
+    // What a replica of another protocol would make of a timer that it has not set, nobody knows.
+    guard
+      `protocol` != nil || pendingTimers.contains(where: { $0.owner == owner && $0.name == name })
+    else {
+      throw CommandError("\(owner)'s \(name.word) timer is not running")
+    }
+  }
+
+  /// What the replicas will make of a change they say themselves, in their replies.
+  private func check(_ change: MembershipChange) throws(CommandError) {
+    guard settings.isReconfigurable else {
+      throw CommandError(
+        "this cluster cannot be reconfigured",
+        help: "`world spare=2` starts a cluster with two spare machines")
+    }
+    for replica in change.joining + change.leaving { try check(.replica(replica)) }
+  }
+
+  /// Replicas and clients have different timers.
+  func check(_ owner: Principal, has name: TimerName) throws(CommandError) {
+    try check(owner)
+    let isClient = if case .client = owner { true } else { false }
+    guard isClient == (name == .retry) else {
+      throw CommandError(
+        "\(owner) has no \(name.word) timer",
+        help: "replicas have view-change, resend and idle timers, and clients have a retry timer")
+    }
+  }
+
+  private func check(_ operation: Operation) throws(CommandError) {
+    let texts: [String] =
+      switch operation {
+      case .put(let key, let value), .append(let key, let value): [key, value]
+      case .add(let key, _), .get(let key), .delete(let key): [key]
+      case .members: []
+      }
+    if case .members(let change) = operation { try check(change) }
+    for text in texts where text.utf8.count > Operation.longestText {
+      throw CommandError(
+        "a key or value of \(text.utf8.count) bytes is too long",
+        help: "the limit is \(Operation.longestText) bytes")
+    }
+  }
+}
+
+/// What can be asked of a world without changing it.
+extension World {
+  /// Why a command would be refused at this moment, or nil.
+  public func obstacle(to command: Command) -> CommandError? {
+    do throws(CommandError) {
+      try check(command)
+      return nil
+    } catch {
+      return error
+    }
+  }
+}

@@ -1,0 +1,189 @@
+internal import PBFT
+
+/// Conditions: sentences about a world, and whether they are true.
+extension World {
+  /// Whether a condition is true at this moment.
+  ///
+  /// One that names what there is not is false.
+  public func holds(_ condition: Condition) -> Bool {
+    var counts = SentMessageCounts()
+    return holds(condition, &counts)
+  }
+
+  /// The same for one that is asked again and again while the world goes on: what it counts is counted on.
+  func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
+    if usesOtherProtocol, condition.isOfPBFT(in: self) { return false }
+    switch condition {
+    case .phase(let phase, let n, let name, let scope):
+      return isTrue(scope) { hasReached(phase, n, name, $0) }
+    case .executed(let n, let name, let scope):
+      return isTrue(scope) { hasExecuted(n, name, $0) }
+    case .view(let view, let scope):
+      return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && $0.isActive } ?? false }
+    case .changing(let view, let scope):
+      return isTrue(scope) { viewStatus(of: $0).map { $0.view >= view && !$0.isActive } ?? false }
+    case .stable(let n, let scope): return isTrue(scope) { replicas[$0.index].low >= n }
+    case .value(let key, let value, let scope):
+      return isTrue(scope) { state(of: $0).store[key] == value }
+    case .accepted(let name, let result): return hasAccepted(name, result)
+    case .crashed(let replica): return replica.index < settings.machineCount && isCrashed(replica)
+    case .faulty(let replica):
+      return replica.index < settings.machineCount && (isFaulty(replica) || isCrashed(replica))
+    case .refused(let rule, let scope):
+      return isTrue(scope) { runRecord.refusedRules[$0.index].contains(rule) }
+    case .notYet(let rule, let scope):
+      return isTrue(scope) { runRecord.coverages[$0.index].notYet.contains(rule) }
+    case .nothingNew(let rule, let scope):
+      return isTrue(scope) { runRecord.coverages[$0.index].nothingNew.contains(rule) }
+    case .measure(let measure, let relation, let number, let scope):
+      return isTrue(scope) {
+        measure.value(of: $0, in: self).map { relation.holds($0, number) } ?? false
+      }
+    case .acceptedRule(let rule, let scope):
+      return isTrue(scope) { runRecord.coverages[$0.index][rule].accepted > 0 }
+    case .sent(let pattern, let relation, let number):
+      return relation.holds(counts.count(pattern, in: runRecord.sent), number)
+    case .contains(let set, let entry, let digest, let scope):
+      return isTrue(scope) { contains(set, entry, digest, $0) }
+    case .disk(let inner): return isOnDisk(inner)
+    case .timer(let owner, let name):
+      return pendingTimers.contains { $0.owner == owner && $0.name == name && !$0.isTwin }
+    case .violated(let invariant):
+      return invariantChecker.service.violations.contains {
+        invariant == nil || $0.invariant == invariant
+      }
+    case .idle: return eventQueue.count == 0 || hasOnlyHeartbeats
+    case .time(let instant): return now >= instant
+    case .among(let protocols, let inner):
+      return !protocols.contains(settings.protocol) || holds(inner, &counts)
+    case .not(let inner): return !holds(inner, &counts)
+    case .and(let one, let other): return holds(one, &counts) && holds(other, &counts)
+    case .or(let one, let other): return holds(one, &counts) || holds(other, &counts)
+    }
+  }
+
+  /// Checks that a condition names only what there is.
+  ///
+  /// - Throws: `CommandError` for a replica, a client or a timer that this world does not have.
+  public func resolve(_ condition: Condition) throws(CommandError) {
+    try checkProtocol(condition)
+    switch condition {
+    case .phase(_, _, _, let scope), .executed(_, _, let scope), .view(_, let scope),
+      .changing(_, let scope), .stable(_, let scope), .value(_, _, let scope),
+      .refused(_, let scope), .notYet(_, let scope), .nothingNew(_, let scope),
+      .acceptedRule(_, let scope), .measure(_, _, _, let scope):
+      if case .replica(let replica) = scope { try check(.replica(replica)) }
+    case .contains(_, let entry, _, let scope):
+      if case .replica(let replica) = scope { try check(.replica(replica)) }
+      if case .replica(let replica)? = entry { try check(.replica(replica)) }
+    case .sent(let pattern, _, _):
+      if let from = pattern.from { try check(from) }
+      if let to = pattern.to { try check(to) }
+    case .disk(let inner): try resolve(inner)
+    case .timer(let owner, let name): try check(owner, has: name)
+    case .accepted(let name, _): try check(.client(name.client))
+    case .crashed(let replica), .faulty(let replica): try check(.replica(replica))
+    case .violated, .idle, .time: break
+    case .among(let protocols, let inner):
+      if protocols.contains(settings.protocol) { try resolve(inner) }
+    case .not(let inner): try resolve(inner)
+    case .and(let one, let other), .or(let one, let other):
+      try resolve(one)
+      try resolve(other)
+    }
+  }
+
+  func isTrue(_ scope: Scope, _ predicate: (ReplicaID) -> Bool) -> Bool {
+    switch scope {
+    case .replica(let replica): replica.index < settings.machineCount && predicate(replica)
+    // Where nobody is correct, nothing is so at all of them.
+    case .allCorrect: !correct.isEmpty && correct.allSatisfy(predicate)
+    case .anyCorrect: correct.contains(where: predicate)
+    }
+  }
+
+  /// Whether a replica has ever been in a phase for n, in whatever view.
+  private func hasReached(
+    _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
+  ) -> Bool {
+    guard let record = invariantChecker.phaseRecords.record(of: n.number) else { return false }
+    let bit = UInt16(1) << UInt16(replica.index)
+    let wanted = name.map { digest(of: $0) }
+    return record.agreements.contains { agreement in
+      agreement.mask(phase) & bit != 0 && (wanted == nil || wanted == agreement.digest)
+    }
+  }
+
+  /// Last executed >= n; with a digest: what was executed at n itself.
+  private func hasExecuted(
+    _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
+  ) -> Bool {
+    guard let name else { return lastExecuted(of: replica) >= n }
+    guard let record = invariantChecker.service.executionRecords.record(of: n.number),
+      let wanted = digest(of: name)
+    else {
+      return false
+    }
+    let bit = UInt16(1) << UInt16(replica.index)
+    return record.executions.contains { $0.digest == wanted && $0.replicas & bit != 0 }
+  }
+
+  func digest(of name: DigestName) -> Digest? {
+    try? resolve(name).digest
+  }
+
+  private func hasAccepted(_ name: RequestName, _ result: String?) -> Bool {
+    guard name.client.index < clients.count else { return false }
+    let results = runRecord.acceptedResults[name.client.index]
+    let index = name.timestamp.number - 1
+    guard index >= 0, index < results.count, let accepted = results[index] else { return false }
+    return result == nil || accepted == result
+  }
+}
+
+/// Conditions on what messages contain and what is on a disk.
+extension World {
+  /// Whether a set of the last VIEW-CHANGE of a replica, or of the NEW-VIEW that it went by, has this element; nil:
+  /// whether there is such a message, and nothing in the set.
+  func contains(
+    _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ name: DigestName?,
+    _ replica: ReplicaID
+  ) -> Bool {
+    let message =
+      switch set.kind {
+      case .viewChange: runRecord.lastViewChanges[replica.index].map { Message.viewChange($0) }
+      default: replicas[replica.index].newView.map { Message.newView($0) }
+      }
+    guard let elements = message?.elements(of: set) else { return false }
+    guard let entry else { return elements.isEmpty }
+    let wanted = name.map { digest(of: $0) }
+    return elements.contains { $0.entry == entry && (wanted == nil || wanted == $0.digest) }
+  }
+
+  /// Whether a condition on a phase, a view or a checkpoint is true of disks rather than of replicas.
+  func isOnDisk(_ condition: Condition) -> Bool {
+    switch condition {
+    case .phase(let phase, let n, let name, let scope):
+      let wanted = name.map { digest(of: $0) }
+      return isTrue(scope) { replica in
+        let entry = disks[replica.index][n]
+        let written: Digest?
+        switch phase {
+        case .empty: return entry == nil
+        case .prePrepared: written = entry?.accepted?.digest
+        case .prepared: written = entry?.prepared?.digest
+        case .committed: written = entry?.committed?.batch.digest
+        case .logged, .accepted, .chosen: written = nil
+        }
+        return written != nil && (wanted == nil || wanted == written)
+      }
+    case .view(let view, let scope):
+      return isTrue(scope) { disks[$0.index].isActive && disks[$0.index].view >= view }
+    case .changing(let view, let scope):
+      return isTrue(scope) { !disks[$0.index].isActive && disks[$0.index].view >= view }
+    case .stable(let n, let scope):
+      return isTrue(scope) { disks[$0.index].stable.sequence >= n }
+    default: return false
+    }
+  }
+}

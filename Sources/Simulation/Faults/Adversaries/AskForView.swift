@@ -1,0 +1,36 @@
+internal import CrashTolerant
+internal import PBFT
+
+/// Asks for a view that nobody needs, and asks again after each resend period in which it does anything.
+struct AskForView: Adversary {
+  let view: View
+  private var last: Instant?
+
+  init(view: View) { self.view = view }
+
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+    guard view > replica.view else { return [] }
+    if let last, now < last + replica.settings.resendPeriod { return [] }
+    last = now
+    let message = Message.viewChange(
+      ViewChange(
+        view: view, stable: replica.stable, prepared: replica.log.slots.compactMap(\.certificate),
+        replica: replica.id, by: replica.signer))
+    return replica.settings.members.replicas.filter { $0 != replica.id }.map {
+      (message, .replica($0))
+    }
+  }
+
+  func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }
+
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  {
+    let (call, wanted): (CrashTolerantMessage.Content, View) = nodeContext.messages.viewChange(
+      to: view, by: nodeContext.id, executed: nodeContext.node.executed)
+    guard wanted > nodeContext.view else { return [] }
+    if let last, now < last + nodeContext.settings.resendPeriod { return [] }
+    last = now
+    return nodeContext.others.map { (nodeContext.makeMessage(call, in: wanted), .replica($0)) }
+  }
+}

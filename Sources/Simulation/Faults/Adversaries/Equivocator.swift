@@ -1,0 +1,178 @@
+internal import PBFT
+
+/// Tells one half this and the other that.
+///
+/// As primary it withholds its PRE-PREPAREs until it has the authentic requests for two different ones,
+/// and proposes them at the same number to different backups; then it is silent, or goes on voting, to each
+/// for what it was told. As a backup it sends its true vote to the lower half and a vote for a bogus digest
+/// to the rest.
+struct Equivocator: Adversary {
+  let plan: Equivocation
+  /// The two stories, once it has told them.
+  var told: SentProposals?
+
+  /// The conflicting proposals that the primary has sent at one sequence number.
+  struct SentProposals: Hashable, Sendable {
+    let view: View
+    let sequence: SequenceNumber
+    /// The digest for each backup, by number; nil for those it has told nothing.
+    let digests: [Digest?]
+    let requests: [Request]
+  }
+
+  init(_ plan: Equivocation) { self.plan = plan }
+
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+  ) -> [Outgoing] {
+    altered(message, to: recipient, from: replica).map { [Outgoing($0)] } ?? []
+  }
+
+  private func altered(
+    _ message: Message, to recipient: Principal, from replica: Replica
+  ) -> Message? {
+    if let told {
+      guard plan.votes else { return nil }
+      switch message {
+      case .prePrepare(_, let batch):
+        // It does not propose a request of its stories a second time.
+        let repeated = batch?.requests.contains(where: told.requests.contains) ?? false
+        return repeated ? nil : message
+      case .commit(let commit) where commit.view == told.view && commit.sequence == told.sequence:
+        return nil
+      default: return message
+      }
+    }
+    switch message {
+    case .prePrepare(let prePrepare, _) where prePrepare.replica == replica.id: return nil
+    case .prepare, .commit:
+      guard message.kind == .prepare || !replica.isPrimary, replica.isInUpperHalf(recipient) else {
+        return message
+      }
+      return message.altered(.digest(.bogus, nil), by: replica.signer)
+        .altered(.sender(replica.id), by: replica.signer)
+    default: return message
+    }
+  }
+
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+    guard told == nil, replica.isActive, replica.isPrimary, let shares = shares(for: replica)
+    else { return [] }
+    // The number that the honest code gave to the first of them.
+    guard
+      let slot = replica.log.slots.first(where: { slot in
+        slot.sequence > replica.lastExecuted
+          && shares.contains { slot.batch?.requests.contains($0.request) ?? false }
+      })
+    else { return [] }
+    var digests: [Digest?] = Array(repeating: nil, count: replica.settings.machineCount)
+    var messages: [AddressedMessage] = []
+    for share in shares {
+      let batch = Batch([share.request])
+      let prePrepare = PrePrepare(
+        view: replica.view, sequence: slot.sequence, digest: batch.digest, replica: replica.id,
+        by: replica.signer)
+      for backup in share.replicas where backup != replica.id {
+        digests[backup.index] = batch.digest
+        messages.append((.prePrepare(prePrepare, batch), .replica(backup)))
+      }
+    }
+    told = SentProposals(
+      view: replica.view, sequence: slot.sequence, digests: digests,
+      requests: shares.map(\.request))
+    guard plan.votes else { return messages }
+    for backup in replica.settings.members.replicas {
+      guard let digest = digests[backup.index] else { continue }
+      let commit = Commit(
+        view: replica.view, sequence: slot.sequence, digest: digest, replica: replica.id,
+        by: replica.signer)
+      messages.append((.commit(commit), .replica(backup)))
+    }
+    return messages
+  }
+
+  func combineMemory(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(told != nil)
+    guard let told else { return }
+    fingerprint.combine(told.view, told.sequence, told.digests, told.requests)
+  }
+
+  /// Which request goes to which backups, once the replica has them all.
+  private func shares(for replica: Replica) -> [(request: Request, replicas: [ReplicaID])]? {
+    let known = replica.waiting.map(\.request)
+    if plan.shares.isEmpty {
+      guard known.count >= 2 else { return nil }
+      let backups = replica.settings.members.replicas.filter { $0 != replica.id }
+      let half = (backups.count + 1) / 2
+      return [(known[0], Array(backups.prefix(half))), (known[1], Array(backups.dropFirst(half)))]
+    }
+    var shares: [(request: Request, replicas: [ReplicaID])] = []
+    for share in plan.shares {
+      guard let request = known.first(where: { RequestName($0) == share.request }) else {
+        return nil
+      }
+      shares.append((request, share.replicas))
+    }
+    return shares
+  }
+}
+
+/// The same among replicas that trust one another: who leads proposes two different requests at one number.
+///
+/// It withholds its proposals until it has two. Afterwards it is silent, or goes on and tells all that the number is
+/// decided.
+extension Equivocator {
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
+  ) -> [Outgoing] {
+    let proposal = nodeContext.proposal(in: message)
+    guard let told else { return proposal == nil ? [Outgoing(message)] : [] }
+    guard plan.votes else { return [] }
+    // It does not propose a request of its stories a second time.
+    let isRepeated = proposal?.batch.requests.contains(where: told.requests.contains) ?? false
+    return isRepeated ? [] : [Outgoing(message)]
+  }
+
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  {
+    guard told == nil, nodeContext.leads, let shares = shares(for: nodeContext),
+      let n = nodeContext.open.first?.sequence
+    else { return [] }
+    var digests: [Digest?] = Array(repeating: nil, count: nodeContext.settings.machineCount)
+    var letters: [AddressedMessage] = []
+    for share in shares {
+      let batch = Batch([share.request])
+      for replica in share.replicas where replica != nodeContext.id {
+        digests[replica.index] = batch.digest
+        letters.append((nodeContext.propose(batch, at: n), .replica(replica)))
+      }
+    }
+    told = SentProposals(
+      view: nodeContext.view, sequence: n, digests: digests, requests: shares.map(\.request))
+    return letters
+  }
+
+  /// Which request goes to whom, once it has them all.
+  private func shares(
+    for nodeContext: FaultyNodeContext
+  ) -> [(request: Request, replicas: [ReplicaID])]? {
+    let known = nodeContext.open.flatMap(\.batch.requests)
+    if plan.shares.isEmpty {
+      guard known.count >= 2 else { return nil }
+      let half = (nodeContext.others.count + 1) / 2
+      return [
+        (known[0], Array(nodeContext.others.prefix(half))),
+        (known[1], Array(nodeContext.others.dropFirst(half))),
+      ]
+    }
+    var shares: [(request: Request, replicas: [ReplicaID])] = []
+    for share in plan.shares {
+      guard let request = known.first(where: { RequestName($0) == share.request }) else {
+        return nil
+      }
+      shares.append((request, share.replicas))
+    }
+    return shares
+  }
+}

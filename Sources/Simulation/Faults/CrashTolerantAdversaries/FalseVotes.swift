@@ -1,0 +1,26 @@
+internal import CrashTolerant
+internal import PBFT
+
+/// Acknowledges the number after its last one without having it, and again after each resend period in which it does
+/// anything.
+struct FalseVotes: Adversary {
+  private var last: Instant?
+
+  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+    -> [AddressedMessage]
+  {
+    if let last, now < last + nodeContext.settings.resendPeriod { return [] }
+    let leader = nodeContext.settings.primary(of: nodeContext.view)
+    guard leader != nodeContext.id else { return [] }
+    last = now
+    let n = (nodeContext.open.last?.sequence ?? nodeContext.node.executed).next
+    return [
+      (
+        nodeContext.makeMessage(nodeContext.messages.vote(for: n), in: nodeContext.view),
+        .replica(leader)
+      )
+    ]
+  }
+
+  func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }
+}

@@ -1,0 +1,110 @@
+package import PBFT
+
+/// Replicas that misbehave: their orders, and the messages that leave them.
+extension World {
+  /// Whether it misbehaves now.
+  @inline(__always)
+  func misbehaves(_ replica: ReplicaID) -> Bool {
+    byzantineMask & (1 << UInt16(replica.index)) != 0
+  }
+
+  /// Adds a Byzantine fault to a replica.
+  ///
+  /// A silent replica does nothing else, and there is one equivocation at a time. For most other
+  /// kinds too, a later fault replaces an earlier one of its kind.
+  mutating func addFault(_ replica: ReplicaID, _ order: ActiveFault.Behaviour) {
+    let one = replica.index
+    byzantineMask |= 1 << UInt16(one)
+    activeFaults[one].removeAll { old in
+      switch (order, old.order) {
+      case (.silence, _), (_, .silence), (.equivocation, .equivocation): true
+      case (.misconduct(let new), .misconduct(let old)):
+        new.kind == old.kind && (!new.kind.adds || new.parameter == old.parameter)
+      default: false
+      }
+    }
+    activeFaults[one].append(ActiveFault(order))
+  }
+
+  /// Ends all Byzantine faults of a replica.
+  mutating func removeFaults(_ replica: ReplicaID) {
+    byzantineMask &= ~(1 << UInt16(replica.index))
+    activeFaults[replica.index] = []
+  }
+
+  /// Passes a faulty replica's message through each of its adversaries in turn, except the one that
+  /// created it.
+  mutating func sendThroughAdversaries(
+    _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
+    _ traceEvents: inout [TraceEvent]
+  ) {
+    let one = replica.index
+    let host: any AdversaryHost = adversaryHost(replica)
+    var leaving = [Outgoing(message)]
+    for index in activeFaults[one].indices where index != author {
+      var next: [Outgoing] = []
+      for outgoing in leaving {
+        let allowed = activeFaults[one][index].outgoing(
+          outgoing.message, to: to, from: host, at: now)
+        for later in allowed {
+          let delay = outgoing.delay.microseconds + later.delay.microseconds
+          next.append(Outgoing(later.message, after: Duration(microseconds: delay)))
+        }
+      }
+      leaving = next
+    }
+    let from = Principal.replica(replica)
+    for outgoing in leaving {
+      transmit(outgoing.message, from: from, to: to, after: outgoing.delay, &traceEvents)
+    }
+    if leaving.isEmpty {
+      lastMessageID += 1
+      let id = lastMessageID
+      emit(.drop(id: id, message, from: from, to: to, .withheld), &traceEvents)
+    }
+  }
+
+  /// What the adversaries in a replica add after it has taken a step.
+  mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+    let one = replica.index
+    let host: any AdversaryHost = adversaryHost(replica)
+    for index in activeFaults[one].indices {
+      for (message, to) in activeFaults[one][index].ownMessages(of: host, at: now) {
+        sendThroughAdversaries(message, of: replica, to: to, author: index, &traceEvents)
+      }
+    }
+  }
+
+  /// Sends the answers of a replica's adversaries to a message.
+  mutating func sendAdversaryAnswers(
+    to message: Message, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
+  ) {
+    let one = replica.index
+    let host: any AdversaryHost = adversaryHost(replica)
+    for index in activeFaults[one].indices {
+      for (answer, to) in activeFaults[one][index].answers(to: message, at: host) {
+        sendThroughAdversaries(answer, of: replica, to: to, author: index, &traceEvents)
+      }
+    }
+  }
+}
+
+/// The different requests that an equivocating primary has proposed at one sequence number.
+package struct ConflictingProposals: Hashable, Sendable {
+  package let sequence: SequenceNumber
+  /// By replica index; nil for a replica that was sent nothing.
+  package let digests: [Digest?]
+}
+
+extension World {
+  /// What a replica has proposed under `equivocate` in its present view; nil if it has not equivocated there.
+  package func conflictingProposals(of replica: ReplicaID) -> ConflictingProposals? {
+    for misbehaviour in activeFaults(of: replica) {
+      guard let told = (misbehaviour.adversary as? Equivocator)?.told,
+        told.view == viewStatus(of: replica)?.view
+      else { continue }
+      return ConflictingProposals(sequence: told.sequence, digests: told.digests)
+    }
+    return nil
+  }
+}

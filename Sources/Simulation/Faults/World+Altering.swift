@@ -1,0 +1,227 @@
+internal import PBFT
+
+/// Altering one copy of a message by hand.
+extension World {
+  /// What makes an alteration impossible here, or nothing.
+  func check(_ alteration: Alteration, of reference: MessageReference) throws(CommandError) {
+    let envelope = try find(reference).envelope
+    // The network can destroy the bytes of any sender.
+    if alteration == .corrupt { return }
+    try checkLeavesFaulty(envelope)
+    if case .repeated(let duration) = alteration {
+      guard duration <= .seconds(3_600) else {
+        throw CommandError(
+          "the repeat cannot be more than one hour later", help: "use a shorter delay")
+      }
+    }
+    if case .sender(let other) = alteration { try check(.replica(other)) }
+    if alteration == .stale, earlier(than: envelope) == nil {
+      throw CommandError(
+        "\(envelope.from) sent no other \(envelope.message.kind.rawValue) to "
+          + "\(envelope.to) before #\(envelope.id)",
+        help: "only the last \(RecentDeliveries.size) delivered messages are remembered")
+    }
+    if let field = alteration.field, !envelope.message.kind.fields.contains(field) {
+      throw Self.misses(field, envelope.message.kind)
+    }
+    if case .digest(let name) = alteration { _ = try resolve(name) }
+    if case .entry(let set, let entry, let inner) = alteration {
+      try check(set, entry, inner, in: envelope.message)
+    }
+  }
+
+  private func checkLeavesFaulty(_ envelope: Envelope) throws(CommandError) {
+    switch envelope.from {
+    case .replica(let replica) where !isFaulty(replica):
+      throw CommandError(
+        "\(replica) is correct, so its messages cannot be altered",
+        help: "make it faulty with `silence \(replica)`, `equivocate \(replica)` or `forge`, "
+          + "or use `corrupt`, which works on any message")
+    case .client(let client) where !isFaulty(client):
+      throw CommandError(
+        "\(client) is correct, so its requests cannot be altered",
+        help: "make it faulty with `misbehave \(client) mute`, or use `corrupt`, which works "
+          + "on any message")
+    default: break
+    }
+  }
+
+  /// `CHECKPOINT has no view field to alter; you can alter n, digest and sender`.
+  private static func misses(_ field: Message.Field, _ kind: Message.Kind) -> CommandError {
+    let names = kind.fields.map(\.rawValue)
+    let possible = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
+    return CommandError(
+      "\(kind.rawValue) has no \(field.rawValue) field to alter",
+      help: names.last.map { "you can alter \(possible)\($0)" }
+        ?? "use drop, repeat, stale or corrupt")
+  }
+
+  /// Carries out an alteration that has been checked.
+  mutating func alter(
+    _ reference: MessageReference, _ alteration: Alteration, _ traceEvents: inout [TraceEvent]
+  ) {
+    let (place, envelope) = checked(try find(reference))
+    switch alteration {
+    case .withheld:
+      eventQueue.removeMessage(at: place)
+      emit(
+        .drop(
+          id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .withheld),
+        &traceEvents)
+    case .repeated(let duration):
+      copy(envelope, due: (envelope.due ?? now) + duration, &traceEvents)
+    case .stale:
+      guard let message = earlier(than: envelope) else {
+        preconditionFailure("nothing earlier is known than \(envelope), which was checked")
+      }
+      replace(place, envelope, message, alteration, &traceEvents)
+    case .corrupt:
+      let noise: Signer = configuration.signer(of: envelope.from).corrupting
+      replace(place, envelope, envelope.message.altered(nil, by: noise), alteration, &traceEvents)
+    case .entry(let set, let entry, let inner):
+      let altered = message(envelope.message, with: set, entry, inner, by: signer(of: envelope))
+      replace(place, envelope, altered, alteration, &traceEvents)
+    case .view, .sequence, .digest, .sender, .result:
+      guard let change = change(alteration) else {
+        preconditionFailure("\(alteration) changes no field")
+      }
+      let altered = envelope.message.altered(change, by: signer(of: envelope))
+      replace(place, envelope, altered, alteration, &traceEvents)
+    }
+  }
+
+  /// The key of the replica that a message comes from: a client's has no part that could be altered.
+  private func signer(of envelope: Envelope) -> Signer {
+    guard case .replica(let sender) = envelope.from else {
+      preconditionFailure("\(envelope.message.kind.rawValue) of \(envelope.from) has no fields")
+    }
+    return allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender))
+  }
+
+  /// The change that the words stand for; nil where no field is changed.
+  func change(_ alteration: Alteration) -> Message.Change? {
+    switch alteration {
+    case .view(let view): return .view(view)
+    case .sequence(let n): return .sequence(n)
+    case .digest(let name):
+      let (digest, batch) = checked(try resolve(name))
+      return .digest(digest, batch)
+    case .sender(let replica): return .sender(replica)
+    case .result(let result): return .result(result)
+    case .withheld, .repeated, .stale, .corrupt, .entry: return nil
+    }
+  }
+
+  /// Another message arrives in the place of this one, at the same time and under the same number.
+  private mutating func replace(
+    _ place: Int, _ envelope: Envelope, _ message: Message, _ alteration: Alteration,
+    _ traceEvents: inout [TraceEvent]
+  ) {
+    eventQueue.replaceMessage(at: place, with: envelope.copy(message: message))
+    assignDigestLetter(message)
+    emit(
+      .alter(id: envelope.id, message, from: envelope.from, to: envelope.to, alteration),
+      &traceEvents)
+  }
+
+  /// The latest earlier message of the same kind on the same link that says something else.
+  private func earlier(than envelope: Envelope) -> Message? {
+    var latest: Envelope?
+    for other in recentDeliveries.copies + inFlight
+    where other.id < envelope.id && other.id > latest?.id ?? 0 && other.from == envelope.from
+      && other.to == envelope.to && other.message.kind == envelope.message.kind
+      && other.message != envelope.message
+    {
+      latest = other
+    }
+    return latest?.message
+  }
+}
+
+/// Altering one element of C, P, V or O by hand.
+extension World {
+  func check(
+    _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry, _ inner: Alteration, in message: Message
+  ) throws(CommandError) {
+    guard message.kind == set.kind else {
+      throw CommandError(
+        "\(message.kind.rawValue) has no set \(set.rawValue)",
+        help: "C and P belong to a VIEW-CHANGE, and V and O belong to a NEW-VIEW")
+    }
+    guard inner == .withheld || inner.field != nil else {
+      throw CommandError(
+        "this alteration does not apply to an entry of \(set.rawValue)",
+        help: "drop the entry or alter one of its fields")
+    }
+    if let field = inner.field, !set.fields.contains(field) {
+      let names = set.fields.map(\.rawValue).joined(separator: ", ")
+      throw CommandError(
+        "an entry of \(set.rawValue) has no \(field.rawValue) field to alter",
+        help: "use \(names) or drop")
+    }
+    if case .sender(let other) = inner { try check(.replica(other)) }
+    if case .digest(let name) = inner { _ = try resolve(name) }
+    let known = message.entries(of: set)
+    guard known.contains(entry) else {
+      throw CommandError(
+        "\(set.rawValue) has no entry for \(entry.name) in this message",
+        help: known.isEmpty
+          ? "the set is empty" : "its entries are \(known.map(\.name).joined(separator: ", "))")
+    }
+  }
+
+  /// The message with one element of a set altered or left out; all that is altered is signed with this key.
+  func message(
+    _ message: Message, with set: ViewChangeSet, _ entry: ViewChangeSet.Entry,
+    _ inner: Alteration, by key: Signer
+  ) -> Message {
+    let change = change(inner)
+    /// The elements of one of its sets, with this one altered if that is the set.
+    func altered<Element: ViewChangeElement>(
+      _ elements: [Element], in other: ViewChangeSet
+    ) -> [Element] {
+      guard set == other else { return elements }
+      return elements.compactMap { element in
+        element.entry == entry ? change.map { element.altered($0, by: key) } : element
+      }
+    }
+    switch message {
+    case .viewChange(let m):
+      let stable = StableProof(
+        sequence: m.stable.sequence, digest: m.stable.digest,
+        checkpoints: altered(m.stable.checkpoints, in: .c))
+      return .viewChange(
+        ViewChange(
+          view: m.view, stable: stable, prepared: altered(m.prepared, in: .p), replica: m.replica,
+          by: key))
+    case .newView(let m):
+      return .newView(
+        NewView(
+          view: m.view, viewChanges: altered(m.viewChanges, in: .v),
+          prePrepares: altered(m.prePrepares, in: .o), replica: m.replica, by: key))
+    default: preconditionFailure("a \(message.kind.rawValue) has no \(set.rawValue)")
+    }
+  }
+}
+
+extension ViewChangeSet {
+  /// What can be altered in an element.
+  fileprivate var fields: [Message.Field] {
+    switch self {
+    case .c: Message.Kind.checkpoint.fields
+    case .p: [.view, .sequence, .digest]
+    case .v: Message.Kind.viewChange.fields
+    case .o: Message.Kind.prePrepare.fields
+    }
+  }
+}
+
+extension ViewChangeSet.Entry {
+  /// `n2`, `R3`.
+  fileprivate var name: String {
+    switch self {
+    case .number(let n): "n\(n.number)"
+    case .replica(let replica): replica.description
+    }
+  }
+}

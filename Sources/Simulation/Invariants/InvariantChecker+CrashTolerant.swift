@@ -1,0 +1,132 @@
+internal import CrashTolerant
+internal import PBFT
+
+/// What Viewstamped Replication and Multi-Paxos owe besides.
+///
+/// It is judged by what replicas hold, never by what one has counted: who leads there cannot know that it was lied to.
+extension InvariantChecker {
+  /// A view, and the log with which its primary started it.
+  struct ViewStart: Equatable, Sendable {
+    let view: View
+    let primary: ReplicaID
+    let log: [Digest]
+  }
+
+  /// A replica holds something at a number: by this view, or accepted in this ballot.
+  mutating func holds(
+    _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
+  ) -> [Violation] {
+    let bit = UInt16(1) << UInt16(replica.index)
+    guard let place = phaseRecords.place(of: n.number) else { return [] }
+    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
+    guard faulty & bit == 0, !others.isEmpty else { return [] }
+    var found: [Violation] = []
+    for other in others {
+      guard other.digest != digest,
+        let witness = replicas(other.reached.prePrepared & ~faulty).first
+      else { continue }
+      let witnesses = [Violation.Witness(replica, digest), .init(witness, other.digest)]
+      if other.view == view { report(Violation(.heldOnce, n, view, witnesses), &found) }
+      // In Multi-Paxos the acceptances tell whether it is decided, in VR the first execution does.
+      guard settings.protocol.decidesOnAcceptance else { continue }
+      let (earlier, later) = own.view < other.view ? (own, other) : (other, own)
+      if earlier.view < later.view, isHeldWidely(earlier) {
+        report(Violation(.decidedSurvives, n, later.view, witnesses), &found)
+      }
+    }
+    return found
+  }
+
+  /// A majority of correct replicas holds it: any other majority has one of them.
+  private func isHeldWidely(_ agreement: VoteRecord.Agreement) -> Bool {
+    (agreement.reached.prePrepared & ~faulty).nonzeroBitCount >= settings.cluster.quorum
+  }
+
+  /// A replica takes a number for decided.
+  mutating func decides(
+    _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
+  ) -> [Violation] {
+    let bit = UInt16(1) << UInt16(replica.index)
+    guard let place = phaseRecords.place(of: n.number) else { return [] }
+    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
+    guard faulty & bit == 0 else { return [] }
+    var found: [Violation] = []
+    let all = [own] + others.filter { $0.digest == digest }
+    if !all.contains(where: isHeldWidely) {
+      let holders = own.reached.prePrepared & ~faulty & ~bit
+      report(
+        Violation(
+          .decidedMeansHeld, n, view,
+          [.init(replica, digest)] + replicas(holders).map { .init($0, digest) }), &found)
+    }
+    // A view may begin late, after a higher one did: only what was decided in a lower one must be in it.
+    for later in begun where later.view > view { check(digest, at: n, replica, in: later, &found) }
+    return found
+  }
+
+  /// A primary begins a view with this log.
+  mutating func begins(_ view: View, with log: [Digest], _ primary: ReplicaID) -> [Violation] {
+    let new = ViewStart(view: view, primary: primary, log: log)
+    guard !isFaulty(primary), !begun.contains(new) else { return [] }
+    begun.append(new)
+    var found: [Violation] = []
+    for n in phaseRecords.numbers(above: 0) {
+      for agreement in phaseRecords.record(of: n)?.agreements ?? [] where agreement.view < view {
+        guard let witness = replicas(agreement.reached.committed & ~faulty).first else { continue }
+        check(agreement.digest, at: SequenceNumber(n), witness, in: new, &found)
+      }
+    }
+    return found
+  }
+
+  private mutating func check(
+    _ digest: Digest, at n: SequenceNumber, _ witness: ReplicaID, in later: ViewStart,
+    _ found: inout [Violation]
+  ) {
+    let held = n.number <= later.log.count ? later.log[n.number - 1] : nil
+    guard held != digest else { return }
+    report(
+      Violation(
+        .decidedSurvives, n, later.view, [.init(witness, digest), .init(later.primary, held)]),
+      &found)
+  }
+}
+
+extension World {
+  mutating func checkCrashTolerantInvariants(
+    _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
+  ) {
+    switch observation {
+    case .phase(let phase, let view, let n, let digest, _):
+      switch phase {
+      case .logged, .accepted:
+        reportViolations(
+          invariantChecker.holds(digest, at: n, in: view, replica, phase), at: .replica(replica),
+          &traceEvents)
+      case .committed, .chosen:
+        reportViolations(
+          invariantChecker.decides(digest, at: n, in: view, replica, phase), at: .replica(replica),
+          &traceEvents
+        )
+      default: break
+      }
+    case .view(let view, active: true, _):
+      // From now on it holds its whole log by this view.
+      guard let own = viewstamped(replica), own.view == view else { return }
+      for (index, batch) in own.log.enumerated() {
+        let n = SequenceNumber(index + 1)
+        reportViolations(
+          invariantChecker.holds(batch.digest, at: n, in: view, replica, .logged),
+          at: .replica(replica),
+          &traceEvents)
+      }
+      if own.isPrimary {
+        reportViolations(
+          invariantChecker.begins(view, with: own.log.map(\.digest), replica),
+          at: .replica(replica),
+          &traceEvents)
+      }
+    default: break
+    }
+  }
+}

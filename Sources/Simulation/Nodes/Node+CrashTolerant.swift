@@ -1,0 +1,102 @@
+public import CrashTolerant
+public import PBFT
+
+extension ViewstampedReplica: Node {
+  public init(
+    restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
+    telling tells: ReportingOptions
+  ) {
+    self.init(
+      restoring: disk.benign ?? CrashTolerantDisk(), as: id, settings: settings, signer: signer,
+      telling: tells)
+  }
+
+  public var stand: ViewStatus? { ViewStatus(view, isActive: status == .normal) }
+
+  /// What it does at present.
+  private var role: String {
+    switch status {
+    case .normal: isPrimary ? "primary" : "backup"
+    case .viewChange: "view change"
+    case .recovering: "recovering"
+    }
+  }
+
+  public var portrait: NodeSummary { portrait(ofLast: .max) }
+
+  public func portrait(ofLast count: Int) -> NodeSummary {
+    NodeSummary(
+      leads: leads, role: role, columns: ["log", "committed", "exec"],
+      numbers: entries.indices.suffix(count).compactMap { logRow(at: SequenceNumber($0 + 1)) })
+  }
+
+  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
+    guard n > .zero, n <= end else { return nil }
+    let tally: NodeSummary.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
+    return NodeSummary.LogRow(
+      n, entries[n.number - 1].digest,
+      n <= executed ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
+  }
+
+  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+    entries.indices.dropFirst(max(n.number, 0)).map { (SequenceNumber($0 + 1), entries[$0]) }
+  }
+
+  public var currentTimeout: Duration { wait }
+}
+
+extension PaxosReplica: Node {
+  public init(
+    restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
+    telling tells: ReportingOptions
+  ) {
+    self.init(
+      restoring: disk.benign ?? CrashTolerantDisk(), as: id, settings: settings, signer: signer,
+      telling: tells)
+  }
+
+  public var stand: ViewStatus? { ViewStatus(promised, isActive: role != .candidate) }
+
+  public var portrait: NodeSummary { portrait(ofLast: .max) }
+
+  public func portrait(ofLast count: Int) -> NodeSummary {
+    NodeSummary(
+      leads: leads, role: role.word, columns: ["accepted", "chosen", "exec"],
+      numbers: entries.suffix(count).map(row))
+  }
+
+  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? { self[n].map(row) }
+
+  private func row(_ entry: AcceptedEntry) -> NodeSummary.LogRow {
+    let tally: NodeSummary.Cell? = votes(for: entry.sequence).map {
+      .tally(have: $0.count, need: settings.needs.quorum)
+    }
+    return NodeSummary.LogRow(
+      entry.sequence, entry.batch.digest,
+      [
+        .reached, entry.isChosen ? .reached : tally ?? .empty,
+        entry.sequence <= executed ? .reached : .empty,
+      ])
+  }
+
+  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+    entries[firstPlace(from: n.next)...].map { ($0.sequence, $0.batch) }
+  }
+
+  public var currentTimeout: Duration { wait }
+
+  public func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
+    disk.forgotten(by: self)
+  }
+}
+
+extension ReplicationProtocol {
+  /// What plays it; nil: the replicas of PBFT, which a world knows.
+  var player: (any (Node & MessageBuilder).Type)? {
+    switch self {
+    case .pbft: nil
+    case .vr: ViewstampedReplica.self
+    case .paxos: PaxosReplica.self
+    }
+  }
+}

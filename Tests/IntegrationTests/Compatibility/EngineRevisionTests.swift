@@ -1,0 +1,19 @@
+import GoldenSupport
+import Language
+import Scenarios
+import Simulation
+import Testing
+
+@Suite struct `The engine revision` {
+  /// The pinned hashes may be rewritten for an edited demo; for a changed engine, raise the revision first.
+  @Test func `stands for the events of every lesson`() throws {
+    var text =
+      "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
+    for demo in try RepositoryFiles.demos() {
+      var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
+      try player.play()
+      text += "\(StateHash(bits: player.history.eventHash(at: player.history.moment))) \(demo)\n"
+    }
+    try expectGolden(text, at: "Tests/IntegrationTests/Compatibility/engine-revision.txt")
+  }
+}

@@ -1,0 +1,84 @@
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+/// What Viewstamped Replication, Multi-Paxos and PBFT make of the same fault: a page for each row, played in all worlds at
+/// once.
+@Suite struct `The benign cousins beside PBFT` {
+  static let folder = "Tests/IntegrationTests/ScenarioFiles/CrashTolerant"
+
+  static func pages() throws -> [String] {
+    try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map {
+      "\(folder)/\($0)"
+    }
+  }
+
+  @Test(arguments: try pages())
+  func `do under each fault what the row says`(page: String) throws {
+    var scenario = try Scenario(parsing: RepositoryFiles.text(of: page))
+    scenario.configuration.scheme = .ideal
+    var player = ScenarioPlayer(scenario)
+    try player.play()
+    for outcome in player.outcomes where !outcome.passed {
+      Issue.record("\(page): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
+    }
+    #expect(player.outcomes.count >= 2)
+    // A page that names several worlds is about what they make of it.
+    #expect(player.mirrors.count == scenario.otherProtocols.count)
+  }
+
+  /// How many messages one request takes while nothing goes wrong, and how many more tell the followers.
+  @Test(arguments: [
+    (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
+  ])
+  func `one request takes 2n messages, and 3n - 1 with the COMMIT`(
+    known: ReplicationProtocol, n: Int
+  ) throws {
+    var world = try Self.world(of: known, n)
+    _ = try world.perform(.runUntil(.accepted(Self.first, result: nil), within: nil))
+    #expect(world.copiesSent == 2 * n)
+    _ = try world.perform(.run(.seconds(5)))
+    #expect(world.copiesSent == 3 * n - 1)
+    #expect(world.holds(.executed(SequenceNumber(1), nil, .allCorrect)))
+  }
+
+  @Test(arguments: [4, 7])
+  func `in PBFT it takes 2n² - n + 1`(n: Int) throws {
+    var world = try Self.world(of: .pbft, n)
+    _ = try world.perform(.run(.seconds(5)))
+    #expect(world.copiesSent == 2 * n * n - n + 1)
+  }
+
+  /// R0 is down, and all links take the same time.
+  @Test func `another leader takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
+    func count(_ known: ReplicationProtocol, _ kinds: [Message.Kind]) throws -> Int {
+      var configuration = Configuration(settings: Settings(of: known), scheme: .ideal)
+      configuration.leastLatency = configuration.mostLatency
+      var world = World(configuration)
+      _ = try world.perform(.crash(ReplicaID(0)))
+      for replica in world.machines.dropFirst() where known == .pbft || replica.index == 1 {
+        _ = try world.perform(.fire(.replica(replica), .viewChange))
+      }
+      _ = try world.perform(.run(.milliseconds(900)))
+      return kinds.reduce(0) { sum, kind in
+        sum
+          + world.copiesSent(like: LinkPattern(from: nil, to: nil, only: MessageFilter(kind)))
+      }
+    }
+    #expect(try count(.vr, [.startViewChange, .doViewChange, .startView]) == 7)
+    #expect(try count(.paxos, [.prepare, .promise, .nack]) == 3)
+    #expect(try count(.pbft, [.viewChange, .newView]) == 12)
+  }
+
+  private static let first = RequestName(ClientID(0), Timestamp(1))
+
+  private static func world(of known: ReplicationProtocol, _ n: Int) throws -> World {
+    let cluster = try #require(Cluster(replicaCount: n, of: known))
+    var world = World(
+      Configuration(settings: Settings(of: known, cluster: cluster), scheme: .ideal))
+    _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    return world
+  }
+}

@@ -1,0 +1,244 @@
+import Cells
+import Export
+import GoldenSupport
+import Language
+import PBFT
+import Scenarios
+import Screens
+import SeedSupport
+import Simulation
+import Testing
+
+/// Proof that worlds, histories, sessions, traces and the page Cluster know nothing of PBFT that another protocol would
+/// have to know.
+@Suite struct `A second protocol runs in the same house` {
+  private static let (alice, bob) = (ClientID(0), ClientID(1))
+
+  private static func history(
+    seed: UInt64 = 1, playedBy guest: any Node.Type = SequencerReplica<Kept>.self
+  ) -> History {
+    History(Configuration(seed: seed, scheme: .ideal), playedBy: guest)
+  }
+
+  private static func ask(_ history: inout History, _ text: String) throws {
+    for client in [alice, bob] {
+      try history.perform(.request(client, .append(key: "x", value: text)))
+    }
+  }
+
+  /// A story with everything that such a world bears: lost messages, crashes, and R0 that starts again.
+  private static func story(_ guest: any Node.Type, seed: UInt64) throws -> History {
+    var history = history(seed: seed, playedBy: guest)
+    try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 20))
+    try ask(&history, "a")
+    try history.perform(.run(.milliseconds(80)))
+    try history.perform(.crash(ReplicaID(2)))
+    try ask(&history, "b")
+    try history.perform(.run(.seconds(3)))
+    try history.perform(.crash(ReplicaID(0)))
+    try ask(&history, "c")
+    try history.perform(.run(.seconds(3)))
+    for replica in [0, 2] { try history.perform(.restart(ReplicaID(replica))) }
+    try history.perform(.heal(nil))
+    try history.perform(.run(.seconds(30)))
+    // Whoever has missed something learns of it with the next request.
+    try ask(&history, "d")
+    try history.perform(.run(.seconds(30)))
+    return history
+  }
+
+  @Test(arguments: 1...50 as ClosedRange<UInt64>)
+  func `what is lost and who crashes delays a leader that tells, and the judge finds nothing`(
+    seed: UInt64
+  ) throws {
+    let world = try Self.story(SequencerReplica<Kept>.self, seed: seed).world
+    #expect(world.violations.isEmpty, "seed \(seed)")
+    for replica in world.cluster.replicas {
+      #expect(world.lastExecuted(of: replica) == SequenceNumber(8), "seed \(seed): \(replica)")
+      #expect(world.state(of: replica) == world.state(of: ReplicaID(0)), "seed \(seed)")
+    }
+    #expect(world.clients.allSatisfy { $0.accepted?.timestamp == Timestamp(4) }, "seed \(seed)")
+  }
+
+  @Test func `followers that ignore the order are found out by the judge of every service`() throws
+  {
+    let found = try (1...50).flatMap { seed in
+      try Self.story(SequencerReplica<Ignored>.self, seed: seed).world.violations.map(\.invariant)
+    }
+    #expect(Set(found).isSuperset(of: [.agreement, .oneResult]))
+  }
+
+  @Test func `its time runs both ways, and its sessions lead to the same state`() throws {
+    var history = try Self.story(SequencerReplica<Kept>.self, seed: 7)
+    let hashes = [10, 40, history.end].map {
+      history.stateHash(at: Moment(branch: 0, step: $0))
+    }
+    #expect(Set(hashes).count == 3)
+    try history.perform(.back(30))
+    try history.perform(.crash(ReplicaID(3)))
+    try history.perform(.run(.seconds(1)))
+    #expect(history.branches.count == 2)
+
+    let page = Scenario(configuration: history.world.configuration, lines: [])
+    let text = SessionWriter.file(page, history, program: "test")
+    let loaded = try SessionReader.read(text, playedBy: SequencerReplica<Kept>.self)
+    #expect(loaded.history.world == history.world)
+    #expect(
+      [10, 40].map { loaded.history.stateHash(at: Moment(branch: 0, step: $0)) }
+        == hashes.dropLast())
+    // PBFT makes something else of it, and the checks say so.
+    #expect(try loaded.report.matches && !SessionReader.read(text).report.matches)
+  }
+
+  @Test func `what belongs to PBFT is refused, and by what name`() throws {
+    var world = Self.history().world
+    let refused: [Command] = [
+      .silence(ReplicaID(1)), .rule(.join, isOn: false), .twin(ReplicaID(1), []),
+      .runUntil(.view(View(1), .allCorrect), within: nil),
+    ]
+    for command in refused {
+      let refusal = #expect(throws: CommandError.self) { try world.perform(command) }
+      #expect(refusal?.reason.contains("telling") == true)
+    }
+  }
+
+  @Test func `nothing is said of it that only PBFT promises`() throws {
+    var history = Self.history()
+    try history.perform(.crash(ReplicaID(0)))
+    var model = Model(history: history, lesson: nil)
+    var told: [String] = []
+    for line in ["where", "R1 view 0", "page quorums", "branches", "invariants"] {
+      _ = model.handleLine(line) { told.append($0) }
+    }
+    let text = told.joined(separator: "\n")
+    #expect(text.contains("1 faulty (R0 has crashed)"))
+    #expect(text.contains("no leader") && text.contains("runs telling"))
+    #expect(text.contains("exactly-once, "))
+    #expect(!text.contains("guarantee") && !text.contains("prepared-unique"))
+  }
+
+  @Test func `its trace and its page are written as those of PBFT are`() throws {
+    var history = Self.history()
+    var traceEvents: [TraceEvent] = []
+    let request = Command.request(Self.alice, .append(key: "x", value: "a"))
+    try history.perform(request) { traceEvents += $0 }
+    try history.perform(.run(.milliseconds(170))) { traceEvents += $0 }
+    let trace = traceEvents.map(Trace.line).joined(separator: "\n") + "\n"
+    try expectGolden(trace, at: "Tests/IntegrationTests/CustomProtocol/Golden/telling.jsonl")
+
+    let model = Model(history: history, lesson: nil)
+    let picture = draw(model, Size(columns: 100, rows: 28)).text + "\n"
+    try expectGolden(picture, at: "Tests/IntegrationTests/CustomProtocol/Golden/telling.txt")
+  }
+}
+
+@Suite struct `Nobody is lost in a world of another protocol` {
+  /// Worlds of a protocol that only the tests know, of VR and Multi-Paxos, and all three side by side.
+  private static func model(_ seed: UInt64) throws -> Model {
+    switch seed % 4 {
+    case 0:
+      let configuration = Configuration(scheme: .ideal)
+      return Model(
+        history: History(configuration, playedBy: SequencerReplica<Kept>.self), lesson: nil)
+    case 1, 2:
+      let settings = Settings(of: seed % 4 == 1 ? .vr : .paxos)
+      return Model(
+        history: History(Configuration(settings: settings, scheme: .ideal)), lesson: nil)
+    default:
+      let page =
+        "beside vr pbft paxos\nworld f=1 scheme=ideal\nrequest alice append x a\nstop\nrun 9s"
+      let lesson = try Lesson(Scenario(parsing: page))
+      return Model(history: History(lesson.scenario.configuration), lesson: lesson)
+    }
+  }
+
+  @Test(arguments: 1...60 as ClosedRange<UInt64>)
+  func `whatever is pressed, clicked and asked, there is a picture`(seed: UInt64) throws {
+    var random = SplitMix64(seed)
+    func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
+    var model = try Self.model(seed)
+    let sizes = [(80, 24), (120, 36), (50, 17), (200, 60)]
+    let keys = KeyTable.table.filter { $0.action != .quit }.flatMap(\.keys)
+    let lines = [
+      "why", "replicas", "state R1", "log R1", "quorums 1", "view-change", "where", "messages",
+      "page ladder", "R1 prepared 1", "watch R1 view", "crash R1", "step 5", "branches", "rules",
+      "expect R1 view 1", "R1 view 1", "page quorums", "fire R0 view-change", "invariants",
+      "request alice append x b", "run 3s", "cut R0>*", "heal", "why R1 executed 1", "beside",
+      "misbehave R2 false-votes", "twin R0 R1 | R2", "in vr crash R0", "back 3", "message #2",
+    ]
+    for _ in 0..<300 {
+      let (columns, rows) = sizes[below(sizes.count)]
+      let size = Size(columns: columns, rows: rows)
+      _ = model.update(.resize(size))
+      switch below(10) {
+      case 0:
+        let place = Position(x: below(columns), y: below(rows))
+        _ = model.update(.mouse(Mouse(below(2) == 0 ? .left : .wheelUp, at: place)))
+      case 1: _ = model.handleLine(lines[below(lines.count)]) { _ in }
+      default: _ = model.update(.key(keys[below(keys.count)]))
+      }
+      #expect(draw(model, size).size == size, "seed \(seed)")
+    }
+  }
+}
+
+/// A PBFT replica wrapped as a node of a custom protocol.
+private struct WrappedReplica: Node {
+  static let protocolName = "PBFT in disguise"
+
+  private var replica: Replica
+
+  init(
+    restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
+    telling tells: ReportingOptions
+  ) {
+    replica = Replica(restoring: disk, as: id, settings: settings, signer: signer, telling: tells)
+  }
+
+  mutating func receive(
+    _ message: Message, over link: Principal, into effects: inout [Effect]
+  ) -> RuleResult { replica.receive(message, over: link, into: &effects) }
+
+  mutating func step(_ event: Event, into effects: inout [Effect]) {
+    replica.step(event, into: &effects)
+  }
+
+  mutating func use(_ signer: Signer) { replica.use(signer) }
+
+  var settings: Settings { replica.settings }
+
+  mutating func use(_ settings: Settings, into effects: inout [Effect]) {
+    replica.use(settings, into: &effects)
+  }
+
+  var executed: SequenceNumber { replica.lastExecuted }
+  var state: Snapshot { replica.state }
+  var stand: ViewStatus? { ViewStatus(replica.view, isActive: replica.isActive) }
+
+  var portrait: NodeSummary {
+    NodeSummary(
+      leads: replica.isPrimary, role: "", columns: [], numbers: [])
+  }
+
+  func combine(into fingerprint: inout Fingerprint) { replica.combine(into: &fingerprint) }
+}
+
+@Suite struct `The door for other protocols` {
+  @Test func `nothing is lost in it: PBFT leaves the same trace through it`() throws {
+    func trace(playedBy guest: (any Node.Type)?) throws -> [String] {
+      var history = History(Configuration(seed: 5, scheme: .ideal), playedBy: guest)
+      var lines: [String] = []
+      for command: Command in [
+        .request(ClientID(0), .append(key: "x", value: "a")), .run(.milliseconds(130)),
+        .crash(ReplicaID(0)), .request(ClientID(1), .append(key: "x", value: "b")),
+        .run(.seconds(8)), .restart(ReplicaID(0)), .run(.seconds(8)),
+      ] {
+        try history.perform(command) { lines += $0.map(Trace.line) }
+      }
+      return lines
+    }
+    let direct = try trace(playedBy: nil)
+    #expect(direct.count > 500)
+    #expect(try trace(playedBy: WrappedReplica.self) == direct)
+  }
+}

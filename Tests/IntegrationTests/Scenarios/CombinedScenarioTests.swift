@@ -1,0 +1,147 @@
+import Evidence
+import Explanations
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+/// The results in `ScenarioCorpus/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
+@Suite struct `Features in combination` {
+  private static let folder = "Tests/IntegrationTests/ScenarioFiles/Combined"
+
+  private func play(text: String) throws -> ScenarioPlayer {
+    var scenario = try Scenario(parsing: text)
+    scenario.configuration.scheme = .ideal
+    var player = ScenarioPlayer(scenario)
+    try player.play()
+    return player
+  }
+
+  private func play(_ name: String) throws -> ScenarioPlayer {
+    try play(text: RepositoryFiles.text(of: "\(Self.folder)/\(name).pbft"))
+  }
+
+  @Test(arguments: [
+    (
+      "why-epoch-not-heard", ["R4 does not yet know about epoch 1", "EPOCH from R0 to R4 is lost"],
+      "primary of view 0"
+    ),
+    (
+      "why-pending-hand-over",
+      [
+        "epoch 0 ends with the checkpoint at seq 2",
+        "CHECKPOINT is lost on link R1>R0, which loses 100% of such messages",
+      ], "timer"
+    ),
+    (
+      "why-replies-not-lost",
+      ["alice has no proof of epoch 1", "EPOCH from R0 to alice is lost"], "'s REPLY is lost"
+    ),
+  ])
+  func `why names the lost message, and its remedy helps`(
+    name: String, right: [String], wrong: String
+  ) throws {
+    var world = try play(name).history.world
+    let waiting = try #require(world.progress().first)
+    let text = world.formatter.sentence(waiting)
+    #expect(right.allSatisfy { text.contains($0) } && !text.contains(wrong), "\(text)")
+    let remedy = try #require(waiting.reason.remedies.first)
+    #expect(remedy.text.hasPrefix("heal"))
+    _ = try world.perform(remedy)
+    _ = try world.perform(
+      .runUntil(.accepted(RequestName(waiting.request), result: "a"), within: .seconds(60)))
+  }
+
+  @Test(arguments: [
+    ("why-pending-hand-over", 1, 3, "(try `heal`):", "epoch 0 ends with the checkpoint at seq 2"),
+    (
+      "why-vr-recovering-primary", 0, 1, "(try `fire R1 view-change`):",
+      "R0, the primary of view 0, is recovering"
+    ),
+  ])
+  func `why a number is not executed`(
+    name: String, replica: Int, n: Int, remedy: String, cause: String
+  ) throws {
+    let world = try play(name).history.world
+    let lines = world.formatter.answer(
+      .cell(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
+    #expect(lines[0].hasSuffix(remedy) && lines[1].contains(cause), "\(lines)")
+  }
+
+  @Test(arguments: [
+    ("vr-wrong-wait", ["REPLY from R0 reaches alice", "bob retries"], "alice retries"),
+    ("paxos-wrong-wait", ["PROMISE from R2 reaches R1"], "reaches R0"),
+  ])
+  func `the screen names what a client waits for`(name: String, right: [String], wrong: String)
+    throws
+  {
+    let screen = try Program.run("shot \(Self.folder)/\(name).pbft --size 200x30").output
+    #expect(right.allSatisfy { screen.contains($0) } && !screen.contains(wrong), "\(screen)")
+  }
+
+  private func afterFailover(_ name: String, then more: String = "") throws -> ScenarioPlayer {
+    try play(text: "world protocol=\(name)\ncrash R0\nrequest alice append x a\nrun 10s\n" + more)
+  }
+
+  @Test func `a VR lesson asks for a view`() throws {
+    let player = try play("vr-answer")
+    #expect(player.passed && player.solutions.count == 1)
+    #expect(
+      try AnswerExpression.watchExpression(WatchExpression(ReplicaID(1), .view)).value(
+        in: player.history.world) == .number(0)
+    )
+  }
+
+  @Test(arguments: [
+    ("pbft", "1", "primary", Message.Kind.commit, "3"), ("vr", "1", "primary", .prepareOk, "1"),
+    ("paxos", "1.1", "leader", .accepted, "2"),
+  ])
+  func `answers and watched values work in every protocol`(
+    name: String, view: String, role: String, vote: Message.Kind, votes: String
+  ) throws {
+    let history = try afterFailover(name, then: "watch R1 view\n").history
+    let (r1, n1) = (ReplicaID(1), SequenceNumber(1))
+    let watchExpressions = [
+      WatchExpression.Quantity.view, .status, .executed, .phase(n1), .value(key: "x"),
+    ].map {
+      AnswerExpression.watchExpression(WatchExpression(r1, $0))
+    }
+    let answers = try
+      (watchExpressions + [.digest(r1, n1), .votes(r1, vote, n1), .lack(r1, vote, n1)]).map {
+        try $0.value(in: history.world)
+      }
+    #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", votes, "0"])
+    #expect(try AnswerValue(parsing: view, as: .number, in: Vocabulary()) == answers[0])
+    var course = WatchHistory(history.watched)
+    course.follow(history)
+    #expect(course.past(of: 0, in: history).map(\.value.text) == [view, "0"])
+  }
+
+  @Test(arguments: ["pbft", "vr", "paxos"])
+  func `branches are compared in every protocol`(name: String) throws {
+    let history = try afterFailover(name, then: "goto 0\nrequest bob append x b\nrun 2s\n").history
+    let (left, right) = Comparison.moments(history, branches: 0, 1, after: nil)
+    let sides = Comparison(history, left, right).replicas
+    try #require(sides.count == history.world.machines.count)
+    #expect(sides[1].left.leads && sides[0].right.leads)
+    #expect([sides[1].left, sides[1].right].flatMap(\.values).map(\.value) == ["a", "b"])
+    #expect(sides[1].left.numbers.map(\.phase) == [name == "paxos" ? .chosen : .committed])
+  }
+
+  @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
+  func `a question that VR cannot answer is refused`(question: String) throws {
+    let player = try afterFailover("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
+    #expect(player.outcomes.contains { $0.failure?.contains("VR") == true }, "\(player.outcomes)")
+  }
+
+  /// Snapshots share their logs; a full copy in each would exceed the limit.
+  @Test(arguments: ["vr", "paxos"])
+  func `a long history fits in little memory`(name: String) throws {
+    let scratch = try ScratchDirectory()
+    let path = try scratch.file(
+      "world protocol=\(name) scheme=ideal\nload 300ms\nrun 6000s\nback 1\nexpect executed 19000\n")
+    let result = try Program.shell("(ulimit -d 250000; '\(Program.path)' run \(path))")
+    #expect(result.status == 0, "\(result.output)")
+  }
+}

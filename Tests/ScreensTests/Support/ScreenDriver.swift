@@ -1,0 +1,180 @@
+import Cells
+import Language
+import PBFT
+@testable import Screens
+import Simulation
+import Testing
+
+/// Drives a `Model` in tests: presses keys, types commands and reads the screen.
+struct ScreenDriver {
+  var model: Model
+  var size = Size(columns: 80, rows: 24)
+
+  init(replicas: Int = 4, spare: Int = 0, lesson: Lesson? = nil, request: Bool = true) throws {
+    var configuration = lesson?.scenario.configuration ?? Configuration(scheme: .ideal)
+    configuration.scheme = .ideal
+    if lesson == nil {
+      configuration.settings.cluster = try #require(Cluster(replicaCount: replicas))
+      configuration.settings.spare = spare
+    }
+    var history = History(configuration)
+    if request, lesson == nil {
+      try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    }
+    model = Model(history: history, lesson: lesson)
+  }
+
+  @discardableResult
+  mutating func press(_ keys: Key..., times: Int = 1) -> UpdateEffect {
+    var effect = UpdateEffect.none
+    for _ in 0..<times { for key in keys { effect = model.update(.key(key)) } }
+    return effect
+  }
+
+  mutating func type(_ text: String) {
+    for character in text { press(.character(character)) }
+  }
+
+  /// Types a command after `:` and enters it.
+  mutating func command(_ line: String) {
+    type(":" + line)
+    press(.enter)
+  }
+
+  func picture(_ columns: Int, _ rows: Int) -> CellBuffer {
+    draw(model, Size(columns: columns, rows: rows))
+  }
+
+  var text: String { picture(80, 24).text }
+
+  /// All but the row that tells how far the history goes.
+  var page: String {
+    let rows = text.split(separator: "\n", omittingEmptySubsequences: false)
+    return (rows.prefix(22) + rows.suffix(1)).joined(separator: "\n")
+  }
+
+  /// The row of the timeline.
+  func timeline(_ columns: Int = 80, _ rows: Int = 24) -> String {
+    let lines = picture(columns, rows).text.split(
+      separator: "\n", omittingEmptySubsequences: false)
+    return lines.count == rows ? String(lines[rows - 2]) : ""
+  }
+
+  func shows(_ words: String) -> Bool { text.contains(words) }
+}
+
+/// The states of the simulation that the golden screenshots show.
+enum GoldenState: String, CaseIterable {
+  case start, request, changing, changed
+
+  func driver() throws -> ScreenDriver {
+    var driver = try ScreenDriver()
+    switch self {
+    case .start: break
+    case .request: driver.press(.step, times: 12)
+    case .changing, .changed:
+      // The primary crashes; the next request brings view 1.
+      driver.press(.step, times: 12)
+      driver.command("crash R0")
+      driver.command("request bob append x b")
+      driver.command("run until " + (self == .changing ? "R1 changing 1" : "bob/1 accepted"))
+      driver.press(.character("1"))
+    }
+    return driver
+  }
+}
+
+extension Key {
+  /// Single events.
+  static let step = Key.character("l")
+  static let stepBack = Key.character("h")
+}
+
+extension ScreenDriver {
+  /// The program as it starts, with these settings, after some commands.
+  init(_ settings: String, _ commands: String...) throws {
+    try self.init()
+    var history = History(
+      try Configuration(parsing: "scheme=ideal " + settings, base: Configuration()))
+    try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
+    model = Model(history: history)
+    model.hasMotion = false
+    resize(80, 24)
+    for line in commands {
+      command(line)
+      try #require(model.overlay == nil, "\(line): \(text)")
+    }
+    press(.function(12))
+  }
+
+  /// The rows of one part of the screen at its present size.
+  func lines(of name: String) -> [String] {
+    parts(of: model, size).first { $0.name == name }.map { draw(model, size).lines(of: $0.region) }
+      ?? []
+  }
+
+  /// The words of a part, a single blank between them.
+  func words(of name: String) -> String {
+    lines(of: name).joined(separator: " ").split(separator: " ").joined(separator: " ")
+  }
+
+  /// Whether the answer to the last key is on the screen.
+  var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
+
+  var scene: Scene { Scene(model) }
+
+  var network: NetworkPicture {
+    scene.networkPicture(scene.bodyLayout(ScreenLayout(size).body).rest)
+  }
+
+  /// Lets time run through the frames that lead to the next event.
+  mutating func tickToNextEvent() {
+    let step = model.history.step
+    _ = seconds { $0.model.history.step != step }
+  }
+
+  /// Lets time run until a condition holds; returns the real time that the ticks asked for.
+  mutating func seconds(until isDone: (ScreenDriver) -> Bool) -> Double {
+    var total = 0
+    while !isDone(self), let interval = model.tickInterval, total < 60_000_000 {
+      total += interval.microseconds
+      _ = model.update(.tick)
+    }
+    return Double(total) / 1e6
+  }
+}
+
+extension Scene {
+  /// The ladder of the whole run, built in one piece.
+  var wholeLadder: SequenceDiagram {
+    var piece = SequenceDiagramChunk(from: 1)
+    model.history.visit(1...world.step) { piece.append($0) }
+    return SequenceDiagram(
+      diagramRows: model.foldsStatus ? piece.diagramRows.withStatusFolded : piece.diagramRows,
+      pieces: [piece])
+  }
+}
+
+extension String {
+  /// Whether a picture has these words, be it on two rows.
+  func told(_ words: String) -> Bool {
+    replacing(#/[\s┃│]+/#, with: " ").contains(words)
+  }
+}
+
+extension ScreenDriver {
+  /// Goes on by a clock that shows a millisecond more at every look.
+  @discardableResult
+  mutating func goOn(milliseconds: Int) -> UpdateEffect {
+    var time = 0
+    return model.proceed(until: .milliseconds(milliseconds)) {
+      time += 1
+      return .milliseconds(time)
+    }
+  }
+
+  /// Goes on to the end, in pieces.
+  mutating func finish(by milliseconds: Int = 70) {
+    while model.isWorking { goOn(milliseconds: milliseconds) }
+  }
+}

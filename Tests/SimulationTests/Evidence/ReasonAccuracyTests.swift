@@ -1,0 +1,103 @@
+import CrashTolerant
+import Evidence
+import Explanations
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+/// Each link of an explanation is compared with the state of the replicas, without the code that explains.
+@Suite struct `Reasons under reconfiguration, VR and Multi-Paxos` {
+  @Test(arguments: FaultyCluster.allCases)
+  func `state only what is true`(cluster: FaultyCluster) {
+    var topics: Set<Reason.Topic> = []
+    // With seed 302 a faulty replica is the first to execute a request.
+    for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {
+      var world = cluster.world(seed: seed)
+      for _ in 0..<4 {
+        let waiting = world.progress().map { ($0.reason, Optional($0.request)) }
+        let behind = world.summaries.compactMap {
+          world.whyNot(.executed, $0.lastExecuted.next, at: $0.id)
+        }
+        for (reason, request) in waiting + behind.map({ ($0, nil) }) {
+          for fact in facts(reason) {
+            topics.insert(fact.topic)
+            if !isTrue(fact, of: request, in: world) {
+              fail("\(fact) is false in \(world): \(world.formatter.sentence(reason))", seed)
+            }
+          }
+        }
+        _ = try? world.perform(.run(.milliseconds(130)))
+      }
+    }
+    let expected: Set<Reason.Topic> =
+      cluster == .reconfigured
+      ? [.epochUnknown, .epochEnds, .votes] : [.election, .votes, .replies]
+    #expect(expected.subtracting(topics) == [] || Seeds.chosen != nil)
+  }
+
+  private func facts(_ reason: Reason) -> [Reason.Fact] {
+    [reason.fact] + reason.causes.flatMap(facts)
+  }
+
+  private func isTrue(_ fact: Reason.Fact, of request: Request?, in world: World) -> Bool {
+    func view(_ id: ReplicaID) -> View { world.summary(of: id).view }
+    switch fact {
+    case .down(let id), .primary(let id, _, .crashed): return world.isCrashed(id)
+    case .recovering(let id), .primary(let id, _, .recovering):
+      return world.viewstamped(id)?.status == .recovering
+    case .primary(let id, _, .steppedDown): return world.paxos(id)?.role == .follower
+    case .primary(let id, let led, .elsewhere(let own, _)):
+      return view(id) == own && (world.protocol != .pbft || own.epoch == led.epoch)
+    case .elsewhere(let id, let own, let isActive):
+      return world.viewStatus(of: id) == ViewStatus(own, isActive: isActive)
+    case .epochUnknown(.replica(let id), let epoch):
+      return view(id).epoch < epoch && epoch <= world.members.epoch
+    case .epochUnknown(.client(let id), let epoch):
+      return world.clients[id.index].epochs.count < epoch
+    case .epochEnds(let id, let epoch, let n):
+      return view(id).epoch == epoch && world.replicas[id.index].low < n
+        && world.replicas.contains {
+          $0.state.epochs.contains { $0.epoch == epoch + 1 && $0.since == n }
+        }
+    case .hasLeft(let id, let epoch):
+      return view(id).epoch == epoch && !world.replicas[id.index].isMember
+    case .awaitsNewView(let id, let wanted, _):
+      return wanted.place > 0 && view(id).epoch == wanted.epoch
+    case .viewChanges(_, let wanted, _, _, _), .notAsked(_, let wanted):
+      return wanted.place > 0 || wanted.epoch == 0
+    case .fewActive(let wanted, let have, _):
+      return have
+        == world.members.replicas.count {
+          !world.isCrashed($0) && world.viewStatus(of: $0) == ViewStatus(wanted, isActive: true)
+        }
+    case .election(_, let wanted, let id, let have, let need):
+      return view(id) == wanted && !world.summary(of: id).isActive && have < need
+        && need == world.machines.count / 2 + 1
+    case .votes(_, _, _, let have, let need), .replies(_, let have, let need): return have < need
+    case .timer(let owner, let name, let due):
+      if case .client(let client) = owner, let request, world.protocol != .pbft,
+        client != request.client
+      {
+        return false
+      }
+      return world.pendingTimers.contains { $0.owner == owner && $0.name == name && $0.due == due }
+    case .noTimer(let owner, let name, _): return !world.holds(.timer(owner, name))
+    case .message(let kind, _, let to, .copy(.onItsWay, let id)):
+      guard let copy = world.inFlight.first(where: { $0.id == id }) else { return false }
+      if case .reply(let reply) = copy.message, reply.timestamp != request?.timestamp {
+        return false
+      }
+      if case .replica(let receiver) = to, world.protocol != .pbft, world.isCrashed(receiver) {
+        return false
+      }
+      return copy.to == to && copy.message.kind == kind
+    case .message(.reply, .replica(let from), .client(let to), .copy(.gone, _)):
+      return world.protocol != .pbft || view(from).epoch == world.clients[to.index].view.epoch
+    case .message(let kind, _, _, _):
+      return Message.Kind.all(in: world.settings.protocol).contains(kind)
+    case .nothingRequested: return request == nil
+    default: return true
+    }
+  }
+}
