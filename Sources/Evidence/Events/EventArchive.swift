@@ -24,7 +24,7 @@ public struct EventArchive: Sendable {
   public private(set) var traceEvents: [TraceEvent] = []
 
   private var trail = HistoryCursor()
-  /// Of stray votes: where those about one thing are in ``happenings``, so that a long run is not searched.
+  /// Of stray votes: where those about one thing are in ``traceEvents``, so that a long run is not searched.
   private var positions: [Topic: [Int]] = [:]
 
   enum Topic: Hashable, Sendable {

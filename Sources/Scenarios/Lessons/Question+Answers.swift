@@ -94,7 +94,7 @@ extension Question {
         ? "a number from 1 to \(choices.count)" : "one of " + listedChoices.joined(separator: " "))
   }
 
-  /// Rewrites the notation of the lessons, such as `O = {1: A, 2: null}`, in that of ``Fact``.
+  /// Rewrites the notation of the lessons, such as `O = {1: A, 2: null}`, in that of `AnswerValue`.
   private static func normalised(_ text: String, _ kind: AnswerValue.Kind) -> String {
     let words: [String] = text.split { " ,;:={}()".contains($0) }.map(String.init)
     switch kind {

@@ -23,7 +23,7 @@ protocol TabDefinition: Sendable {
 
   /// The pieces of its picture, each with what can be clicked on it.
   ///
-  /// They fill what the rows below every page leave free: `strip.above`.
+  /// They fill what the rows below every tab leave free: `bodyLayout.above`.
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
   /// The plain-mode commands that print what the tab shows.

@@ -7,7 +7,7 @@ import Simulation
 extension RuleCatalogue {
   /// The manual's Rules.md.
   ///
-  /// `scripts` are the demos that show what happens without a rule.
+  /// `scenarios` are the demos that show what happens without a rule.
   static func markdown(_ examples: CatalogueExamples, scenarios: [String]) -> String {
     var lines: [String] = [introduction]
     lines += rules(examples, scenarios)

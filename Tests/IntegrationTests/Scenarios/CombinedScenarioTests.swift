@@ -6,7 +6,7 @@ import Scenarios
 import Simulation
 import Testing
 
-/// The results in `ScenarioCorpus/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
+/// The results in `ScenarioFiles/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
 @Suite struct `Features in combination` {
   private static let folder = "Tests/IntegrationTests/ScenarioFiles/Combined"
 

@@ -131,7 +131,7 @@ extension ViewChangePresenter {
   }
 }
 
-/// V, min-s, max-s, and O row by row with the reason of each choice (§4.4).
+/// The derivation of O, row by row, with the reason for each choice (§4.4).
 extension ViewChangePresenter {
   /// One for each NEW-VIEW; before there is one, what it would be now.
   ///

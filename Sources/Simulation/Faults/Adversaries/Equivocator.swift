@@ -117,7 +117,7 @@ struct Equivocator: Adversary {
   }
 }
 
-/// The same among replicas that trust one another: who leads proposes two different requests at one number.
+/// Equivocation in VR and Multi-Paxos: the leader proposes two different requests at one sequence number.
 ///
 /// It withholds its proposals until it has two. Afterwards it is silent, or goes on and tells all that the number is
 /// decided.
