@@ -4,8 +4,8 @@ public import Simulation
 /// The current faults, and whether PBFT's guarantees still hold, as they do with up to f faults
 /// (§3).
 public struct Guarantee: Hashable, Sendable {
-  /// How many it bears: *f*, or more where n > 3f + 1 and no more than f of them lie; nil in a protocol
-  /// that the house does not know.
+  /// The number of faults tolerated: *f*, or more where n > 3f + 1 and at most f of them are
+  /// Byzantine; nil for a custom protocol.
   public let faultsTolerated: Int?
   /// How many lie, or have lost what they said; and of how many that does no harm.
   package let liars: Int

@@ -62,7 +62,7 @@ extension CrashTolerantReplica {
     executor.message(content, in: currentView)
   }
 
-  /// The view of a message and its own, for a finding.
+  /// The message's view and this replica's view, as the values of a rule result.
   func values(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
   }

@@ -42,7 +42,7 @@ extension PaxosReplica {
     replicaTimers.viewChange.stop(&effects)
   }
 
-  /// A refusal names the ballot that stands in the way (PMS 2.2).
+  /// A rejection names the higher ballot that caused it (PMS 2.2).
   private func refuse(
     _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -78,7 +78,7 @@ extension RuleResult {
     return have > need
   }
 
-  /// The fate that a finding gives a message.
+  /// The delivery status that corresponds to this rule result.
   package var mark: DeliveryStatus.Category {
     switch verdict {
     case .accepted: isSpareVote ? .late : .counts

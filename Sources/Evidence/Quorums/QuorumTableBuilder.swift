@@ -144,7 +144,7 @@ struct QuorumTableBuilder {
     return world.checkpointTally(of: checkpoint, at: own).tally.have
   }
 
-  // MARK: Lamps
+  // MARK: Vote statuses
 
   func lamp(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
     var lamp = held(kind, from: sender, at: own)

@@ -13,7 +13,7 @@ public struct VoteStatus: Hashable, Sendable {
   /// What it is for, where that is known.
   public internal(set) var digest: Digest?
   public internal(set) var view: View?
-  /// A second vote of the same sender for another digest, and the finding that refused it.
+  /// A second vote from the same sender for another digest, and the rule result that rejected it.
   public internal(set) var second: ConflictingVote?
   /// It counts, and as many as it takes had come before it (§4.2).
   package internal(set) var isSpare = false

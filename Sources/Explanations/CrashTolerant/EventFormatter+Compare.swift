@@ -5,9 +5,10 @@ package import Simulation
 
 /// A world in a column, so that others can stand beside it.
 extension EventFormatter {
-  /// Who leads, what each replica has at the last `count` sequence numbers, what it has cost, and what is violated.
+  /// The leader, each replica's log at the last `count` sequence numbers, the cost so far and any
+  /// violations.
   ///
-  /// Digests have the names that they have for this speaker, so that they mean the same in all columns.
+  /// Digests are named by this formatter, so that a name means the same in every column.
   package func column(
     of world: World, foreign: MirroredSimulation.InapplicableCommand?, last count: Int
   ) -> TextTable {

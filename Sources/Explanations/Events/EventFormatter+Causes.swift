@@ -35,7 +35,7 @@ extension EventFormatter {
     return lines
   }
 
-  /// The first happening of a step causes the others; a person's command causes what follows it.
+  /// The first event of a step causes the others; a user's command causes the events after it.
   private func cause(of traceEvent: TraceEvent, among step: [TraceEvent]) -> TraceEvent? {
     guard let first = step.first, first != traceEvent, step.contains(traceEvent) else { return nil }
     return first
@@ -50,7 +50,7 @@ extension EventFormatter {
     }
   }
 
-  /// The rule by which something follows that carries no finding of its own.
+  /// The rule behind an event that carries no rule result of its own.
   private func rule(behind kind: TraceEvent.Kind, among step: [TraceEvent]) -> Rule? {
     switch kind {
     case .send(_, let message, _, _, _): sending(message.kind, among: step)

@@ -104,7 +104,7 @@ extension EventFormatter {
     }
   }
 
-  /// The verdict in brackets, such as ` (rejected)`; empty for an accepted finding.
+  /// The verdict in brackets, such as ` (rejected)`; empty if the verdict is acceptance.
   func verdictNote(_ finding: RuleResult) -> String {
     finding.verdict == .accepted ? "" : " (\(finding.verdict.label))"
   }

@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// What the judge finds, in sentences with the values that show it.
+/// Describes the invariant checker's results, with the values that demonstrate them.
 extension EventFormatter {
   /// An invariant that does not hold, as a sentence with its witnesses.
   package func sentence(_ violation: Violation) -> String {

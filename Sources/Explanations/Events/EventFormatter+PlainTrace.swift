@@ -17,7 +17,7 @@ extension EventFormatter {
     return String(text.reversed().drop { $0 == " " }.reversed())
   }
 
-  /// The word of the trace for this kind of happening.
+  /// The trace's name for this kind of event.
   private func plainKind(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .command: "command"

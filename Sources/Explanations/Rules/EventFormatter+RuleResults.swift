@@ -10,7 +10,8 @@ extension EventFormatter {
     var refused: String?
   }
 
-  /// A finding as one sentence, with its values and, where something does not count, the section of the paper.
+  /// A rule result as one sentence, with its values and, if something does not count, the section
+  /// of the paper.
   package func sentence(_ finding: RuleResult) -> String {
     let reason: String = reason(finding)
     guard finding.verdict != .accepted, finding.verdict != .nothingNew else { return reason }

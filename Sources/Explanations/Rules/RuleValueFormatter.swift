@@ -23,7 +23,7 @@ struct RuleValueFormatter {
     "the client's last executed timestamp" + (values[.lastTimestamp].map { ", \($0)" } ?? "")
   }
 
-  /// `view 1`, or in Multi-Paxos `ballot 1.1`; nil if the finding lacks the value.
+  /// `view 1`, or in Multi-Paxos `ballot 1.1`; nil if the rule result lacks the value.
   func viewLabel(_ quantity: Quantity) -> String? {
     values[quantity].map { formatter.label(View($0)) }
   }

@@ -71,7 +71,7 @@ package enum Trace {
     return JSON.object(fields).text
   }
 
-  /// The line for one happening.
+  /// The trace line for one event.
   package static func line(_ traceEvent: TraceEvent) -> String {
     let (kind, fields) = content(of: traceEvent.kind)
     let first: [(String, JSON)] = [

@@ -35,7 +35,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The rule with what it is about, as a finding: the write is what makes the rule hold.
+  /// The rule that this write upholds, with its subject, as a rule result.
   public var finding: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {

@@ -8,7 +8,7 @@ public enum Observation: Hashable, Sendable {
   case judgedLater(Message, RuleResult)
   /// A rule that came to hold: a quorum reached, a timer's reason.
   case held(RuleResult)
-  /// A sequence number reached a phase. The finding is the tally.
+  /// A sequence number reached a phase. The rule result holds the vote count.
   case phase(Phase, View, SequenceNumber, Digest, RuleResult)
   /// A request of the batch at n was executed, or skipped because it had been before.
   case executed(SequenceNumber, index: Int, Request, result: String, skipped: Bool)

@@ -63,10 +63,10 @@ public struct Settings: Hashable, Sendable {
     needs = Thresholds(cluster, without: rulesOff)
   }
 
-  /// Those of another protocol: as many replicas as it needs for one fault, or so many.
+  /// The settings for a protocol, with the given cluster or the smallest that tolerates one fault.
   ///
-  /// Neither paper of the benign ones signs anything: they take it that the network tells who speaks (VRR 2.1), and the
-  /// rule `authentic` is off.
+  /// Neither the VR nor the Multi-Paxos paper signs messages: they assume that the network
+  /// identifies the sender (VRR 2.1), so the rule `authentic` is off.
   public init(of protocol: ReplicationProtocol, cluster: Cluster? = nil) {
     self.init(
       cluster: cluster ?? `protocol`.smallestCluster,

@@ -9,7 +9,7 @@ extension Rule {
     let protects: Protects
     let title: String
     let sentence: String
-    /// What its findings rest on.
+    /// The quantities on which the rule's results are based.
     let quantities: [Quantity]
 
     init(

@@ -1,7 +1,9 @@
 extension Rule {
-  /// The numbers that its findings rest on, in the order in which they carry them; some carry only a part of them.
+  /// The quantities on which the rule's results are based, in the order in which they are stored;
+  /// some results carry only a subset.
   ///
-  /// A rule that is only ever reported with another one has none of its own: see ``RuleResult/conclusions(of:_:)``.
+  /// A rule that is only ever reported with another has none of its own: see
+  /// ``RuleResult/conclusions(of:_:)``.
   public var quantities: [Quantity] {
     switch self {
     case .authentic, .quorum, .logSlack, .primaryVotes, .garbageCollection, .joinWeak: []

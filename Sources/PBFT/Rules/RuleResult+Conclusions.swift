@@ -1,4 +1,4 @@
-/// What a finding says about the rules that it rests on.
+/// What a rule result implies for the rules that it depends on.
 extension RuleResult {
   /// Tells everything that was decided with it, itself first, each with the same values.
   ///

@@ -34,7 +34,7 @@ public enum Verdict: UInt8, Hashable, Sendable {
   }
 }
 
-/// The name of a number in a finding.
+/// The name of a value in a rule result.
 public enum Quantity: UInt8, Hashable, Sendable {
   case none
   /// *n* of the message, *h* and *H* of the replica.
@@ -61,7 +61,7 @@ public enum Quantity: UInt8, Hashable, Sendable {
   case clock, ownClock
 }
 
-/// Up to four named numbers that a finding rests on.
+/// Up to four named values on which a rule result is based.
 public struct Values: Hashable, Sendable {
   private var names: (Quantity, Quantity, Quantity, Quantity) = (.none, .none, .none, .none)
   private var first = 0

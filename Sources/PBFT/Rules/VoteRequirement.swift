@@ -38,7 +38,7 @@ public struct VoteRequirement: Hashable, Sendable {
   /// How many could give such a vote, where the paper's formula does not give the number: n is not 3f + 1.
   private let senders: Int?
 
-  /// `now` is what a finding was decided on; without it, what the paper says.
+  /// `now` is the threshold that a rule result was decided on; it defaults to the paper's.
   public init(_ step: Step, in cluster: Cluster, now: Int? = nil) {
     self.step = step
     paper =

@@ -92,7 +92,7 @@ extension World {
 }
 
 extension AnswerValue {
-  /// What a gauge shows.
+  /// Converts the value of a watch expression.
   init(_ value: WatchExpression.Value) {
     switch value {
     case .number(let number): self = .number(number)

@@ -65,7 +65,7 @@ extension SessionWriter {
     branches[index].name = name
   }
 
-  // MARK: Deeds
+  // MARK: Recorded actions
 
   /// Writes the actions of a branch that have not been written yet.
   mutating func writeActions(of index: Int, _ history: History) {
@@ -89,7 +89,7 @@ extension SessionWriter {
     place = Cursor(branch: branch.id, step: branch.end)
   }
 
-  /// Its first deed opens a branch where it parts; then it gets its name.
+  /// A branch's first action opens it at the point where it diverges; the branch is then named.
   private mutating func open(_ index: Int, _ history: History) {
     let branch = history.branches[index]
     guard let parent = branch.parent.map({ history.branches[$0] }) else { return }

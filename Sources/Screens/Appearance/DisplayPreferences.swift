@@ -4,7 +4,7 @@ package import Language
 /// The user's preferences for the screen, the mouse and the keys; nil leaves a choice to the
 /// program.
 package struct DisplayPreferences: Sendable {
-  /// The colours; without a wish they are as light as the terminal.
+  /// The colour theme; if none is set, it matches the terminal's light or dark background.
   package var theme: Theme?
   /// Only plain ASCII characters.
   package var ascii: Bool?

@@ -7,7 +7,7 @@ internal import Simulation
 
 /// What a lesson has handed over, and how far one has come with it.
 extension Model {
-  /// After every input: what the present stop tells and judges is known.
+  /// Updates the solution and the assessed attempt at the current stop; called after every input.
   mutating func refreshLesson() {
     guard let lesson, let stop = lesson.lastPassed(in: history) else {
       self.lesson?.attempt = nil

@@ -84,9 +84,10 @@ extension Model {
     way.trouble = "line \(lesson.scenario.lines[way.position - 1].number): \(text)"
   }
 
-  /// Where the lesson itself has got to on this branch.
+  /// The step that the lesson itself has reached on this branch.
   ///
-  /// A stop that is reached without anything happening has no part in what the user has done since the one before.
+  /// A stop that is reached without any event does not include what the user has done since the
+  /// previous stop.
   private var endOfLesson: Int {
     guard let last = lesson?.reached.last else { return history.step == 0 ? 0 : history.end }
     return last.branch == history.branch && last.step == history.step

@@ -93,7 +93,7 @@ extension Model {
     return carryOn(for: .max)
   }
 
-  /// Goes on by `steps` steps; false if it has ended with a refusal.
+  /// Continues for `steps` steps; returns false if the work has ended with an error.
   private mutating func carryOn(for steps: Int) -> Bool {
     var left = steps
     while var work, left > 0 {

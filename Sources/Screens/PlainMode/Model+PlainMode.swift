@@ -5,11 +5,11 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// The linear mode: a line goes in, lines come out.
+/// Plain mode: reads one line and prints lines in reply.
 ///
-/// It is the same model as on the screen, and lines of the language go the way that they go in the palette; so both
-/// modes can do the same, and neither knows more. The answer to a line is a sentence for each step forwards, or after
-/// `full` a line for each happening; after a way back it is the new place.
+/// It uses the same model as the screen, and commands take the same path as in the palette, so both
+/// modes have the same abilities and information. The reply is a sentence for each step forwards,
+/// or after `full` a line for each event; after a move backwards it is the new position.
 extension Model {
   /// Handles one line of plain-mode input and prints the result, without escape codes or control
   /// characters.

@@ -1,6 +1,6 @@
-/// Every page, in the order of the page bar.
+/// Every tab, in the order of the tab bar.
 ///
-/// A new one is a folder beside this file, and a line here.
+/// To add a tab, create a folder beside this file and list its definition here.
 private let entries: [any TabDefinition.Type] = [
   ClusterTab.self,
   NetworkTab.self,
@@ -26,7 +26,7 @@ package struct Tab: Sendable, CaseIterable {
   /// The name in the tab bar.
   package var title: String { definition.title }
 
-  /// The key that shows it.
+  /// The key that opens the tab.
   package var letter: Character { word.uppercased().first ?? "?" }
 }
 
@@ -36,7 +36,7 @@ extension Tab: Hashable {
   package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(definition)) }
 }
 
-/// The names of pages in words that are typed: on the command line, in the linear mode, in the name of a file.
+/// Tab names as they are typed: on the command line, in plain mode and in file names.
 extension Tab: CustomStringConvertible {
   /// The name that stays the same between releases: `view-change`, `beside`.
   package var word: String { definition.word }
@@ -60,6 +60,6 @@ extension Tab: CustomStringConvertible {
     self = page
   }
 
-  /// The names of the pages, for a message about a wrong one.
+  /// The names of all tabs, for the error message about an unknown one.
   package static var words: String { allCases.map(\.typedTitle).joined(separator: ", ") }
 }

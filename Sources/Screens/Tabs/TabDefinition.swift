@@ -12,27 +12,27 @@ protocol TabDefinition: Sendable {
   /// It follows from the title unless a release has used another.
   static var word: String { get }
 
-  /// What is found there, in a few words.
+  /// A short description of what the tab shows.
   static var purpose: String { get }
 
   /// Whether the tab shows something that only PBFT has.
   static var requiresPBFT: Bool { get }
 
-  /// The keys that mean something of their own there.
+  /// The key bindings that are specific to this tab.
   static var keys: [KeyBinding] { get }
 
-  /// The pieces of its picture, each with what can be clicked on it.
+  /// The parts of the tab's screen, each with its click targets.
   ///
-  /// They fill what the rows below every tab leave free: `bodyLayout.above`.
+  /// They fill the space above the rows that all tabs share: `bodyLayout.above`.
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
   /// The plain-mode commands that print what the tab shows.
   static var queries: [TabQuery] { get }
 
-  /// The marks that it has brought in.
+  /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendChapter]
 
-  /// Shows it.
+  /// Opens the tab.
   static func open(_ model: inout Model)
 
   /// Handles Esc; returns false if Esc should leave the tab.
@@ -66,7 +66,7 @@ extension TabDefinition {
 
   static func refresh(_ model: inout Model) {}
 
-  /// A line of the key table for what a key does on this page alone.
+  /// Makes a key binding that applies only on this tab.
   static func key(
     _ keys: [Key], _ label: String, _ action: some TabAction, _ hint: String, _ help: String,
     command: String? = nil, rank: Int? = nil
@@ -79,7 +79,7 @@ extension TabDefinition {
 
 /// An action that a key or a click performs on one tab only.
 protocol TabAction: Hashable, Sendable {
-  /// Does it.
+  /// Performs the action on the model.
   func perform(on model: inout Model) -> UpdateEffect
 }
 

@@ -159,7 +159,7 @@ enum FaultMenu {
       }),
   ]
 
-  /// Every kind of misconduct, with the parameters that suit the moment.
+  /// Every kind of Byzantine fault, with parameters that suit the current state.
   private static let misconduct = FaultKind.Role.allCases.flatMap { role in
     FaultKind.allCases.filter { $0.role == role }.map { kind in
       FaultMenuTemplate(
@@ -187,7 +187,7 @@ enum FaultMenu {
 }
 
 extension ActiveFault.Behaviour {
-  /// The kind of misconduct that was ordered, if it is one.
+  /// The kind of fault that was requested, if this behaviour has one.
   fileprivate var kind: FaultKind? {
     if case .misconduct(let misconduct) = self { misconduct.kind } else { nil }
   }

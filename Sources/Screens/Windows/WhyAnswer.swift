@@ -33,14 +33,14 @@ extension Scene {
       isEnough: remedies.isEnough)
   }
 
-  /// The happening that brought a number to its milestone, with the rule that decided.
+  /// The event that brought a sequence number to its milestone, with the deciding rule.
   private func reached(_ cell: WhyCell) -> WhyAnswer {
     for traceEvent in model.history.recent.reversed().joined().reversed()
     where brings(traceEvent.kind, model.replica, cell) {
       let lines = ["\(time(traceEvent.time)) s  \(formatter.sentence(traceEvent))"]
       return WhyAnswer(lines: lines + rules(of: traceEvent))
     }
-    // Longer ago than the happenings that are kept.
+    // The event is older than those that are kept.
     return WhyAnswer(
       lines: formatter.answer(.cell(model.replica, cell.milestone, cell.sequence), in: world))
   }

@@ -64,12 +64,12 @@ struct EventQueue: Sendable {
   /// Where the copy with this number lies, or nil.
   func place(of id: Int) -> Int? { messages.place(of: id).map { timers.count + $0 } }
 
-  /// What all messages on their way add to the situation.
+  /// The contribution of all messages in flight to the search key.
   mutating func situationOfMessages() -> UInt64 { messages.situation() }
 
   // MARK: Timers
 
-  /// Sets a timer, whether it is set already or not; that of the load has no alarm.
+  /// Sets a timer, whether or not it is already set; the load's timer has no `PendingTimer`.
   mutating func set(_ timer: Int, _ alarm: PendingTimer?, due: Instant) {
     cancel(timer)
     lastTicket += 1

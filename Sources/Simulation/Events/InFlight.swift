@@ -9,7 +9,7 @@ struct InFlight: Sendable {
     /// Not above zero: the place is free, and this is the next free one, inverted.
     var ticket: Int
     var envelope: Envelope?
-    /// What it adds to the situation, once somebody has asked; zero: nobody has.
+    /// Its contribution to the search key; zero until it is first requested.
     var situation = UInt64(0)
   }
 
@@ -102,7 +102,7 @@ struct InFlight: Sendable {
     return nil
   }
 
-  /// What all of them add to the situation, whatever order they will arrive in.
+  /// The contribution of all the messages to the search key, independent of delivery order.
   mutating func situation() -> UInt64 {
     var sum = UInt64(0)
     for group in groups.indices {

@@ -176,9 +176,10 @@ extension World {
 
   // MARK: Timers
 
-  /// The place of a principal's timer in the agenda.
+  /// The slot of a principal's timer in the event queue.
   ///
-  /// Inlined, as all is that only reads and is asked at every event: to call it the whole world would be copied.
+  /// It is inlined, like every read-only function that is called for each event, because a call
+  /// would copy the whole world.
   @inline(__always)
   func timer(_ owner: Principal, _ name: TimerName) -> Int {
     if actsAsTwin, case .replica(let replica) = owner { return twinTimer(replica, name) }

@@ -5,31 +5,33 @@ internal import PBFT
 /// It sees each message that the honest code sends and decides, for each recipient, what is really
 /// sent. It can sign only with the replica's own key.
 protocol Adversary: Equatable, Sendable {
-  /// What leaves for this recipient in place of a message; nothing withholds it.
+  /// Returns the messages to send to this recipient in place of `message`; an empty array withholds
+  /// it.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing]
 
-  /// What it sends on its own account after the replica has taken a step.
+  /// Returns the messages that the adversary sends unprompted after the replica has taken a step.
   mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
 
-  /// Its answers to a message, in addition to those of the honest code.
+  /// Returns the adversary's replies to a message, in addition to those of the honest code.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage]
 
-  /// What leaves among replicas that trust one another.
+  /// Returns the messages to send in place of `message` under VR or Multi-Paxos.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing]
 
-  /// What it sends there on its own account.
+  /// Returns the messages that the adversary sends unprompted under VR or Multi-Paxos.
   mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
 
-  /// Adds what it remembers; what it was ordered to do is known without it.
+  /// Adds the adversary's mutable state to a fingerprint; the requested fault is covered
+  /// separately.
   func combineMemory(into fingerprint: inout Fingerprint)
 }
 
-/// A message that leaves, after waiting this much longer than it would have.
+/// An outgoing message, with an extra delay before it is sent.
 struct Outgoing: Hashable, Sendable {
   let message: Message
   var delay = Duration(microseconds: 0)
@@ -72,8 +74,9 @@ extension Adversary {
 }
 
 extension Replica {
-  /// Its own PRE-PREPARE in this message, with its requests: what another one proposed and it only passes on
-  /// is not its to change.
+  /// This replica's own PRE-PREPARE in the message, with its requests.
+  ///
+  /// A proposal that it only relays for another replica is not its to alter.
   func ownProposal(in message: Message) -> (prePrepare: PrePrepare, batch: Batch?)? {
     guard case .prePrepare(let prePrepare, let batch) = message, prePrepare.replica == id else {
       return nil
@@ -81,42 +84,42 @@ extension Replica {
     return (prePrepare, batch)
   }
 
-  /// Its own VIEW-CHANGE in this message.
+  /// This replica's own VIEW-CHANGE in the message, if any.
   func ownViewChange(in message: Message) -> ViewChange? {
     guard case .viewChange(let viewChange) = message, viewChange.replica == id else { return nil }
     return viewChange
   }
 
-  /// Its own NEW-VIEW in this message.
+  /// This replica's own NEW-VIEW in the message, if any.
   func ownNewView(in message: Message) -> NewView? {
     guard case .newView(let newView) = message, newView.replica == id else { return nil }
     return newView
   }
 
-  /// Whether this is a PREPARE or COMMIT of its own.
+  /// Whether the message is this replica's own PREPARE or COMMIT.
   func isOwnVote(_ message: Message) -> Bool {
     (message.kind == .prepare || message.kind == .commit) && message.author == .replica(id)
   }
 
-  /// A message of its own with other requests.
+  /// A PRE-PREPARE for the given batch, signed by this replica.
   func proposal(_ batch: Batch, at n: SequenceNumber, in view: View) -> Message {
     .prePrepare(
       PrePrepare(view: view, sequence: n, digest: batch.digest, replica: id, by: signer), batch)
   }
 
-  /// Whether a recipient belongs to the half of the replicas that hears the other story.
+  /// Whether a recipient is in the half of the replicas that receives the conflicting message.
   func isInUpperHalf(_ recipient: Principal) -> Bool {
     guard case .replica(let other) = recipient else { return false }
     return other.index > cluster.replicaCount / 2
   }
 
-  /// An authentic request that it knows, other than these; nil if there is none.
+  /// An authentic request that this replica knows and that is not in `batch`; nil if there is none.
   func otherRequest(than batch: Batch?) -> Request? {
     waiting.first { !(batch?.requests.contains($0.request) ?? false) }?.request
   }
 }
 
 extension Digest {
-  /// A digest of nothing that anybody asked for.
+  /// A digest that matches no request.
   static let bogus = Digest(of: Encoder(tag: "bogus"))
 }

@@ -90,7 +90,7 @@ extension World {
     hasTwins = twins.contains { $0 != nil }
   }
 
-  /// The place of a second copy's timer in the agenda, after that of the load.
+  /// The slot of a twin's timer in the event queue, after that of the load.
   @inline(__always)
   func twinTimer(_ replica: ReplicaID, _ name: TimerName) -> Int {
     loadTimer + 1 + replica.index * TimerName.count + Int(name.rawValue)

@@ -10,7 +10,7 @@ struct ForwardSearch: Sendable {
     case landmark(NavigationTarget)
     /// Where one of several conditions becomes true.
     case condition(ConditionMonitor)
-    /// Where a gauge shows something else than this.
+    /// The value of a watch expression differs from this one.
     case change(WatchExpression, from: WatchExpression.Value)
   }
 

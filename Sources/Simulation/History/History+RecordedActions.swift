@@ -12,7 +12,7 @@ public enum RecordedAction: Hashable, Sendable {
   case skipped(Command)
 }
 
-/// A history as a list of deeds, so that it can be played again.
+/// A history as a list of recorded actions, for replay.
 extension History {
   /// The actions recorded on a branch after one step and up to another; both steps must belong to
   /// that branch.

@@ -52,7 +52,7 @@ extension History {
     return traceEvents
   }
 
-  /// The happenings of one step of this branch.
+  /// The trace events of one step of this branch.
   public func traceEvents(of step: Int) -> [TraceEvent] {
     let index = step - recentStart
     if recent.indices.contains(index) { return recent[index] }
@@ -60,16 +60,16 @@ extension History {
     return replay(to: step, keeping: 1).traceEvents.last ?? []
   }
 
-  /// The happenings of some steps of this branch, step by step.
+  /// The trace events of a range of steps of this branch, grouped by step.
   public func traceEvents(in steps: ClosedRange<Int>) -> [[TraceEvent]] {
     var all: [[TraceEvent]] = []
     visit(steps) { all.append($0) }
     return all
   }
 
-  /// Goes through the happenings of some steps of this branch, step by step.
+  /// Visits the trace events of a range of steps of this branch, one step at a time.
   ///
-  /// What is not at hand is found out by doing it again: 100,000 steps take about 150 ms.
+  /// Events that are not cached are recomputed by replay: 100,000 steps take about 150 ms.
   public func visit(_ steps: ClosedRange<Int>, _ body: ([TraceEvent]) -> Void) {
     let (first, last) = (max(steps.lowerBound, start + 1), min(steps.upperBound, end))
     guard first <= last else { return }

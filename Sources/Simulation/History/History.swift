@@ -11,7 +11,7 @@ public struct History: Sendable {
   /// Which branch the present moment is on; 0 is the first.
   public internal(set) var branch = 0
   public internal(set) var branches: [Branch]
-  /// The happenings of the last steps up to now, oldest first; enough for a screen.
+  /// The trace events of the latest steps up to now, oldest first; enough for one screen.
   public internal(set) var recent: [[TraceEvent]] = []
   /// Runs stop where one of these becomes true.
   public internal(set) var breakpoints: [Condition] = []
@@ -48,10 +48,12 @@ public struct History: Sendable {
     case skipped(Command)
   }
 
-  /// The number of steps between two snapshots: one takes 200 kB, with disks and judge, and redoing a stride takes 2
-  /// ms.
+  /// The number of steps between two snapshots.
+  ///
+  /// A snapshot takes 200 kB, including the disks and the invariant checker, and replaying a stride
+  /// takes 2 ms.
   public static let stride = 1_024
-  /// How many steps before the present moment have their happenings at hand.
+  /// The number of steps before the current one whose trace events are cached.
   static let kept = 256
   /// How many steps are kept unless something else is asked for: about 145 MB of four replicas.
   public static let ordinaryLimit = 1_000_000

@@ -49,7 +49,7 @@ public struct WatchExpression: Hashable, Sendable {
 }
 
 extension World {
-  /// What a gauge shows at this moment; its replica must be one of this world.
+  /// The current value of a watch expression, whose replica must belong to this world.
   public func value(of watchExpression: WatchExpression) -> WatchExpression.Value {
     let replica: ReplicaSummary = summary(of: watchExpression.replica)
     switch watchExpression.quantity {

@@ -13,8 +13,8 @@ public struct WatchHistory: Sendable {
   }
 
   public let watchExpressions: [WatchExpression]
-  /// Of each gauge, in the order in which they happened; of the whole line as far as it has been visited, also after
-  /// the present moment.
+  /// The changes of each watch expression in order, over all visited steps of the branch, including
+  /// those after the current one.
   private var changes: [[Change]]
   private var trail = HistoryCursor()
 
@@ -23,9 +23,10 @@ public struct WatchHistory: Sendable {
     changes = watchExpressions.map { _ in [] }
   }
 
-  /// What a gauge has shown up to the present moment of a history that has been followed, the newest first.
+  /// The values of a watch expression up to the current step of a history that has been followed,
+  /// newest first.
   ///
-  /// The last is what it showed at the beginning.
+  /// The last element is its initial value.
   public func past(of watchExpression: Int, in history: History) -> [Change] {
     changes[watchExpression].prefix { $0.step <= history.step }.reversed()
   }

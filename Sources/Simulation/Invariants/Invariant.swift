@@ -67,7 +67,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it is judged in worlds of a protocol; nil: of one that the house does not know.
+  /// Whether the invariant is checked under a protocol; nil stands for a custom protocol.
   public func isOf(_ protocol: ReplicationProtocol?) -> Bool {
     switch self {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .clientAgrees: true

@@ -32,7 +32,7 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   private(set) var forgotten = 0
   /// The highest number with a record, except those far above.
   private var last = 0
-  /// Keeps no more than is needed to judge; for long runs without history.
+  /// Whether to keep only what the invariant checks need; for long runs without a history.
   private let isForgetful: Bool
   private var ring: [Record] = []
 

@@ -8,7 +8,7 @@ extension World {
   ) {
     remember(observation, of: owner)
     emit(.observed(owner, observation), &traceEvents)
-    // A second copy is no replica of its own, and the judge never hears it.
+    // A twin is not a separate replica, so the invariant checker never sees its events.
     guard records.contains(.invariants), !actsAsTwin else { return }
     switch owner {
     case .replica(let replica):
@@ -152,7 +152,8 @@ extension World {
     }
   }
 
-  /// The judge may forget a number once every correct replica's h has passed it.
+  /// The invariant checker may discard a sequence number once every correct replica's h has passed
+  /// it.
   private mutating func forget() {
     guard !records.contains(.memory) else { return }
     var low = Int.max

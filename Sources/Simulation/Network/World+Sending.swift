@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Sending: past the adversary, over the link, into the agenda.
+/// Sending: a message passes through the adversary, over the link and into the event queue.
 extension World {
   /// A principal's honest code sends a message to all replicas but itself.
   mutating func broadcast(

@@ -6,49 +6,50 @@ public import PBFT
 /// PBFT replicas are stored and called directly, for speed. Other protocols use the same `Message`
 /// type, and may use the existing rules in their results.
 public protocol Node: Equatable, Fingerprintable, Sendable {
-  /// What its protocol is called.
+  /// The name of the protocol.
   static var protocolName: String { get }
 
-  /// A replica that starts with what is on its disk: nothing at first.
+  /// Creates a replica from the contents of its disk, which is empty at the first start.
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions)
 
-  /// A message arrives over a link; adds what follows to the effects, and returns what it made of it.
+  /// Handles a message that arrives over a link, appends the resulting effects and returns the
+  /// verdict on the message.
   mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult
 
-  /// Anything else happens.
+  /// Handles any other event and appends the resulting effects.
   mutating func step(_ event: Event, into effects: inout [Effect])
 
-  /// Signs with another key of the same owner from now on.
+  /// Switches to another signing key of the same owner.
   mutating func use(_ signer: Signer)
 
-  /// What it goes by.
+  /// The settings in force.
   var settings: Settings { get }
 
-  /// Goes by other settings from now on, and adds what follows from them.
+  /// Switches to new settings and appends the resulting effects.
   mutating func use(_ settings: Settings, into effects: inout [Effect])
 
-  /// The highest number executed.
+  /// The highest sequence number executed.
   var executed: SequenceNumber { get }
 
-  /// What its service holds.
+  /// The state of the replicated service.
   var state: Snapshot { get }
 
-  /// Where it stands in the order of views, where its protocol has any.
+  /// The replica's view status; nil if the protocol has no views.
   var stand: ViewStatus? { get }
 
-  /// How it shows itself.
+  /// A summary of the replica for display.
   var portrait: NodeSummary { get }
 
-  /// Its portrait with only the last sequence numbers.
+  /// The summary, limited to the last `count` sequence numbers.
   ///
   /// The default shortens ``portrait``. Implement it if the log is long.
   func portrait(ofLast count: Int) -> NodeSummary
 
-  /// One sequence number of its portrait; nil if it holds nothing there.
+  /// The summary's row for one sequence number; nil if the log has no entry there.
   ///
   /// The default searches ``portrait``. Implement it if the log is long.
   func logRow(at n: SequenceNumber) -> NodeSummary.LogRow?
@@ -56,7 +57,7 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
   /// The batches in its log above a sequence number, in order; none by default.
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
 
-  /// How long it waits for its leader at present; by default the timeout of its settings.
+  /// How long the replica currently waits for its leader; by default the timeout in its settings.
   var currentTimeout: Duration { get }
 
   /// The commitments that it would forget by restarting from this disk; none by default.
@@ -101,12 +102,12 @@ extension Node {
 
 /// The role and log of a ``Node`` for display, in the terms of its own protocol.
 public struct NodeSummary: Hashable, Sendable {
-  /// Whether it leads, and the word for what it does: `leader`.
+  /// Whether the replica is the leader, and the name of its role, such as `leader`.
   public let leads: Bool
   public let role: String
-  /// The headings of the cells that each number has besides its digest.
+  /// The headings of the cells that each row has besides its digest.
   public let columns: [String]
-  /// The numbers in use, in order.
+  /// The rows of the sequence numbers in use, in order.
   public let numbers: [LogRow]
 
   public init(
@@ -122,7 +123,7 @@ public struct NodeSummary: Hashable, Sendable {
   public struct LogRow: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest?
-    /// One for each column.
+    /// One cell for each column.
     public let cells: [Cell]
 
     public init(_ sequence: SequenceNumber, _ digest: Digest?, _ cells: [Cell]) {
@@ -134,7 +135,7 @@ public struct NodeSummary: Hashable, Sendable {
 
   public enum Cell: Hashable, Sendable {
     case empty
-    /// So many of how many that it takes.
+    /// A count, and the number required.
     case tally(have: Int, need: Int)
     case reached
   }

@@ -1,10 +1,10 @@
 public import CrashTolerant
 public import PBFT
 
-/// Worlds whose replicas follow another protocol than PBFT.
+/// Worlds whose replicas run a protocol other than PBFT.
 ///
-/// Links, timers, clients, disks and time are the same, and so is the judge of what every service owes. What belongs to
-/// PBFT is refused.
+/// Links, timers, clients, disks, time and the service invariant checker are the same. Commands
+/// that are specific to PBFT are rejected.
 extension World {
   /// Whether the replicas run a protocol other than PBFT; ``replicas`` is then empty.
   public var usesOtherProtocol: Bool { !nodes.isEmpty }
@@ -14,10 +14,10 @@ extension World {
     nodes.first.map { type(of: $0.node).protocolName } ?? "PBFT"
   }
 
-  /// The invariants that its judges check.
+  /// The invariants that are checked in this world.
   public var invariants: [Invariant] { Invariant.allCases.filter { $0.isOf(`protocol`) } }
 
-  /// Why something cannot be had of guests.
+  /// The error message for a feature that is unavailable under a protocol other than PBFT.
   public var refusalForGuests: String {
     "this feature is available only for PBFT, and this cluster runs \(protocolName)"
   }
@@ -40,7 +40,7 @@ extension World {
     allReplicas.viewStatus(of: replica)
   }
 
-  /// The protocol that its replicas follow; nil where the house knows nothing of it.
+  /// The protocol that the replicas run; nil for a custom protocol.
   public var `protocol`: ReplicationProtocol? {
     usesOtherProtocol && !settings.protocol.toleratesOnlyCrashes ? nil : settings.protocol
   }

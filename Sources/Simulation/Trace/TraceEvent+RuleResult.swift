@@ -58,7 +58,8 @@ extension Observation {
 }
 
 extension World {
-  /// How often each rule has accepted and refused something, as far as happenings are observed.
+  /// How often each rule has accepted and rejected something, in the trace events that are
+  /// observed.
   public var coverage: Coverage {
     runRecord.coverages.dropFirst().reduce(runRecord.coverages[0], Coverage.merge)
   }

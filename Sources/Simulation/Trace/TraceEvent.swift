@@ -2,9 +2,9 @@ public import PBFT
 
 /// One event in a simulation: a line of the trace.
 public struct TraceEvent: Hashable, Sendable {
-  /// Counts events; all happenings of one event share it.
+  /// The number of the simulation step; all trace events of one step share it.
   ///
-  /// The first event is 1.
+  /// The first step is 1.
   public let step: Int
   public let time: Instant
   public let kind: Kind

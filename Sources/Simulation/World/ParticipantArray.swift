@@ -14,12 +14,12 @@ extension Client: Participant {}
 ///
 /// Copies of the array share every element that has not changed.
 public struct ParticipantArray<Member: Participant>: Sendable {
-  /// One of them, and its situation once somebody has asked for it.
+  /// A participant, and its contribution to the search key once that has been requested.
   private struct Entry: Sendable {
     var member: Member
     var situation: UInt64?
 
-    /// Whoever changes it changes its situation.
+    /// Mutable access, which invalidates the cached contribution to the search key.
     var changing: Member {
       get { member }
       _modify {
@@ -41,7 +41,8 @@ public struct ParticipantArray<Member: Participant>: Sendable {
 
   init(_ members: [Member]) { entries = members.map { [Entry(member: $0)] } }
 
-  /// The bits of one's situation, worked out if it has changed since they were asked for last.
+  /// A participant's contribution to the search key, recomputed if the participant has changed
+  /// since the last call.
   mutating func situation(at index: Int) -> UInt64 {
     // What is known stays shared. What has just changed is shared with nobody, so that writing to it copies nothing.
     if let known = entries[index][0].situation { return known }

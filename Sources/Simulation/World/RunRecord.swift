@@ -14,8 +14,8 @@ struct RunRecord: Equatable, Sendable {
   var acceptedResults: [ChunkedList<String?>]
   /// The rules by which each replica has ever refused something.
   var refusedRules: [RuleSet]
-  /// How often each rule has accepted and refused something, as far as happenings are observed: at each replica,
-  /// and last everywhere else.
+  /// How often each rule has accepted and rejected something, in the trace events that are
+  /// observed: one entry for each replica, then one for everything else.
   var coverages: [Coverage]
   /// What has been sent, as far as nothing is forgotten.
   var sent = SentMessageLog()

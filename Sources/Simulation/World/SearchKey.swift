@@ -52,7 +52,7 @@ extension World {
 }
 
 extension Envelope {
-  /// What it adds to the situation: the message, the link, and whether it is held.
+  /// Its contribution to the search key: the message, the link, and whether it is held.
   var situation: UInt64 {
     Fingerprint.bits {
       $0.combine(message.situation, from, to)

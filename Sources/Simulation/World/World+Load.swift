@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Long runs under a closed load, for benchmarks and searches: no happenings are kept.
+/// Long runs under a closed-loop workload, for benchmarks and searches; no trace events are kept.
 extension World {
   /// Every client asks again as soon as it is answered, until `requests` requests have been answered and nothing but
   /// timers is left to happen.

@@ -42,7 +42,8 @@ extension World {
       && disks[replica.index].benign?.isEmpty == true
   }
 
-  /// The judge and its disk remember what it said before the crash; what the disk does not back is named.
+  /// The invariant checker and the disk record what the replica said before the crash; any
+  /// statement that the disk does not support is reported.
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let disk = disks[replica.index]
     if usesOtherProtocol {

@@ -82,12 +82,12 @@ public struct World: Sendable {
     var next = 0
   }
 
-  /// A new world in which nothing has happened.
+  /// Creates a world in its initial state.
   ///
   /// - Parameters:
-  ///   - configuration: What it is made from.
-  ///   - records: How much of what happens is recorded.
-  ///   - guest: What plays its replicas, where that is not what the settings say.
+  ///   - configuration: The configuration of the cluster.
+  ///   - records: How much of the run is recorded.
+  ///   - guest: The type that implements the replicas, if not the one that the settings specify.
   public init(
     _ configuration: Configuration, observing records: Records = .everything,
     playedBy guest: (any Node.Type)? = nil

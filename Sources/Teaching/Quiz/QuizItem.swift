@@ -47,7 +47,7 @@ struct QuestionDraft {
 
   mutating func add(_ text: String, _ remark: String) { wrong.append((text, remark)) }
 
-  /// The question with its choices in an order that the dice draw; nil where no wrong answer is left.
+  /// The question with its choices in random order; nil if no wrong answer is left.
   func item(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
     var choices: [(text: String, remark: String?, message: Int?)] = []
     for (place, wrong) in wrong.enumerated()

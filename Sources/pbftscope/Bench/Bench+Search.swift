@@ -4,8 +4,8 @@ internal import Simulation
 
 /// What a search costs: from one world to the next, and from one seed to the next.
 extension Bench {
-  /// Microseconds to copy a world and deliver one message in the copy, each of twelve on their way in turn; and what
-  /// it adds to ask for the situation after each.
+  /// Measures the microseconds to copy a world and deliver one message in the copy, for each of
+  /// twelve messages in flight, and the extra cost of computing the search key after each.
   func measureBranching(_ name: String) throws {
     let (copying, asking) = ("\(name)-deliver", "\(name)-situation")
     guard isWanted(copying) || isWanted(asking) else { return }

@@ -114,7 +114,8 @@ struct Bench: ParsableCommand {
 
   // MARK: The history
 
-  /// Deliveries a second with every happening told and every moment kept, step by step, under a load.
+  /// Measures deliveries per second under load, step by step, with every trace event reported and
+  /// the whole history kept.
   private func measureHistory(_ name: String, _ scheme: Scheme, _ steps: Int) throws {
     guard isWanted(name) else { return }
     let start = ContinuousClock.now

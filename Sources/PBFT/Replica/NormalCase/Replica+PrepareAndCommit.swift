@@ -304,6 +304,6 @@ extension Replica {
 }
 
 extension Digest {
-  /// The first eight bytes as a number for a finding.
+  /// The first eight bytes as an integer, for use in a rule result.
   public var number: Int { Int(Int64(bitPattern: first)) }
 }

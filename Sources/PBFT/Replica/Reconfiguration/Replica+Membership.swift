@@ -90,7 +90,7 @@ extension Replica {
     return "epoch \(next.epoch) after n = \(next.since.number)"
   }
 
-  /// What makes a change impossible, as a finding and in words; nil where it is done.
+  /// Why a membership change is impossible, as a rule result and as text; nil if it is allowed.
   private func refusal(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {

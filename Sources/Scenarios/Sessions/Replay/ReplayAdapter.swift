@@ -62,7 +62,7 @@ struct ReplayAdapter: Sendable {
     }
   }
 
-  /// Skips a refused line, or throws the refusal if a changed engine cannot explain it.
+  /// Skips a rejected line, or throws its error if a change in the engine cannot explain it.
   mutating func recover(
     from refusal: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The latest happenings at one replica: time goes downwards, as on the ladder.
+/// The latest events at one replica; time runs downwards, as in the sequence diagram.
 extension Scene {
   func drawLog(_ buffer: inout CellBuffer, _ region: Region, of node: Principal) {
     guard region.rows > 0 else { return }

@@ -70,7 +70,7 @@ extension Model {
       .first { $0.description.lowercased() == name?.lowercased() }
   }
 
-  /// The last happenings at a replica or client, oldest first.
+  /// The latest events at a replica or client, oldest first.
   fileprivate func logLines(of node: Principal, last count: Int) -> [String] {
     let count = min(max(count, 1), 10_000)
     var found: [TraceEvent] = []

@@ -73,11 +73,11 @@ struct StatusGroup: Hashable, Sendable {
 }
 
 extension StatusGroup.Part {
-  /// What a rung has to do with STATUS messages, if anything.
+  /// Classifies a diagram row by its relation to STATUS messages; nil if it has none.
   ///
   /// - Parameters:
-  ///   - rung: What is asked about.
-  ///   - isAnswer: It was brought about by one that arrived.
+  ///   - diagramRow: The row to classify.
+  ///   - isAnswer: Whether a STATUS that arrived caused the row.
   init?(_ diagramRow: SequenceDiagramRow, _ isAnswer: Bool) {
     switch diagramRow.content {
     case .event(.timerFired(_, .resend)): self = .timer
@@ -89,9 +89,9 @@ extension StatusGroup.Part {
 }
 
 extension StatusGroup {
-  /// The words for a happening in a log; nil where it has nothing to do with STATUS messages.
+  /// Classifies an event in a log; nil if it is unrelated to STATUS messages.
   ///
-  /// An answer that was taken in has changed something, and stands alone.
+  /// An answer that was accepted has changed the state, so it is not grouped.
   init?(_ traceEvent: TraceEvent, in answers: Set<Int>) {
     let part: Part
     let sender: Principal
@@ -117,7 +117,7 @@ extension TraceEvent.Kind {
 }
 
 extension [SequenceDiagramRow] {
-  /// With one rung in the place of all that follow one another and have to do with STATUS messages.
+  /// The rows, with each run of rows about STATUS messages folded into one.
   var withStatusFolded: [SequenceDiagramRow] {
     var folded: [SequenceDiagramRow] = []
     for diagramRow in self {

@@ -6,25 +6,25 @@ internal import Simulation
 /// The state of the Ladder tab: the filter, the selected row and the rows around it.
 package struct LadderTabState: Sendable {
   package internal(set) var filter = LadderFilter()
-  /// The selected rung; nil is the newest, whichever that is.
+  /// The selected row; nil selects whichever row is newest.
   package internal(set) var selected: SequenceDiagramIndex?
-  /// The rungs around the selected one, oldest first; more than any screen shows.
+  /// The rows around the selected one, oldest first; more than any screen shows.
   private(set) var shown: [SequenceDiagramRow] = []
   /// Where the selected one is among them.
   private(set) var index = 0
   /// There are earlier ones than those, or later ones.
   private(set) var goesOn = (before: false, after: false)
-  /// How many rungs the filter lets through, as far as they have been counted; nil without a filter.
+  /// The number of matching rows counted so far; nil without a filter.
   private(set) var count: Int?
-  /// Whether some rungs are still being looked up.
+  /// Whether some rows are still being looked up.
   private(set) var isLookingUp = false
   private(set) var cache = SequenceDiagramCache()
-  /// How many rungs of a piece the filter lets through, up to which step.
+  /// For each chunk, the last step counted and the number of rows that match the filter.
   private var counts: [Int: (last: Int, count: Int)] = [:]
   private var counted = LadderFilter()
   private var folds = false
 
-  /// How many rungs are at hand before and after the selected one.
+  /// The number of rows that are loaded before and after the selected one.
   static let reach = 120
   /// How many pieces are looked up at one input: together with a jump itself within one frame of 60 a second.
   static let budget = 3
@@ -35,7 +35,7 @@ package struct LadderTabState: Sendable {
   mutating func follow(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     folds = foldsStatus && !filter.isActive
     let common = cache.follow(history)
-    // On another line there may be another rung at its place.
+    // Another branch may have a different row at this position.
     if let place = selected, place.step > common { selected = nil }
     if counted != filter { counts = [:] }
     for place in counts.keys.sorted() where (counts[place]?.last ?? 0) > common {
@@ -153,13 +153,13 @@ package struct LadderTabState: Sendable {
 
 /// What the keys of the page Ladder do.
 enum LadderAction: TabAction {
-  /// So many rungs down, or up.
+  /// Moves the selection down or up by this many rows.
   case move(Int)
-  /// The page Message, with a copy of the selected rung.
+  /// Opens the Message tab on a message copy from the selected row.
   case inspect
   /// The page Message, with this copy.
   case open(Int)
-  /// This rung, or the nearest before it.
+  /// Selects this row, or the nearest one before it.
   case choose(SequenceDiagramIndex)
   /// The list of what is shown.
   case filter
@@ -210,7 +210,7 @@ extension Model {
     }
   }
 
-  /// Selects a rung, and its message on the way for the keys that act on one.
+  /// Selects a row, and its message in flight for the keys that act on a message.
   private mutating func select(_ place: SequenceDiagramIndex) {
     ladder.selected = place.step > history.step ? nil : place
     let diagramRow = ladder.shown.last { $0.place <= place }
@@ -242,7 +242,7 @@ extension Model {
     showMessage(copy.id)
   }
 
-  /// Back to the newest rung, then to all of them; false if that is what is shown.
+  /// Returns to the newest row, then clears the filter; false if there is nothing to undo.
   mutating func handleEscapeOnLadder() -> Bool {
     if ladder.selected != nil {
       ladder.selected = nil

@@ -43,7 +43,8 @@ extension Scene {
     }
   }
 
-  /// The rungs that a page of `rows` rows shows: the selected one in the middle, or the newest at the foot.
+  /// The part of the diagram that fits in `rows` rows, with the selected row in the middle or the
+  /// newest at the bottom.
   func visibleSequenceDiagram(_ rows: Int) -> SequenceDiagram {
     let view = model.ladder
     let diagramRows = view.shown
@@ -113,7 +114,7 @@ extension Scene {
     }
   }
 
-  /// Where the arrow of a copy ends; nil where its rung is not seen.
+  /// Where the arrow of a message copy ends; nil if its row is not visible.
   func ladderPlace(ofCopy id: Int, _ region: Region) -> Region? {
     let rows = LadderLayout(region, hasHeading: model.ladder.filter.isActive).rows
     let sheet = visibleSequenceDiagram(rows.rows)

@@ -18,7 +18,7 @@ struct SequenceDiagram {
 
 /// Lanes as columns, time downwards, a row for each message to all its recipients.
 extension Scene {
-  /// The names of the lanes, the lanes, and the rungs on them.
+  /// Draws the lane names, the lanes and the rows.
   func drawDiagramRows(
     _ buffer: inout CellBuffer, _ names: Int, _ lanes: SequenceDiagramLanes,
     _ sheet: SequenceDiagram
@@ -159,7 +159,7 @@ extension Scene {
   }
 }
 
-/// How the parts of a rung look, and what they say.
+/// The appearance and labels of a diagram row.
 extension Scene {
   func style(_ diagramRow: SequenceDiagramRow) -> Style {
     switch diagramRow.content {
@@ -175,7 +175,7 @@ extension Scene {
     }
   }
 
-  /// What a rung says, the longest first.
+  /// The alternative labels for a row, longest first.
   func labels(_ diagramRow: SequenceDiagramRow) -> [String] {
     switch diagramRow.content {
     case .message(let message): return labels(message)

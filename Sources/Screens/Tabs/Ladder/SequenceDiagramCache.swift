@@ -68,7 +68,7 @@ struct SequenceDiagramCache: Sendable {
 }
 
 extension [SequenceDiagramChunk] {
-  /// What became of a copy of a rung up to a moment.
+  /// The outcome of one of a row's message copies, up to a given moment.
   func outcome(
     of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
     inFlight: [Int: Envelope]

@@ -77,7 +77,7 @@ struct SequenceDiagramChunk: Sendable {
           .arrived(finding, isOvertaken: highest > id, isTwin: traceEvent.kind.isOfTwin))
         arrived[link] = max(highest, id)
       case .drop(let id, let message, let from, let to, .withheld) where !isAlteredByHand:
-        // It has a number and should have left; no earlier happening mentions it.
+        // The copy has an ID and should have been sent, but no earlier event mentions it.
         add(.init(id: id, to: to), of: message, from: from, traceEvent, after: start)
         turn(id, traceEvent, .became(.withheld))
       case .drop(let id, _, _, _, let loss):
@@ -103,7 +103,7 @@ struct SequenceDiagramChunk: Sendable {
     _ copy: SequenceDiagramRow.Copy, of message: Message, from: Principal, _ traceEvent: TraceEvent,
     after start: Int
   ) {
-    // The copies of one broadcast share a rung; a second copy to the same recipient has one of its own.
+    // The copies of one broadcast share a row; a second copy to the same recipient gets its own.
     let index = diagramRows.indices[start...].last {
       guard case .message(let other) = diagramRows[$0].content, diagramRows[$0].from == from else {
         return false
@@ -139,7 +139,7 @@ struct SequenceDiagramChunk: Sendable {
 
   private enum Where { case at(Principal), everywhere }
 
-  /// Where something happened that has a rung of its own; nil for what has none.
+  /// Where an event with a row of its own occurred; nil for an event without one.
   private static func place(_ kind: TraceEvent.Kind) -> Where? {
     switch kind {
     case .crash(let replica), .restart(let replica), .fault(.restartEmpty(let replica)),

@@ -17,7 +17,7 @@ struct SequenceDiagramLanes {
   /// The column of the first lane.
   private let first: Int
 
-  /// The columns for the time of a rung, and the marks at its sides.
+  /// The number of columns for a row's time and the marks on either side.
   static let timeWidth = 7
 
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID]) {

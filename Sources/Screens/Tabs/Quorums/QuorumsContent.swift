@@ -28,11 +28,11 @@ struct QuorumsContent {
   let parts: [QuorumSection]
   let replies: [VoteRow]
 
-  /// Every row of lamps, from the top.
+  /// Every row of votes, from the top.
   var rows: [VoteRow] { proposals + parts.flatMap(\.rows) + replies }
 
-  /// As many lines as there are rows for: first what each replica has of everything, then the lamps of what is selected
-  /// or missing, then the replies, then the other lamps.
+  /// At most `count` lines, chosen in this order: each replica's totals, the selected or missing
+  /// votes, the replies, then the other votes.
   func lines(_ count: Int, selected: VoteRow?) -> [QuorumLine] {
     var room = count - proposals.count - parts.count
     var replies = selected.map(replies.contains) == true ? replies : []
@@ -63,7 +63,7 @@ struct QuorumsContent {
     return Array(all.prefix(max(count, 0)))
   }
 
-  /// The part whose lamps come before those of the others.
+  /// The section whose votes take priority over those of the others.
   private func opened(_ selected: VoteRow?) -> Int? {
     parts.firstIndex { part in selected.map(part.rows.contains) ?? false }
       ?? parts.firstIndex { $0.isLackedHere && !$0.rows.isEmpty }
@@ -115,12 +115,12 @@ extension Scene {
       isLacked: table.columns.contains(where: isLacked))
   }
 
-  /// Every lamp of the focused replica that can be selected, from the top.
+  /// Every selectable vote of the focused replica, from the top.
   var lampRows: [VoteRow] { quorumsContent.rows }
 }
 
 extension QuorumTable {
-  /// The lamp of a row in a replica's column.
+  /// The status of a row's vote in a replica's column.
   func lamp(_ row: VoteRow, at replica: ReplicaID) -> VoteStatus? { lamp(row, in: replica.index) }
 
   /// The same by the place of the column; the second copies come after the replicas.

@@ -8,7 +8,7 @@ package import Simulation
 package struct QuorumsTabState: Sendable {
   /// The chosen number; nil follows what is being worked on.
   package internal(set) var sequence: SequenceNumber?
-  /// The row of the selected lamp; its column is that of the focused replica.
+  /// The row of the selected vote; its column is that of the focused replica.
   package internal(set) var lamp: VoteRow?
   /// What is known of votes that never counted.
   var strays = EventArchive(of: .strayVotes)
@@ -28,9 +28,9 @@ package enum VoteRow: Hashable, Sendable {
 enum QuorumsAction: TabAction {
   /// So many numbers up, or down.
   case move(Int)
-  /// To the next lamp of the focused replica.
+  /// Selects the next vote of the focused replica.
   case nextLamp
-  /// The lamp of this row, in the column of a replica.
+  /// Selects the vote in this row and this replica's column.
   case lamp(VoteRow, at: ReplicaID)
   /// The window of reasons, for the number at the focused replica.
   case why
@@ -86,14 +86,14 @@ extension Model {
     }
   }
 
-  /// The rows of lamps from the top, then none.
+  /// Cycles through the rows of votes from the top, then clears the selection.
   private mutating func moveLamp() {
     let rows = Scene(self).lampRows
     let next = quorums.lamp.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
     quorums.lamp = rows.indices.contains(next) ? rows[next] : nil
   }
 
-  /// A lamp was clicked.
+  /// Handles a click on a vote.
   private mutating func chooseLamp(_ row: VoteRow, at id: ReplicaID) {
     replica = id
     focus = .replicas

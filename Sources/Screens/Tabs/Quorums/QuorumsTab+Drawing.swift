@@ -43,7 +43,8 @@ extension Scene {
     let (heading, below) = rest.split(top: 1 + viewRows)
     rest = below
     let (spent, others) = rest.split(bottom: region.rows < 11 ? 0 : 1)
-    // What is lacked is said whole, if need be at the cost of lamps; then the lamps come first.
+    // The text on what is missing is shown in full, if necessary in place of votes; the votes have
+    // the next claim on space.
     let wanted =
       content.proposals.count + content.replies.count
       + content.parts.reduce(0) { $0 + 1 + $1.rows.count }
@@ -220,7 +221,7 @@ extension Scene {
     return need.short ?? "need \(need.now)"
   }
 
-  /// Arrows at the right where lamps of a part are not all seen.
+  /// Draws arrows on the right where some votes of a section are hidden.
   private func drawMore(
     _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ content: QuorumsContent
   ) {

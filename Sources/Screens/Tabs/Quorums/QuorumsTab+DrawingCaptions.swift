@@ -79,7 +79,7 @@ extension Scene {
     QuorumFormatter(content.table, in: world, formatter)
   }
 
-  /// What has become of the selected lamp; nil where none is selected.
+  /// Describes the status of the selected vote; nil if none is selected.
   func lampText(_ content: QuorumsContent) -> [Span]? {
     guard let row = model.quorums.lamp, let lamp = content.table.lamp(row, at: model.replica)
     else { return nil }

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// What stands in the cells of the page Quorums.
 extension Scene {
-  /// The mark of a lamp.
+  /// The symbol for a vote status.
   func glyph(_ lamp: VoteStatus) -> Unicode.Scalar {
     switch lamp.state {
     case .counts: glyph(of: lamp.isSpare ? .late : .counts)
@@ -16,7 +16,8 @@ extension Scene {
     }
   }
 
-  /// A lamp in `width` columns: its mark, the letter of its digest and a word, as far as there is room.
+  /// A vote status in `width` columns: its symbol, the letter of its digest and a word, as space
+  /// allows.
   func quorumCell(_ lamp: VoteStatus, _ digests: [Digest], width: Int) -> Span {
     let mark = text(glyph(lamp))
     switch lamp.state {
