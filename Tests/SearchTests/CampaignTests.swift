@@ -27,6 +27,8 @@ import Testing
     campaign.search(from: 1, jobs: jobs)
     let failure = try #require(campaign.failure)
     #expect(failure.scenario == inTurn.failure?.scenario && campaign.tally == inTurn.tally)
+    #expect(failure.tally == inTurn.failure?.tally)
+    #expect(failure.faultCommands == inTurn.failure?.faultCommands)
     #expect(UInt64(campaign.tally.worlds) == failure.seed)
     var bounded = Campaign()
     bounded.search(from: .max - 2, jobs: jobs)
@@ -122,6 +124,8 @@ import Testing
     #expect(outcome.isFine && outcome.complaints.isEmpty)
     let minimised = Minimiser.minimised(outcome)
     #expect(minimised.commands == outcome.commands && minimised.tally == outcome.tally)
+    #expect(minimised.scenario == outcome.scenario)
+    #expect(minimised.faultCommands == outcome.faultCommands)
     #expect(outcome.scenario.commands == outcome.commands)
   }
 }

@@ -7,6 +7,8 @@ package import Simulation
 /// How far a number has come where replicas trust one another: who leads counts, and the others are told.
 extension EventFormatter {
   package func tallies(of n: SequenceNumber, in world: World) -> [TextTable] {
+    // A custom protocol has no known votes.
+    guard world.protocol != nil else { return [spending(in: world)] }
     let rows: [[String]] = world.machines.map { replica in
       let entry: LogEntry = entry(at: n, of: replica, in: world)
       return [

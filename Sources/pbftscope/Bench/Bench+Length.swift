@@ -1,5 +1,4 @@
 internal import Language
-internal import Language
 internal import PBFT
 internal import Platform
 internal import Scenarios

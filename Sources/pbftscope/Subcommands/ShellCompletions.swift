@@ -32,6 +32,7 @@ extension CompletionKind {
       guard name.hasPrefix(begin), !name.hasPrefix(".") || begin.hasPrefix("."),
         name == name.visible
       else { return nil }
+      // Bash appends the slash itself.
       return folder + name
         + (isFolder(folder + name) && CompletionShell.requesting != .bash ? "/" : "")
     }

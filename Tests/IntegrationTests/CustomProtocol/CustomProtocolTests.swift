@@ -4,10 +4,11 @@ import GoldenSupport
 import Language
 import PBFT
 import Scenarios
-import Screens
 import SeedSupport
 import Simulation
 import Testing
+
+@testable import Screens
 
 /// Proof that worlds, histories, sessions, traces and the page Cluster know nothing of PBFT that another protocol would
 /// have to know.
@@ -115,6 +116,16 @@ import Testing
     #expect(text.contains("no leader") && text.contains("runs telling"))
     #expect(text.contains("exactly-once, "))
     #expect(!text.contains("guarantee") && !text.contains("prepared-unique"))
+  }
+
+  @Test func `a lesson can show its Quorums tab`() throws {
+    var history = Self.history()
+    try history.perform(.request(Self.alice, .append(key: "x", value: "a")))
+    try history.perform(.run(.milliseconds(170)))
+    var model = Model(history: history, lesson: nil)
+    model.show(TabSelection.quorums(nil))
+    let picture = draw(model, Size(columns: 100, rows: 28)).text
+    #expect(picture.contains("REQUEST") && !picture.contains("Votes for"), "\(picture)")
   }
 
   @Test func `its trace and its page are written as those of PBFT are`() throws {
