@@ -1,6 +1,6 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
-.PHONY: run test dist install uninstall bench pictures format lint clean
+.PHONY: run test test-one dist install uninstall bench pictures format lint clean
 
 # `make run` is tuned for a short first build; Package.swift says which modules it optimises.
 # With the integrated driver, a module starts to compile as soon as the interfaces of its
@@ -34,6 +34,16 @@ test:
 	@$(TEST) --skip '$(TERMINAL_TESTS)'
 	@echo "pbftscope: running the tests in a real terminal …"
 	@$(TEST) --filter '$(TERMINAL_TESTS)'
+
+# Runs the matching tests of one target, and builds only what they need, without optimisation.
+# Example: make test-one TARGET=PBFTTests FILTER='stale timer'
+test-one: export PBFTSCOPE_TEST_TARGET = $(TARGET)
+test-one:
+	@[ -d "Tests/$(TARGET)" ] && echo "$(TARGET)" | grep -q 'Tests$$' || \
+	  { echo "pbftscope: set TARGET to one of:" $(notdir $(wildcard Tests/*Tests)) >&2; exit 2; }
+	@.ci/set-up swift ncurses sodium tmux
+	@swift build --product pbftscopePackageTests
+	@SWIFT_BACKTRACE=interactive=no swift test --skip-build --disable-xctest --filter "$${FILTER:-.}"
 
 # Builds a standalone program and packs it in .build/package.
 dist:

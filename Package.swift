@@ -199,3 +199,8 @@ let package = Package(
       exclude: ["Golden"], swiftSettings: common),
   ]
 )
+
+// `make test-one` builds only the test target that it runs.
+if let selected = Context.environment["PBFTSCOPE_TEST_TARGET"] {
+  package.targets.removeAll { $0.isTest && $0.name != selected }
+}
