@@ -125,9 +125,9 @@ let package = Package(
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
         "Teaching", "Export", "Cells", "Screens", "Terminal", "Platform", argumentParser,
       ],
-      swiftSettings: executable, plugins: ["Embedding"]),
+      swiftSettings: executable, plugins: ["EmbedDemos"]),
     // Embeds the scenarios in `demos` in the executable.
-    .plugin(name: "Embedding", capability: .buildTool(), path: "Sources/Embedding"),
+    .plugin(name: "EmbedDemos", capability: .buildTool(), path: "Sources/EmbedDemos"),
     .testTarget(
       name: "ReplicationTests", dependencies: ["Replication"], swiftSettings: common),
     .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: common),

@@ -34,7 +34,7 @@ import Testing
       "Screens", "Terminal", "Platform", "ArgumentParser",
     ],
     // A build plugin.
-    "Embedding": ["Foundation", "PackagePlugin"],
+    "EmbedDemos": ["Foundation", "PackagePlugin"],
   ]
 
   /// The modules that come with the toolchain, which Package.swift does not declare.

@@ -1,9 +1,9 @@
 import Foundation
 import PackagePlugin
 
-/// Puts every page under `demos` into the program, and the commit that it is built from.
+/// A build plugin that embeds the scenarios in `demos`, and the current commit, in the executable.
 @main
-struct Embedding: BuildToolPlugin {
+struct EmbedDemos: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
     let project = context.package.directoryURL
     let demos = project.appending(path: "demos")
@@ -13,7 +13,7 @@ struct Embedding: BuildToolPlugin {
     let journal = Self.journal(of: project)
     return [
       .buildCommand(
-        displayName: "Embedding \(pages.count) pages of demos",
+        displayName: "Embedding \(pages.count) demos",
         executable: URL(fileURLWithPath: "/bin/sh"),
         arguments: ["-c", Self.script, "sh", output.path, project.path] + pages,
         inputFiles: pages.map { demos.appending(path: $0) } + [journal].compactMap { $0 },
