@@ -9,7 +9,7 @@ QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope \
   --use-integrated-swift-driver -debug-info-format none
 
 # Tests build in their own folder, because their flags differ from those of `swift build`.
-TEST_OPTIONS = --scratch-path .build-test -debug-info-format none --disable-index-store
+TEST_OPTIONS = --scratch-path .build-test -debug-info-format none
 TEST = PBFTSCOPE_BUILD=test SWIFT_BACKTRACE=interactive=no \
   swift test $(TEST_OPTIONS) --skip-build --disable-xctest
 # These tests wait for a real terminal, so they run apart from the tests that keep the CPU busy.

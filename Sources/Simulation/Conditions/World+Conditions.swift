@@ -12,7 +12,7 @@ extension World {
 
   /// The same for one that is asked again and again while the world goes on: what it counts is counted on.
   func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
-    if usesOtherProtocol, condition.isOfPBFT(in: self) { return false }
+    if usesOtherProtocol, condition.isUnsupported(in: self) { return false }
     switch condition {
     case .phase(let phase, let n, let name, let scope):
       return isTrue(scope) { hasReached(phase, n, name, $0) }

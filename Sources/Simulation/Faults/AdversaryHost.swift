@@ -29,9 +29,6 @@ protocol AdversaryHost {
 
   /// Why its state makes an equivocation impossible; nil if it does not.
   func obstacle(to plan: Equivocation) -> CommandError?
-
-  /// Why a fault cannot start at once; nil if it can.
-  func delay(of kind: FaultKind) -> String?
 }
 
 extension Replica: AdversaryHost {
@@ -56,7 +53,6 @@ extension Replica: AdversaryHost {
     misconduct.obstacle(for: self)
   }
   func obstacle(to plan: Equivocation) -> CommandError? { plan.obstacle(for: self) }
-  func delay(of kind: FaultKind) -> String? { kind.delay(for: self) }
 }
 
 /// Adversaries in other protocols answer no messages, and their faults are accepted in any state.
@@ -79,7 +75,6 @@ extension FaultyNodeContext: AdversaryHost {
 
   func obstacle(to misconduct: FaultSpecification) -> CommandError? { nil }
   func obstacle(to plan: Equivocation) -> CommandError? { nil }
-  func delay(of kind: FaultKind) -> String? { nil }
 }
 
 extension World {
@@ -88,7 +83,7 @@ extension World {
     guard usesOtherProtocol else { return acting(replica) }
     let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.guest : nil
     return FaultyNodeContext(
-      id: replica, signer: configuration.signer(of: .replica(replica)),
+      id: replica, configuration: configuration,
       node: (twin ?? nodes[replica.index]).node)
   }
 }

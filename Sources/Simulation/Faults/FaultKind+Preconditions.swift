@@ -18,7 +18,7 @@ extension FaultKind {
 
   /// Why it does not do it at once, and from when on it will; nil when it can begin now.
   public func delay(for replica: ReplicaID, in world: World) -> String? {
-    world.adversaryHost(replica).delay(of: self)
+    world.pbft(replica).flatMap(delay(for:))
   }
 
   /// The delay at a PBFT replica.

@@ -4,20 +4,24 @@ internal import PBFT
 /// The state of a faulty VR or Multi-Paxos replica that its adversaries can read.
 struct FaultyNodeContext {
   let id: ReplicaID
-  let signer: Signer
+  let configuration: Configuration
   let node: any Node
 
+  /// Derived on demand, because Ed25519 keys are costly and most steps forge nothing.
+  var signer: Signer { configuration.signer(of: .replica(id)) }
   var settings: Settings { node.settings }
   var view: View { node.stand?.view ?? View(0) }
   var leads: Bool { node.portrait(ofLast: 0).leads }
   var others: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
 
   /// What it holds above what is executed, in order, each with its number.
-  var open: [(sequence: SequenceNumber, batch: Batch)] { node.loggedBatches(after: node.executed) }
+  var open: [(sequence: SequenceNumber, batch: Batch)] {
+    node.builtIn?.loggedBatches(after: node.executed) ?? []
+  }
 
   /// Builds the messages of its protocol.
   var messages: any MessageBuilder.Type {
-    guard let builder = settings.protocol.player else {
+    guard let builder = configuration.settings.protocol.player else {
       preconditionFailure("faults cannot be injected into a custom protocol")
     }
     return builder

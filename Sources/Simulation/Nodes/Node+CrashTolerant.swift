@@ -1,7 +1,7 @@
 public import CrashTolerant
 public import PBFT
 
-extension ViewstampedReplica: Node {
+extension ViewstampedReplica: Node, BuiltInNode {
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
@@ -22,15 +22,15 @@ extension ViewstampedReplica: Node {
     }
   }
 
-  public var portrait: NodeSummary { portrait(ofLast: .max) }
+  public var portrait: NodeSummary { summary(ofLast: .max) }
 
-  public func portrait(ofLast count: Int) -> NodeSummary {
+  func summary(ofLast count: Int) -> NodeSummary {
     NodeSummary(
       leads: leads, role: role, columns: ["log", "committed", "exec"],
-      numbers: entries.indices.suffix(count).compactMap { logRow(at: SequenceNumber($0 + 1)) })
+      numbers: entries.indices.suffix(count).compactMap { row(at: SequenceNumber($0 + 1)) })
   }
 
-  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
+  func row(at n: SequenceNumber) -> NodeSummary.LogRow? {
     guard n > .zero, n <= end else { return nil }
     let tally: NodeSummary.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
     return NodeSummary.LogRow(
@@ -38,14 +38,14 @@ extension ViewstampedReplica: Node {
       n <= executed ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
   }
 
-  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+  func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
     entries.indices.dropFirst(max(n.number, 0)).map { (SequenceNumber($0 + 1), entries[$0]) }
   }
 
-  public var currentTimeout: Duration { wait }
+  func commitments(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 
-extension PaxosReplica: Node {
+extension PaxosReplica: Node, BuiltInNode {
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
@@ -57,15 +57,15 @@ extension PaxosReplica: Node {
 
   public var stand: ViewStatus? { ViewStatus(promised, isActive: role != .candidate) }
 
-  public var portrait: NodeSummary { portrait(ofLast: .max) }
+  public var portrait: NodeSummary { summary(ofLast: .max) }
 
-  public func portrait(ofLast count: Int) -> NodeSummary {
+  func summary(ofLast count: Int) -> NodeSummary {
     NodeSummary(
       leads: leads, role: role.word, columns: ["accepted", "chosen", "exec"],
       numbers: entries.suffix(count).map(row))
   }
 
-  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? { self[n].map(row) }
+  func row(at n: SequenceNumber) -> NodeSummary.LogRow? { self[n].map(row) }
 
   private func row(_ entry: AcceptedEntry) -> NodeSummary.LogRow {
     let tally: NodeSummary.Cell? = votes(for: entry.sequence).map {
@@ -79,13 +79,11 @@ extension PaxosReplica: Node {
       ])
   }
 
-  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
+  func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
     entries[firstPlace(from: n.next)...].map { ($0.sequence, $0.batch) }
   }
 
-  public var currentTimeout: Duration { wait }
-
-  public func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
+  func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
     disk.forgotten(by: self)
   }
 }

@@ -43,46 +43,6 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
 
   /// A summary of the replica for display.
   var portrait: NodeSummary { get }
-
-  /// The summary, limited to the last `count` sequence numbers.
-  ///
-  /// The default shortens ``portrait``. Implement it if the log is long.
-  func portrait(ofLast count: Int) -> NodeSummary
-
-  /// The summary's row for one sequence number; nil if the log has no entry there.
-  ///
-  /// The default searches ``portrait``. Implement it if the log is long.
-  func logRow(at n: SequenceNumber) -> NodeSummary.LogRow?
-
-  /// The batches in its log above a sequence number, in order; none by default.
-  func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
-
-  /// How long the replica currently waits for its leader; by default the timeout in its settings.
-  var currentTimeout: Duration { get }
-
-  /// The commitments that it would forget by restarting from this disk; none by default.
-  func commitments(missingFrom disk: StableStorage) -> [RuleResult]
-}
-
-extension Node {
-  public func portrait(ofLast count: Int) -> NodeSummary {
-    let whole: NodeSummary = portrait
-    return NodeSummary(
-      leads: whole.leads, role: whole.role, columns: whole.columns,
-      numbers: whole.numbers.suffix(count))
-  }
-
-  public func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
-    portrait.numbers.first { $0.sequence == n }
-  }
-
-  public func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
-    []
-  }
-
-  public var currentTimeout: Duration { settings.viewChangeTimeout }
-
-  public func commitments(missingFrom disk: StableStorage) -> [RuleResult] { [] }
 }
 
 /// A replica's view, and whether the replica is active in it or still changing to it.

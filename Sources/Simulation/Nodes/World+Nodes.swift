@@ -56,7 +56,9 @@ extension World {
   }
 
   /// How long a replica waits for its leader at present.
-  public func wait(of replica: ReplicaID) -> Duration { allReplicas.currentTimeout(of: replica) }
+  public func wait(of replica: ReplicaID) -> Duration {
+    allReplicas.currentTimeout(of: replica) ?? settings.viewChangeTimeout
+  }
 
   /// Whether nothing goes on but that who leads says so, and the others wait for it to say so again.
   var hasOnlyHeartbeats: Bool {
@@ -85,7 +87,7 @@ extension World {
   }
 
   func checkProtocolSupport(_ command: Command) throws(CommandError) {
-    guard command.isOfPBFT(in: self) else { return }
+    guard command.isUnsupported(in: self) else { return }
     throw CommandError(
       refusalForGuests,
       help: "crashes, restarts and network faults work with every protocol")
@@ -93,7 +95,7 @@ extension World {
 
   /// A condition must be about something that the replicas of this world have.
   func checkProtocol(_ condition: Condition) throws(CommandError) {
-    guard condition.isOfPBFT(in: self) else { return }
+    guard condition.isUnsupported(in: self) else { return }
     if let known = `protocol` { throw known.refusal(of: condition) }
     throw CommandError(
       refusalForGuests,
@@ -103,7 +105,7 @@ extension World {
 
 extension Condition {
   /// Whether it asks about something that the protocol of this simulation does not have.
-  func isOfPBFT(in world: World) -> Bool {
+  func isUnsupported(in world: World) -> Bool {
     switch self {
     case .phase(let phase, _, _, _):
       !(world.protocol.map { Phase.all(in: $0).contains(phase) } ?? false)
@@ -138,16 +140,16 @@ extension ReplicationProtocol {
 }
 
 extension Command {
-  /// Whether it means something only to replicas of PBFT.
-  fileprivate func isOfPBFT(in world: World) -> Bool {
+  /// Whether it needs something that the protocol of this simulation does not have.
+  fileprivate func isUnsupported(in world: World) -> Bool {
     switch self {
     case .step, .run, .runUntil, .deliver, .drop, .duplicate, .hold, .release, .request, .load,
       .crash, .restart, .restartEmpty, .fire, .delay, .jitter, .holdLink, .cut, .lose,
       .duplicateLink, .heal, .partition, .misbehaveClient, .honestClient:
       false
-    case .ifAny(let command): command.isOfPBFT(in: world)
+    case .ifAny(let command): command.isUnsupported(in: world)
     case .among(let protocols, let command):
-      protocols.contains(world.settings.protocol) && command.isOfPBFT(in: world)
+      protocols.contains(world.settings.protocol) && command.isUnsupported(in: world)
     // Any network can destroy a message.
     case .alter(_, .corrupt): false
     case .spreadTimers, .timeout, .rule, .forge, .alter, .silence, .equivocate, .misbehave, .honest,

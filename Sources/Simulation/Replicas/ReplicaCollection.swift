@@ -15,8 +15,8 @@ protocol ReplicaCollection {
   /// *T* as configured for this replica.
   func baseTimeout(of replica: ReplicaID) -> Duration
 
-  /// *T* after back-off.
-  func currentTimeout(of replica: ReplicaID) -> Duration
+  /// *T* after back-off; nil in a custom protocol.
+  func currentTimeout(of replica: ReplicaID) -> Duration?
 
   /// *h*; nil in a protocol without checkpoints.
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber?
@@ -59,7 +59,7 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
     self[replica.index].settings.viewChangeTimeout
   }
 
-  func currentTimeout(of replica: ReplicaID) -> Duration { self[replica.index].timeout }
+  func currentTimeout(of replica: ReplicaID) -> Duration? { self[replica.index].timeout }
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { self[replica.index].low }
 
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? {
@@ -110,7 +110,7 @@ extension [AnyNode]: ReplicaCollection {
     self[replica.index].node.settings.viewChangeTimeout
   }
 
-  func currentTimeout(of replica: ReplicaID) -> Duration { self[replica.index].node.currentTimeout }
+  func currentTimeout(of replica: ReplicaID) -> Duration? { self[replica.index].node.builtIn?.wait }
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { nil }
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? { nil }
   func epochSigner(of replica: ReplicaID) -> Signer? { nil }
@@ -137,7 +137,7 @@ extension [AnyNode]: ReplicaCollection {
   func batch(with digest: Digest) -> Batch? {
     for guest in self {
       let held: (sequence: SequenceNumber, batch: Batch)? =
-        guest.node.loggedBatches(after: .zero).first { $0.batch.digest == digest }
+        guest.node.builtIn?.loggedBatches(after: .zero).first { $0.batch.digest == digest }
       if let held { return held.batch }
     }
     return nil

@@ -48,7 +48,7 @@ extension World {
     let disk = disks[replica.index]
     if usesOtherProtocol {
       let crashed: any Node = nodes[replica.index].node
-      tellForgotten(crashed.commitments(missingFrom: disk), replica, &traceEvents)
+      tellForgotten(crashed.builtIn?.commitments(missingFrom: disk) ?? [], replica, &traceEvents)
       nodes[replica.index].node = type(of: crashed).init(
         restoring: disk, as: replica, settings: settings(of: replica),
         signer: configuration.signer(of: .replica(replica)), telling: records.tells)

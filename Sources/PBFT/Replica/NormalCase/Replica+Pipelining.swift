@@ -15,6 +15,7 @@ extension Replica {
   func checkTimestampJump(
     _ request: Request, after last: Timestamp, _ effects: inout [Effect]
   ) -> RuleResult? {
+    assert(settings.outstanding > 1)
     let values = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, last.number, .need,
       settings.outstanding)
@@ -36,6 +37,7 @@ extension Replica {
 
   /// Whether one of several outstanding requests may be executed after what has been executed of its client.
   func isTurn(of request: Request, after last: Timestamp, _ effects: inout [Effect]) -> Bool {
+    assert(settings.outstanding > 1)
     guard settings.keepsOrder else { return isWithinReach(request.timestamp, of: last) }
     if isOff(.clientOrder) { return true }
     let values = Values(
@@ -87,6 +89,7 @@ extension Replica {
 
   /// As primary: whether one of several outstanding requests may get a number, because the one before it has one.
   func mayPropose(_ request: Request) -> Bool {
+    assert(settings.outstanding > 1)
     guard settings.keepsOrder, !isOff(.clientOrder) else { return isExecutable(request) }
     let last = state.replies[request.client]?.timestamp ?? Timestamp(0)
     return request.timestamp <= last.next

@@ -1,0 +1,41 @@
+internal import PBFT
+
+/// A VR or Multi-Paxos replica, of which the simulation knows more than the public ``Node`` offers.
+///
+/// These protocols never truncate their logs, so parts of the log are read without visiting all of it.
+protocol BuiltInNode: Node {
+  /// The summary, limited to the last `count` sequence numbers.
+  func summary(ofLast count: Int) -> NodeSummary
+
+  /// The summary's row for one sequence number; nil if the log has no entry there.
+  func row(at n: SequenceNumber) -> NodeSummary.LogRow?
+
+  /// The batches in its log above a sequence number, in order.
+  func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
+
+  /// How long the replica currently waits for its leader.
+  var wait: Duration { get }
+
+  /// The commitments that it would forget by restarting from this disk.
+  func commitments(missingFrom disk: StableStorage) -> [RuleResult]
+}
+
+extension Node {
+  /// Nil for a custom protocol.
+  var builtIn: (any BuiltInNode)? { self as? any BuiltInNode }
+
+  /// The summary, limited to the last `count` sequence numbers.
+  func portrait(ofLast count: Int) -> NodeSummary {
+    if let builtIn { return builtIn.summary(ofLast: count) }
+    let whole: NodeSummary = portrait
+    return NodeSummary(
+      leads: whole.leads, role: whole.role, columns: whole.columns,
+      numbers: whole.numbers.suffix(count))
+  }
+
+  /// The summary's row for one sequence number; nil if the log has no entry there.
+  func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
+    if let builtIn { return builtIn.row(at: n) }
+    return portrait.numbers.first { $0.sequence == n }
+  }
+}
