@@ -7,7 +7,7 @@ extension RandomSource {
   static let kinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
   /// Any misbehaviour of the catalogue, with whatever it needs to know, directed at whomever.
-  package mutating func misconduct(in world: World) -> FaultSpecification {
+  package mutating func faultSpecification(in world: World) -> FaultSpecification {
     let replicas = world.machines
     let kind = one(of: FaultKind.all(in: world.settings.protocol))
     let parameter: FaultSpecification.Parameter? =

@@ -9,9 +9,9 @@ extension RandomWalk {
   typealias ByzantineAction = @Sendable (_ walk: inout RandomWalk, _ replica: ReplicaID) -> Void
 
   /// What an adversary does at one moment.
-  private static let deeds: [RandomSource.WeightedChoice<ByzantineAction>] = [
+  private static let byzantineActions: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(5) { $0.behave($1) },
-    .init(16) { $0.attempt(.misbehave($1, $0.randomSource.misconduct(in: $0.world))) },
+    .init(16) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
     .init(6) {
       let kinds: [FaultKind] = FaultKind.all(in: $0.world.settings.protocol)
       $0.attempt($0.randomSource.one(of: kinds).suggestion(for: $1, in: $0.world))
@@ -38,7 +38,7 @@ extension RandomWalk {
       $0.attempt(.honest($1))
     },
     .init(3) { $0.attempt(.twin($1, $0.twoGroups(without: .replica($1)))) },
-    .init(5) { $0.attempt(.misbehave($1, $0.randomSource.misconduct(in: $0.world))) },
+    .init(5) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
   ]
 
   mutating func behave(_ replica: ReplicaID) {
@@ -54,7 +54,7 @@ extension RandomWalk {
     {
       return attempt(.alter(.number(reply.id), .result("LIE")))
     }
-    randomSource.draw(from: Self.deeds)(&self, replica)
+    randomSource.draw(from: Self.byzantineActions)(&self, replica)
   }
 
   /// Changes by hand what is on its way out of somebody faulty.

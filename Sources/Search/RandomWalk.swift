@@ -52,7 +52,7 @@ package struct RandomWalk: Sendable {
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
       behave(replica)
     }
-    if let faultyClient { attempt(.misbehaveClient(faultyClient, clientMisconduct())) }
+    if let faultyClient { attempt(.misbehaveClient(faultyClient, randomClientFault())) }
   }
 
   private static func configuration(
@@ -158,11 +158,11 @@ extension RandomWalk {
     switch randomSource.below(10) {
     case 0: attempt(.honestClient(client))
     case 1..<4: alter(messagesOf: .client(client))
-    default: attempt(.misbehaveClient(client, clientMisconduct()))
+    default: attempt(.misbehaveClient(client, randomClientFault()))
     }
   }
 
-  mutating func clientMisconduct() -> ClientFault {
+  mutating func randomClientFault() -> ClientFault {
     switch randomSource.below(8) {
     case 0: .onlyTo(randomSource.one(of: replicas))
     case 1: .mute

@@ -52,8 +52,8 @@ struct PBFTScope: ParsableCommand {
     do {
       var command = try parseAsRoot()
       try command.run()
-    } catch let mistake as FileError {
-      Platform.exit(fail(mistake.line).rawValue)
+    } catch let parseError as FileError {
+      Platform.exit(fail(parseError.line).rawValue)
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)

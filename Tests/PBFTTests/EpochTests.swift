@@ -96,14 +96,14 @@ import Testing
         members: Self.state.epochs[0], service: Self.state.serviceDigest, checkpoints: votes)
       #expect(proof.signers(among: Self.fixture.settings.founders, after: []) == signers)
       let change = Self.fixture.viewChange(1, from: 2, stable: proof.stable(after: []))
-      #expect(replica.refusal(of: change)?.rule == (epoch == 0 ? nil : .stableProof))
+      #expect(replica.rejection(of: change)?.rule == (epoch == 0 ? nil : .stableProof))
     }
   }
 
   @Test func `a certificate is counted by those who decided on its number`() {
     let replica = Self.replica()
     func refusal(_ stable: StableProof) -> Rule? {
-      replica.refusal(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule
+      replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule
     }
     #expect(refusal(Self.stable(4, from: [0, 1, 2])) == nil)
     #expect(refusal(Self.stable(4, from: [0, 1, 4])) == .stableProof)

@@ -60,8 +60,8 @@ public struct QuorumTable: Hashable, Sendable {
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            statuses: world.pbftReplicas.map { maker.lamp(kind, from: sender, at: $0) }
-              + zip(makers, twins).map { $0.lamp(kind, from: sender, at: $1) })
+            statuses: world.pbftReplicas.map { maker.voteStatus(kind, from: sender, at: $0) }
+              + zip(makers, twins).map { $0.voteStatus(kind, from: sender, at: $1) })
         }.filter { row in row.statuses.contains { $0.state != .unexpected } })
     }
     (proposals, prepares) = (block(.prePrepare), block(.prepare))

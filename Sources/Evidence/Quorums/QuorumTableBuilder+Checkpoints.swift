@@ -3,31 +3,31 @@ internal import Simulation
 
 /// What became of the CHECKPOINTs for the first checkpoint from a number on (§4.3).
 extension QuorumTableBuilder {
-  func holdCheckpoint(_ lamp: inout VoteStatus, _ own: Replica) {
+  func holdCheckpoint(_ voteStatus: inout VoteStatus, _ own: Replica) {
     if own.low >= checkpoint {
       let proof = own.stable
       guard proof.sequence == checkpoint,
-        let vote = proof.checkpoints.first(where: { $0.replica == lamp.sender })
+        let vote = proof.checkpoints.first(where: { $0.replica == voteStatus.sender })
       else {
         // The proof holds as many as it needs; the others are discarded.
-        lamp.state = .discarded
+        voteStatus.state = .discarded
         return
       }
-      (lamp.digest, lamp.state) = (vote.digest, .counts(1))
+      (voteStatus.digest, voteStatus.state) = (vote.digest, .counts(1))
       return
     }
     let votes = own.checkpoints.filter {
-      $0.sequence == checkpoint && $0.replica == lamp.sender
+      $0.sequence == checkpoint && $0.replica == voteStatus.sender
     }
     let mine = ownCheckpoint(of: own)
     guard let vote = votes.first(where: { $0.digest == mine }) ?? votes.last else {
-      let sender = world.summary(of: lamp.sender)
-      lamp.state = .absent(isSent: sender.lastExecuted >= checkpoint)
+      let sender = world.summary(of: voteStatus.sender)
+      voteStatus.state = .absent(isSent: sender.lastExecuted >= checkpoint)
       return
     }
-    lamp.digest = vote.digest
+    voteStatus.digest = vote.digest
     // h moves to what the replica has reached itself (§4.3).
-    lamp.state =
+    voteStatus.state =
       mine == nil
       ? .early
       : vote.digest == mine ? .counts(votes.count { $0.digest == mine }) : .otherDigest

@@ -19,25 +19,25 @@ extension QuorumTableBuilder {
     var results: [String?] = []
     var lamps: [VoteStatus] = []
     for replica in world.pbftReplicas {
-      var lamp = VoteStatus(.reply, from: replica.id, isOwn: false, .absent(isSent: false))
+      var voteStatus = VoteStatus(.reply, from: replica.id, isOwn: false, .absent(isSent: false))
       let known = replies.filter { $0.to == .client(client.id) && fits($0.message, replica.id) }
       let copy = inFlight.first { $0.to == .client(client.id) && fits($0.message, replica.id) }
       let best = known.last { $0.state.isCounted } ?? (copy == nil ? known.last : nil)
       if let best {
-        lamp.state = best.state
-        if !best.state.isCounted { lamp.time = best.time }
-        lamp.view = best.message.view
+        voteStatus.state = best.state
+        if !best.state.isCounted { voteStatus.time = best.time }
+        voteStatus.view = best.message.view
       } else if let copy {
-        lamp.take(copy)
+        voteStatus.take(copy)
       } else if let entry = replica.state.replies[client.id], entry.timestamp >= name.timestamp {
-        lamp.state = .absent(isSent: true)
+        voteStatus.state = .absent(isSent: true)
       }
       if case .reply(let reply)? = best?.message ?? copy?.message {
         results.append(reply.result)
       } else {
         results.append(nil)
       }
-      lamps.append(lamp)
+      lamps.append(voteStatus)
     }
     // The result that most have given is the one that the others are measured by.
     let taken = lamps.indices.filter { lamps[$0].state.isCounted }

@@ -30,8 +30,8 @@ struct QuorumTableBuilder {
       (kind, from, to) = (message.kind, message.author, recipient)
     }
 
-    init(_ lamp: VoteStatus, to recipient: ReplicaID) {
-      (kind, from, to) = (lamp.kind, .replica(lamp.sender), .replica(recipient))
+    init(_ voteStatus: VoteStatus, to recipient: ReplicaID) {
+      (kind, from, to) = (voteStatus.kind, .replica(voteStatus.sender), .replica(recipient))
     }
   }
 
@@ -146,84 +146,86 @@ struct QuorumTableBuilder {
 
   // MARK: Vote statuses
 
-  func lamp(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
-    var lamp = held(kind, from: sender, at: own)
-    let way = Route(lamp, to: own.id)
+  func voteStatus(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
+    var voteStatus = held(kind, from: sender, at: own)
+    let way = Route(voteStatus, to: own.id)
     // What is of an earlier view does not matter any more.
     func matters(_ message: Message) -> Bool {
       (message.view ?? own.enteredView) >= own.enteredView
     }
     let strays = (straysOf[way] ?? []).map { self.strays[$0] }.filter { matters($0.message) }
-    switch lamp.state {
+    switch voteStatus.state {
     case .absent, .unexpected: break
     default:
-      let other = strays.last { $0.message.digest != lamp.digest }
+      let other = strays.last { $0.message.digest != voteStatus.digest }
       if let finding = other?.state.fate?.refusal, let digest = other?.message.digest,
-        lamp.digest != nil
+        voteStatus.digest != nil
       {
-        lamp.second = VoteStatus.ConflictingVote(digest: digest, finding: finding)
+        voteStatus.second = VoteStatus.ConflictingVote(digest: digest, finding: finding)
       }
-      return lamp
+      return voteStatus
     }
     let copy = copiesOf[way]?.map { inFlight[$0] }.first { matters($0.message) }
     if let copy {
-      lamp.take(copy)
-      lamp.digest = copy.message.digest
-      lamp.view = copy.message.view
+      voteStatus.take(copy)
+      voteStatus.digest = copy.message.digest
+      voteStatus.view = copy.message.view
     } else if let stray = strays.last {
-      (lamp.state, lamp.time) = (stray.state, stray.time)
-      lamp.digest = stray.message.digest
-      lamp.view = stray.message.view
+      (voteStatus.state, voteStatus.time) = (stray.state, stray.time)
+      voteStatus.digest = stray.message.digest
+      voteStatus.view = stray.message.view
     }
-    return lamp
+    return voteStatus
   }
 
   /// What the recipient holds itself; that it is absent, or that it is not to be expected.
   private func held(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
-    var lamp = VoteStatus(
+    var voteStatus = VoteStatus(
       kind.message, from: sender, isOwn: sender == own.id, .absent(isSent: false))
     guard settings.members.contains(sender) else {
-      lamp.state = .unexpected
-      return lamp
+      voteStatus.state = .unexpected
+      return voteStatus
     }
     if kind == .checkpoint {
-      holdCheckpoint(&lamp, own)
-      return lamp
+      holdCheckpoint(&voteStatus, own)
+      return voteStatus
     }
     let primary = world.settings(of: own.enteredView).primary(of: own.enteredView)
     if sequence <= own.low {
-      lamp.state =
+      voteStatus.state =
         (kind == .prePrepare) != (sender == primary) && kind != .commit
         ? .unexpected : .discarded
-      return lamp
+      return voteStatus
     }
     let accepted = own.log[sequence]?.prePrepare
     let votes = votes(kind, of: sender, in: own)
     let counted = votes.filter { counts(kind, $0, sender, accepted) }
     if let vote = counted.first ?? votes.last {
-      lamp.digest = vote
-      lamp.view = own.enteredView
-      lamp.state =
+      voteStatus.digest = vote
+      voteStatus.view = own.enteredView
+      voteStatus.state =
         !counted.isEmpty ? .counts(counted.count) : accepted == nil ? .early : .otherDigest
-      if kind == .prePrepare, own.log[sequence]?.batch == nil { lamp.state = .withoutRequests }
-      lamp.isSpare = !counted.isEmpty && isSpare(kind, of: sender, in: own, accepted)
-      return lamp
+      if kind == .prePrepare, own.log[sequence]?.batch == nil {
+        voteStatus.state = .withoutRequests
+      }
+      voteStatus.isSpare = !counted.isEmpty && isSpare(kind, of: sender, in: own, accepted)
+      return voteStatus
     }
     let later = own.future.last {
       $0.kind == kind.message && $0.author == .replica(sender) && $0.sequence == sequence
     }
     if let later {
-      (lamp.digest, lamp.view, lamp.state) = (later.digest, later.view, .later)
-      return lamp
+      (voteStatus.digest, voteStatus.view, voteStatus.state) = (later.digest, later.view, .later)
+      return voteStatus
     }
     // The primary of a view proposes, and its PRE-PREPARE stands for its PREPARE (§4.2).
     if (kind == .prePrepare && sender != primary) || (kind == .prepare && sender == primary) {
-      lamp.state = .unexpected
-      return lamp
+      voteStatus.state = .unexpected
+      return voteStatus
     }
-    let copy = lamp.isOwn ? own : world.copy(of: sender, heardBy: .replica(own.id))
-    lamp.state = .absent(isSent: hasSent(kind, copy, in: own.enteredView))
-    return lamp
+    let copy = voteStatus.isOwn ? own : world.copy(of: sender, heardBy: .replica(own.id))
+    voteStatus.state = .absent(isSent: hasSent(kind, copy, in: own.enteredView))
+    return voteStatus
   }
 
   /// The digests of the votes of a sender that a replica holds in the slot of the number; no CHECKPOINT is among them.

@@ -46,7 +46,7 @@ extension WaitAnalyser {
   var earliestSuspicion: Reason? {
     // Without the rule nothing follows when it fires (§4.4).
     if world.rulesOff.contains(.timeout) { return off(.timeout) }
-    return alarms.first { $0.name == .viewChange && !$0.isTwin }.flatMap {
+    return pendingTimers.first { $0.name == .viewChange && !$0.isTwin }.flatMap {
       timer($0.owner, .viewChange)
     }
   }

@@ -8,7 +8,7 @@ internal import Simulation
 struct WaitAnalyser {
   let world: World
   let inFlight: [Envelope]
-  let alarms: [PendingTimer]
+  let pendingTimers: [PendingTimer]
   var asked: Set<Question> = []
   /// The request whose waiting is explained, if it is one.
   var request: Request?
@@ -25,7 +25,7 @@ struct WaitAnalyser {
   init(_ world: World) {
     self.world = world
     inFlight = world.inFlight
-    alarms = world.pendingTimers
+    pendingTimers = world.pendingTimers
   }
 
   /// For the PBFT explanations only, which `progress` and `whyNot` choose by protocol.
@@ -152,7 +152,7 @@ struct WaitAnalyser {
 
   func timer(_ owner: Principal, _ name: TimerName) -> Reason? {
     guard
-      let alarm = alarms.first(where: {
+      let alarm = pendingTimers.first(where: {
         $0.owner == owner && $0.name == name && !$0.isTwin
       })
     else {

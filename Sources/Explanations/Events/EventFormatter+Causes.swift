@@ -14,14 +14,14 @@ extension EventFormatter {
           + "\(cluster.counted(invariant.sentence))"
       )
     }
-    let finding = finding(of: traceEvent.kind)
+    let finding = ruleResult(of: traceEvent.kind)
     let behind = rule(behind: traceEvent.kind, among: step)
     if let rule = finding?.rule ?? behind.flatMap({ $0.isOf(`protocol`) ? $0 : nil }) {
       let place = traceEvent.kind.place
       let told =
         finding
         ?? step.lazy.filter { place == nil || $0.kind.place == place }
-        .compactMap { self.finding(of: $0.kind) }.first { $0.rule == rule }
+        .compactMap { self.ruleResult(of: $0.kind) }.first { $0.rule == rule }
       let (section, sentence) = (rule.section(in: `protocol`), rule.sentence(in: `protocol`))
       lines.append("rule \(rule.name) (\(Self.citation(section))): \(cluster.counted(sentence))")
       // What was found of it there, unless that has just been said.
@@ -41,7 +41,7 @@ extension EventFormatter {
     return first
   }
 
-  private func finding(of kind: TraceEvent.Kind) -> RuleResult? {
+  private func ruleResult(of kind: TraceEvent.Kind) -> RuleResult? {
     switch kind {
     case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)),
       .observed(_, .held(let finding)), .observed(_, .phase(_, _, _, _, let finding)):
@@ -118,7 +118,7 @@ extension EventFormatter {
   ) -> Rule? {
     guard name == .viewChange else { return nil }
     return rules.first { rule in
-      step.contains { finding(of: $0.kind)?.rule == rule }
+      step.contains { ruleResult(of: $0.kind)?.rule == rule }
     }
   }
 }

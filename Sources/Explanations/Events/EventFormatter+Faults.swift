@@ -5,7 +5,8 @@ internal import Simulation
 extension EventFormatter {
   /// A misbehaviour that begins: `from now on R0 withholds every COMMIT (withhold), towards R1 and R2`.
   func sentence(_ replica: ReplicaID, _ misconduct: FaultSpecification) -> String {
-    var sentence = "from now on \(replica) \(deed(misconduct)) (\(misconduct.kind.word))"
+    var sentence =
+      "from now on \(replica) \(faultDescription(misconduct)) (\(misconduct.kind.word))"
     let target = misconduct.target
     if let recipients = target.recipients {
       sentence += ", towards \(Self.list(recipients.map(\.description)))"
@@ -19,8 +20,8 @@ extension EventFormatter {
     return sentence
   }
 
-  /// What it does, with the values in it.
-  private func deed(_ misconduct: FaultSpecification) -> String {
+  /// Describes what the faulty replica does, with the fault's parameter.
+  private func faultDescription(_ misconduct: FaultSpecification) -> String {
     switch (misconduct.kind, misconduct.parameter) {
     case (.withhold, .message(let kind)): "withholds every \(kind.rawValue)"
     case (.censor, .client(let client)):

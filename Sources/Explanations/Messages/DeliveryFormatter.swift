@@ -21,7 +21,7 @@ package struct DeliveryFormatter: Sendable {
 
   /// A verdict as two pieces of text, between which the name of the rule goes.
   package struct VerdictText: Sendable {
-    package let finding: RuleResult
+    package let ruleResult: RuleResult
     /// What stands before the name of the rule: `R2 rejects the message at 0.21 s under rule`.
     package let head: String
     /// What the rule found.
@@ -88,7 +88,7 @@ package struct DeliveryFormatter: Sendable {
     }
     if finding.isSpareVote { reason += " (quorum already reached)" }
     return VerdictText(
-      finding: finding, head: "\(recipient) \(verb)\(when) under rule ", reason: reason)
+      ruleResult: finding, head: "\(recipient) \(verb)\(when) under rule ", reason: reason)
   }
 
   private static func verb(_ verdict: Verdict) -> String {

@@ -68,8 +68,8 @@ extension QuorumFormatter {
       $0.state.fate?.arrives != nil && !column.isLeftBehind(by: $0)
         && !isForOtherRequest($0, column)
     }
-    func order(_ lamp: VoteStatus) -> (Int, Int) {
-      (lamp.state.fate?.arrives?.microseconds ?? 0, lamp.copy ?? 0)
+    func order(_ voteStatus: VoteStatus) -> (Int, Int) {
+      (voteStatus.state.fate?.arrives?.microseconds ?? 0, voteStatus.copy ?? 0)
     }
     if let first = coming.min(by: { order($0) < order($1) }),
       let arrives = first.state.fate?.arrives
@@ -94,32 +94,37 @@ extension QuorumFormatter {
     return missing.isEmpty ? "" : lead + missing.joined(separator: ", ")
   }
 
-  private func isForOtherRequest(_ lamp: VoteStatus, _ column: QuorumColumn) -> Bool {
-    (lamp.kind == .prepare || lamp.kind == .commit) && lamp.digest != column.accepted
+  private func isForOtherRequest(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> Bool {
+    (voteStatus.kind == .prepare || voteStatus.kind == .commit)
+      && voteStatus.digest != column.accepted
   }
 
   /// What is the matter with a vote, in a few words after its sender's name; nil where nothing is.
-  private func reason(_ lamp: VoteStatus, _ column: QuorumColumn) -> String? {
-    if column.isLeftBehind(by: lamp) { return "in view \((lamp.view ?? column.view).name)" }
-    switch lamp.state {
+  private func reason(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> String? {
+    if column.isLeftBehind(by: voteStatus) {
+      return "in view \((voteStatus.view ?? column.view).name)"
+    }
+    switch voteStatus.state {
     case .counts, .unexpected, .discarded: return nil
-    case .otherDigest: return "voted for \(lamp.digest.map(letter) ?? "another request")"
+    case .otherDigest: return "voted for \(voteStatus.digest.map(letter) ?? "another request")"
     case .early: return "arrived early"
-    case .later: return lamp.view.map { "sent for view \($0.name)" } ?? "sent for a later view"
+    case .later:
+      return voteStatus.view.map { "sent for view \($0.name)" } ?? "sent for a later view"
     case .withoutRequests: return "sent only the digest"
-    case .copy(.onItsWay) where isForOtherRequest(lamp, column):
-      return "voted for \(lamp.digest.map(letter) ?? "another request")"
-    case .copy(let fate): return reason(fate, lamp)
+    case .copy(.onItsWay) where isForOtherRequest(voteStatus, column):
+      return "voted for \(voteStatus.digest.map(letter) ?? "another request")"
+    case .copy(let fate): return reason(fate, voteStatus)
     case .absent(let isSent):
       return words(
-        table.missingVoteCause(of: lamp, isSent: isSent, in: column, world), lamp, column)
+        table.missingVoteCause(of: voteStatus, isSent: isSent, in: column, world), voteStatus,
+        column)
     }
   }
 
-  private func reason(_ fate: DeliveryStatus, _ lamp: VoteStatus) -> String? {
+  private func reason(_ fate: DeliveryStatus, _ voteStatus: VoteStatus) -> String? {
     switch fate {
     case .onItsWay, .own: nil
-    case .held: "#\(lamp.copy ?? 0) held back"
+    case .held: "#\(voteStatus.copy ?? 0) held back"
     case .judged(let finding):
       finding.verdict == .refused
         ? "rejected by rule \(finding.rule.name)" : "arrived too late"
@@ -130,14 +135,16 @@ extension QuorumFormatter {
     }
   }
 
-  func words(_ absence: MissingVoteCause, _ lamp: VoteStatus, _ column: QuorumColumn) -> String {
+  func words(_ absence: MissingVoteCause, _ voteStatus: VoteStatus, _ column: QuorumColumn)
+    -> String
+  {
     switch absence {
     case .crashed: "crashed"
     case .misbehaves: "faulty"
     case .talksToOtherCopy: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
     case .accepted(let digest): "accepted \(letter(digest))"
     case .gone:
-      lamp.kind == .checkpoint
+      voteStatus.kind == .checkpoint
         ? "past this checkpoint, but its CHECKPOINT is not here" : "sent, but no longer stored here"
     case .notExecuted: "\(table.checkpoint.label) not executed yet"
     case .changesView(let view): "changing to view \(view.name)"

@@ -19,59 +19,62 @@ package struct QuorumFormatter: Sendable {
   // MARK: A vote
 
   /// What has become of a vote at the replica of a column.
-  package func sentence(_ lamp: VoteStatus, at own: QuorumColumn) -> String {
-    let n = lamp.kind == .checkpoint ? table.checkpoint : table.sequence
-    let view: String = lamp.kind == .checkpoint ? "" : " \(lamp.view ?? own.view)"
-    let digest = lamp.digest.map { " \(letter($0))" } ?? ""
-    let whose = lamp.isOwn ? "its own" : "\(lamp.sender)'s"
-    let vote = "\(whose) \(lamp.kind.rawValue)\(view) \(n.label)\(digest)"
+  package func sentence(_ voteStatus: VoteStatus, at own: QuorumColumn) -> String {
+    let n = voteStatus.kind == .checkpoint ? table.checkpoint : table.sequence
+    let view: String = voteStatus.kind == .checkpoint ? "" : " \(voteStatus.view ?? own.view)"
+    let digest = voteStatus.digest.map { " \(letter($0))" } ?? ""
+    let whose = voteStatus.isOwn ? "its own" : "\(voteStatus.sender)'s"
+    let vote = "\(whose) \(voteStatus.kind.rawValue)\(view) \(n.label)\(digest)"
     let id = own.replica
     let also =
-      lamp.second.map {
+      voteStatus.second.map {
         ". A second vote, for \(letter($0.digest)), was rejected by rule \($0.finding.rule.name)"
       } ?? ""
-    switch lamp.state {
+    switch voteStatus.state {
     case .counts(let count):
-      let spare = lamp.isSpare ? ", but the quorum was already reached" : ""
+      let spare = voteStatus.isSpare ? ", but the quorum was already reached" : ""
       return "\(id) counts \(vote)\(count > 1 ? " \(count) times" : "")\(spare)\(also)"
     case .otherDigest:
       let held =
-        lamp.kind == .checkpoint
+        voteStatus.kind == .checkpoint
         ? "its own state differs" : "it accepted " + (own.accepted.map(letter) ?? "nothing")
       return "\(id) stores \(vote) but does not count it, because \(held)\(also)"
     case .early:
       let why =
-        lamp.kind == .checkpoint
+        voteStatus.kind == .checkpoint
         ? "it has executed \(n.label) itself (section 4.3)" : "the PRE-PREPARE arrives"
       return "\(id) buffers \(vote) until \(why)\(also)"
-    case .later: return "\(id) buffers \(vote) until it enters view \((lamp.view ?? own.view).name)"
+    case .later:
+      return "\(id) buffers \(vote) until it enters view \((voteStatus.view ?? own.view).name)"
     case .withoutRequests:
       return "\(id) has \(vote) but knows only the digest, so it is fetching the request"
-    case .copy(let fate): return sentence(fate, of: vote, lamp, to: id)
+    case .copy(let fate): return sentence(fate, of: vote, voteStatus, to: id)
     case .absent(let isSent):
-      let why = words(table.missingVoteCause(of: lamp, isSent: isSent, in: own, world), lamp, own)
-      return "\(id) has no \(lamp.kind.rawValue) for \(n.label) from \(lamp.sender) (\(why))"
+      let why = words(
+        table.missingVoteCause(of: voteStatus, isSent: isSent, in: own, world), voteStatus, own)
+      return
+        "\(id) has no \(voteStatus.kind.rawValue) for \(n.label) from \(voteStatus.sender) (\(why))"
     case .discarded:
       return
         "\(id) has discarded its messages for \(n.label), because its low watermark is \(world.summary(of: id).watermarks?.lowerBound.number ?? 0) (section 4.3)"
     case .unexpected:
       let members = world.settings(at: n).members
-      guard members.contains(lamp.sender) else {
+      guard members.contains(voteStatus.sender) else {
         return
-          "\(lamp.sender) is not a member of epoch \(members.epoch), so it cannot vote on \(n.label)"
+          "\(voteStatus.sender) is not a member of epoch \(members.epoch), so it cannot vote on \(n.label)"
       }
       let primary = world.settings(of: own.view).primary(of: own.view)
-      return lamp.kind == .prePrepare
+      return voteStatus.kind == .prePrepare
         ? "\(id) is in view \(own.view.name), where only the primary \(primary) sends PRE-PREPAREs (section 4.2)"
         : "\(primary) is the primary of view \(own.view.name), so it sends a PRE-PREPARE instead of a PREPARE (section 4.2)"
     }
   }
 
   private func sentence(
-    _ fate: DeliveryStatus, of vote: String, _ lamp: VoteStatus, to id: ReplicaID
+    _ fate: DeliveryStatus, of vote: String, _ voteStatus: VoteStatus, to id: ReplicaID
   ) -> String {
-    let copy = lamp.copy.map { "#\($0)" } ?? "the message"
-    let time = lamp.time?.rounded ?? "?"
+    let copy = voteStatus.copy.map { "#\($0)" } ?? "the message"
+    let time = voteStatus.time?.rounded ?? "?"
     switch fate {
     case .onItsWay(let arrives):
       return "\(vote) is in flight to \(id) (\(copy) arrives at \(arrives.rounded) s)"
@@ -90,29 +93,29 @@ package struct QuorumFormatter: Sendable {
   // MARK: A reply
 
   /// What has become of a replica's reply to a request.
-  package func sentence(_ lamp: VoteStatus, replyTo request: RequestName) -> String {
+  package func sentence(_ voteStatus: VoteStatus, replyTo request: RequestName) -> String {
     let row = table.replies.first { $0.request == request }
-    let result = row?.results[lamp.sender.index].map { " \"\($0)\"" } ?? ""
-    let reply = "REPLY\(result) from \(lamp.sender) for \(request)"
-    switch lamp.state {
+    let result = row?.results[voteStatus.sender.index].map { " \"\($0)\"" } ?? ""
+    let reply = "REPLY\(result) from \(voteStatus.sender) for \(request)"
+    switch voteStatus.state {
     case .counts:
       let need = world.settings.needs.replies
       return
         "\(request.client) counts the \(reply) as one of the \(need) matching replies it needs (section 4.1)"
     case .otherDigest: return "\(request.client) has the \(reply), but other replies contradict it"
     case .copy(.onItsWay(let arrives)):
-      return "the \(reply) is in flight (#\(lamp.copy ?? 0) arrives at \(arrives.rounded) s)"
-    case .copy(.held): return "the \(reply) is held back (#\(lamp.copy ?? 0))"
+      return "the \(reply) is in flight (#\(voteStatus.copy ?? 0) arrives at \(arrives.rounded) s)"
+    case .copy(.held): return "the \(reply) is held back (#\(voteStatus.copy ?? 0))"
     case .copy(.judged(let finding)):
       let verdict = finding.verdict == .refused ? "was rejected" : "arrived too late"
       return "the \(reply) \(verdict): \(formatter.sentence(finding))"
-    case .copy(.lost(.withheld)): return "the \(reply) was withheld by \(lamp.sender)"
+    case .copy(.lost(.withheld)): return "the \(reply) was withheld by \(voteStatus.sender)"
     case .copy(.lost(let loss)): return "the \(reply) was lost: \(formatter.brief(loss))"
     default:
       return "\(request.client) has no \(reply): "
-        + (table.columns[lamp.sender.index].isExecuted
-          ? "\(lamp.sender) executed the request, but its reply is no longer on record"
-          : "\(lamp.sender) has not executed the request")
+        + (table.columns[voteStatus.sender.index].isExecuted
+          ? "\(voteStatus.sender) executed the request, but its reply is no longer on record"
+          : "\(voteStatus.sender) has not executed the request")
     }
   }
 }

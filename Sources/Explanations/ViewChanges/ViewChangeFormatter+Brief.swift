@@ -14,7 +14,7 @@ extension ViewChangeFormatter {
   }
 
   private func shortSentence(_ id: ReplicaID) -> String {
-    switch story.progress(of: id, in: world) {
+    switch viewChangeRecord.progress(of: id, in: world) {
     case .crashed(let since): "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
     case .beyond(let view, let isActive):
       isActive ? "in view \(view.name)" : "changing to view \(view.name)"
@@ -38,8 +38,8 @@ extension ViewChangeFormatter {
 
   /// A word or two.
   package func word(_ id: ReplicaID) -> String {
-    let timer = alarm(id).map { " timer \($0.rounded)" } ?? ""
-    switch story.progress(of: id, in: world) {
+    let timer = timerDeadline(id).map { " timer \($0.rounded)" } ?? ""
+    switch viewChangeRecord.progress(of: id, in: world) {
     case .crashed: return "crashed"
     case .beyond(let view, _): return "\(view)\(timer)"
     case .works(_, let leads): return (leads ? "primary" : marks.done) + timer

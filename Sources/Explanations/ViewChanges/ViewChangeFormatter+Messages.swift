@@ -6,7 +6,9 @@ internal import Simulation
 extension ViewChangeFormatter {
   /// Whose VIEW-CHANGE it is, and which where a liar has sent several.
   package func sender(_ sent: TrackedMessage<ViewChange>) -> String {
-    let differs = story.viewChanges.contains { $0.sender == sent.sender && $0.number > 0 }
+    let differs = viewChangeRecord.viewChanges.contains {
+      $0.sender == sent.sender && $0.number > 0
+    }
     let mark = world.isFaulty(sent.sender) ? marks.faulty : ""
     return "\(sent.sender)\(mark)" + (differs ? " (\(sent.number + 1))" : "")
   }
@@ -14,8 +16,8 @@ extension ViewChangeFormatter {
   /// The replicas that have sent none, each with the reason, the longest text first.
   package var silent: [(id: ReplicaID, why: [String])] {
     members.compactMap { id in
-      guard !story.viewChanges.contains(where: { $0.sender == id }) else { return nil }
-      switch story.progress(of: id, in: world) {
+      guard !viewChangeRecord.viewChanges.contains(where: { $0.sender == id }) else { return nil }
+      switch viewChangeRecord.progress(of: id, in: world) {
       case .crashed(let since):
         let when = since.map { " at \($0.rounded) s" } ?? ""
         let enough =
@@ -65,7 +67,7 @@ extension ViewChangeFormatter {
   /// Who has refused which VIEW-CHANGE by which rule, and whether the last step has decided it.
   package var refusedAsks: [(text: String, isNew: Bool)] {
     var told: [(text: String, isNew: Bool)] = []
-    for sent in story.viewChanges {
+    for sent in viewChangeRecord.viewChanges {
       for id in members {
         let arrival = sent.arrival(at: id)
         guard let finding = arrival.fate.refusal else { continue }
@@ -102,11 +104,11 @@ extension ViewChangeFormatter {
     let reasons = formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.computed?.digest else { return reasons }
     let name = formatter.name(of: digest)
-    let hasFetched = story.fetched.contains {
+    let hasFetched = viewChangeRecord.fetched.contains {
       $0.step == derivation.newView?.step && $0.by == primary && $0.digest == digest
     }
     let told: (long: String, short: String)
-    if story.needsRequests(of: digest, at: row.sequence, in: world) {
+    if viewChangeRecord.needsRequests(of: digest, at: row.sequence, in: world) {
       told = ("has only the digest of \(name) and fetches the request", "fetches \(name)")
     } else if hasFetched {
       told = ("had only the digest of \(name) and fetched the request", "fetched \(name)")

@@ -6,7 +6,7 @@ internal import Simulation
 extension ViewChangeFormatter {
   /// Where it stands, and what it waits for.
   package func sentence(_ id: ReplicaID) -> String {
-    switch story.progress(of: id, in: world) {
+    switch viewChangeRecord.progress(of: id, in: world) {
     case .crashed(let since):
       return "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
     case .beyond(let view, let isActive):
@@ -16,16 +16,16 @@ extension ViewChangeFormatter {
     case .works(let since, let leads):
       let when = since.map { " at \($0.rounded) s" } ?? ""
       if leads {
-        if !story.newViews.isEmpty, story.newViews.allSatisfy(\.isKeptBack) {
+        if !viewChangeRecord.newViews.isEmpty, viewChangeRecord.newViews.allSatisfy(\.isKeptBack) {
           return "entered \(name) alone\(when) and withholds the NEW-VIEW"
         }
-        return story.isAlone(id, in: world)
+        return viewChangeRecord.isAlone(id, in: world)
           ? "entered \(name) alone\(when), and no backup has accepted its NEW-VIEW"
           : "sent the NEW-VIEW and became the primary of \(name)\(when)"
       }
-      if let accepted = story.newViews.first(where: { $0.arrival(at: id).counts }) {
+      if let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).counts }) {
         let what =
-          !story.isChecked(at: accepted.arrival(at: id).step, in: world)
+          !viewChangeRecord.isChecked(at: accepted.arrival(at: id).step, in: world)
           ? "accepted the NEW-VIEW unchecked (the rule was disabled)"
           : "verified O against V"
         return "\(what) and entered \(name)\(when)"
@@ -59,14 +59,15 @@ extension ViewChangeFormatter {
 
   /// What it made of O, in short.
   func verdict(_ id: ReplicaID) -> String {
-    guard let accepted = story.newViews.first(where: { $0.arrival(at: id).counts }) else {
+    guard let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).counts })
+    else {
       return ""
     }
-    if story.isChecked(at: accepted.arrival(at: id).step, in: world) {
+    if viewChangeRecord.isChecked(at: accepted.arrival(at: id).step, in: world) {
       return "\(marks.done) verified O, "
     }
     // A replica that does not compute O again may have received another one.
-    return story.derivation(of: accepted, in: world).isRight
+    return viewChangeRecord.derivation(of: accepted, in: world).isRight
       ? "O unchecked, " : "\(marks.refused) accepted a wrong O, "
   }
 
@@ -76,7 +77,7 @@ extension ViewChangeFormatter {
 
   /// Whose VIEW-CHANGEs it lacks, and where each is, those that will arrive first; of which so many are enough.
   private func missing(_ id: ReplicaID, _ count: Int) -> String {
-    let lacks = story.missingViewChanges(id, in: world).map {
+    let lacks = viewChangeRecord.missingViewChanges(id, in: world).map {
       lack -> (due: Instant?, text: String) in
       if let arrives = lack.arrival?.fate.arrives {
         return (arrives, "\(lack.sender) (arrives at \(arrives.rounded) s)")
@@ -120,7 +121,7 @@ extension ViewChangeFormatter {
         return "waits for the NEW-VIEW from \(primary), which has crashed"
       }
       return
-        "waits for the NEW-VIEW, which \(primary) has not sent\(story.newViews.isEmpty ? "" : " to \(id)")"
+        "waits for the NEW-VIEW, which \(primary) has not sent\(viewChangeRecord.newViews.isEmpty ? "" : " to \(id)")"
     }
   }
 }

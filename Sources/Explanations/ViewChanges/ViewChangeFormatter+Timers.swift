@@ -3,8 +3,8 @@ internal import Simulation
 
 /// When the timer of each replica runs out, and what comes then.
 extension ViewChangeFormatter {
-  func alarm(_ id: ReplicaID) -> Instant? {
-    alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }?.due
+  func timerDeadline(_ id: ReplicaID) -> Instant? {
+    pendingTimers.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }?.due
   }
 
   /// A replica that has not crashed.
@@ -13,7 +13,7 @@ extension ViewChangeFormatter {
   /// When its timer runs out, how long it was set for, and what comes then.
   package func timer(_ id: ReplicaID) -> String {
     guard let own = running(id) else { return "" }
-    guard let due = alarm(id) else {
+    guard let due = timerDeadline(id) else {
       return whyNoTimer(own) + (hasOwnTimeout(own) ? ", \(patience(own))" : "")
     }
     let until = "expires at \(due.rounded) s"
@@ -61,7 +61,7 @@ extension ViewChangeFormatter {
 
   func shortTimer(_ id: ReplicaID) -> String {
     guard let own = running(id) else { return "" }
-    guard let due = alarm(id) else {
+    guard let due = timerDeadline(id) else {
       return "timer off" + (hasOwnTimeout(own) ? ", \(patience(own))" : "")
     }
     if case .runs(.request) = own.timerState {

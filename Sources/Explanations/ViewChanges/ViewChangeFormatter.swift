@@ -6,11 +6,11 @@ package import Simulation
 package struct ViewChangeFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
-  package let story: ViewChangeRecord
+  package let viewChangeRecord: ViewChangeRecord
   /// Whether a replica has asked for the view; otherwise it is the view that would come next.
   package let hasBegun: Bool
   let marks: Symbols
-  let alarms: [PendingTimer]
+  let pendingTimers: [PendingTimer]
   /// Those of the view's epoch.
   let settings: Settings
 
@@ -28,13 +28,13 @@ package struct ViewChangeFormatter: Sendable {
     _ story: ViewChangeRecord, in world: World, hasBegun: Bool, _ formatter: EventFormatter,
     _ marks: Symbols
   ) {
-    (self.formatter, self.world, self.story) = (formatter, world, story)
+    (self.formatter, self.world, self.viewChangeRecord) = (formatter, world, story)
     (self.hasBegun, self.marks) = (hasBegun, marks)
-    alarms = world.pendingTimers
+    pendingTimers = world.pendingTimers
     settings = world.settings(of: story.view)
   }
 
-  package var view: View { story.view }
+  package var view: View { viewChangeRecord.view }
   /// Those who are to agree on the view.
   package var members: [ReplicaID] { settings.members.replicas }
   package var primary: ReplicaID { settings.primary(of: view) }
@@ -68,13 +68,13 @@ package struct ViewChangeFormatter: Sendable {
       return "No view change yet. \(reasonToAsk)"
     }
     let ids = members
-    let asked = ids.filter { story.asked[$0.index] != nil }
-    let entered = ids.filter { story.entered[$0.index] != nil }
-    if let newView = story.newViews.first {
+    let asked = ids.filter { viewChangeRecord.asked[$0.index] != nil }
+    let entered = ids.filter { viewChangeRecord.entered[$0.index] != nil }
+    if let newView = viewChangeRecord.newViews.first {
       return newViewState(newView, entered, byName)
     }
-    let gone = ids.filter { story.movedOn[$0.index] != nil }
-    if let next = gone.compactMap({ story.movedOn[$0.index]?.view }).min(),
+    let gone = ids.filter { viewChangeRecord.movedOn[$0.index] != nil }
+    if let next = gone.compactMap({ viewChangeRecord.movedOn[$0.index]?.view }).min(),
       gone.count >= settings.needs.weak
     {
       return
@@ -85,7 +85,7 @@ package struct ViewChangeFormatter: Sendable {
       return "A message names this view, but no replica following the protocol has requested it."
     }
     let join = need(.join)
-    let held = story.gathered(in: world).count
+    let held = viewChangeRecord.gathered(in: world).count
     let told =
       "\(replicaNames(asked, byName, list)) \(asked.count == 1 ? "has" : "have") requested \(name)"
     if asked.count < join.now {
@@ -115,7 +115,7 @@ package struct ViewChangeFormatter: Sendable {
   private func newViewState(
     _ newView: TrackedMessage<NewView>, _ entered: [ReplicaID], _ byName: Bool
   ) -> String {
-    let sent = story.newViews.count { !$0.isKeptBack }
+    let sent = viewChangeRecord.newViews.count { !$0.isKeptBack }
     guard sent > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
     let versions: String = sent > 1 ? "\(sent) different NEW-VIEWs" : "NEW-VIEW"
     let inView: String = entered.isEmpty ? "No replica" : replicaNames(entered, byName, list)
@@ -123,7 +123,8 @@ package struct ViewChangeFormatter: Sendable {
     let others = members.filter { !entered.contains($0) }
     func those(_ fits: (DeliveryStatus.Category) -> Bool) -> [ReplicaID] {
       others.filter { id in
-        !world.isCrashed(id) && story.newViews.contains { fits($0.arrival(at: id).fate.mark) }
+        !world.isCrashed(id)
+          && viewChangeRecord.newViews.contains { fits($0.arrival(at: id).fate.mark) }
       }
     }
     let coming = those { $0 == .onItsWay }

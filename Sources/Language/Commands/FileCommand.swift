@@ -83,9 +83,9 @@ extension Parser {
     let path = token.text
     try check(path, longest: FileCommand.longestPath, at: token)
     skip()
-    if path.isEmpty { throw mistake("the file name is empty", at: token, expected) }
+    if path.isEmpty { throw parseError("the file name is empty", at: token, expected) }
     if path.unicodeScalars.contains("\0") {
-      throw mistake("a file name cannot contain the character U+0000", at: token, expected)
+      throw parseError("a file name cannot contain the character U+0000", at: token, expected)
     }
     return path
   }

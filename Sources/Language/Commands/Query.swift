@@ -56,7 +56,7 @@ extension Parser {
   mutating func place() throws(LanguageError) -> SequenceNumber {
     let token = next
     let n = try sequence()
-    if n <= .zero, let token { throw mistake("sequence numbers start at 1", at: token) }
+    if n <= .zero, let token { throw parseError("sequence numbers start at 1", at: token) }
     return n
   }
 }

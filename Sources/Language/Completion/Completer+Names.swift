@@ -101,7 +101,7 @@ extension Completer {
   }
 
   /// A client, and what it does.
-  func clientMisconduct(_ rest: [String]) -> [Completion] {
+  func clientFault(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: return clients
     case 1:

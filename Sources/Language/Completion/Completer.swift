@@ -53,7 +53,7 @@ struct Completer {
       return rest.count == 1
         ? [Completion("off", "disable the rule"), Completion("on", "enable the rule again")] : []
     case "equivocate": return equivocation(rest)
-    case "misbehave": return misconduct(rest)
+    case "misbehave": return faultSpecification(rest)
     case "forge": return forgery(rest)
     case "world": return settings
     case "why": return question(rest)

@@ -135,7 +135,7 @@ extension Parser {
   }
 
   private func wrong(_ token: Token, _ kind: AnswerValue.Kind) -> LanguageError {
-    mistake("\(token.shown) is not a valid answer", at: token, kind.expected)
+    parseError("\(token.shown) is not a valid answer", at: token, kind.expected)
   }
 
   /// `A`, `null` or `none`, however it is written.

@@ -40,7 +40,7 @@ extension Parser {
     if naturalNumber(token.text) != nil { return try stated(try fact(.number)) }
     if Rule.allCases.contains(where: { $0.name == word }) { return try stated(.rule(try rule())) }
     guard vocabulary.looksLikeReplica(token.text) else {
-      throw mistake(
+      throw parseError(
         "\(token.shown) is not a query or an answer", at: token, expected, among: expressionWords)
     }
     return try expression(of: try replica())

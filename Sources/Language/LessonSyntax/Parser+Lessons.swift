@@ -61,7 +61,7 @@ extension Parser {
     var points = 1
     if let token = next, token.kind == .word, let number = naturalNumber(token.text) {
       guard (1...Self.mostPoints).contains(number) else {
-        throw mistake(
+        throw parseError(
           "a goal cannot be worth \(number) points", at: token, "1 to \(Self.mostPoints)")
       }
       points = number
@@ -80,7 +80,7 @@ extension Parser {
       let token = try word("a command name", among: commandWords)
       let word = token.text.lowercased()
       guard commandWords.contains(word) else {
-        throw mistake(
+        throw parseError(
           "unknown command \(token.shown)", at: token, "a command name",
           among: commandWords)
       }

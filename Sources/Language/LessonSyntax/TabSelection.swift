@@ -83,7 +83,7 @@ extension Parser {
     case "message": return .message(isAtEnd ? nil : try messageReference())
     case "rules": return .rules(isAtEnd ? nil : try rule())
     default:
-      throw mistake(
+      throw parseError(
         "there is no tab \(token.shown)", at: token, expected, among: TabSelection.words)
     }
   }

@@ -123,7 +123,7 @@ struct Lexer {
       if index - 1 == end { return Token(kind: .quoted, text: String(text), column: start) }
       try append(scalar == "\\" ? try escaped() : scalar, to: &text, at: place)
     }
-    throw mistake("this quotation mark is never closed", "a closing \"", at: start)
+    throw parseError("this quotation mark is never closed", "a closing \"", at: start)
   }
 
   /// Where the text ends that the double quotation mark here opens.
@@ -173,7 +173,7 @@ struct Lexer {
       scalar.value >= 0x300 && scalar.properties.canonicalCombiningClass != .notReordered
     marks = isMark ? marks + 1 : 0
     if marks > Self.mostMarks {
-      throw mistake(
+      throw parseError(
         "a letter has too many combining marks", "at most \(Self.mostMarks) on one letter",
         at: column)
     }
@@ -183,7 +183,7 @@ struct Lexer {
   private mutating func escaped() throws(LanguageError) -> Unicode.Scalar {
     let start = column - 1
     guard index < scalars.count else {
-      throw mistake("the line ends after \\", Self.escapes, at: start)
+      throw parseError("the line ends after \\", Self.escapes, at: start)
     }
     let scalar = scalars[index]
     index += 1
@@ -192,7 +192,7 @@ struct Lexer {
     case "n": return "\n"
     case "t": return "\t"
     case "u": return try numbered(from: start)
-    default: throw mistake("unknown escape sequence \\\(scalar)", Self.escapes, at: start)
+    default: throw parseError("unknown escape sequence \\\(scalar)", Self.escapes, at: start)
     }
   }
 
@@ -212,13 +212,13 @@ struct Lexer {
         }
       }
     }
-    throw mistake(
+    throw parseError(
       "\\u is not followed by a valid code point", "an escape such as \\u{e9}", at: start)
   }
 
   private static let escapes = "\\\", \\\\, \\n, \\t or \\u{…}"
 
-  private func mistake(_ problem: String, _ expected: String, at column: Int) -> LanguageError {
+  private func parseError(_ problem: String, _ expected: String, at column: Int) -> LanguageError {
     LanguageError(line: line, column: column, problem: problem, expected: expected)
   }
 
@@ -237,8 +237,9 @@ struct Lexer {
 
   private func unprintable(_ scalar: Unicode.Scalar) -> LanguageError {
     scalar == TextEncoding.substitute
-      ? mistake("these bytes are not UTF-8, UTF-16 or Windows-1252", "a file in UTF-8", at: column)
-      : mistake(
+      ? parseError(
+        "these bytes are not UTF-8, UTF-16 or Windows-1252", "a file in UTF-8", at: column)
+      : parseError(
         "the control character U+\(Self.hexadecimal(scalar)) is not allowed", "printable text",
         at: column)
   }

@@ -23,7 +23,7 @@ extension Parser {
     case "corrupt": return .corrupt
     default:
       if let common = try commonAlteration(token) { return common }
-      throw mistake("\(token.shown) is not an alteration", at: token, expected, among: words)
+      throw parseError("\(token.shown) is not an alteration", at: token, expected, among: words)
     }
   }
 
@@ -33,7 +33,7 @@ extension Parser {
     let expected = "an alteration of the entry: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)
     if let common = try commonAlteration(token) { return common }
-    throw mistake(
+    throw parseError(
       "\(token.shown) is not an alteration of a set entry", at: token, expected, among: words)
   }
 

@@ -48,15 +48,15 @@ extension Parser {
     case "silence": return .silence(try replica())
     case "equivocate": return .equivocate(try replica(), try equivocation())
     case "misbehave":
-      if nextIsClient { return try clientMisconduct() }
-      return .misbehave(try replica(), try misconduct())
+      if nextIsClient { return try clientFault() }
+      return .misbehave(try replica(), try faultSpecification())
     case "honest": return nextIsClient ? .honestClient(try client()) : .honest(try replica())
     case "twin": return .twin(try replica(), isAtEnd ? [] : try groups("the groups"))
     case "forge": return .forge(try forgery())
     case "in":
       nesting += 1
       if nesting > TextLimits.nesting {
-        throw mistake(
+        throw parseError(
           "`in` is nested too deeply", at: token, "at most \(TextLimits.nesting) in one command")
       }
       let protocols = try protocols()
@@ -64,7 +64,7 @@ extension Parser {
         protocols,
         try reading(among: protocols) { parser throws(LanguageError) in try parser.command() })
     default:
-      throw mistake("unknown command \(token.shown)", at: token, expected, among: commandWords)
+      throw parseError("unknown command \(token.shown)", at: token, expected, among: commandWords)
     }
   }
 
@@ -92,7 +92,7 @@ extension Parser {
     guard let token = next else { throw unexpected("a time such as 300ms, or off") }
     let time = try duration()
     if time.microseconds == 0 {
-      throw mistake(
+      throw parseError(
         "the interval between requests cannot be 0", at: token, "a time such as 300ms, or off")
     }
     return time
@@ -137,7 +137,7 @@ extension Parser {
         let isClient = if case .client = principal { true } else { false }
         let mayComeAgain = hasBridges && isClient && !group.contains(principal)
         if let token, !named.insert(principal).inserted, !mayComeAgain {
-          throw mistake("\(principal) appears twice in \(name)", at: token)
+          throw parseError("\(principal) appears twice in \(name)", at: token)
         }
         group.append(principal)
       } while !isAtEnd && !nextIs(sign: "|")

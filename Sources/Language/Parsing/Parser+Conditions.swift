@@ -71,7 +71,7 @@ extension Parser {
   private mutating func countOperator() throws(LanguageError) {
     operators += 1
     if operators > Self.mostOperators, let next {
-      throw mistake(
+      throw parseError(
         "this condition is too long", at: next, "at most \(Self.mostOperators) operators")
     }
     skip()
@@ -93,7 +93,7 @@ extension Parser {
     if take("faulty") { return .faulty(replica) }
     if take("timer") { return .timer(.replica(replica), try timer()) }
     if let word = next, !nextIsNotYet, take("not") {
-      throw mistake(
+      throw parseError(
         "`not` must come before the replica", at: word,
         "a condition such as not \(replica) prepared 1")
     }
@@ -120,7 +120,7 @@ extension Parser {
     if nextIs("at"), let place = second, place.kind == .word,
       !wordsOfSentences.contains(place.text.lowercased())
     {
-      throw mistake(
+      throw parseError(
         "`at` does not apply here, because only the client accepts a result", at: token,
         "a result, `and`, `or` or the end of the line; "
           + "for a replica, write \(place.excerpt) executed 1 \(request)")
@@ -161,12 +161,13 @@ extension Parser {
       return .time(Instant(microseconds: try duration().microseconds))
     case "crashed" where replica == nil, "faulty" where replica == nil,
       "timer" where replica == nil:
-      throw mistake("\(token.shown) needs a replica", at: token, "a condition such as R0 \(word)")
+      throw parseError(
+        "\(token.shown) needs a replica", at: token, "a condition such as R0 \(word)")
     case "violated", "idle", "time":
-      throw mistake(
+      throw parseError(
         "\(word) applies to the whole cluster", at: token, "\(word) without a replica before it")
     default:
-      throw mistake(
+      throw parseError(
         "unknown condition \(token.shown)", at: token, conditionExpected, among: words)
     }
   }
@@ -217,7 +218,7 @@ extension Parser {
     let token = try word(expected, among: ["all", "any"])
     let word = token.text.lowercased()
     guard word == "all" || word == "any" else {
-      throw mistake("unexpected \(token.shown)", at: token, expected, among: ["all", "any"])
+      throw parseError("unexpected \(token.shown)", at: token, expected, among: ["all", "any"])
     }
     if !take("correct") { throw unexpected("correct", among: ["correct"]) }
     return word == "all" ? .allCorrect : .anyCorrect
@@ -227,7 +228,7 @@ extension Parser {
     let expected = "a rule such as within-watermarks"
     let token = try word(expected, among: ruleNames)
     guard let rule = Rule(name: token.text.lowercased()) else {
-      throw mistake("unknown rule \(token.shown)", at: token, expected, among: ruleNames)
+      throw parseError("unknown rule \(token.shown)", at: token, expected, among: ruleNames)
     }
     return rule
   }
@@ -239,7 +240,7 @@ extension Parser {
     let names = Invariant.allCases.map(\.name)
     guard let invariant = Invariant.allCases.first(where: { $0.name == token.text.lowercased() })
     else {
-      throw mistake(
+      throw parseError(
         "unknown invariant \(token.shown)", at: token, names.joined(separator: ", "), among: names)
     }
     skip()

@@ -3,7 +3,7 @@ package import Simulation
 
 extension Parser {
   /// `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
-  mutating func misconduct() throws(LanguageError) -> FaultSpecification {
+  mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
     let words = FaultKind.allCases.map(\.word)
     let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
     let kind = try word(as: "a Byzantine behaviour", expected, among: words) { text in
@@ -49,7 +49,7 @@ extension Parser {
         let token = next
         let principal = try principal()
         if let token, named.contains(principal) {
-          throw mistake("\(principal) is named twice", at: token)
+          throw parseError("\(principal) is named twice", at: token)
         }
         named.append(principal)
       }
@@ -73,7 +73,7 @@ extension Parser {
   }
 
   /// `alice only-to R2`, `alice mute`.
-  mutating func clientMisconduct() throws(LanguageError) -> Command {
+  mutating func clientFault() throws(LanguageError) -> Command {
     let client = try client()
     let words = ClientFault.words
     let expected = "a client fault: \(words.joined(separator: ", "))"
@@ -89,7 +89,7 @@ extension Parser {
     case "impatient": misconduct = .impatient
     case "unsigned": misconduct = .unsigned
     default:
-      throw mistake(
+      throw parseError(
         "\(token.shown) is not a client fault", at: token, expected, among: words)
     }
     return .misbehaveClient(client, misconduct)

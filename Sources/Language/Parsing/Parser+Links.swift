@@ -98,9 +98,9 @@ extension Parser {
     let isPair = ends.count == 3 && ends[1].isEmpty
     guard ends.count == 1 || isPair, let low = ends.first.flatMap({ naturalNumber($0) }),
       let high = ends.last.flatMap({ naturalNumber($0) })
-    else { throw mistake("\(token.shown) is not a range", at: token, expected) }
+    else { throw parseError("\(token.shown) is not a range", at: token, expected) }
     guard low <= high else {
-      throw mistake("\(low) is greater than \(high)", at: token, "the lower number first")
+      throw parseError("\(low) is greater than \(high)", at: token, "the lower number first")
     }
     return low...high
   }
@@ -113,7 +113,7 @@ extension Parser {
     let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
     if token.text.hasPrefix("#") {
       guard let number = naturalNumber(token.text.dropFirst()) else {
-        throw mistake("\(token.shown) is not a message number", at: token, expected)
+        throw parseError("\(token.shown) is not a message number", at: token, expected)
       }
       return .number(number)
     }
@@ -123,7 +123,7 @@ extension Parser {
 
   func messageKind(_ token: Token, _ expected: String) throws(LanguageError) -> Message.Kind {
     guard let kind = Message.Kind(rawValue: token.text.uppercased()) else {
-      throw mistake(
+      throw parseError(
         "\(token.shown) is not a message type", at: token, expected,
         among: Message.Kind.allCases.map(\.rawValue))
     }
@@ -164,7 +164,7 @@ extension Parser {
     if nextIsShare { return .duplicateLink(traffic, percent: try percent()) }
     guard traffic.only.kind != nil else {
       if let start, isAtEnd {
-        throw mistake(
+        throw parseError(
           "`duplicate` needs a message type or a percentage", at: start,
           "a type before the link to copy one message, or a percentage such as 20% after it")
       }

@@ -35,7 +35,8 @@ extension Parser {
     guard let relation = try relation() else { return .sent(pattern, .atLeast, 1) }
     let token = try word("a number of messages")
     guard let number = naturalNumber(token.text) else {
-      throw mistake("\(token.shown) is not a number of messages", at: token, "a number such as 9")
+      throw parseError(
+        "\(token.shown) is not a number of messages", at: token, "a number such as 9")
     }
     return .sent(pattern, relation, number)
   }
@@ -60,11 +61,11 @@ extension Parser {
     let expected = "a state that is stored on disk: \(words.joined(separator: ", "))"
     guard let token = next else { throw unexpected(expected) }
     guard words.contains(token.text.lowercased()) else {
-      throw mistake("\(token.shown) is not stored on disk", at: token, expected, among: words)
+      throw parseError("\(token.shown) is not stored on disk", at: token, expected, among: words)
     }
     let condition = try predicate(of: replica)
     if case .measure = condition {
-      throw mistake(
+      throw parseError(
         "`disk` always means \"at least\"", at: token, "a number without = or <=")
     }
     return .disk(condition)

@@ -41,11 +41,11 @@ extension Parser {
     _ token: Token, _ expected: String, among words: [String]
   ) -> LanguageError {
     if vocabulary.looksLikeReplica(token.text) {
-      return mistake(
+      return parseError(
         "there is no replica \(token.excerpt.uppercased()); the replicas are \(vocabulary.replicaList)",
         at: token)
     }
-    return mistake("\(token.shown) is not a replica", at: token, expected, among: words)
+    return parseError("\(token.shown) is not a replica", at: token, expected, among: words)
   }
 
   /// `rest` stands behind the client's name in the same word.
@@ -53,7 +53,7 @@ extension Parser {
     _ token: Token, _ expected: String, _ rest: String = ""
   ) -> LanguageError {
     if vocabulary.looksLikeClient(token.text) {
-      return mistake(
+      return parseError(
         "there is no client \(token.excerpt.lowercased()); the clients are \(vocabulary.clientList)",
         at: token)
     }
@@ -71,14 +71,14 @@ extension Parser {
   func requestName(_ token: Token) throws(LanguageError) -> RequestName {
     let parts = token.text.split(separator: "/", omittingEmptySubsequences: false)
     guard parts.count == 2, let name = parts.first, let number = parts.last else {
-      throw mistake("\(token.shown) is not a request", at: token, "a request such as alice/1")
+      throw parseError("\(token.shown) is not a request", at: token, "a request such as alice/1")
     }
     let clientToken = Token(kind: .word, text: String(name), column: token.column)
     guard let client = vocabulary.client(named: clientToken.text) else {
       throw notClient(clientToken, "a request such as alice/1", "/\(number)")
     }
     guard let timestamp = naturalNumber(number) else {
-      throw mistake(
+      throw parseError(
         "\(Token(kind: .word, text: String(number), column: 0).shown) is not a request number",
         at: token, "0 to \(greatestNumber)")
     }
@@ -99,7 +99,7 @@ extension Parser {
     case "bogus": return .bogus
     default:
       guard let index = DigestLetters.index(of: token.text) else {
-        throw mistake(
+        throw parseError(
           "\(token.shown) is not a digest", at: token, expected, among: ["null", "bogus"])
       }
       return .letter(index)
@@ -141,8 +141,8 @@ extension Parser {
     if let number = naturalNumber(digits) { return number }
     let isDigits = !digits.isEmpty && digits.allSatisfy { ("0"..."9").contains($0) }
     throw isDigits
-      ? mistake("\(token.shown) is too large", at: token, "at most \(greatestNumber)")
-      : mistake("\(token.shown) is not a number", at: token, expected)
+      ? parseError("\(token.shown) is too large", at: token, "at most \(greatestNumber)")
+      : parseError("\(token.shown) is not a number", at: token, expected)
   }
 
   /// `500ms`.
@@ -171,7 +171,7 @@ extension Parser {
   func check(_ text: String, longest: Int, at token: Token) throws(LanguageError) {
     let count = text.utf8.count
     if count > longest {
-      throw mistake("this text is too long at \(count) bytes", at: token, "at most \(longest)")
+      throw parseError("this text is too long at \(count) bytes", at: token, "at most \(longest)")
     }
   }
 }

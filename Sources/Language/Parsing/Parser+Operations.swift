@@ -26,7 +26,8 @@ extension Parser {
     case "delete": return .delete(key: try key())
     case "members": return .members(try membersChange())
     default:
-      throw mistake("unknown operation \(token.shown)", at: token, expected, among: operationWords)
+      throw parseError(
+        "unknown operation \(token.shown)", at: token, expected, among: operationWords)
     }
   }
 
@@ -48,7 +49,7 @@ extension Parser {
         leaving.append(replica)
       }
       if let place, (joining + leaving).count(where: { $0 == replica }) > 1 {
-        throw mistake("\(replica) is named twice", at: place)
+        throw parseError("\(replica) is named twice", at: place)
       }
     } while !isAtEnd
     return MembershipChange(for: epoch, joining: joining, leaving: leaving)
@@ -60,7 +61,7 @@ extension Parser {
     let token = try word(expected)
     guard token.text.hasPrefix("-"),
       let replica = vocabulary.replica(named: String(token.text.dropFirst()))
-    else { throw mistake("\(token.shown) is not a membership change", at: token, expected) }
+    else { throw parseError("\(token.shown) is not a membership change", at: token, expected) }
     return replica
   }
 

@@ -39,7 +39,7 @@ extension Parser {
       return .watch(try watchExpression())
     case "forget": return .forget(try branchName())
     default:
-      throw mistake(
+      throw parseError(
         "\(token.shown) is not a timeline command", at: token, words.joined(separator: ", "),
         among: words)
     }
@@ -69,7 +69,7 @@ extension Parser {
     guard
       let landmark = NavigationTarget.general.first(where: { $0.word == token.text.lowercased() })
     else {
-      throw mistake(
+      throw parseError(
         "\(token.shown) is not a kind of event", at: token, expected, among: words + others)
     }
     return landmark
@@ -111,7 +111,7 @@ extension Parser {
     let token = next
     let count = try stepNumber("a number of steps, such as 12")
     if count == 0, let token {
-      throw mistake("the number of steps cannot be 0", at: token, "at least 1")
+      throw parseError("the number of steps cannot be 0", at: token, "at least 1")
     }
     return count
   }
@@ -123,8 +123,8 @@ extension Parser {
     let token = try word(expected)
     if let number = naturalNumber(token.text) { return number }
     throw isDigits(token.text)
-      ? mistake("\(token.shown) is too large", at: token, "at most \(greatestNumber)")
-      : mistake("\(token.shown) is not a number", at: token, expected)
+      ? parseError("\(token.shown) is too large", at: token, "at most \(greatestNumber)")
+      : parseError("\(token.shown) is not a number", at: token, expected)
   }
 
   private func isDigits(_ text: String) -> Bool {

@@ -85,7 +85,7 @@ struct Parser {
   ) throws(LanguageError) -> Value {
     let token: Token = try word(expected, among: words)
     guard let value = convert(token.text) else {
-      throw mistake("\(token.shown) is not \(noun)", at: token, expected, among: words)
+      throw parseError("\(token.shown) is not \(noun)", at: token, expected, among: words)
     }
     return value
   }
@@ -113,11 +113,11 @@ struct Parser {
       return LanguageError(
         line: line, column: endColumn, problem: "the line ends too early", expected: expected)
     }
-    return mistake("unexpected \(next.shown)", at: next, expected, among: words)
+    return parseError("unexpected \(next.shown)", at: next, expected, among: words)
   }
 
   /// A mistake at this token, with the nearest of the words that would have been right.
-  func mistake(
+  func parseError(
     _ problem: String, at token: Token, _ expected: String? = nil, among words: [String] = []
   ) -> LanguageError {
     LanguageError(

@@ -67,7 +67,7 @@ extension Parser {
       case "holds":
         quantity = .value(key: try text("a key, such as x", longest: Operation.longestText))
       default:
-        throw mistake(
+        throw parseError(
           "\(token.shown) cannot be watched", at: token, expected, among: watchExpressionWords)
       }
     }

@@ -59,7 +59,7 @@ extension Parser {
       case "topic": !about.topics.isEmpty
       default: about.minutes != nil
       }
-    if isSaid { throw mistake("the scenario has more than one `\(word)` line", at: first) }
+    if isSaid { throw parseError("the scenario has more than one `\(word)` line", at: first) }
     switch word {
     case "audience": about.audience = try narration()
     case "needs":
@@ -73,7 +73,7 @@ extension Parser {
     default:
       let token = try self.word("a number of minutes")
       guard let minutes = naturalNumber(token.text), (1...600).contains(minutes) else {
-        throw mistake("\(token.shown) is not a valid number of minutes", at: token, "1 to 600")
+        throw parseError("\(token.shown) is not a valid number of minutes", at: token, "1 to 600")
       }
       about.minutes = minutes
     }
@@ -92,7 +92,7 @@ extension Parser {
     let expected = "a section of the paper, such as 4.2"
     let token = try word(expected, among: sectionsOfPaper)
     guard sectionsOfPaper.contains(token.text) else {
-      throw mistake(
+      throw parseError(
         "\(token.shown) is not one of the paper's sections on the protocol", at: token, expected,
         among: sectionsOfPaper
       )

@@ -45,12 +45,12 @@ extension Parser {
       if word == "compare", let name = second,
         ReplicationProtocol(rawValue: name.text.lowercased()) != nil
       {
-        throw mistake(
+        throw parseError(
           "`compare` with protocol names belongs at the top of a scenario file; "
             + "the `compare` action for two branches takes no names", at: next)
       }
       if ["title", "world", "beside"].contains(word) || aboutWords.contains(word) {
-        throw mistake("`\(word)` belongs at the top of a scenario file", at: next)
+        throw parseError("`\(word)` belongs at the top of a scenario file", at: next)
       }
       try checkIsCommand(next, or: scenarioWords)
     }
@@ -60,7 +60,7 @@ extension Parser {
   /// Whether the word that comes next begins a command; the nearest may be one of other words too.
   func checkIsCommand(_ token: Token, or words: [String]) throws(LanguageError) {
     if !commandWords.contains(token.text.lowercased()) {
-      throw mistake(
+      throw parseError(
         "unknown command \(token.shown)", at: token, "a command: step, run, deliver, …",
         among: commandWords + timeWords + words)
     }

@@ -98,7 +98,7 @@ package struct ScenarioParser: Sendable {
     if parser.take("session") { return .heading(try parser.heading()) }
     if parser.take("title") {
       if scenario.title != nil {
-        throw parser.mistake("the scenario already has a title", at: first)
+        throw parser.parseError("the scenario already has a title", at: first)
       }
       return .title(try parser.narration())
     }
@@ -108,9 +108,9 @@ package struct ScenarioParser: Sendable {
       return .compare(try comparedProtocols(&parser, first))
     }
     guard parser.take("world") else { return .statement(try parser.statement()) }
-    if isWorldSet { throw parser.mistake("the scenario already has a `world` line", at: first) }
+    if isWorldSet { throw parser.parseError("the scenario already has a `world` line", at: first) }
     if !scenario.lines.allSatisfy(\.isNarration) {
-      throw parser.mistake(
+      throw parser.parseError(
         "the `world` line comes too late", at: first, "`world` before the first command")
     }
     return .world(try parser.settings(base: scenario.configuration, at: first))
@@ -121,10 +121,10 @@ package struct ScenarioParser: Sendable {
     _ parser: inout Parser, _ first: Token
   ) throws(LanguageError) -> [ReplicationProtocol] {
     if !scenario.otherProtocols.isEmpty {
-      throw parser.mistake("the protocols to compare are already listed", at: first)
+      throw parser.parseError("the protocols to compare are already listed", at: first)
     }
     if isWorldSet || !scenario.lines.isEmpty {
-      throw parser.mistake(
+      throw parser.parseError(
         "the protocols to compare are listed too late", at: first,
         "`compare` before `world` and before the first command")
     }
@@ -133,7 +133,7 @@ package struct ScenarioParser: Sendable {
       let token = parser.next
       let name = try parser.protocolName()
       if let token, names.contains(name) {
-        throw parser.mistake("\(name.rawValue) is named twice", at: token)
+        throw parser.parseError("\(name.rawValue) is named twice", at: token)
       }
       names.append(name)
     } while !parser.isAtEnd

@@ -42,11 +42,11 @@ extension Parser {
     let expected = "the format version, such as \(Session.version)"
     let token = try word(expected)
     guard let version = naturalNumber(token.text) else {
-      throw mistake("\(token.shown) is not a version number", at: token, expected)
+      throw parseError("\(token.shown) is not a version number", at: token, expected)
     }
     // Nothing behind the version is read: a later one may write what it likes there.
     guard (1...Session.version).contains(version) else {
-      throw mistake(
+      throw parseError(
         "this session has format version \(version); this program reads versions 1 to \(Session.version)",
         at: token)
     }
@@ -61,7 +61,7 @@ extension Parser {
     let place = next ?? token
     let played = isAtEnd ? .pbft : try protocolName()
     guard played == own else {
-      throw mistake(
+      throw parseError(
         "this session was recorded with \(played.name), but its scenario uses "
           + own.name, at: place, "world protocol=\(played.rawValue)")
     }
@@ -76,7 +76,9 @@ extension Parser {
     if take("skipped") { return .skipped(try command()) }
     if let first = next, take("session") {
       let heading: Session.Heading = try heading()
-      if heading.version == 1 { throw mistake("the file already has a `session` line", at: first) }
+      if heading.version == 1 {
+        throw parseError("the file already has a `session` line", at: first)
+      }
       return .heading(heading)
     }
     if take("reached") { return .reached(try stepNumber("a stop number, such as 3")) }
@@ -84,7 +86,7 @@ extension Parser {
     if let next, next.kind == .word {
       let word = next.text.lowercased()
       if scenarioWords.contains(word) {
-        throw mistake(
+        throw parseError(
           "`\(word)` belongs in the scenario, not in the saved session", at: next,
           "this line before the `session` line")
       }
@@ -99,7 +101,7 @@ extension Parser {
     let expected: String = "one letter or digit for each step"
     let codes: Token = try word(expected)
     guard codes.text.utf8.count <= step else {
-      throw mistake("there are more step codes than steps", at: codes, expected)
+      throw parseError("there are more step codes than steps", at: codes, expected)
     }
     return EventCheck(step: step, hash: hash, stepCodes: codes.text)
   }
@@ -111,7 +113,7 @@ extension Parser {
   /// A line of a page that may stand only in its session.
   func checkIsOfPage(_ token: Token) throws(LanguageError) {
     if sessionWords.contains(token.text.lowercased()) {
-      throw mistake(
+      throw parseError(
         "`\(token.text.lowercased())` is only allowed in a saved session", at: token,
         "a `session` line before it")
     }

@@ -46,17 +46,17 @@ extension Parser {
       let expected = "a setting: \(settingWords.joined(separator: ", "))"
       guard token.kind == .word, let setting = Setting(named: token.text) else {
         throw token.kind == .word
-          ? mistake("unknown setting \(token.shown)", at: token, expected, among: settingWords)
+          ? parseError("unknown setting \(token.shown)", at: token, expected, among: settingWords)
           : unexpected(expected)
       }
       skip()
       if seen.contains(where: { Setting(named: $0.text) == setting }) {
-        throw mistake("\(setting.word) is set twice", at: token)
+        throw parseError("\(setting.word) is set twice", at: token)
       }
       seen.append(token)
       let known = configuration.settings.protocol
       if let reason = setting.needless(in: known) {
-        throw mistake(
+        throw parseError(
           "\(known.name) has no \(setting.word) setting: \(reason)", at: token)
       }
       try need(sign: "=", "= after \(setting.word)")
@@ -173,7 +173,7 @@ extension Parser {
     _ rule: Rule, in protocol: ReplicationProtocol, at token: Token
   ) throws(LanguageError) {
     if let reason = rule.cannotBeOff(in: `protocol`) {
-      throw mistake("the rule \(rule.name) cannot be disabled: \(reason)", at: token)
+      throw parseError("the rule \(rule.name) cannot be disabled: \(reason)", at: token)
     }
   }
 
@@ -189,7 +189,7 @@ extension Parser {
       let cluster = Cluster(replicaCount: number, of: `protocol`)
     else {
       let whose = `protocol`.terms.qualifier.map { "cluster size for \($0)" } ?? "cluster size"
-      throw mistake("n = \(token.excerpt) is not a valid \(whose)", at: token, expected)
+      throw parseError("n = \(token.excerpt) is not a valid \(whose)", at: token, expected)
     }
     return cluster
   }
@@ -204,7 +204,7 @@ extension Parser {
     guard let faults = naturalNumber(token.text), faults > 0,
       let cluster = Cluster(replicaCount: `protocol`.replicas(tolerating: faults), of: `protocol`)
     else {
-      throw mistake(
+      throw parseError(
         "f = \(token.excerpt) is not a supported number of faults for \(`protocol`.name)",
         at: token,
         expected)
@@ -215,7 +215,7 @@ extension Parser {
   private mutating func count(_ name: String) throws(LanguageError) -> Int {
     let token = try word("a number")
     guard let number = naturalNumber(token.text) else {
-      throw mistake(
+      throw parseError(
         "\(name) = \(token.excerpt) is not a valid number", at: token, "a number such as 5")
     }
     return number
@@ -239,7 +239,7 @@ extension Parser {
     let token = try word(expected)
     guard let (least, most) = Self.range(token.text), let least = TimeLiteral.microseconds(least),
       let most = TimeLiteral.microseconds(most)
-    else { throw mistake("\(token.shown) is not a time range", at: token, expected) }
+    else { throw parseError("\(token.shown) is not a time range", at: token, expected) }
     return (Duration(microseconds: least), Duration(microseconds: most))
   }
 

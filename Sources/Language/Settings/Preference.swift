@@ -46,7 +46,7 @@ package struct PreferenceList: Sendable {
   /// The preferences, each with its line number, counted from one.
   package private(set) var entries: [(line: Int, preference: Preference)] = []
   /// What is wrong in the lines that say nothing, in their order.
-  package private(set) var mistakes: [LanguageError] = []
+  package private(set) var parseErrors: [LanguageError] = []
 
   /// Reads a settings file; never fails as a whole.
   package init(parsing text: String, among names: Names) {
@@ -67,7 +67,7 @@ package struct PreferenceList: Sendable {
         }
         entries.append((index + 1, preference))
       } catch {
-        mistakes.append(error)
+        parseErrors.append(error)
       }
     }
   }
@@ -89,9 +89,10 @@ extension Parser {
       // Not only words: `*` and `"\""` are keys, too.
       guard let key = next else { throw unexpected("a key and an action, such as x drop") }
       skip()
-      return .key(key.text, column: key.column, does: try deed(among: names.deeds))
+      return .key(key.text, column: key.column, does: try keyActionName(among: names.deeds))
     default:
-      throw mistake("unknown setting \(token.shown)", at: token, expected, among: Preference.words)
+      throw parseError(
+        "unknown setting \(token.shown)", at: token, expected, among: Preference.words)
     }
   }
 
@@ -102,7 +103,7 @@ extension Parser {
     let token = try word(expected, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {
-      throw mistake("there is no \(kind) \(token.shown)", at: token, expected, among: names)
+      throw parseError("there is no \(kind) \(token.shown)", at: token, expected, among: names)
     }
     return name
   }
@@ -110,7 +111,7 @@ extension Parser {
   /// What a key does, in one word or in those that the palette shows: `stop-back`, `stop back`.
   ///
   /// Of so many names only those are told that have something to do with the wrong one.
-  private mutating func deed(among names: [String]) throws(LanguageError) -> String {
+  private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {
     let examples = "a key action, such as step, drop or page-ladder"
     let token = try word(examples, among: names)
     var name = token.text
@@ -127,7 +128,7 @@ extension Parser {
       }
     }
     let wrong = Token(kind: .word, text: name, column: token.column)
-    throw mistake(
+    throw parseError(
       "unknown key action \(wrong.shown)", at: wrong,
       near.isEmpty ? examples : Array(near.prefix(6)).listed(with: "or"), among: names)
   }

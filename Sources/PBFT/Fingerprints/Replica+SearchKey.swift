@@ -22,13 +22,13 @@ extension Replica {
     bits.combine(stable.sequence, stable.digest)
     if let undiscarded { bits.combine(undiscarded.sequence, undiscarded.digest) }
     if let transfer { bits.combine(transfer) }
-    if let newView { bits.combine(newView.situation) }
+    if let newView { bits.combine(newView.searchKeyBits) }
     if !epochProofs.isEmpty { bits.combine(epochProofs.count, successors) }
     if hasAskedForHelp { bits.combine(true, epochState.askedForProofs) }
     if !epochState.deferredProofs.isEmpty { bits.combine(epochState.deferredProofs) }
     var sum = bits.bits
     for place in log.slots.indices {
-      sum &+= Slot.situation(at: place, in: log.slots)
+      sum &+= Slot.searchKeyBits(at: place, in: log.slots)
     }
     for own in ownCheckpoints {
       // The digest stands for the state, unless nobody has compared them.
@@ -37,7 +37,7 @@ extension Replica {
       }
     }
     for checkpoint in checkpoints { sum &+= Fingerprint.bits { $0.combine(1, checkpoint) } }
-    for viewChange in viewChanges { sum &+= viewChange.situation }
+    for viewChange in viewChanges { sum &+= viewChange.searchKeyBits }
     for message in future { sum &+= message.situation }
     return sum
   }
@@ -48,16 +48,16 @@ extension Slot {
   ///
   /// Part by part, as they lie: a copy of the slot would hold on to its lists.
   @inline(__always)
-  fileprivate static func situation(at place: Int, in slots: [Slot]) -> UInt64 {
+  fileprivate static func searchKeyBits(at place: Int, in slots: [Slot]) -> UInt64 {
     var bits = Fingerprint()
     bits.combine(slots[place].sequence, slots[place].prePrepare)
     bits.combine(
       Int(slots[place].announced.rawValue), slots[place].hasBatch, slots[place].isExecutedEarly)
     bits.combine(
-      slots[place].prepareVotes.situation, slots[place].commitVotes.situation,
-      slots[place].batches.situation)
+      slots[place].prepareVotes.searchKeyBits, slots[place].commitVotes.searchKeyBits,
+      slots[place].batches.searchKeyBits)
     if !slots[place].certificate.isNil, let certificate = slots[place].certificate {
-      bits.combine(certificate.situation)
+      bits.combine(certificate.searchKeyBits)
     }
     return bits.bits
   }
@@ -66,7 +66,7 @@ extension Slot {
 extension VoteSet {
   /// The digest that each sender has voted for.
   @inline(__always)
-  fileprivate var situation: UInt64 {
+  fileprivate var searchKeyBits: UInt64 {
     guard let only else {
       return reduce(0) { sum, vote in sum &+ Fingerprint.bits { $0.combine(vote) } }
     }
@@ -77,7 +77,7 @@ extension VoteSet {
 
 extension PreparedProof {
   /// What it proves, and how many really do so.
-  fileprivate var situation: UInt64 {
+  fileprivate var searchKeyBits: UInt64 {
     let matching = prepares.count {
       $0.isOfAuthor && $0.view == view && $0.sequence == sequence && $0.digest == digest
     }
@@ -87,14 +87,14 @@ extension PreparedProof {
 
 extension ViewChange {
   /// What it asks for and what it proves.
-  fileprivate var situation: UInt64 {
+  fileprivate var searchKeyBits: UInt64 {
     let matching = stable.checkpoints.count {
       $0.isOfAuthor && $0.sequence == stable.sequence && $0.digest == stable.digest
     }
     var bits = Fingerprint()
     bits.combine(view, replica, signature, stable.sequence, stable.digest)
     bits.combine(matching, stable.checkpoints.count, prepared.count)
-    for proof in prepared { bits.combine(proof.situation) }
+    for proof in prepared { bits.combine(proof.searchKeyBits) }
     if case .claims = evidence { bits.combine(digest) }
     return bits.bits
   }
@@ -102,8 +102,8 @@ extension ViewChange {
 
 extension NewView {
   /// The view that it begins, with V as a set and O in its order.
-  fileprivate var situation: UInt64 {
-    let members = viewChanges.reduce(0) { $0 &+ $1.situation }
+  fileprivate var searchKeyBits: UInt64 {
+    let members = viewChanges.reduce(0) { $0 &+ $1.searchKeyBits }
     return Fingerprint.bits { $0.combine(view, replica, signature, members, prePrepares) }
   }
 }
@@ -112,8 +112,8 @@ extension Message {
   /// What it says, whatever order of arrival has led its author to say so.
   public var situation: UInt64 {
     switch self {
-    case .viewChange(let message): message.situation
-    case .newView(let message): message.situation
+    case .viewChange(let message): message.searchKeyBits
+    case .newView(let message): message.searchKeyBits
     default: Fingerprint.bits { $0.combine(self) }
     }
   }

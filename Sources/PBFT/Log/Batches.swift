@@ -3,12 +3,12 @@ public struct Batches: Hashable, Sendable {
   private var only: Batch?
   private var others: [Batch] = []
   /// Which they are, whatever their order; worked out as they come, since a search asks again and again.
-  private(set) var situation = UInt64(0)
+  private(set) var searchKeyBits = UInt64(0)
 
   init() {}
 
   mutating func append(_ batch: Batch) {
-    situation &+= Fingerprint.bits { $0.combine(batch) }
+    searchKeyBits &+= Fingerprint.bits { $0.combine(batch) }
     if only.isNil { only = batch } else { others.append(batch) }
   }
 }

@@ -200,7 +200,8 @@ public struct Replica: Hashable, Sendable {
   private mutating func receive(
     _ message: Message, link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
-    if !isPlainVote(message) || !isMember, let finding = screen(message, &effects) {
+    if !isPlainVote(message) || !isMember, let finding = interceptBeforeDispatch(message, &effects)
+    {
       return finding
     }
     switch message {
@@ -235,19 +236,22 @@ public struct Replica: Hashable, Sendable {
     return signature.isSignedBy(sender) && settings.members.contains(sender) && hasOnlyFounders
   }
 
-  /// Deals with a message that no handler may see, because of its sender or because this replica is no member.
+  /// Handles a message that must not reach a handler, because of its sender or because this replica
+  /// is not a member.
   ///
   /// Returns nil for any other message.
   @inline(never)
-  private mutating func screen(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
-    let refusal: RuleResult? = refusal(of: message)
+  private mutating func interceptBeforeDispatch(_ message: Message, _ effects: inout [Effect])
+    -> RuleResult?
+  {
+    let refusal: RuleResult? = rejection(of: message)
     if refusal.isNil, isMember { return nil }
     askIfOfLaterEpoch(message, &effects)
     return refusal ?? receiveOutside(message, &effects)
   }
 
   /// What keeps a message from being looked at, whatever it says, or nil.
-  private func refusal(of message: Message) -> RuleResult? {
+  private func rejection(of message: Message) -> RuleResult? {
     if case .replica(let sender) = message.author, !mayBeSent(message, by: sender) {
       return stranger(sender)
     }

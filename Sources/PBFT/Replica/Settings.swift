@@ -143,7 +143,7 @@ public struct Settings: Hashable, Sendable {
 
   /// What makes no sense in these settings, or nil.
   public var problem: String? {
-    if `protocol`.toleratesOnlyCrashes { return benignProblem }
+    if `protocol`.toleratesOnlyCrashes { return crashTolerantProblem }
     if size.verdict == .refused, !rulesOff.contains(.clusterSize) {
       return "n = \(cluster.replicaCount): PBFT needs 4 to 16 replicas to tolerate a fault "
         + "(add `without=cluster-size` to allow 3)"
@@ -195,8 +195,8 @@ public struct Settings: Hashable, Sendable {
     return nil
   }
 
-  /// What does not go together where replicas trust one another.
-  private var benignProblem: String? {
+  /// The conflict among these settings under VR or Multi-Paxos, if there is one.
+  private var crashTolerantProblem: String? {
     if let timesProblem { return timesProblem }
     if let heartbeat, heartbeat < .milliseconds(1) {
       return "heartbeat = \(heartbeat.inLargestUnit): expected 1 ms or more"

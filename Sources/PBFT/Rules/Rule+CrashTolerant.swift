@@ -229,8 +229,8 @@ extension Rule {
     }
   }
 
-  /// Why one of them cannot be switched off; nil when it can.
-  var benignNeeds: String? {
+  /// Why this rule of VR or Multi-Paxos cannot be switched off; nil if it can.
+  var crashTolerantRequirement: String? {
     switch self {
     case .firstReply: "only the leader replies, so there is no second reply to wait for"
     case .committedByMajority: "the number of replicas needed is set by the rule majority"

@@ -34,7 +34,7 @@ public struct VoteRequirement: Hashable, Sendable {
   public let now: Int
 
   /// Where nobody lies, votes are counted in majorities: *q = n − f*.
-  private let isBenign: Bool
+  private let isCrashTolerant: Bool
   /// How many could give such a vote, where the paper's formula does not give the number: n is not 3f + 1.
   private let senders: Int?
 
@@ -48,20 +48,20 @@ public struct VoteRequirement: Hashable, Sendable {
       case .vouching, .join, .replies: cluster.weak
       }
     self.now = now ?? paper
-    isBenign = cluster.liarsTolerated < cluster.faultsTolerated
+    isCrashTolerant = cluster.liarsTolerated < cluster.faultsTolerated
     senders =
       switch step {
       case .vouching, .join, .replies: nil
       case .quorum, .stable, .newView, .prepares:
         // The primary sends no PREPARE (§4.2).
-        !isBenign && cluster.replicaCount > cluster.leastCount
+        !isCrashTolerant && cluster.replicaCount > cluster.leastCount
           ? cluster.replicaCount - (step == .prepares ? 1 : 0) : nil
       }
   }
 
   /// The formula of the paper, in its letters.
   private var formula: String {
-    guard isBenign else { return step.formula }
+    guard isCrashTolerant else { return step.formula }
     return switch step {
     case .prepares: "q - 1"
     case .quorum, .stable, .newView: "q"

@@ -60,7 +60,8 @@ extension Scenario {
       if line.statement.isStop { lastStop = index }
     }
     if let asked { note(asked, "this question is never answered", "a `reveal` line after it") }
-    if let lastStop, let next = lines.indices.first(where: { $0 > lastStop && isDeed(at: $0) }),
+    if let lastStop,
+      let next = lines.indices.first(where: { $0 > lastStop && isRecordedAction(at: $0) }),
       !lines[lastStop...].contains(where: { if case .say = $0.statement { true } else { false } })
     {
       note(
@@ -69,7 +70,7 @@ extension Scenario {
     return found
   }
 
-  private func isDeed(at index: Int) -> Bool {
+  private func isRecordedAction(at index: Int) -> Bool {
     switch lines[index].statement {
     case .command, .time: true
     default: false

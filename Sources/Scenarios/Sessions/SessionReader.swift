@@ -32,7 +32,7 @@ package struct SessionReader: Sendable {
   private var isCutShort: Bool = false
   private let limit: Int
   /// The protocol that the session was played by, where that is not PBFT.
-  private let guest: (any Node.Type)?
+  private let nodeType: (any Node.Type)?
   /// The line before which it stops.
   private let end: Int
   private var page = ScenarioParser()
@@ -60,7 +60,7 @@ package struct SessionReader: Sendable {
     playedBy guest: (any Node.Type)? = nil
   ) {
     self.limit = limit
-    self.guest = guest
+    self.nodeType = guest
     end = line ?? .max
     lines = TextLines(text)
     lineCount = min(text.utf8.count { $0 == 0x0A } + 1, end - 1)
@@ -68,7 +68,7 @@ package struct SessionReader: Sendable {
 
   /// What has been replayed so far.
   package var history: History {
-    loader?.replay.history ?? History(page.scenario.configuration, limit: limit, playedBy: guest)
+    loader?.replay.history ?? History(page.scenario.configuration, limit: limit, playedBy: nodeType)
   }
 
   /// The line that is being parsed or replayed.
@@ -101,7 +101,7 @@ package struct SessionReader: Sendable {
     if loader == nil {
       guard try parse(for: &steps) else { return false }
       let isPartial: Bool = problem != nil || isCutShort
-      loader = SessionLoader(page.scenario, limit: limit, isPartial: isPartial, playedBy: guest)
+      loader = SessionLoader(page.scenario, limit: limit, isPartial: isPartial, playedBy: nodeType)
     }
     do throws(SessionProblem) {
       if try loader?.proceed(for: &steps) == false { return false }
@@ -110,7 +110,7 @@ package struct SessionReader: Sendable {
       problem = error
       var scenario: Scenario = page.scenario
       scenario.session?.lines.removeAll { $0.number >= error.upTo }
-      loader = SessionLoader(scenario, limit: limit, isPartial: true, playedBy: guest)
+      loader = SessionLoader(scenario, limit: limit, isPartial: true, playedBy: nodeType)
       return false
     }
     guard var problem else { return true }

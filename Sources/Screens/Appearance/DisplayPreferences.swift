@@ -17,7 +17,7 @@ package struct DisplayPreferences: Sendable {
   /// The keys of the table, with those that were given to something else.
   package private(set) var keys = KeyMap.standard
   /// What is wrong in the settings file, in the order of its lines.
-  package private(set) var mistakes: [LanguageError] = []
+  package private(set) var parseErrors: [LanguageError] = []
 
   /// Reads a settings file; a line with a mistake takes nothing from the others.
   package init(parsing text: String) {
@@ -25,7 +25,7 @@ package struct DisplayPreferences: Sendable {
       themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.word),
       deeds: KeyMap.bindableActions)
     let list = PreferenceList(parsing: text, among: names)
-    mistakes = list.mistakes
+    parseErrors = list.parseErrors
     var given: [(key: Key, line: Int, column: Int)] = []
     for (line, preference) in list.entries {
       switch preference {
@@ -46,13 +46,13 @@ package struct DisplayPreferences: Sendable {
           keys.bind(key, to: deed)
           given.append((key, line, column))
         } catch {
-          mistakes.append(error)
+          parseErrors.append(error)
         }
       }
     }
     // Only now: what one line takes from something, a later one may have given back.
     for (key, line, column) in given { tellOrphans(of: key, line, column) }
-    mistakes.sort { ($0.line, $0.column) < ($1.line, $1.column) }
+    parseErrors.sort { ($0.line, $0.column) < ($1.line, $1.column) }
   }
 
   private static func key(
@@ -75,7 +75,7 @@ package struct DisplayPreferences: Sendable {
     let names = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = names.first else { return }
     let remedy = keys.freeKey(like: key).map { "a line such as `key \($0.label) \(first)`" }
-    mistakes.append(
+    parseErrors.append(
       LanguageError(
         line: line, column: column,
         problem: "\(key.label) was the only key for \(names.joined(separator: ", "))",

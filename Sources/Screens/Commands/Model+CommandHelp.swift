@@ -33,7 +33,7 @@ extension Model {
     }
     guard let guide else { return nil }
     let entries: [KeyBinding] = keys.table.filter {
-      $0.group.page == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
+      $0.group.tab == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
     }
     return (guide.name == first ? [] : ["`\(topic)` is done with `\(guide.name)`"])
       + guide.lines(in: promptContext) + keyLines(entries.prefix(1))
@@ -48,7 +48,7 @@ extension Model {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")
     return keys.table.first { entry in
-      entry.action != .palette && (entry.group.page ?? tab) == tab
+      entry.action != .palette && (entry.group.tab ?? tab) == tab
         && (entry.name == name || Tab.typed(entry.hint) == name)
     }
   }

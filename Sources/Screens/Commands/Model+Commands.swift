@@ -213,7 +213,7 @@ extension Model {
     case .invariants: return performTyped(.invariants)
     case .legend: return performTyped(.legend)
     case .tour: return performTyped(.tour)
-    case .demos: return performTyped(.page(.start))
+    case .demos: return performTyped(.showTab(.start))
     case .exercises: return performTyped(.exercises)
     }
     return .none
@@ -233,7 +233,7 @@ extension Model {
       return
     }
     overlay = nil
-    guard let page = Tab(tabSelection), !refuseIfPBFTOnly(.page(page)) else { return }
+    guard let page = Tab(tabSelection), !refuseIfPBFTOnly(.showTab(page)) else { return }
     if page != self.tab { page.definition.open(&self) }
     if tabSelection.text != page.word { show(tabSelection) }
   }

@@ -86,7 +86,7 @@ extension Model {
     let typed = prompt.text.lowercased()
     guard !typed.contains(" ") else { return [] }
     let entries = keys.table.filter {
-      $0.action != .palette && $0.action != .close && ($0.group.page ?? tab) == tab
+      $0.action != .palette && $0.action != .close && ($0.group.tab ?? tab) == tab
     }
     if typed.isEmpty { return entries }
     let named = entries.filter { $0.hint.lowercased().hasPrefix(typed) }

@@ -58,7 +58,7 @@ extension Scene {
       answering.isEmpty ? [] : [(-50, -1, .ask, answering)]
     for entry in model.keys.table {
       // What a key means elsewhere is not offered where it means something else.
-      guard let rank = entry.rank, (entry.group.page ?? model.tab) == model.tab,
+      guard let rank = entry.rank, (entry.group.tab ?? model.tab) == model.tab,
         let key = entry.keys.first,
         world.knows(entry.action), model.keys.action(for: key, on: model.tab) == entry.action
       else { continue }
@@ -72,7 +72,7 @@ extension Scene {
       case .skip: word = "back"
       default:
         // The keys of the tab and of the selected message follow the fault keys.
-        if entry.group.page != nil || model.focus == .messages && entry.group == .message {
+        if entry.group.tab != nil || model.focus == .messages && entry.group == .message {
           (priority, order) = (rank - 20, 21)
         }
       }

@@ -44,7 +44,7 @@ extension Scene {
       return [Span(" \(page.title) ", Style(.plain, [.reverse, .bold]))]
     }
     // The user may have given its letter another meaning.
-    let isKey: Bool = model.keys.action(for: .character(page.letter)) == .page(page)
+    let isKey: Bool = model.keys.action(for: .character(page.letter)) == .showTab(page)
     let key: Span = Span(String(page.letter), isKey ? Style(.key, .bold) : .label)
     guard page.title.first == page.letter else {
       return [Span(" \(page.title) (", .label), key, Span(") ", .label)]

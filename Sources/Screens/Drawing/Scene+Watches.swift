@@ -46,7 +46,7 @@ extension Scene {
 /// The window of all that can be watched of one replica.
 extension Scene {
   func watchChooser(_ choice: Int) -> Chooser {
-    let course = model.gauged
+    let course = model.valuesWindowHistory
     let chosen = min(choice, max(course.watchExpressions.count - 1, 0))
     let width = (course.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
     let histories = course.watchExpressions.indices.map { course.past(of: $0, in: model.history) }
@@ -98,7 +98,7 @@ extension Model {
 
   /// Whether the key meant the window of values; others do what they always do.
   mutating func handleWatchKey(_ key: Key, _ choice: Int) -> Bool {
-    let watchExpressions = gauged.watchExpressions
+    let watchExpressions = valuesWindowHistory.watchExpressions
     guard !watchExpressions.isEmpty else { return false }
     let choice = min(choice, watchExpressions.count - 1)
     if let place = key.place(from: choice, of: watchExpressions.count) {
@@ -110,7 +110,7 @@ extension Model {
     case .left: begin(PendingWork(.previous(.change(watchExpression)), in: history))
     case .right: begin(PendingWork(.next(.change(watchExpression)), in: history))
     case .enter:
-      act(
+      performTimeCommand(
         history.watched.contains(watchExpression)
           ? .watchOff(watchExpression) : .watch(watchExpression))
     default: return false
@@ -124,8 +124,10 @@ extension Model {
     follow(\.watched)
     if case .watchExpressions = overlay {
       let watchExpressions = watchExpressions
-      if gauged.watchExpressions != watchExpressions { gauged = WatchHistory(watchExpressions) }
-      follow(\.gauged)
+      if valuesWindowHistory.watchExpressions != watchExpressions {
+        valuesWindowHistory = WatchHistory(watchExpressions)
+      }
+      follow(\.valuesWindowHistory)
     }
     if case .invariants = overlay {
       violations.follow(history, atMost: Self.partsAtOnce)

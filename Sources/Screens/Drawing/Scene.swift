@@ -14,8 +14,8 @@ struct Scene {
   let glyphs: Glyphs
   var formatter: EventFormatter
   let inFlight: [Envelope]
-  let alarms: [PendingTimer]
-  let alarmsBefore: [PendingTimer]
+  let pendingTimers: [PendingTimer]
+  let pendingTimersBefore: [PendingTimer]
   /// The faults of the network.
   let net: NetworkSummary
   let linkConditions: [LinkCondition]
@@ -29,8 +29,8 @@ struct Scene {
     glyphs = model.glyphs
     formatter = EventFormatter(world, rounds: true)
     inFlight = world.inFlight
-    alarms = world.pendingTimers
-    alarmsBefore = before.pendingTimers
+    pendingTimers = world.pendingTimers
+    pendingTimersBefore = before.pendingTimers
     (net, linkConditions) = (NetworkSummary(world), world.linkConditions)
     now = model.shownInstant ?? world.now
   }
@@ -114,7 +114,7 @@ struct Scene {
 
   /// A replica's view-change timer, if it is running.
   func viewChangeTimer(of id: ReplicaID) -> PendingTimer? {
-    alarms.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }
+    pendingTimers.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }
   }
 }
 

@@ -41,7 +41,7 @@ extension Scene {
         "pages", layout.tabBar,
         click: { scene, position in
           scene.tabTitleRegions(layout.tabBar).first { $0.region.contains(position) }
-            .map { .action(.page($0.page)) }
+            .map { .action(.showTab($0.page)) }
         }
       ) { drawTabBar(&$0, layout.tabBar) },
       ScreenPart(

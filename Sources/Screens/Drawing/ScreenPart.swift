@@ -27,8 +27,8 @@ package struct ScreenPart {
   /// The same, to be looked at only.
   var withoutClicks: ScreenPart { ScreenPart(name, region, isOver: isOver, paint: paint) }
 
-  /// A page that is one piece.
-  static func page(
+  /// Makes the single part of a tab that is drawn in one piece.
+  static func wholeTab(
     _ scene: Scene, _ region: Region,
     draw: @escaping (Scene) -> (inout CellBuffer, Region) -> Void,
     click: @escaping (Scene) -> (Position, Region) -> ClickTarget?

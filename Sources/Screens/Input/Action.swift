@@ -39,7 +39,7 @@ package enum Action: Hashable, Sendable {
   // Where one looks
   case focus(Int)
   case nextPane, previousPane, up, down
-  case page(Tab)
+  case showTab(Tab)
   case inspect, state
   /// The last event and the phases of the focused replica, with their reasons.
   case why

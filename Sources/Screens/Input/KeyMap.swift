@@ -21,7 +21,7 @@ package struct KeyMap: Sendable {
     (actions, pageActions) = ([:], [:])
     for entry in table {
       for key in entry.keys {
-        if let page = entry.group.page {
+        if let page = entry.group.tab {
           pageActions[page, default: [:]][key] = entry.action
         } else {
           actions[key] = entry.action
@@ -62,9 +62,9 @@ extension KeyMap {
       let model = entry.keys.first,
       model != key
     else { return }
-    let page = entry.group.page
+    let page = entry.group.tab
     for (index, standard) in KeyTable.table.enumerated()
-    where page == nil || standard.group.page == page {
+    where page == nil || standard.group.tab == page {
       if standard.keys.contains(model) {
         table[index].add(key)
       } else {
@@ -101,7 +101,7 @@ extension KeyBinding {
     if let releasedName { return releasedName }
     let words = hint.lowercased().replacing("/", with: " ").split(separator: " ")
       .joined(separator: "-")
-    if let page = group.page {
+    if let page = group.tab {
       guard case .character = keys.first else { return nil }
       return "\(page.word)-\(words)"
     }
@@ -112,7 +112,7 @@ extension KeyBinding {
     case .inspect: "enter"
     case .nextPane: "next-pane"
     case .previousPane: "previous-pane"
-    case .page(let page): "page-\(page.word)"
+    case .showTab(let page): "page-\(page.word)"
     default: words
     }
   }
@@ -174,7 +174,7 @@ extension KeyMap {
   private var renamed: [String: String] {
     guard !isStandard else { return [:] }
     var renamed: [String: String] = [:]
-    for (standard, own) in zip(KeyTable.table, table) where standard.group.page == nil {
+    for (standard, own) in zip(KeyTable.table, table) where standard.group.tab == nil {
       guard let key = standard.keys.first, !own.keys.contains(key), !own.keys.isEmpty,
         // That is a word, too.
         standard.firstLabel != "a"

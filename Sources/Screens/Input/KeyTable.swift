@@ -9,12 +9,12 @@ package struct KeyBinding: Hashable, Sendable {
   package enum Group: Hashable, Sendable, CaseIterable {
     case time, replica, message, look
     /// The keys that mean this on one page alone.
-    case page(Tab)
+    case tab(Tab)
     case program
 
     /// All of them, in order.
     package static let allCases: [Group] =
-      [.time, .replica, .message, .look] + Tab.allCases.map(Group.page) + [.program]
+      [.time, .replica, .message, .look] + Tab.allCases.map(Group.tab) + [.program]
 
     /// The heading.
     package var title: String {
@@ -23,13 +23,13 @@ package struct KeyBinding: Hashable, Sendable {
       case .replica: "Selected replica"
       case .message: "Selected message"
       case .look: "Tabs and display"
-      case .page(let page): "\(page.title) tab"
+      case .tab(let page): "\(page.title) tab"
       case .program: "General"
       }
     }
 
     /// The page on which the keys of the chapter mean this; nil for those that mean it everywhere.
-    var page: Tab? { if case .page(let page) = self { page } else { nil } }
+    var tab: Tab? { if case .tab(let page) = self { page } else { nil } }
   }
 
   package internal(set) var keys: [Key]
@@ -163,7 +163,7 @@ package enum KeyTable {
   private static let look =
     Tab.allCases.map { page -> KeyBinding in
       let entry = KeyBinding(
-        [.character(page.letter)], String(page.letter), .page(page),
+        [.character(page.letter)], String(page.letter), .showTab(page),
         page.title, "open the \(page.title) tab: \(page.definition.purpose)", in: .look,
         rank: page == .ladder ? 17 : nil)
       return page == .network || page == .diagram ? entry.optional : entry

@@ -143,14 +143,15 @@ extension Model {
     if refuseIfPBFTOnly(action) || refuseIfMirrored(action) || actOnLink(action) { return .none }
     switch action {
     case .forward: forward()
-    case .back: act(.back(1))
-    case .skip(let direction): if direction > 0 { skipForward() } else { skipBack() }
+    case .back: performTimeCommand(.back(1))
+    case .skip(let direction):
+      if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
     // A presenter's remote has no other key that could lead through a lesson.
     case .turn(let distance) where lesson != nil:
       if distance > 0 { nextStop() } else { previousStop() }
-    case .turn(let distance): if distance > 0 { forward() } else { act(.back(1)) }
+    case .turn(let distance): if distance > 0 { forward() } else { performTimeCommand(.back(1)) }
     case .next(let landmark): begin(PendingWork(.next(landmark), in: history))
-    case .previous(let landmark): act(.previous(landmark))
+    case .previous(let landmark): performTimeCommand(.previous(landmark))
     case .scrub(let distance): moveOnBar(by: distance)
     case .first: goHome()
     case .last: goToEnd()
@@ -181,7 +182,7 @@ extension Model {
     case .runBackOrPause: runBackOrPause()
     case .runFromStart where lesson != nil: beginLesson()
     case .runFromStart:
-      act(.goTo(step: 0, branch: nil))
+      performTimeCommand(.goTo(step: 0, branch: nil))
       isRunning = true
     case .faster: change(speed.next, "already at the highest speed")
     case .slower: change(speed.previous, "already at the lowest speed")
@@ -195,9 +196,9 @@ extension Model {
     case .previousPane: movePane(by: -1)
     case .up: select(by: -1)
     case .down: select(by: 1)
-    case .page(let page) where page == self.tab:
+    case .showTab(let page) where page == self.tab:
       notice = Notice(refusal: "already on the \(page.title) tab")
-    case .page(let page): page.definition.open(&self)
+    case .showTab(let page): page.definition.open(&self)
     case .own(let own): return own.action.perform(on: &self)
     case .inspect: inspect()
     case .zoom: zoom()

@@ -32,7 +32,7 @@ extension Model {
       focus = .messages
     case .moment(let step):
       isScrubbing = true
-      act(.goTo(step: step, branch: nil))
+      performTimeCommand(.goTo(step: step, branch: nil))
     case .line(let window): overlay = window
     case .why(let id, let cell): ask(cell, at: id)
     case .action(.quit) where overlay != nil: overlay = nil

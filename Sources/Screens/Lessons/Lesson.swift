@@ -278,7 +278,7 @@ extension Model {
         "this is stop \(passed + 1) of \(lesson.total); press again to restart the lesson")
       return
     }
-    act(.goTo(step: 0, branch: nil))
+    performTimeCommand(.goTo(step: 0, branch: nil))
     nextStop()
   }
 }

@@ -50,7 +50,7 @@ extension Model {
     while way.position < lesson.scenario.lines.count {
       let statement = lesson.scenario.lines[way.position].statement
       way.position += 1
-      let undertaking: ResumableOperation
+      let resumableOperation: ResumableOperation
       switch statement {
       case .say(let text):
         way.said.append(text)
@@ -68,11 +68,12 @@ extension Model {
         if !world.meets(expectation: condition) { note("expected \(condition.text)", on: &way) }
         continue
       case .command(let command):
-        undertaking = ResumableOperation(
+        resumableOperation = ResumableOperation(
           command, ignoring: own(on: way), onOwnWay: way.isBesideUser)
-      case .time(let command): undertaking = ResumableOperation(command, ignoring: own(on: way))
+      case .time(let command):
+        resumableOperation = ResumableOperation(command, ignoring: own(on: way))
       }
-      work = PendingWork(.lesson(way), undertaking, in: history)
+      work = PendingWork(.lesson(way), resumableOperation, in: history)
       return
     }
     arrive(way)

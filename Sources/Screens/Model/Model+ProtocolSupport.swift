@@ -16,7 +16,7 @@ extension World {
   /// Whether an action means something for the replicas of this world.
   func knows(_ action: Action) -> Bool {
     switch action {
-    case .page(let page): knows(page)
+    case .showTab(let page): knows(page)
     case .tour: supports(.generatedLessons)
     case .watchExpressions, .compare, .why, .state, .zoom, .bigger: supports(.inspection)
     case .faults, .equivocate, .silence: supports(.faultInjection)

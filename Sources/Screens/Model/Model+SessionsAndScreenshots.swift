@@ -63,14 +63,14 @@ extension Model {
   /// Shows a page at a size, with nothing over it and nothing answered.
   package mutating func show(_ page: Tab, at size: Size) {
     (overlay, hasMotion) = (nil, false)
-    _ = perform(.page(page))
+    _ = perform(.showTab(page))
     notice = nil
     _ = update(.resize(size))
   }
 
   /// Starts on a tab, unless the protocol has none of that kind.
   package mutating func start(on page: Tab) {
-    if page != self.tab { _ = perform(.page(page)) }
+    if page != self.tab { _ = perform(.showTab(page)) }
   }
 
   /// Plays the lesson to one of its stops, or to its end (nil).
@@ -92,7 +92,7 @@ extension Model {
   /// Goes to a step of the present line.
   package mutating func goTo(step: Int) {
     let start = start
-    act(.goTo(step: step, branch: nil))
+    performTimeCommand(.goTo(step: step, branch: nil))
     updatePreviousWorld(start)
   }
 

@@ -7,11 +7,9 @@ internal import Simulation
 
 /// What keys do to the world.
 extension Model {
-  /// Performs a command.
-  ///
-  /// Its answer is the notice.
+  /// Performs a command on the simulation and shows the result as the notice.
   @discardableResult
-  mutating func act(_ command: Command, explaining explanation: String? = nil) -> Bool {
+  mutating func performCommand(_ command: Command, explaining explanation: String? = nil) -> Bool {
     finish(PendingWork(command, explaining: explanation, in: history))
   }
 
@@ -31,30 +29,31 @@ extension Model {
     let name = Principal.replica(replica)
     switch action {
     case .crash where !world.isCrashed(replica):
-      act(
+      performCommand(
         .crash(replica), explaining: "\(replica) sends and receives nothing (press c to restart it)"
       )
     case .crash, .restart:
-      act(
+      performCommand(
         .restart(replica),
         explaining: "\(replica) reloads its disk and catches up from the other replicas")
     case .silence:
       guard world.misbehaviour(of: replica) == nil else {
-        act(.honest(replica))
+        performCommand(.honest(replica))
         return
       }
-      act(.silence(replica), explaining: "\(replica) receives but sends nothing (press u to stop)")
+      performCommand(
+        .silence(replica), explaining: "\(replica) receives but sends nothing (press u to stop)")
     case .equivocate:
       guard world.misbehaviour(of: replica) == nil else {
-        act(.honest(replica))
+        performCommand(.honest(replica))
         return
       }
       equivocate()
     case .delay:
       let links = LinkPattern(from: name, to: nil)
       let isDelayed = world.linkFaults.contains { $0.from == name && $0.state.delay > .seconds(0) }
-      act(isDelayed ? .heal(links) : .delay(links, by: .milliseconds(500)))
-    case .fire: act(.fire(name, .viewChange))
+      performCommand(isDelayed ? .heal(links) : .delay(links, by: .milliseconds(500)))
+    case .fire: performCommand(.fire(name, .viewChange))
     case .members:
       guard let administrator = world.administrator else {
         notice = Notice(
@@ -63,7 +62,8 @@ extension Model {
         return
       }
       let change = world.likelyChange(of: replica)
-      act(.request(administrator, .members(change)), explaining: world.numbers(after: change))
+      performCommand(
+        .request(administrator, .members(change)), explaining: world.numbers(after: change))
     default: break
     }
   }
@@ -82,9 +82,9 @@ extension Model {
     let place = inFlight.firstIndex { $0.id == envelope.id } ?? 0
     let after = place + 1 < inFlight.count ? inFlight[place + 1].id : nil
     switch action {
-    case .drop: if act(.drop(name)) { message = after }
-    case .deliver: if act(.deliver(name)) { message = after }
-    case .hold: act(envelope.isHeld ? .release(name) : .hold(name))
+    case .drop: if performCommand(.drop(name)) { message = after }
+    case .deliver: if performCommand(.deliver(name)) { message = after }
+    case .hold: performCommand(envelope.isHeld ? .release(name) : .hold(name))
     default: break
     }
   }
@@ -100,7 +100,7 @@ extension Model {
         (one.queue.count, one.outstanding == nil ? 0 : 1, one.lastTimestamp.number)
           < (other.queue.count, other.outstanding == nil ? 0 : 1, other.lastTimestamp.number)
       } ?? first
-    act(newRequest(of: client.id))
+    performCommand(newRequest(of: client.id))
   }
 
   /// A request that differs from all earlier ones.
@@ -110,7 +110,7 @@ extension Model {
   }
 
   mutating func toggleLoad() {
-    act(.load(every: world.loadInterval == nil ? .milliseconds(300) : nil))
+    performCommand(.load(every: world.loadInterval == nil ? .milliseconds(300) : nil))
   }
 }
 
@@ -120,24 +120,24 @@ extension Model {
   mutating func equivocate() {
     let clients: [Client] = Array(world.clients.filter { !$0.id.isAdministrator }.prefix(2))
     guard world.leads(replica) else {
-      act(
+      performCommand(
         .equivocate(replica, Equivocation()),
         explaining: "\(replica) sends conflicting votes to two halves of the cluster")
       return
     }
     // An exercise counts every command, so there the key gives only one.
     guard clients.count == 2, lesson?.attempt?.attempt.assignment.isTask != true else {
-      act(
+      performCommand(
         .equivocate(replica, Equivocation()),
         explaining: "\(replica) needs requests from two clients; "
           + (clients.count == 2 ? hint(.request) : "`world clients=2` starts a cluster with two"))
       return
     }
-    guard act(.equivocate(replica, plan(for: clients))) else { return }
+    guard performCommand(.equivocate(replica, plan(for: clients))) else { return }
     var echoes: [String] = [notice?.text ?? ""]
     for client in clients where unproposed(of: client) == nil && client.queue.isEmpty {
       let request: Command = newRequest(of: client.id)
-      guard act(request) else { return }
+      guard performCommand(request) else { return }
       echoes.append(request.text)
     }
     notice = Notice(echoes.joined(separator: "; "))

@@ -6,11 +6,11 @@ internal import Simulation
 
 /// Forward and back, each with its twin.
 extension Model {
-  /// Carries out what concerns the history itself.
+  /// Performs a time command on the history.
   ///
-  /// False, with the reason as the notice, if it cannot be done.
+  /// Returns false, with the reason as the notice, if it fails.
   @discardableResult
-  mutating func act(_ command: TimeCommand) -> Bool {
+  mutating func performTimeCommand(_ command: TimeCommand) -> Bool {
     finish(PendingWork(command, in: history))
   }
 
@@ -84,7 +84,7 @@ extension Model {
   mutating func goHome() {
     let (branch, step) = opened
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
-      act(.goTo(step: step, branch: nil))
+      performTimeCommand(.goTo(step: step, branch: nil))
       notice = Notice("the simulation opened at this step; press Home again for step 0")
     } else {
       goToStart()
@@ -93,7 +93,7 @@ extension Model {
 
   mutating func goToStart() {
     if history.step == 0 { notice = Notice(refusal: "already at the first step") }
-    act(.goTo(step: 0, branch: nil))
+    performTimeCommand(.goTo(step: 0, branch: nil))
   }
 
   mutating func goToEnd() {
@@ -102,7 +102,7 @@ extension Model {
       notice = Notice(refusal: "this is the last step simulated so far; \(hint(.goOn))")
       return
     }
-    act(.goTo(step: nil, branch: nil))
+    performTimeCommand(.goTo(step: nil, branch: nil))
   }
 
   mutating func goToNextBranch() {
@@ -118,7 +118,7 @@ extension Model {
   /// To the end of a branch, and tells which it is.
   mutating func go(to branch: Int) {
     let name = history.branches[branch].name
-    guard act(.goTo(step: nil, branch: name)) else { return }
+    guard performTimeCommand(.goTo(step: nil, branch: name)) else { return }
     notice = Notice("\(name): branch \(branch + 1) of \(history.branches.count)")
   }
 
@@ -154,7 +154,7 @@ extension Model {
     let scene = Scene(self)
     let place = scene.timelineRowLayout(ScreenLayout(size).timeline).bar
     let step = scene.timelineBar(place).step(at: position.x - place.x)
-    if step != history.step { act(.goTo(step: step, branch: nil)) }
+    if step != history.step { performTimeCommand(.goTo(step: step, branch: nil)) }
   }
 
   /// The bar as it is drawn; before the size is known, as on a screen of 80 columns.
@@ -180,7 +180,8 @@ extension Model {
     animate(animation)
   }
 
-  mutating func skipForward() {
+  /// Advances past housekeeping events to the next significant step.
+  mutating func skipToNextSignificantStep() {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
     skipped = max(advanceOverHousekeeping().count - 1, 0)
@@ -188,12 +189,12 @@ extension Model {
     animate(animation)
   }
 
-  mutating func skipBack() {
+  mutating func skipToPreviousSignificantStep() {
     let animation: StepAnimation = StepAnimation(from: self)
     let last: Int = max(history.step - 1, 0)
     let target: Int = history.lastSignificantStep(
       in: max(last - Self.skipLimit.events, 0)...last, isStop: isMarked)
-    guard act(.back(last - target + 1)) else { return }
+    guard performTimeCommand(.back(last - target + 1)) else { return }
     skipped = last - target
     animate(animation)
   }

@@ -79,7 +79,7 @@ package struct Model: Sendable {
   var summaries: [CachedBranchSummary?] = []
   /// What the watched values have been, and those of the window of values while it is open.
   var watched = WatchHistory()
-  var gauged = WatchHistory()
+  var valuesWindowHistory = WatchHistory()
   /// What has been violated, while the window of invariants is open.
   var violations = EventArchive(of: .violations)
   /// What the window of comparison shows.

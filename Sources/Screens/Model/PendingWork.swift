@@ -18,7 +18,7 @@ struct PendingWork: Sendable {
   }
 
   let order: Origin
-  var undertaking: ResumableOperation
+  var resumableOperation: ResumableOperation
   /// Typed after `:`; a mistake is shown there.
   var isTyped = false
   /// What there was before.
@@ -27,9 +27,9 @@ struct PendingWork: Sendable {
   let names: [String]
   let note: String?
 
-  init(_ order: Origin, _ undertaking: ResumableOperation, in history: History) {
+  init(_ order: Origin, _ resumableOperation: ResumableOperation, in history: History) {
     self.order = order
-    self.undertaking = undertaking
+    self.resumableOperation = resumableOperation
     (branches, steps) = (history.branches.count, history.stepCount)
     startStep = history.step
     isPast = history.step < history.end
@@ -101,7 +101,7 @@ extension Model {
       self.work = nil
       let before = left
       do throws(CommandError) {
-        let isDone = try work.undertaking.proceed(in: &history, for: &left)
+        let isDone = try work.resumableOperation.proceed(in: &history, for: &left)
         effort += before - left
         guard isDone else {
           self.work = work
@@ -207,7 +207,7 @@ extension Model {
       return "interrupted before the lesson's next stop; \(hint(.setOutAgain))"
     case .ownBreakpoint: return "stopped at \(here); \(hint(.stop))"
     case .breakpoint, .command, .time:
-      switch work.undertaking.goal {
+      switch work.resumableOperation.goal {
       case .past: return "stopped searching backwards; now at \(here)"
       case .future: return "stopped searching forwards; now at \(here)"
       default: break
@@ -218,7 +218,7 @@ extension Model {
 
   /// What to type to get as far as was asked for.
   private func rest(of work: PendingWork) -> String {
-    switch (work.order, work.undertaking.goal) {
+    switch (work.order, work.resumableOperation.goal) {
     case (.command(.run, _), .time(let end)):
       return Command.run(Duration(microseconds: end.microseconds - world.now.microseconds)).text
     case (.time(.forward), .step(let last)): return TimeCommand.forward(last - history.step).text
@@ -238,7 +238,7 @@ extension Model {
   /// `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`
   private func progress(after time: Duration) -> String {
     var told = pasted.map { "line \($0.done) of \($0.count): " } ?? ""
-    switch work?.undertaking.goal {
+    switch work?.resumableOperation.goal {
     case .past(let step): told += "searching backwards: step \(step.grouped)"
     case .future(let step): told += "searching forwards: step \(step.grouped)"
     case .time(let end):

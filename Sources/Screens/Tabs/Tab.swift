@@ -1,7 +1,7 @@
 /// Every tab, in the order of the tab bar.
 ///
 /// To add a tab, create a folder beside this file and list its definition here.
-private let entries: [any TabDefinition.Type] = [
+private let tabDefinitions: [any TabDefinition.Type] = [
   ClusterTab.self,
   NetworkTab.self,
   DiagramTab.self,
@@ -17,7 +17,7 @@ private let entries: [any TabDefinition.Type] = [
 
 /// Identifies one tab of the screen; all its properties come from its `TabDefinition`.
 package struct Tab: Sendable, CaseIterable {
-  package static let allCases: [Tab] = entries.map(Tab.init)
+  package static let allCases: [Tab] = tabDefinitions.map(Tab.init)
 
   let definition: any TabDefinition.Type
 

@@ -72,7 +72,7 @@ extension TabDefinition {
     command: String? = nil, rank: Int? = nil
   ) -> KeyBinding {
     KeyBinding(
-      keys, label, .onTab(action), hint, help, in: .page(Tab(self)), command: command,
+      keys, label, .onTab(action), hint, help, in: .tab(Tab(self)), command: command,
       rank: rank)
   }
 }

@@ -130,7 +130,7 @@ extension Model {
   /// Opens the window of what can be made of the copy that is shown; before it is sent, goes to where it is.
   mutating func beginAltering() {
     if messageTab.sending == nil, let later = messageTab.later {
-      act(.goTo(step: later, branch: nil))
+      performTimeCommand(.goTo(step: later, branch: nil))
       return
     }
     guard let id = messageTab.id, let envelope = world.inFlight.first(where: { $0.id == id }) else {
@@ -170,7 +170,7 @@ extension Model {
   mutating func applyAlteration(_ id: Int, _ choice: Int) {
     let items = alterations(of: id)
     guard items.indices.contains(choice) else { return }
-    if act(items[choice].command) { overlay = nil }
+    if performCommand(items[choice].command) { overlay = nil }
   }
 }
 

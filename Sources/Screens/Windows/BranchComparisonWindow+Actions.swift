@@ -57,7 +57,7 @@ extension Model {
     case .enter:
       let there = shown.right
       overlay = nil
-      act(.goTo(step: there.step, branch: history.branches[there.branch].name))
+      performTimeCommand(.goTo(step: there.step, branch: history.branches[there.branch].name))
       return true
     default: return false
     }

@@ -37,7 +37,8 @@ struct FaultMenuTemplate: Sendable {
 
 /// Everything bad that can be done, in the order of the menu.
 enum FaultMenu {
-  static let kinds: [FaultMenuTemplate] = running + links + network + sending + timers + misconduct
+  static let kinds: [FaultMenuTemplate] =
+    running + links + network + sending + timers + byzantineFaults
 
   /// The lines of every replica, then those of the first clients.
   static func kinds(in world: World) -> [FaultMenuTemplate] {
@@ -160,7 +161,7 @@ enum FaultMenu {
   ]
 
   /// Every kind of Byzantine fault, with parameters that suit the current state.
-  private static let misconduct = FaultKind.Role.allCases.flatMap { role in
+  private static let byzantineFaults = FaultKind.Role.allCases.flatMap { role in
     FaultKind.allCases.filter { $0.role == role }.map { kind in
       FaultMenuTemplate(
         group: "Byzantine behaviour \(role.rawValue)", word: kind.word, title: kind.title,

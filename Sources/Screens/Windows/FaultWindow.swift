@@ -73,7 +73,7 @@ extension Model {
       let items = faultItems
       guard items.indices.contains(choice) else { return true }
       let item = items[choice]
-      if act(item.command, explaining: item.delay) { overlay = nil }
+      if performCommand(item.command, explaining: item.delay) { overlay = nil }
     case .character(":"), .tab:
       let items = faultItems
       guard items.indices.contains(choice) else { return true }

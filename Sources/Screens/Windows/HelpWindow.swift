@@ -30,8 +30,8 @@ extension Scene {
   private func helpChapters(width: Int) -> [[[Span]]] {
     let labels = model.keys.table.map { ascii($0.label).columns }
     let keyWidth = (labels.max() ?? 0) + 2
-    let here = KeyBinding.Group.allCases.filter { $0.page == model.tab }
-    let groups = here + KeyBinding.Group.allCases.filter { $0.page != model.tab }
+    let here = KeyBinding.Group.allCases.filter { $0.tab == model.tab }
+    let groups = here + KeyBinding.Group.allCases.filter { $0.tab != model.tab }
     var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth) }
     let columns: [Span] = [Span("Key".left(keyWidth) + "Action", .quiet)]
     chapters[0].insert(

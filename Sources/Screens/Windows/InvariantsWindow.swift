@@ -70,7 +70,7 @@ extension Model {
     guard key == .left || key == .enter else { return false }
     let invariant = all[min(choice, all.count - 1)]
     if let first = Scene(self).first(invariant) {
-      act(.goTo(step: first.step, branch: nil))
+      performTimeCommand(.goTo(step: first.step, branch: nil))
     } else {
       notice = Notice("\(invariant.name) has not been violated up to this step")
     }

@@ -141,7 +141,7 @@ extension Model {
   private mutating func goBack(to place: JumpWindowItem) {
     switch place {
     case .stop: previousStop()
-    case .landmark(let landmark): act(.previous(landmark))
+    case .landmark(let landmark): performTimeCommand(.previous(landmark))
     case .breakpoint(let condition): begin(PendingWork(.backUntil(condition), in: history))
     }
   }

@@ -40,7 +40,7 @@ extension Scene {
   }
 
   /// Of a replica of another protocol: what it has executed, and what is on its disk.
-  private func guestSections(_ world: World) -> [StateSection] {
+  private func nodeSections(_ world: World) -> [StateSection] {
     let id = model.replica
     let stand =
       world.viewStatus(of: id).map {
@@ -80,7 +80,7 @@ extension Scene {
 
   /// The same sections whatever the world.
   private func stateSections(_ world: World) -> [StateSection] {
-    guard let replica = world.pbft(model.replica) else { return guestSections(world) }
+    guard let replica = world.pbft(model.replica) else { return nodeSections(world) }
     let (stable, low, high) = (replica.stable.sequence, replica.low, replica.high)
     let numbers = [
       line(

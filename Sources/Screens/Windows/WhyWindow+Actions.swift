@@ -72,7 +72,7 @@ extension Model {
       notice = Notice(refusal: "there is no suggested command to run")
       return
     }
-    act(remedy)
+    performCommand(remedy)
   }
 }
 

@@ -11,14 +11,14 @@ struct EventQueue: Sendable {
     /// Zero: it is not set.
     var ticket = 0
     /// nil: the next of the requests that come every so often.
-    var alarm: PendingTimer?
+    var pendingTimer: PendingTimer?
     var due = 0
     /// The key in the heap that stands for it; ticket zero: none does.
     var key = EventQueueKey(due: 0, ticket: 0, place: 0)
 
     var pending: PendingEvent? {
       if ticket == 0 { return nil }
-      return alarm.map { .alarm($0) } ?? .load(Instant(microseconds: due))
+      return pendingTimer.map { .alarm($0) } ?? .load(Instant(microseconds: due))
     }
   }
 
@@ -65,7 +65,7 @@ struct EventQueue: Sendable {
   func place(of id: Int) -> Int? { messages.place(of: id).map { timers.count + $0 } }
 
   /// The contribution of all messages in flight to the search key.
-  mutating func situationOfMessages() -> UInt64 { messages.situation() }
+  mutating func searchKeyBitsOfMessages() -> UInt64 { messages.searchKeyBits() }
 
   // MARK: Timers
 
@@ -75,7 +75,7 @@ struct EventQueue: Sendable {
     lastTicket += 1
     count += 1
     timers[timer].ticket = lastTicket
-    timers[timer].alarm = alarm
+    timers[timer].pendingTimer = alarm
     timers[timer].due = due.microseconds
     // A key that comes up no later than this does for it.
     if timers[timer].key.ticket == 0 || timers[timer].key.due > due.microseconds {

@@ -10,7 +10,7 @@ struct InFlight: Sendable {
     var ticket: Int
     var envelope: Envelope?
     /// Its contribution to the search key; zero until it is first requested.
-    var situation = UInt64(0)
+    var searchKeyBits = UInt64(0)
   }
 
   private var groups: [[Entry]] = []
@@ -50,7 +50,7 @@ struct InFlight: Sendable {
     let nextFree: Int = ~entry.ticket
     entry.ticket = ticket
     entry.envelope = consume envelope
-    entry.situation = 0
+    entry.searchKeyBits = 0
     return nextFree
   }
 
@@ -103,14 +103,14 @@ struct InFlight: Sendable {
   }
 
   /// The contribution of all the messages to the search key, independent of delivery order.
-  mutating func situation() -> UInt64 {
+  mutating func searchKeyBits() -> UInt64 {
     var sum = UInt64(0)
     for group in groups.indices {
       for index in groups[group].indices where groups[group][index].ticket > 0 {
-        var situation = groups[group][index].situation
+        var situation = groups[group][index].searchKeyBits
         if situation == 0, let envelope = groups[group][index].envelope {
-          situation = envelope.situation
-          groups[group][index].situation = situation
+          situation = envelope.searchKeyBits
+          groups[group][index].searchKeyBits = situation
         }
         sum &+= situation
       }

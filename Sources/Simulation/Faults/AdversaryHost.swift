@@ -81,7 +81,7 @@ extension World {
   /// A replica as its adversaries see it: its second copy while that copy's effects are being carried out.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
     guard usesOtherProtocol else { return acting(replica) }
-    let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.guest : nil
+    let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.anyNode : nil
     return FaultyNodeContext(
       id: replica, configuration: configuration,
       node: (twin ?? nodes[replica.index]).node)

@@ -21,7 +21,7 @@ struct FaultyNodeContext {
 
   /// Builds the messages of its protocol.
   var messages: any MessageBuilder.Type {
-    guard let builder = configuration.settings.protocol.player else {
+    guard let builder = configuration.settings.protocol.nodeType else {
       preconditionFailure("faults cannot be injected into a custom protocol")
     }
     return builder

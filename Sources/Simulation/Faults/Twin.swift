@@ -7,7 +7,7 @@ internal import PBFT
 struct Twin: Equatable, Sendable {
   /// Of PBFT, or of another protocol.
   var replica: Replica?
-  var guest: AnyNode?
+  var anyNode: AnyNode?
   /// Two groups, or none: the first talks only to the first copy, the second only to the second; all others to both.
   var groups: [[Principal]]
 
@@ -24,24 +24,24 @@ struct Twin: Equatable, Sendable {
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult? {
     replica?.receive(message, over: link, into: &effects)
-      ?? guest?.node.receive(message, over: link, into: &effects)
+      ?? anyNode?.node.receive(message, over: link, into: &effects)
   }
 
   /// Passes any other event to the second copy.
   mutating func step(_ event: Event, into effects: inout [Effect]) {
     replica?.step(event, into: &effects)
-    guest?.node.step(event, into: &effects)
+    anyNode?.node.step(event, into: &effects)
   }
 
   /// Gives the second copy new settings.
   mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     replica?.use(settings, into: &effects)
-    guest?.node.use(settings, into: &effects)
+    anyNode?.node.use(settings, into: &effects)
   }
 
   /// Gives the second copy another key of the same owner.
   mutating func use(_ signer: Signer) {
     replica?.use(signer)
-    guest?.node.use(signer)
+    anyNode?.node.use(signer)
   }
 }

@@ -48,14 +48,14 @@ struct ForwardSearch: Sendable {
       guard steps > 0 else { return false }
       steps -= 1
       if history.step < history.end {
-        _ = history.replayOne()
+        _ = history.replayNextStep()
       } else {
         guard history.world.nextDue != nil else {
           throw CommandError(
             "no matching event occurs before the cluster goes idle at step \(history.step)",
             help: "send a request to continue")
         }
-        _ = try history.act(.step)
+        _ = try history.performAndRecord(.step)
       }
       if isReached { return true }
     }

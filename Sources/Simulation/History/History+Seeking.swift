@@ -7,7 +7,7 @@ extension History {
     let target = max(start, min(target, end))
     if target == step { return }
     if target > step, target - step <= Self.kept {
-      while step < target { _ = replayOne() }
+      while step < target { _ = replayNextStep() }
       return
     }
     leave(for: branch, target)
@@ -40,15 +40,15 @@ extension History {
     return true
   }
 
-  /// Does again what was done after this step.
-  mutating func replayOne() -> [TraceEvent] {
+  /// Replays the action that is recorded after the current step.
+  mutating func replayNextStep() -> [TraceEvent] {
     var traceEvents: [TraceEvent] = []
     do throws(CommandError) {
       traceEvents = try Self.apply(action(after: step), on: &world)
     } catch {
       preconditionFailure("what was done at step \(step) cannot be done again: \(error)")
     }
-    remember(traceEvents)
+    appendToRecent(traceEvents)
     return traceEvents
   }
 

@@ -11,8 +11,8 @@ extension History {
   ///   - Neither the first branch nor the present one can be forgotten.
   ///   - What looks back is refused where the history keeps nothing of the past.
   public mutating func perform(_ command: TimeCommand) throws(CommandError) {
-    var undertaking = ResumableOperation(command)
-    try undertaking.finish(in: &self)
+    var resumableOperation = ResumableOperation(command)
+    try resumableOperation.finish(in: &self)
   }
 
   /// Carries out what takes no longer than a jump to one moment.
@@ -44,7 +44,7 @@ extension History {
   @discardableResult
   public mutating func advance() throws(CommandError) -> [TraceEvent] {
     var watch = ConditionMonitor(breakpoints, world)
-    let traceEvents = step < end ? replayOne() : try perform(.step)
+    let traceEvents = step < end ? replayNextStep() : try perform(.step)
     stoppedAt = watch.becomesTrue(in: world)
     return traceEvents
   }

@@ -99,7 +99,7 @@ public struct History: Sendable {
 
   /// Records a command as an empty step, without carrying it out.
   package mutating func skip(_ command: Command) throws(CommandError) {
-    _ = try act(.skipped(command))
+    _ = try performAndRecord(.skipped(command))
   }
 
   /// Carries out a command at the present moment and returns what happened.
@@ -123,14 +123,14 @@ public struct History: Sendable {
   ) throws(CommandError) {
     switch command {
     case .run, .runUntil:
-      var undertaking = ResumableOperation(command)
-      try undertaking.finish(in: &self, tell)
+      var resumableOperation = ResumableOperation(command)
+      try resumableOperation.finish(in: &self, tell)
     case .step:
       stoppedAt = nil
-      tell(try act(.step))
+      tell(try performAndRecord(.step))
     default:
       stoppedAt = nil
-      tell(try act(.command(command)))
+      tell(try performAndRecord(.command(command)))
     }
   }
 
@@ -154,12 +154,13 @@ public struct History: Sendable {
     return .step
   }
 
-  mutating func act(_ action: Action) throws(CommandError) -> [TraceEvent] {
+  /// Performs an action and records it, or replays it if a branch already has it at this step.
+  mutating func performAndRecord(_ action: Action) throws(CommandError) -> [TraceEvent] {
     guard keepsPast else { return try Self.apply(action, on: &world) }
-    if step < end, self.action(after: step) == action { return replayOne() }
+    if step < end, self.action(after: step) == action { return replayNextStep() }
     if let known = branch(doing: action) {
       branch = known
-      return replayOne()
+      return replayNextStep()
     }
     guard !isFull else {
       throw CommandError(
@@ -185,7 +186,7 @@ public struct History: Sendable {
     if world.step % Self.stride == 0, world.step >= branches[branch].firstSnapshot {
       branches[branch].snapshots.append(world.snapshot)
     }
-    remember(traceEvents)
+    appendToRecent(traceEvents)
     return traceEvents
   }
 
@@ -211,7 +212,8 @@ public struct History: Sendable {
     return branches[owner].actions[step - branches[owner].fork]
   }
 
-  mutating func remember(_ traceEvents: [TraceEvent]) {
+  /// Appends the trace events of a step to `recent`, and discards the oldest when it is full.
+  mutating func appendToRecent(_ traceEvents: [TraceEvent]) {
     recent.append(traceEvents)
     if recent.count > 3 * Self.kept {
       recent.removeFirst(2 * Self.kept)

@@ -108,7 +108,7 @@ public struct ResumableOperation: Sendable {
     case .again(let command):
       if let end = history.endOfWait(command) {
         history.stoppedAt = nil
-        tell(try history.act(.wait(from: history.world.now, to: end)))
+        tell(try history.performAndRecord(.wait(from: history.world.now, to: end)))
         return true
       }
       if try begin(command, in: &history, tell) { return true }
@@ -247,7 +247,7 @@ extension History {
     stoppedAt = nil
     while step < last, stoppedAt == nil {
       guard steps > 0 else { return false }
-      tell(step < end ? replayOne() : try act(.step))
+      tell(step < end ? replayNextStep() : try performAndRecord(.step))
       steps -= 1
       stoppedAt = watch.becomesTrue(in: world)
     }

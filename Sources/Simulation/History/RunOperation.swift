@@ -49,7 +49,7 @@ struct RunOperation: Sendable {
         try wait(in: &history, tell)
         return true
       }
-      tell(try history.act(next))
+      tell(try history.performAndRecord(next))
       steps -= 1
       history.stoppedAt = watch.becomesTrue(in: history.world)
       if history.stoppedAt != nil { return true }
@@ -63,7 +63,9 @@ struct RunOperation: Sendable {
   ) throws(CommandError) {
     // In the past what comes next comes later; waiting for less would only part from what is known.
     if history.step < history.end, !isOnOwnWay { return }
-    if history.world.now < end { tell(try history.act(.wait(from: history.world.now, to: end))) }
+    if history.world.now < end {
+      tell(try history.performAndRecord(.wait(from: history.world.now, to: end)))
+    }
     history.stoppedAt = watch.becomesTrue(in: history.world)
   }
 }

@@ -72,7 +72,7 @@ extension MessageFilter: Fingerprintable {
 extension Twin: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     if let replica { fingerprint.combine(replica) }
-    if let guest { fingerprint.combine(guest) }
+    if let anyNode { fingerprint.combine(anyNode) }
     fingerprint.combine(first, second)
   }
 }

@@ -8,7 +8,7 @@ extension World {
   ) {
     guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !settings.isReconfigurable
     else {
-      for other in listeners(to: message, of: from) where .replica(other) != from {
+      for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
         send(message, from: from, to: .replica(other), &traceEvents)
       }
       return
@@ -21,8 +21,9 @@ extension World {
     }
   }
 
-  /// Whom a principal sends what is for all: the members that it knows; that an epoch has begun, every machine.
-  private func listeners(to message: Message, of from: Principal) -> [ReplicaID] {
+  /// The recipients of a broadcast: the members that the sender knows, or every machine for an
+  /// EPOCH.
+  private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): acting(replica).settings.members.replicas
@@ -44,14 +45,14 @@ extension World {
       return
     }
     if case .client(let client) = from, let misconduct = clientFaults[client.index] {
-      sendFaultily(message, misconduct, from: client, to: to, &traceEvents)
+      sendFromFaultyClient(message, misconduct, from: client, to: to, &traceEvents)
       return
     }
     transmit(message, from: from, to: to, &traceEvents)
   }
 
-  /// What a faulty client sends in place of what its honest code does.
-  private mutating func sendFaultily(
+  /// Sends what a faulty client substitutes for the message of its honest code.
+  private mutating func sendFromFaultyClient(
     _ message: Message, _ misconduct: ClientFault, from client: ClientID, to: Principal,
     _ traceEvents: inout [TraceEvent]
   ) {

@@ -89,8 +89,9 @@ extension PaxosReplica: Node, BuiltInNode {
 }
 
 extension ReplicationProtocol {
-  /// What plays it; nil: the replicas of PBFT, which a world knows.
-  var player: (any (Node & MessageBuilder).Type)? {
+  /// The type that implements this protocol's replicas; nil for PBFT, whose replicas a world stores
+  /// directly.
+  var nodeType: (any (Node & MessageBuilder).Type)? {
     switch self {
     case .pbft: nil
     case .vr: ViewstampedReplica.self

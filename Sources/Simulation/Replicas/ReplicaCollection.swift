@@ -144,6 +144,6 @@ extension [AnyNode]: ReplicaCollection {
   }
 
   func twin(of replica: ReplicaID, groups: [[Principal]]) -> Twin {
-    Twin(guest: self[replica.index], groups: groups)
+    Twin(anyNode: self[replica.index], groups: groups)
   }
 }

@@ -94,7 +94,7 @@ extension TraceEvent.Kind {
       .timerSet(let owner, _, _), .timerFired(let owner, _), .timerStopped(let owner, _):
       owner
     case .write(let replica, _), .crash(let replica), .restart(let replica): .replica(replica)
-    case .fault(let command): command.villain.map(Principal.replica)
+    case .fault(let command): command.faultTargetReplica.map(Principal.replica)
     case .ofTwin(let kind): kind.place
     case .command, .drop, .duplicate, .hold, .release, .alter, .violation: nil
     }
@@ -102,8 +102,8 @@ extension TraceEvent.Kind {
 }
 
 extension Command {
-  /// The replica that is made to misbehave, or to be honest again.
-  fileprivate var villain: ReplicaID? {
+  /// The replica that this command makes faulty, or honest again.
+  fileprivate var faultTargetReplica: ReplicaID? {
     switch self {
     case .silence(let replica), .equivocate(let replica, _), .misbehave(let replica, _),
       .honest(let replica), .twin(let replica, _), .restartEmpty(let replica),

@@ -17,21 +17,21 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// A participant, and its contribution to the search key once that has been requested.
   private struct Entry: Sendable {
     var member: Member
-    var situation: UInt64?
+    var searchKeyBits: UInt64?
 
     /// Mutable access, which invalidates the cached contribution to the search key.
     var changing: Member {
       get { member }
       _modify {
-        situation = nil
+        searchKeyBits = nil
         yield &member
       }
     }
 
     /// In place: to read the member otherwise would copy it.
-    mutating func workOutSituation() -> UInt64 {
+    mutating func computeSearchKeyBits() -> UInt64 {
       let bits = member.situation
-      situation = bits
+      searchKeyBits = bits
       return bits
     }
   }
@@ -43,10 +43,10 @@ public struct ParticipantArray<Member: Participant>: Sendable {
 
   /// A participant's contribution to the search key, recomputed if the participant has changed
   /// since the last call.
-  mutating func situation(at index: Int) -> UInt64 {
+  mutating func searchKeyBits(at index: Int) -> UInt64 {
     // What is known stays shared. What has just changed is shared with nobody, so that writing to it copies nothing.
-    if let known = entries[index][0].situation { return known }
-    return entries[index][0].workOutSituation()
+    if let known = entries[index][0].searchKeyBits { return known }
+    return entries[index][0].computeSearchKeyBits()
   }
 }
 

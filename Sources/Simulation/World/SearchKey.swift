@@ -18,10 +18,10 @@ extension World {
   /// recomputed.
   public mutating func searchKey() -> SearchKey {
     var bits = Fingerprint()
-    for index in replicas.indices { bits.combine(replicas.situation(at: index)) }
+    for index in replicas.indices { bits.combine(replicas.searchKeyBits(at: index)) }
     if usesOtherProtocol { bits.combine(nodes) }
-    for index in clients.indices { bits.combine(clients.situation(at: index)) }
-    bits.combine(eventQueue.situationOfMessages())
+    for index in clients.indices { bits.combine(clients.searchKeyBits(at: index)) }
+    bits.combine(eventQueue.searchKeyBitsOfMessages())
     bits.combine(load?.interval, load.map { $0.next % configuration.clientCount })
     combineFaults(into: &bits)
     return SearchKey(bits: bits.bits)
@@ -39,7 +39,7 @@ extension World {
     if links.areFaulty { bits.combine(links) }
     if hasTwins {
       for case let twin? in twins {
-        let copy = twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.guest) }
+        let copy = twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.anyNode) }
         bits.combine(copy, twin.first, twin.second)
       }
     }
@@ -53,7 +53,7 @@ extension World {
 
 extension Envelope {
   /// Its contribution to the search key: the message, the link, and whether it is held.
-  var situation: UInt64 {
+  var searchKeyBits: UInt64 {
     Fingerprint.bits {
       $0.combine(message.situation, from, to)
       if isHeld || toTwin || fromTwin { $0.combine(isHeld, heldByLink, toTwin, fromTwin) }

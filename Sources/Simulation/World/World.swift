@@ -96,7 +96,7 @@ public struct World: Sendable {
     self.configuration = configuration
     self.records = records
     let settings = configuration.settings
-    let guest = guest ?? settings.protocol.player
+    let guest = guest ?? settings.protocol.nodeType
     self.settings = settings
     let machines = (0..<settings.machineCount).map { ReplicaID($0) }
     replicas = ParticipantArray(

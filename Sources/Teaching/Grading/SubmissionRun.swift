@@ -83,15 +83,15 @@ struct SubmissionRun {
 
   /// Goes one step at a time, so that the attempt sees each of them.
   private mutating func proceed(
-    _ undertaking: ResumableOperation, _ text: @autoclosure () -> String
+    _ resumableOperation: ResumableOperation, _ text: @autoclosure () -> String
   )
     -> String?
   {
-    var undertaking: ResumableOperation = undertaking
+    var resumableOperation: ResumableOperation = resumableOperation
     while stepsLeft > 0 {
       var one: Int = 1
       do throws(CommandError) {
-        let isDone: Bool = try undertaking.proceed(in: &history, for: &one)
+        let isDone: Bool = try resumableOperation.proceed(in: &history, for: &one)
         stepsLeft -= 1
         attempt.advance(with: history)
         if let breach = attempt.breach { return "`\(text())`: \(breach.text)" }

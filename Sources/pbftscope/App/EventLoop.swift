@@ -14,7 +14,7 @@ internal import Terminal
 struct EventLoop {
   var model: Model
   /// The page on which everything is done.
-  private var page: Scenario
+  private var scenario: Scenario
   private var journal: Journal?
   /// The file that the program was started with; the demos are looked for beside it.
   private let opened: String?
@@ -38,7 +38,7 @@ struct EventLoop {
   ) {
     self.opened = opened
     self.model = model
-    self.page = page
+    self.scenario = page
     self.journal = journal
     self.limit = limit
     self.ownFiles = ownFiles
@@ -59,7 +59,7 @@ struct EventLoop {
         model.refuse(refused + notice, isQuoting: true)
       }
       model.runsWorkInSlices = true
-      let reason = loop(&console)
+      let reason = runUntilQuit(&console)
       // What is said meanwhile waits until there is a place to read it.
       flushJournal()
       console.close()
@@ -77,10 +77,10 @@ struct EventLoop {
     model.openFile = opened.map { demoPath(of: $0, among: model.demos) }
   }
 
-  /// Reads, updates, writes down and draws until the user quits.
+  /// Reads input, updates the model, writes the journal and draws until the user quits.
   ///
-  /// Returns the signal to die of, if one came.
-  private mutating func loop(_ console: inout Console) -> QuitReason? {
+  /// Returns the signal that should end the process, if one arrived.
+  private mutating func runUntilQuit(_ console: inout Console) -> QuitReason? {
     _ = model.update(.resize(console.size))
     let picture = draw(model, console.size)
     // A terminal that is near has told its background by now, and the first picture has the right colours.
@@ -204,7 +204,7 @@ struct EventLoop {
   mutating func save(_ path: String) {
     let place = SessionFile.place(of: path)
     do throws(FileError) {
-      try SessionFile.save(model, on: page, to: place, mayReplace: ownFiles.contains(place))
+      try SessionFile.save(model, on: scenario, to: place, mayReplace: ownFiles.contains(place))
       ownFiles.note(place)
       let steps = model.history.stepCount
       model.showNotice(
@@ -290,7 +290,7 @@ struct EventLoop {
   private mutating func show(_ opened: SessionFile.Opened, from file: String?) {
     model.open(opened.history, opened.lesson)
     model.openFile = file.map { demoPath(of: $0, among: model.demos) }
-    page = opened.page
+    scenario = opened.page
     journal?.restart(with: model, from: opened)
   }
 }

@@ -25,7 +25,7 @@ struct Bench: ParsableCommand {
     for known in ReplicationProtocol.allCases where known.toleratesOnlyCrashes {
       measureEngine("engine-\(known.rawValue)", .ideal, observing: [], requests / 10, of: known)
     }
-    measureJudge("judge", requests)
+    measureInvariantChecker("judge", requests)
     measureEngine("engine-ed25519", .ed25519, observing: [], few)
     measureGrowth("memory-flat")
     try measureLengths("length")
@@ -67,7 +67,7 @@ struct Bench: ParsableCommand {
   }
 
   /// What the invariants add to a delivery, in nanoseconds: the best of several runs with and without them.
-  private func measureJudge(_ name: String, _ requests: Int) {
+  private func measureInvariantChecker(_ name: String, _ requests: Int) {
     guard isWanted(name) else { return }
     func run(_ records: World.Records) -> Double {
       var world = World(Self.configuration(.ideal, clients: 10), observing: records)

@@ -44,8 +44,8 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
       StandardStreams.writeMessage("pbftscope: \(path): \(ignored.warning)")
     }
     return scenario
-  } catch let mistake as FileError {
-    throw fail(mistake.line)
+  } catch let parseError as FileError {
+    throw fail(parseError.line)
   } catch let error as LanguageError {
     throw fail("\(path): \(error.description)")
   }

@@ -46,8 +46,8 @@ final class LineReader {
       }
     } catch let problem as TextProblem {
       throw fail("\(path): \(problem)")
-    } catch let mistake as FileError {
-      throw fail(mistake.line)
+    } catch let parseError as FileError {
+      throw fail(parseError.line)
     }
   }
 }

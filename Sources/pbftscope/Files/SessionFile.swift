@@ -64,7 +64,7 @@ enum SessionFile {
     do throws(SessionProblem) {
       if try read(&reader) { return Opened(reader.loaded) }
     } catch {
-      throw mistake(path, error, way)
+      throw fileError(path, error, way)
     }
     throw stopped(path)
   }
@@ -92,7 +92,7 @@ enum SessionFile {
     throw FileError("\(path): this is not a regular file; expected a scenario")
   }
 
-  static func mistake(
+  static func fileError(
     _ path: String, _ problem: SessionProblem, _ way: (Int) -> String
   ) -> FileError {
     let offer = problem.loaded == nil ? "" : ": \(way(problem.upTo))"

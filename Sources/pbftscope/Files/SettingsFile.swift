@@ -27,7 +27,7 @@ struct SettingsFile {
       }
     }
     displayPreferences = DisplayPreferences(parsing: text)
-    self.problems = problems + displayPreferences.mistakes.map { "\(place): \($0.description)" }
+    self.problems = problems + displayPreferences.parseErrors.map { "\(place): \($0.description)" }
   }
 
   private static func read(_ path: String) throws(FileError) -> String {

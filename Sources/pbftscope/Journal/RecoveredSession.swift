@@ -30,7 +30,7 @@ struct RecoveredSession {
       guard let before = error.loaded, error.column != nil,
         error.line == decoded.text.utf8.count(where: { $0 == 0x0A })
       else {
-        throw SessionFile.mistake(file.path, error) {
+        throw SessionFile.fileError(file.path, error) {
           "`pbftscope \(shellWord(file.path)) --to-line \($0)`"
         }
       }

@@ -59,7 +59,7 @@ struct OpenCommand: ParsableCommand {
     let limit = try keeping.limit()
     // As it is before it is read: what somebody writes there meanwhile is not ours.
     let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.place))
-    let story = try makeStory(limit, preferences)
+    let story = try openSession(limit, preferences)
     let page = file.map(shellWord) ?? "1-normal-case"
     if !plain {
       let plainly = "pbftscope --plain" + (file.map { " " + shellWord($0) } ?? "")
@@ -87,7 +87,7 @@ struct OpenCommand: ParsableCommand {
     }
   }
 
-  private func makeStory(
+  private func openSession(
     _ limit: Int, _ preferences: ResolvedPreferences
   ) throws -> SessionFile.Opened {
     if let toLine, toLine < 1 {

@@ -78,8 +78,8 @@ struct Resume: ParsableCommand {
       } else {
         try eventLoop.run(preferences)
       }
-    } catch let mistake as FileError {
-      throw fail(mistake.line)
+    } catch let parseError as FileError {
+      throw fail(parseError.line)
     }
   }
 

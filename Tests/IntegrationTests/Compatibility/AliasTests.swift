@@ -41,7 +41,7 @@ import Testing
       .split(separator: "\n").map(String.init)
     #expect(released.count > 70)
     for name in released {
-      #expect(DisplayPreferences(parsing: "key F9 \(name)").mistakes == [], "\(name)")
+      #expect(DisplayPreferences(parsing: "key F9 \(name)").parseErrors == [], "\(name)")
     }
   }
 }

@@ -122,7 +122,7 @@ import Testing
     ]
     fuzz(samples, count: 300) { bytes, seed in
       guard let text = try? DecodedText(bytes).text else { return false }
-      let errors = DisplayPreferences(parsing: text).mistakes
+      let errors = DisplayPreferences(parsing: text).parseErrors
       let lines = 1...max(1, Array(TextLines(text)).count)
       if !errors.allSatisfy({ lines.contains($0.line) }) { fail("a line does not exist", seed) }
       return errors.isEmpty

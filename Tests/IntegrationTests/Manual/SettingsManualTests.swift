@@ -10,7 +10,7 @@ import Testing
   @Test func `has an example without a mistake`() throws {
     let parts = try RepositoryFiles.text(of: Self.name).components(separatedBy: "```")
     let wishes = DisplayPreferences(parsing: try #require(parts.dropFirst().first))
-    #expect(wishes.mistakes == [])
+    #expect(wishes.parseErrors == [])
     #expect(wishes.theme == Themes.light && wishes.pace == .slow)
   }
 

@@ -147,8 +147,8 @@ import Testing
 
   @Test func `a page with a mistake leaves an older trace as it was`() throws {
     let old = try scratch.file("an older trace", "old.jsonl")
-    for mistake in ["crsh R0\n", "restart R0\n"] {
-      let wrong = try scratch.file(Self.text + mistake, "wrong.pbft")
+    for parseError in ["crsh R0\n", "restart R0\n"] {
+      let wrong = try scratch.file(Self.text + parseError, "wrong.pbft")
       let result = try Program.run("run \(wrong) --trace \(old)")
       #expect(result.status == 2)
       #expect(try scratch.text(of: "old.jsonl") == "an older trace")

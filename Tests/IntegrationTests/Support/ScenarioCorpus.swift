@@ -59,10 +59,12 @@ enum ScenarioCorpus {
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
       note(traceEvents, in: player.history.world, &told)
-      for companion in player.mirrors {
+      for mirroredSimulation in player.mirrors {
         var beside: [TraceEvent] = []
-        companion.history.visit(1...max(1, companion.history.end)) { beside += $0 }
-        note(beside, in: companion.world, &told)
+        mirroredSimulation.history.visit(1...max(1, mirroredSimulation.history.end)) {
+          beside += $0
+        }
+        note(beside, in: mirroredSimulation.world, &told)
       }
       for outcome in player.outcomes where !outcome.passed {
         told.failures.append(

@@ -127,12 +127,13 @@ struct RandomSlicer {
   }
 
   mutating func perform(
-    _ undertaking: ResumableOperation, in history: inout History, _ tell: ([TraceEvent]) -> Void
+    _ resumableOperation: ResumableOperation, in history: inout History,
+    _ tell: ([TraceEvent]) -> Void
   ) throws(CommandError) {
-    var undertaking = undertaking
+    var resumableOperation = resumableOperation
     while true {
       var steps = 1 + generator.below(12)
-      if try undertaking.proceed(in: &history, for: &steps, tell) { return }
+      if try resumableOperation.proceed(in: &history, for: &steps, tell) { return }
       count += 1
       if let chance, generator.below(chance) == 0 {
         stops += 1

@@ -60,14 +60,14 @@ struct RandomUser {
     }
   }
 
-  private mutating func carryOut(_ undertaking: ResumableOperation) {
+  private mutating func carryOut(_ resumableOperation: ResumableOperation) {
     var traceEvents = 0
     do throws(CommandError) {
       if pieces != nil {
-        try pieces?.perform(undertaking, in: &history) { traceEvents += $0.count }
+        try pieces?.perform(resumableOperation, in: &history) { traceEvents += $0.count }
       } else {
-        var undertaking = undertaking
-        try undertaking.finish(in: &history) { traceEvents += $0.count }
+        var resumableOperation = resumableOperation
+        try resumableOperation.finish(in: &history) { traceEvents += $0.count }
       }
       transcript.append("\(traceEvents) happenings to step \(history.step)")
     } catch {

@@ -19,7 +19,7 @@ import Testing
         pace x1/2
         key F6 step
         """)
-    #expect(wishes.mistakes.isEmpty)
+    #expect(wishes.parseErrors.isEmpty)
     #expect(wishes.theme == Themes.light && wishes.ascii == true && wishes.motion == false)
     #expect(wishes.mouse == false && wishes.pace == .slow)
     #expect(wishes.keys.action(for: .function(6)) == .forward)
@@ -56,10 +56,10 @@ import Testing
     text: String, column: Int, words: String
   ) throws {
     let wishes = DisplayPreferences(parsing: "motion off\n\(text)\npace x6")
-    let mistake = try #require(wishes.mistakes.first)
-    #expect(wishes.mistakes.count == 1, "\(wishes.mistakes)")
-    #expect(mistake.line == 1 + text.split(separator: "\n").count && mistake.column == column)
-    let message = mistake.message.replacing("line 2", with: "line 1")
+    let parseError = try #require(wishes.parseErrors.first)
+    #expect(wishes.parseErrors.count == 1, "\(wishes.parseErrors)")
+    #expect(parseError.line == 1 + text.split(separator: "\n").count && parseError.column == column)
+    let message = parseError.message.replacing("line 2", with: "line 1")
     #expect(message.contains(words), "\(message)")
     #expect(wishes.motion == false && wishes.pace == .faster)
   }
@@ -68,12 +68,12 @@ import Testing
     #expect(Set(KeyMap.bindableActions).count == KeyMap.bindableActions.count)
     for name in KeyMap.bindableActions {
       #expect(name.allSatisfy { $0.isASCII && ($0.isLetter || $0 == "-") }, "\(name)")
-      #expect(DisplayPreferences(parsing: "key F12 \(name)").mistakes.isEmpty, "\(name)")
+      #expect(DisplayPreferences(parsing: "key F12 \(name)").parseErrors.isEmpty, "\(name)")
     }
   }
 
   @Test func `knows a deed by the words that the palette shows`() {
-    for entry in KeyTable.table where entry.group.page == nil && entry.name?.contains("-") == true {
+    for entry in KeyTable.table where entry.group.tab == nil && entry.name?.contains("-") == true {
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
       else { continue }
@@ -83,8 +83,8 @@ import Testing
   }
 
   @Test func `gives back in a later line what an earlier one took`() {
-    #expect(DisplayPreferences(parsing: "key k up\nkey K state").mistakes.isEmpty)
-    #expect(DisplayPreferences(parsing: "key K state\nkey k up").mistakes.isEmpty)
+    #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
+    #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }
 }
 

@@ -33,7 +33,7 @@ import Testing
   @Test func `every action of the key table can be reached`() throws {
     var driver = try ScreenDriver()
     driver.type(":")
-    let onPages = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.page)
+    let onPages = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
     let offered = KeyTable.table.filter {
       $0.action != .palette && $0.action != .close && !onPages.contains($0.group)
     }

@@ -127,8 +127,8 @@ import Testing
     let wishes = DisplayPreferences(
       parsing: "key N step\nkey D back\nkey l request\nkey \"#\" crash\n")
     #expect(
-      wishes.mistakes.isEmpty
-        && DisplayPreferences(parsing: "key h help\nkey l drop\n").mistakes.isEmpty)
+      wishes.parseErrors.isEmpty
+        && DisplayPreferences(parsing: "key h help\nkey l drop\n").parseErrors.isEmpty)
     var driver = try ScreenDriver("")
     driver.model.applyPreferences(wishes)
     driver.type("#NND")

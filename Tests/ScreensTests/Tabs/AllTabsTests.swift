@@ -55,9 +55,9 @@ import Testing
     #expect(told == Tab.allCases.map { "\($0.letter) \($0.title)" })
     for page in Tab.allCases {
       let deeds = KeyTable.table.filter {
-        if case .page = $0.group { false } else { $0.keys.contains(.character(page.letter)) }
+        if case .tab = $0.group { false } else { $0.keys.contains(.character(page.letter)) }
       }
-      #expect(deeds.map(\.action) == [.page(page)], "\(page.letter)")
+      #expect(deeds.map(\.action) == [.showTab(page)], "\(page.letter)")
     }
   }
 }

@@ -257,8 +257,8 @@ struct RandomQuorumRun {
     for block in blocks {
       for sender in history.world.cluster.replicas {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
-        let lamp = row.statuses[own.id.index]
-        if let complaint = plain.complaint(about: lamp, table.sequence, at: own.id) {
+        let voteStatus = row.statuses[own.id.index]
+        if let complaint = plain.complaint(about: voteStatus, table.sequence, at: own.id) {
           return "\(block.voteKind.message.rawValue) of \(sender): \(complaint)"
         }
       }

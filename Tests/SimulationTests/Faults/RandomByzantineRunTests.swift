@@ -79,7 +79,8 @@ private struct RandomByzantineRun {
         guard client.queue.count < 2 else { continue }
         attempt(.request(client.id, .append(key: "x", value: "\(client.id.index)")))
       case 25..<55:
-        attempt(.misbehave(randomSource.one(of: faulty), randomSource.misconduct(in: world)))
+        attempt(
+          .misbehave(randomSource.one(of: faulty), randomSource.faultSpecification(in: world)))
       case 55..<60: attempt(.honest(randomSource.one(of: faulty)))
       case 60..<64:
         attempt(

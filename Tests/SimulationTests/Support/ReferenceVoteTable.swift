@@ -115,52 +115,56 @@ struct ReferenceVoteTable {
   }
 
   /// Whether a lamp says what has happened; if not, what is wrong with it.
-  func complaint(about lamp: VoteStatus, _ n: SequenceNumber, at replica: ReplicaID) -> String? {
+  func complaint(about voteStatus: VoteStatus, _ n: SequenceNumber, at replica: ReplicaID)
+    -> String?
+  {
     let own = recipients[replica.index]
-    let sender = Principal.replica(lamp.sender)
+    let sender = Principal.replica(voteStatus.sender)
     let primary = settings.primary(of: own.view)
     let isExpected =
-      lamp.kind == .commit || (lamp.kind == .prePrepare) == (lamp.sender == primary)
+      voteStatus.kind == .commit
+      || (voteStatus.kind == .prePrepare) == (voteStatus.sender == primary)
     if n <= own.low {
-      return lamp.state == (isExpected ? .discarded : .unexpected) ? nil : "below h: \(lamp.state)"
+      return voteStatus.state == (isExpected ? .discarded : .unexpected)
+        ? nil : "below h: \(voteStatus.state)"
     }
-    let vote = own.held.first { $0.kind == lamp.kind && $0.sender == sender && $0.n == n }
+    let vote = own.held.first { $0.kind == voteStatus.kind && $0.sender == sender && $0.n == n }
     if let vote {
-      guard lamp.digest == vote.digest else { return "holds another digest" }
-      switch lamp.state {
+      guard voteStatus.digest == vote.digest else { return "holds another digest" }
+      switch voteStatus.state {
       case .counts(1): return own.accepted[n] == vote.digest ? nil : "counts, and should not"
-      case .withoutRequests: return lamp.kind == .prePrepare ? nil : "a vote without requests"
+      case .withoutRequests: return voteStatus.kind == .prePrepare ? nil : "a vote without requests"
       case .early: return own.accepted[n] == nil ? nil : "early, though there is a proposal"
       case .otherDigest:
         return own.accepted[n].map { $0 != vote.digest } == true ? nil : "counts for the proposal"
-      default: return "holds it, and says \(lamp.state)"
+      default: return "holds it, and says \(voteStatus.state)"
       }
     }
     if own.later.contains(where: {
-      $0.kind == lamp.kind && $0.author == sender && $0.sequence == n
+      $0.kind == voteStatus.kind && $0.author == sender && $0.sequence == n
     }) {
-      return lamp.state == .later ? nil : "kept for later, and says \(lamp.state)"
+      return voteStatus.state == .later ? nil : "kept for later, and says \(voteStatus.state)"
     }
     func fits(_ message: Message, _ to: Principal) -> Bool {
-      message.kind == lamp.kind && message.author == sender && to == .replica(replica)
+      message.kind == voteStatus.kind && message.author == sender && to == .replica(replica)
         && message.sequence == n && (message.view ?? own.view) >= own.view
     }
     let travelling = copies.filter { fits($0.value.message, $0.value.to) }
     if !travelling.isEmpty {
-      guard lamp.state.fate?.isPending == true, let id = lamp.copy else {
-        return "on its way, and says \(lamp.state)"
+      guard voteStatus.state.fate?.isPending == true, let id = voteStatus.copy else {
+        return "on its way, and says \(voteStatus.state)"
       }
-      return travelling[id]?.arrives == lamp.state.fate?.arrives && travelling[id] != nil
+      return travelling[id]?.arrives == voteStatus.state.fate?.arrives && travelling[id] != nil
         ? nil : "#\(id) does not travel so"
     }
     if let stray = strays.last(where: { fits($0.message, $0.to) }) {
-      return lamp.state == .copy(stray.fate) && lamp.time == stray.time
-        ? nil : "was \(stray.fate), and says \(lamp.state)"
+      return voteStatus.state == .copy(stray.fate) && voteStatus.time == stray.time
+        ? nil : "was \(stray.fate), and says \(voteStatus.state)"
     }
-    switch lamp.state {
+    switch voteStatus.state {
     case .absent: return isExpected ? nil : "nobody expects it"
     case .unexpected: return isExpected ? "it is expected" : nil
-    default: return "nothing has come, and it says \(lamp.state)"
+    default: return "nothing has come, and it says \(voteStatus.state)"
     }
   }
 }

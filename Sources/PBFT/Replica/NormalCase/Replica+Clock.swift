@@ -6,14 +6,14 @@ extension Replica {
   /// Checks the clock value in a proposal, once; returns why it is rejected, or nil.
   func checkClock(in batch: Batch, _ effects: inout [Effect]) -> RuleResult? {
     guard !isOff(.clockNear), let proposed = batch.clock else { return nil }
-    if let finding = refusalOfClock(in: batch) { return finding }
+    if let finding = rejectionOfClock(in: batch) { return finding }
     report(
       .details, .held(.accepted(.clockNear, Values(.clock, proposed, .ownClock, clock))), &effects)
     return nil
   }
 
-  /// Why the clock in a proposal is not believed, or nil.
-  func refusalOfClock(in batch: Batch) -> RuleResult? {
+  /// Returns the reason why the clock value in a proposal is rejected, or nil.
+  func rejectionOfClock(in batch: Batch) -> RuleResult? {
     guard let bound = settings.clockBound, let proposed = batch.clock else { return nil }
     let (distance, isFar) = proposed.subtractingReportingOverflow(clock)
     guard isFar || distance.magnitude > bound.microseconds / 1_000 else { return nil }

@@ -4,7 +4,7 @@ extension Replica {
     _ prePrepare: PrePrepare, _ batch: Batch?, _ effects: inout [Effect]
   ) -> RuleResult {
     let n = prePrepare.sequence
-    if let finding = refusal(
+    if let finding = checkViewAndWindow(
       of: .prePrepare(prePrepare, batch), prePrepare.view, n, from: prePrepare.replica)
     {
       return finding
@@ -74,7 +74,9 @@ extension Replica {
 
   mutating func receive(_ prepare: Prepare, _ effects: inout [Effect]) -> RuleResult {
     let n = prepare.sequence
-    if let finding = refusal(of: .prepare(prepare), prepare.view, n, from: prepare.replica) {
+    if let finding = checkViewAndWindow(
+      of: .prepare(prepare), prepare.view, n, from: prepare.replica)
+    {
       return finding
     }
     // The primary sends no PREPARE (§4.2): its PRE-PREPARE says as much.
@@ -84,7 +86,7 @@ extension Replica {
     }
     let place = log.place(of: n)
     if log.slots[place].prepareVotes.contains(prepare.replica),
-      let finding = refusalOfSecond(prepare.vote, among: log.slots[place].prepareVotes)
+      let finding = rejectionOfSecondVote(prepare.vote, among: log.slots[place].prepareVotes)
     {
       return finding
     }
@@ -110,12 +112,12 @@ extension Replica {
 
   mutating func receive(_ commit: Commit, _ effects: inout [Effect]) -> RuleResult {
     let n = commit.sequence
-    if let finding = refusal(of: .commit(commit), commit.view, n, from: commit.replica) {
+    if let finding = checkViewAndWindow(of: .commit(commit), commit.view, n, from: commit.replica) {
       return finding
     }
     let place = log.place(of: n)
     if log.slots[place].commitVotes.contains(commit.replica),
-      let finding = refusalOfSecond(commit.vote, among: log.slots[place].commitVotes)
+      let finding = rejectionOfSecondVote(commit.vote, among: log.slots[place].commitVotes)
     {
       return finding
     }
@@ -137,25 +139,28 @@ extension Replica {
     return .accepted(.commitCounts, Values(.have, have, .need, needs.quorum, .n, n.number))
   }
 
-  /// What keeps a message of the three phases from being looked at now, or nil.
+  /// Returns the reason why a PRE-PREPARE, PREPARE or COMMIT cannot be processed now, or nil if it
+  /// can.
   @inline(__always)
-  private mutating func refusal(
+  private mutating func checkViewAndWindow(
     of message: @autoclosure () -> Message, _ view: View, _ n: SequenceNumber,
     from sender: ReplicaID
   ) -> RuleResult? {
     // Nearly all are of its view and lie within the window.
     if view == self.view, isActive, log.contains(n), n <= epochEnd { return nil }
-    return refusal(ofUntimely: message(), view, n, from: sender)
+    return checkViewAndWindow(ofUntimely: message(), view, n, from: sender)
   }
 
-  private mutating func refusal(
+  private mutating func checkViewAndWindow(
     ofUntimely message: @autoclosure () -> Message, _ view: View, _ n: SequenceNumber,
     from sender: ReplicaID
   ) -> RuleResult? {
     if view != self.view || !isActive, !countsOldView(view) {
       let values = Values(.view, view.number, .ownView, self.view.number)
       // Messages of views to come routinely overtake their NEW-VIEW: they are kept, never processed.
-      if view > self.view || view == self.view { return keep(message(), from: sender, values) }
+      if view > self.view || view == self.view {
+        return bufferForLaterView(message(), from: sender, values)
+      }
       if view.epoch < self.view.epoch {
         return RuleResult(.sameEpoch, n <= low ? .nothingNew : .refused, values)
       }
@@ -177,12 +182,13 @@ extension Replica {
     return nil
   }
 
-  /// What is said in another epoch: who is in an earlier one has no voice, and a later one has yet to begin here.
-  mutating func ofOtherEpoch(
+  /// Rejects a message from an earlier epoch, or buffers one from an epoch that has not begun here.
+  mutating func handleOtherEpoch(
     _ message: Message, _ view: View, from sender: ReplicaID
   ) -> RuleResult {
     let values = Values(.view, view.number, .ownView, self.view.number)
-    return view > self.view ? keep(message, from: sender, values) : .refused(.sameEpoch, values)
+    return view > self.view
+      ? bufferForLaterView(message, from: sender, values) : .refused(.sameEpoch, values)
   }
 
   /// The view that its slots and votes belong to: its own, or the one it is leaving.
@@ -199,10 +205,11 @@ extension Replica {
         && (isActive || isOff(.active)))
   }
 
-  /// Of each sender only the first vote counts (§4.2): what keeps another from counting, or nil.
+  /// Returns the reason why a further vote from a sender does not count, or nil: only the first
+  /// counts (§4.2).
   ///
-  /// Where a backup may accept two PRE-PREPAREs it votes for both, and both count.
-  private func refusalOfSecond(_ vote: Vote, among ballots: VoteSet) -> RuleResult? {
+  /// Where a backup may accept two PRE-PREPAREs, it votes for both, and both count.
+  private func rejectionOfSecondVote(_ vote: Vote, among ballots: VoteSet) -> RuleResult? {
     let earlier = ballots.first {
       $0.replica == vote.replica && ($0.digest == vote.digest || !isOff(.onePrePrepare))
     }
@@ -214,7 +221,8 @@ extension Replica {
         .offered, vote.digest.number))
   }
 
-  private mutating func keep(
+  /// Buffers a message for a view that this replica has not entered yet, up to a limit per sender.
+  private mutating func bufferForLaterView(
     _ message: Message, from sender: ReplicaID, _ values: Values
   ) -> RuleResult {
     guard !isOff(.higherViewKept) else { return .refused(.higherViewKept, values) }

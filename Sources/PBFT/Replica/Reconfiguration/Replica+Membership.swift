@@ -68,7 +68,7 @@ extension Replica {
     _ change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> String {
     let members = state.epochs.last ?? settings.founders
-    if let (finding, reason) = refusal(of: change, by: client, at: n, members) {
+    if let (finding, reason) = rejection(of: change, by: client, at: n, members) {
       report(.details, .held(finding), &effects)
       return "refused: \(reason)"
     }
@@ -91,7 +91,7 @@ extension Replica {
   }
 
   /// Why a membership change is impossible, as a rule result and as text; nil if it is allowed.
-  private func refusal(
+  private func rejection(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {
     let epoch = Values(.have, change.epoch, .need, members.epoch)

@@ -153,7 +153,7 @@ extension Replica {
       }
       // A proposal that has come without its requests is held against the clock with them.
       if !isOff(.clockNear), !isTakenOver(log.slots[place]), !isClockSettled(of: batch, at: n),
-        let finding = refusalOfClock(in: batch)
+        let finding = rejectionOfClock(in: batch)
       {
         return finding
       }

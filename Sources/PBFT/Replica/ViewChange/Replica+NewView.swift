@@ -35,7 +35,9 @@ extension Replica {
 
   mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     let w = newView.view
-    if w.epoch != view.epoch { return ofOtherEpoch(.newView(newView), w, from: newView.replica) }
+    if w.epoch != view.epoch {
+      return handleOtherEpoch(.newView(newView), w, from: newView.replica)
+    }
     // Somebody sends it its own back.
     if newView.replica == id, newView == self.newView {
       return .nothingNew(.newViewCurrent, Values(.view, w.number, .ownView, view.number))
@@ -57,7 +59,7 @@ extension Replica {
     var senders = ReplicaSet()
     for viewChange in newView.viewChanges
     where viewChange.view == w && viewChange.isAuthentic(for: id)
-      && settings.members.contains(viewChange.replica) && refusal(of: viewChange) == nil
+      && settings.members.contains(viewChange.replica) && rejection(of: viewChange) == nil
     {
       senders.insert(viewChange.replica)
     }
@@ -129,7 +131,7 @@ extension Replica {
     epochState.aheadOfWindow = 0
     for place in log.slots.indices { log.slots[place].leaveView() }
     if tells.contains(.details) {
-      for finding in Selection.findings(on: newView.viewChanges, selection, settings.rulesOff) {
+      for finding in Selection.ruleResults(on: newView.viewChanges, selection, settings.rulesOff) {
         effects.observe(.held(finding))
       }
     }
@@ -148,7 +150,7 @@ extension Replica {
       if proposal.digest == Batch.null.digest { log.slots[place].add(.null) }
       // It may be committed already: its clock has been judged once, and never is again.
       if let batch = log.slots[place].batch, batch.clock != nil {
-        let finding = refusalOfClock(in: batch)
+        let finding = rejectionOfClock(in: batch)
         if let finding, isOff(.clockOnce) {
           effects.observe(.held(finding))
           continue

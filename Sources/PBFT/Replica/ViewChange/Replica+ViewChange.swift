@@ -41,7 +41,7 @@ extension Replica {
 
   mutating func receive(_ viewChange: ViewChange, _ effects: inout [Effect]) -> RuleResult {
     if viewChange.view.epoch != view.epoch {
-      return ofOtherEpoch(.viewChange(viewChange), viewChange.view, from: viewChange.replica)
+      return handleOtherEpoch(.viewChange(viewChange), viewChange.view, from: viewChange.replica)
     }
     guard
       viewChange.view > view || (viewChange.view == view && !isActive) || isOff(.viewChangeCurrent)
@@ -61,7 +61,7 @@ extension Replica {
           .replica, viewChange.replica.index, .view, viewChange.view.number, .heldView,
           held.view.number))
     }
-    if let finding = refusal(of: viewChange) { return finding }
+    if let finding = rejection(of: viewChange) { return finding }
     viewChanges.removeAll { $0.replica == viewChange.replica }
     viewChanges.append(viewChange)
     // Counted now: once the last of them has come, the view is entered and they are gone.
@@ -75,7 +75,7 @@ extension Replica {
   }
 
   /// What makes a VIEW-CHANGE invalid, or nil.
-  func refusal(of viewChange: ViewChange) -> RuleResult? {
+  func rejection(of viewChange: ViewChange) -> RuleResult? {
     // Where messages are signed, a claim without a proof counts for nothing, whichever rule is off.
     guard case .proofs(let stable, _) = viewChange.evidence else {
       return .refused(.stableProof, Values(.have, 0, .need, needs.stable, .n, 0))

@@ -52,7 +52,7 @@ extension Model {
     replica = id
     focus = .replicas
     quorums.sequence = n
-    quorums.lamp = nil
+    quorums.voteStatus = nil
     notice = Notice("\(n.label) selected; Q shows its votes, y explains its phase")
   }
 

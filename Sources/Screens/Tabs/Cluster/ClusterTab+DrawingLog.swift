@@ -47,10 +47,10 @@ extension Scene {
   func logLines(of node: Principal, width: Int, atMost count: Int) -> [LogLine] {
     let lines = logEntries(of: node, atMost: count).flatMap { entry -> [LogLine] in
       let told = LogLine(
-        spans: line(entry, width: width), end: model.isZoomed ? entry.finding.map(mark) : nil,
+        spans: line(entry, width: width), end: model.isZoomed ? entry.ruleResult.map(mark) : nil,
         message: entry.id)
       // A rejection gives its reason; the zoomed card gives every reason.
-      guard let finding = entry.finding,
+      guard let finding = entry.ruleResult,
         finding.verdict == .refused || model.isZoomed && finding.verdict != .accepted
       else { return [told] }
       let style: Style = finding.verdict == .refused ? .fault : .quiet
@@ -74,7 +74,7 @@ extension Scene {
     var peer: Principal?
     var word = ""
     var style = Style.plain
-    var finding: RuleResult?
+    var ruleResult: RuleResult?
     /// The second of two copies did it.
     var isTwin = false
     /// It happened at the last step.
@@ -85,7 +85,7 @@ extension Scene {
     /// Stands for an earlier one too.
     mutating func join(_ other: StatusGroup) {
       fold?.add(other)
-      (id, finding) = (nil, nil)
+      (id, ruleResult) = (nil, nil)
     }
   }
 
@@ -101,7 +101,7 @@ extension Scene {
       return stamp + [Span(words, entry.isNew ? entry.style.bold : .quiet)]
     }
     let style: Style =
-      entry.finding?.verdict == .refused ? .fault : entry.isNew ? style(message).bold : .quiet
+      entry.ruleResult?.verdict == .refused ? .fault : entry.isNew ? style(message).bold : .quiet
     return stamp + [Span(description(message, entry, width: room), style)]
   }
 
@@ -121,16 +121,16 @@ extension Scene {
     }
     // Only the primary proposes, so a narrow log need not name it.
     let isImplied: Bool =
-      !isWide && message.kind == .prePrepare && entry.finding?.verdict == .accepted
+      !isWide && message.kind == .prePrepare && entry.ruleResult?.verdict == .accepted
     let peer: String = isImplied ? "" : entry.peer.map { " \($0)" } ?? ""
     let (verb, arrow): (String, Unicode.Scalar) =
-      switch (entry.finding?.verdict, entry.finding?.rule) {
+      switch (entry.ruleResult?.verdict, entry.ruleResult?.rule) {
       case (nil, _): ("sent", glyphs.sent)
       case (.refused, _): ("rejected", glyphs.refused)
       case (_, .voteForOtherDigest): ("got", glyphs.differs)
       default: ("got", glyphs.got)
       }
-    let way: String = peer.isEmpty ? "" : (entry.finding == nil ? " to" : " from") + peer
+    let way: String = peer.isEmpty ? "" : (entry.ruleResult == nil ? " to" : " from") + peer
     let starts: [String] =
       isWide ? [verb + " " + name] : [text(arrow) + " " + name, text(arrow) + name]
     for end in isWide || subjects == [""] ? [way, peer, ""] : [peer, ""] {
@@ -194,7 +194,7 @@ extension Scene {
         id: id, time: time, message: message, peer: isDirect ? to : nil)
     case .receive(let id, let message, let from, node, let finding):
       return Entry(
-        id: id, time: time, message: message, peer: from, finding: finding)
+        id: id, time: time, message: message, peer: from, ruleResult: finding)
     case .observed(node, .executed(let n, _, let request, _, let skipped)):
       return word(
         "\(skipped ? "skipped" : "executed") \(model.isZoomed ? "\(request) at " : "")seq \(n.number)",

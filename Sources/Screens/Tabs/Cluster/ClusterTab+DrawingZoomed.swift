@@ -87,8 +87,8 @@ extension Scene {
     func timers(_ alarms: [PendingTimer]) -> [PendingTimer] {
       alarms.filter { $0.owner == .replica(id) && !$0.isTwin }
     }
-    let running = timers(alarms).map { "\($0.name.word) in \(remaining(until: $0.due)) s" }
-    let isSet = timers(alarms).map(\.due) != timers(alarmsBefore).map(\.due)
+    let running = timers(pendingTimers).map { "\($0.name.word) in \(remaining(until: $0.due)) s" }
+    let isSet = timers(pendingTimers).map(\.due) != timers(pendingTimersBefore).map(\.due)
     let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
     func pending(in world: World) -> [Request]? { world.pbft(id)?.waiting.map(\.request) }
     let waiting: [String]? = pending(in: world)?.map { "\($0) \($0.operation.text)" }

@@ -6,7 +6,7 @@ internal import Simulation
 /// The state of the Compare tab: the simulations that mirror the main one, and which of them is
 /// selected.
 struct CompareTabState {
-  var companions: [MirroredSimulation] = []
+  var mirroredSimulations: [MirroredSimulation] = []
   /// The messages of each, for its diagram.
   var logs: [MessageLog] = []
   /// 0 is the world that all other pages show.
@@ -21,7 +21,7 @@ enum CompareAction: TabAction {
   case open
 
   func perform(on model: inout Model) -> UpdateEffect {
-    let count = model.compareTab.companions.count + 1
+    let count = model.compareTab.mirroredSimulations.count + 1
     switch self {
     case .move(let distance):
       model.compareTab.choice = (model.compareTab.choice + distance + count) % count
@@ -46,19 +46,21 @@ extension Model {
   /// The same where another world is opened in full, as if that were the one that all pages show.
   var inOpenedWorld: Model? {
     let place = compareTab.choice - 1
-    guard tab == .compare, compareTab.isOpened, compareTab.companions.indices.contains(place) else {
+    guard tab == .compare, compareTab.isOpened,
+      compareTab.mirroredSimulations.indices.contains(place)
+    else {
       return nil
     }
-    var model = showing(companion: place)
+    var model = showing(mirroredSimulation: place)
     model.before = Self.world(before: model.history)
     return model
   }
 
   /// The model with another protocol's simulation in the place of its own.
-  func showing(companion place: Int) -> Model {
+  func showing(mirroredSimulation place: Int) -> Model {
     var model: Model = self
     (model.history, model.diagram.log) = (
-      compareTab.companions[place].history, compareTab.logs[place]
+      compareTab.mirroredSimulations[place].history, compareTab.logs[place]
     )
     (model.before, model.motion) = (nil, nil)
     if replica.index >= model.machineCount { model.replica = ReplicaID(0) }
@@ -68,7 +70,7 @@ extension Model {
   /// The other protocols on the comparison tab that have violated an invariant.
   var violatedProtocols: [ReplicationProtocol] {
     tab == .compare && !compareTab.isOpened
-      ? compareTab.companions.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
+      ? compareTab.mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
   /// Shows an error if the action is not allowed while a mirrored simulation, which is read-only,
@@ -88,18 +90,20 @@ extension Model {
 
   /// Brings the mirrored simulations to the moment that the main one is at.
   mutating func synchroniseMirrors() {
-    guard world.supports(.inspection) else { return compareTab.companions = [] }
+    guard world.supports(.inspection) else { return compareTab.mirroredSimulations = [] }
     let base = world.configuration
     let wanted = others.map(base.playing)
-    if compareTab.companions.map(\.configuration) != wanted {
-      compareTab.companions = wanted.map(MirroredSimulation.init)
+    if compareTab.mirroredSimulations.map(\.configuration) != wanted {
+      compareTab.mirroredSimulations = wanted.map(MirroredSimulation.init)
       compareTab.logs = wanted.map { _ in MessageLog() }
     }
-    for index in compareTab.companions.indices {
-      let restarts = compareTab.companions[index].restarts
-      compareTab.companions[index].follow(history)
-      if compareTab.companions[index].restarts != restarts { compareTab.logs[index] = MessageLog() }
-      compareTab.logs[index].follow(compareTab.companions[index].history)
+    for index in compareTab.mirroredSimulations.indices {
+      let restarts = compareTab.mirroredSimulations[index].restarts
+      compareTab.mirroredSimulations[index].follow(history)
+      if compareTab.mirroredSimulations[index].restarts != restarts {
+        compareTab.logs[index] = MessageLog()
+      }
+      compareTab.logs[index].follow(compareTab.mirroredSimulations[index].history)
     }
   }
 }

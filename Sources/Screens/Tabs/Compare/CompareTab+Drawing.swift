@@ -36,11 +36,14 @@ extension Scene {
   private var comparedScenes: [Scene] {
     // A request has one letter in all columns, also where it has not got as far as elsewhere.
     var letters: DigestList = formatter.digests
-    for digest in model.compareTab.companions.flatMap({ $0.world.letters.suffix(26) }) {
+    for digest in model.compareTab.mirroredSimulations.flatMap({ $0.world.letters.suffix(26) }) {
       letters.insert(digest)
     }
     return
-      ([self] + model.compareTab.companions.indices.map { Scene(model.showing(companion: $0)) })
+      ([self]
+      + model.compareTab.mirroredSimulations.indices.map {
+        Scene(model.showing(mirroredSimulation: $0))
+      })
       .map { scene in
         var scene: Scene = scene
         scene.formatter.digests = letters
@@ -50,7 +53,7 @@ extension Scene {
 
   private func besideColumn(_ scene: Scene, _ place: Int, rows: Int) -> TextTable {
     let foreign: MirroredSimulation.InapplicableCommand? =
-      place == 0 ? nil : model.compareTab.companions[place - 1].foreign.last
+      place == 0 ? nil : model.compareTab.mirroredSimulations[place - 1].foreign.last
     return scene.formatter.column(
       of: scene.world, foreign: foreign?.step == world.step ? foreign : nil, last: rows)
   }

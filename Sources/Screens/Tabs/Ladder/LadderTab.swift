@@ -27,7 +27,7 @@ enum LadderTab: TabDefinition {
   static let queries: [TabQuery] = []
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [.page(scene, bodyLayout.rest, draw: Scene.drawLadderTab, click: Scene.ladderTarget)]
+    [.wholeTab(scene, bodyLayout.rest, draw: Scene.drawLadderTab, click: Scene.ladderTarget)]
       + scene.inFlightListParts(bodyLayout)
   }
 

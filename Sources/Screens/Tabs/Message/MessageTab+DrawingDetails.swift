@@ -63,11 +63,11 @@ extension Scene {
   /// A verdict with its rule, what the rule says and what it protects.
   private func add(_ judgement: DeliveryFormatter.VerdictText, to part: inout MessageDetailSection)
   {
-    let rule = judgement.finding.rule
+    let rule = judgement.ruleResult.rule
     part.add(
       [
         Span(judgement.head), Span(rule.name, Style(.plain, .bold)), Span(": \(judgement.reason)"),
-      ], after: [mark(judgement.finding), Span(" ")])
+      ], after: [mark(judgement.ruleResult), Span(" ")])
     let known = settings.protocol
     let sentence = cluster.counted(rule.sentence(in: known))
     let source: String = rule.section(in: known)

@@ -33,7 +33,7 @@ enum MessageTab: TabDefinition {
   ]
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [.page(scene, bodyLayout.above, draw: Scene.drawMessageTab, click: Scene.messageTarget)]
+    [.wholeTab(scene, bodyLayout.above, draw: Scene.drawMessageTab, click: Scene.messageTarget)]
   }
 
   static func open(_ model: inout Model) { model.showMessage(nil) }

@@ -41,10 +41,11 @@ extension Model {
       $0.links.contains(where: links.matches)
     }.map(\.kind)
     switch action {
-    case .delay: act(kinds.contains(.slow) ? .heal(links) : .delay(links, by: .milliseconds(500)))
-    case .drop: act(kinds.contains { $0 >= .cut } ? .heal(links) : .cut(links))
-    case .hold: act(kinds.contains(.held) ? .heal(links) : .holdLink(links))
-    case .restart: act(.heal(links))
+    case .delay:
+      performCommand(kinds.contains(.slow) ? .heal(links) : .delay(links, by: .milliseconds(500)))
+    case .drop: performCommand(kinds.contains { $0 >= .cut } ? .heal(links) : .cut(links))
+    case .hold: performCommand(kinds.contains(.held) ? .heal(links) : .holdLink(links))
+    case .restart: performCommand(.heal(links))
     case .focus, .nextPane, .previousPane, .up, .down:
       link = nil
       return false

@@ -7,7 +7,7 @@ internal import Simulation
 enum QuorumLine: Hashable {
   /// The name of a kind of votes, what it takes, and the tally of each replica.
   case head(VoteKind)
-  case lamps(VoteRow)
+  case voteStatuses(VoteRow)
 }
 
 /// The section of the Quorums tab for one kind of vote, shown with or without its rows of votes.
@@ -57,9 +57,9 @@ struct QuorumsContent {
       room -= parts[index].rows.count
     }
     let middle = parts.indices.flatMap { index in
-      [QuorumLine.head(parts[index].kind)] + shown[index].map(QuorumLine.lamps)
+      [QuorumLine.head(parts[index].kind)] + shown[index].map(QuorumLine.voteStatuses)
     }
-    let all = proposals.map(QuorumLine.lamps) + middle + replies.map(QuorumLine.lamps)
+    let all = proposals.map(QuorumLine.voteStatuses) + middle + replies.map(QuorumLine.voteStatuses)
     return Array(all.prefix(max(count, 0)))
   }
 
@@ -116,15 +116,17 @@ extension Scene {
   }
 
   /// Every selectable vote of the focused replica, from the top.
-  var lampRows: [VoteRow] { quorumsContent.rows }
+  var selectableVoteRows: [VoteRow] { quorumsContent.rows }
 }
 
 extension QuorumTable {
   /// The status of a row's vote in a replica's column.
-  func lamp(_ row: VoteRow, at replica: ReplicaID) -> VoteStatus? { lamp(row, in: replica.index) }
+  func voteStatus(_ row: VoteRow, at replica: ReplicaID) -> VoteStatus? {
+    voteStatus(row, in: replica.index)
+  }
 
   /// The same by the place of the column; the second copies come after the replicas.
-  func lamp(_ row: VoteRow, in column: Int) -> VoteStatus? {
+  func voteStatus(_ row: VoteRow, in column: Int) -> VoteStatus? {
     let lamps =
       switch row {
       case .vote(let kind, let sender): block(kind).rows.first { $0.sender == sender }?.statuses

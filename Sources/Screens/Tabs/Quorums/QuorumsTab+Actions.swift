@@ -9,7 +9,7 @@ package struct QuorumsTabState: Sendable {
   /// The chosen number; nil follows what is being worked on.
   package internal(set) var sequence: SequenceNumber?
   /// The row of the selected vote; its column is that of the focused replica.
-  package internal(set) var lamp: VoteRow?
+  package internal(set) var voteStatus: VoteRow?
   /// What is known of votes that never counted.
   var strays = EventArchive(of: .strayVotes)
   /// What each request has cost.
@@ -29,9 +29,9 @@ enum QuorumsAction: TabAction {
   /// So many numbers up, or down.
   case move(Int)
   /// Selects the next vote of the focused replica.
-  case nextLamp
+  case nextVoteStatus
   /// Selects the vote in this row and this replica's column.
-  case lamp(VoteRow, at: ReplicaID)
+  case voteStatus(VoteRow, at: ReplicaID)
   /// The window of reasons, for the number at the focused replica.
   case why
 
@@ -50,8 +50,8 @@ extension Model {
   mutating func performOnQuorums(_ action: QuorumsAction) {
     switch action {
     case .move(let distance): moveNumber(by: distance)
-    case .nextLamp: moveLamp()
-    case .lamp(let row, let id): chooseLamp(row, at: id)
+    case .nextVoteStatus: selectNextVote()
+    case .voteStatus(let row, let id): selectVote(row, at: id)
     case .why:
       guard world.askedNumbers(at: replica).contains(shownNumber.number) else {
         let low: SequenceNumber = world.summary(of: replica).watermarks?.lowerBound ?? .zero
@@ -73,10 +73,10 @@ extension Model {
     let next = distance < 0 ? numbers.last { $0 < here } : numbers.first { $0 > here }
     if let next {
       quorums.sequence = next
-      quorums.lamp = nil
+      quorums.voteStatus = nil
     } else if distance > 0, quorums.sequence != nil {
       quorums.sequence = nil
-      quorums.lamp = nil
+      quorums.voteStatus = nil
       notice = Notice("following the sequence number in progress, now \(shownNumber.label)")
     } else {
       notice = Notice(
@@ -87,17 +87,17 @@ extension Model {
   }
 
   /// Cycles through the rows of votes from the top, then clears the selection.
-  private mutating func moveLamp() {
-    let rows = Scene(self).lampRows
-    let next = quorums.lamp.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
-    quorums.lamp = rows.indices.contains(next) ? rows[next] : nil
+  private mutating func selectNextVote() {
+    let rows = Scene(self).selectableVoteRows
+    let next = quorums.voteStatus.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
+    quorums.voteStatus = rows.indices.contains(next) ? rows[next] : nil
   }
 
   /// Handles a click on a vote.
-  private mutating func chooseLamp(_ row: VoteRow, at id: ReplicaID) {
+  private mutating func selectVote(_ row: VoteRow, at id: ReplicaID) {
     replica = id
     focus = .replicas
-    quorums.lamp = row
+    quorums.voteStatus = row
   }
 
   /// After every input: what the page is to show is known.

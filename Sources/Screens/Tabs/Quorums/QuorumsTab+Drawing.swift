@@ -14,8 +14,9 @@ extension Scene {
       drawLine(&buffer, places, line, y: places.list.y + row, content)
     }
     drawMore(&buffer, places, content)
-    let lamp = lampText(content)
-    drawNamed(&buffer, places.lacks, lamp == nil ? "now" : "vote", lamp ?? lacks(content))
+    let voteStatus = voteStatusText(content)
+    drawNamed(
+      &buffer, places.lacks, voteStatus == nil ? "now" : "vote", voteStatus ?? lacks(content))
     drawNamed(&buffer, places.spent, "cost", [Span(fitting(region.columns - 8, spent(content)))])
   }
 
@@ -48,7 +49,7 @@ extension Scene {
     let wanted =
       content.proposals.count + content.replies.count
       + content.parts.reduce(0) { $0 + 1 + $1.rows.count }
-    let said = rows(of: lampText(content) ?? lacks(content), region.columns)
+    let said = rows(of: voteStatusText(content) ?? lacks(content), region.columns)
     let most = max(others.rows - wanted, region.rows < 10 ? 1 : 2)
     let (lacks, list) = others.split(bottom: min(said, most, 3))
     let count = content.table.columns.count
@@ -62,7 +63,7 @@ extension Scene {
     }
     return QuorumsLayout(
       title: title, heading: heading, list: list,
-      lines: content.lines(list.rows, selected: model.quorums.lamp), label: label, cell: cell,
+      lines: content.lines(list.rows, selected: model.quorums.voteStatus), label: label, cell: cell,
       shown: first..<first + fitting, lacks: widened(lacks), spent: widened(spent))
   }
 
@@ -143,18 +144,19 @@ extension Scene {
           !then.columns.indices.contains(index)
           || table.columns[index].tally(kind) != then.columns[index].tally(kind)
         span.style = span.style.changed(if: isNew)
-      case .lamps(let row):
-        let lamp = table.lamp(row, in: index)
+      case .voteStatuses(let row):
+        let voteStatus = table.voteStatus(row, in: index)
         if case .reply(let request) = row {
           span =
             table.replies.first { $0.request == request }.map {
               quorumCell($0, at: index, width: room)
             } ?? Span("")
         } else {
-          span = lamp.map { quorumCell($0, digests(of: $0.kind, table), width: room) } ?? Span("")
+          span =
+            voteStatus.map { quorumCell($0, digests(of: $0.kind, table), width: room) } ?? Span("")
         }
-        span.style = span.style.changed(if: lamp != then.lamp(row, in: index))
-        if row == model.quorums.lamp, index == model.replica.index {
+        span.style = span.style.changed(if: voteStatus != then.voteStatus(row, in: index))
+        if row == model.quorums.voteStatus, index == model.replica.index {
           span = Span(span.text.isEmpty ? " " : span.text, span.style.reverse)
         }
       }
@@ -184,13 +186,13 @@ extension Scene {
         name + number, kind.message.short + number,
       ]
       return [Span(fitting(width, labels), Style(Role(kind.message), .bold))]
-    case .lamps(.vote(.prePrepare, let sender)):
+    case .voteStatuses(.vote(.prePrepare, let sender)):
       return [
         Span(
           fitting(width, ["PRE-PREPARE \(sender)", "PP \(sender)"]), Style(.prePrepare, .bold))
       ]
-    case .lamps(.vote(_, let sender)): return [Span("  \(sender)", .label)]
-    case .lamps(.reply(let request)):
+    case .voteStatuses(.vote(_, let sender)): return [Span("  \(sender)", .label)]
+    case .voteStatuses(.reply(let request)):
       // All in the form for which the longest has room.
       let labels = table.replies.map { row in
         let count = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
@@ -226,7 +228,7 @@ extension Scene {
     _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ content: QuorumsContent
   ) {
     for part in content.parts {
-      let seen = part.rows.filter { places.lines.contains(.lamps($0)) }
+      let seen = part.rows.filter { places.lines.contains(.voteStatuses($0)) }
       guard seen.count < part.rows.count,
         let head = places.lines.firstIndex(of: .head(part.kind))
       else { continue }
@@ -260,7 +262,7 @@ extension Scene {
     let row = position.y - places.list.y
     guard places.list.contains(position), places.lines.indices.contains(row) else { return nil }
     switch places.lines[row] {
-    case .lamps(let row): return .action(.onTab(QuorumsAction.lamp(row, at: id)))
+    case .voteStatuses(let row): return .action(.onTab(QuorumsAction.voteStatus(row, at: id)))
     case .head(let kind):
       let n = content.table.sequence
       guard let milestone = kind.milestone, world.askedNumbers(at: id).contains(n.number) else {

@@ -80,13 +80,15 @@ extension Scene {
   }
 
   /// Describes the status of the selected vote; nil if none is selected.
-  func lampText(_ content: QuorumsContent) -> [Span]? {
-    guard let row = model.quorums.lamp, let lamp = content.table.lamp(row, at: model.replica)
+  func voteStatusText(_ content: QuorumsContent) -> [Span]? {
+    guard let row = model.quorums.voteStatus,
+      let voteStatus = content.table.voteStatus(row, at: model.replica)
     else { return nil }
     let formatter = quorumFormatter(content)
     return switch row {
-    case .reply(let request): [Span(formatter.sentence(lamp, replyTo: request))]
-    case .vote: [Span(formatter.sentence(lamp, at: content.table.columns[model.replica.index]))]
+    case .reply(let request): [Span(formatter.sentence(voteStatus, replyTo: request))]
+    case .vote:
+      [Span(formatter.sentence(voteStatus, at: content.table.columns[model.replica.index]))]
     }
   }
 

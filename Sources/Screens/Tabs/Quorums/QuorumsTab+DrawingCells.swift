@@ -6,9 +6,9 @@ internal import Simulation
 /// What stands in the cells of the page Quorums.
 extension Scene {
   /// The symbol for a vote status.
-  func glyph(_ lamp: VoteStatus) -> Unicode.Scalar {
-    switch lamp.state {
-    case .counts: glyph(of: lamp.isSpare ? .late : .counts)
+  func glyph(_ voteStatus: VoteStatus) -> Unicode.Scalar {
+    switch voteStatus.state {
+    case .counts: glyph(of: voteStatus.isSpare ? .late : .counts)
     case .otherDigest, .early, .later, .withoutRequests: glyph(of: .kept)
     case .copy(let fate): glyph(of: fate.mark)
     case .absent: glyphs.empty
@@ -18,46 +18,47 @@ extension Scene {
 
   /// A vote status in `width` columns: its symbol, the letter of its digest and a word, as space
   /// allows.
-  func quorumCell(_ lamp: VoteStatus, _ digests: [Digest], width: Int) -> Span {
-    let mark = text(glyph(lamp))
-    switch lamp.state {
+  func quorumCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
+    let mark = text(glyph(voteStatus))
+    switch voteStatus.state {
     case .discarded, .unexpected: return Span("")
     case .absent: return Span(mark, .quiet)
     default: break
     }
-    let letter = lamp.digest.map(letter) ?? ""
+    let letter = voteStatus.digest.map(letter) ?? ""
     let short = letter.columns > 2 ? String(letter.prefix(4)) : letter
     let plain = letter.isEmpty ? mark : "\(mark) \(short)"
-    let style = style(lamp, digests)
-    let words = words(lamp).map { "\(plain) \($0)" }
+    let style = style(voteStatus, digests)
+    let words = words(voteStatus).map { "\(plain) \($0)" }
     return Span(
       fitting(width, words + [plain, mark + short, mark]), style)
   }
 
-  private func style(_ lamp: VoteStatus, _ digests: [Digest]) -> Style {
-    let role = role(of: lamp.digest, among: digests)
-    switch lamp.state.fate?.mark {
+  private func style(_ voteStatus: VoteStatus, _ digests: [Digest]) -> Style {
+    let role = role(of: voteStatus.digest, among: digests)
+    switch voteStatus.state.fate?.mark {
     case .late: return .quiet
     case .refused, .lost, .withheld: return .fault
-    default: return lamp.state.isCounted && !lamp.isSpare ? Style(role, .bold) : Style(role)
+    default:
+      return voteStatus.state.isCounted && !voteStatus.isSpare ? Style(role, .bold) : Style(role)
     }
   }
 
   /// What follows the letter, the longest first.
-  private func words(_ lamp: VoteStatus) -> [String] {
-    if let second = lamp.second, second.digest != lamp.digest {
+  private func words(_ voteStatus: VoteStatus) -> [String] {
+    if let second = voteStatus.second, second.digest != voteStatus.digest {
       let also = "\(text(glyph(of: second.finding.mark)))\(letter(second.digest))"
-      return lamp.isOwn ? ["own \(also)", also] : [also]
+      return voteStatus.isOwn ? ["own \(also)", also] : [also]
     }
-    switch lamp.state {
+    switch voteStatus.state {
     case .counts(let count) where count > 1: return ["x\(count)"]
-    case .counts where lamp.isOwn && lamp.kind != .prePrepare: return ["own"]
-    case .counts: return lamp.isSpare ? ["not needed", "extra"] : []
-    case .otherDigest: return lamp.isOwn ? ["own"] : []
-    case .early: return lamp.isOwn ? ["own"] : ["early"]
-    case .later: return lamp.view.map { ["for \($0)", "\($0)"] } ?? []
+    case .counts where voteStatus.isOwn && voteStatus.kind != .prePrepare: return ["own"]
+    case .counts: return voteStatus.isSpare ? ["not needed", "extra"] : []
+    case .otherDigest: return voteStatus.isOwn ? ["own"] : []
+    case .early: return voteStatus.isOwn ? ["own"] : ["early"]
+    case .later: return voteStatus.view.map { ["for \($0)", "\($0)"] } ?? []
     case .withoutRequests: return ["digest only", "digest"]
-    case .copy(let fate): return words(fate, lamp.copy)
+    case .copy(let fate): return words(fate, voteStatus.copy)
     case .absent, .discarded, .unexpected: return []
     }
   }
@@ -117,23 +118,23 @@ extension Scene {
   /// The reply of a replica in `width` columns.
   func quorumCell(_ row: ReplyRow, at index: Int, width: Int) -> Span {
     guard row.statuses.indices.contains(index) else { return Span("") }
-    let lamp = row.statuses[index]
-    let mark = text(glyph(lamp))
-    switch lamp.state {
+    let voteStatus = row.statuses[index]
+    let mark = text(glyph(voteStatus))
+    switch voteStatus.state {
     case .absent: return Span(mark, .quiet)
     case .counts, .otherDigest:
       let result = row.results[index].map { "\(mark) \"\($0)\"" } ?? mark
       return Span(
-        fitting(width, [result, mark]), lamp.state.isCounted ? Style(.done) : Style(.fault))
+        fitting(width, [result, mark]), voteStatus.state.isCounted ? Style(.done) : Style(.fault))
     default:
       // One that is late comes after enough others; a forged one is refused whenever it comes.
       let style: Style =
-        switch lamp.state.fate?.mark {
+        switch voteStatus.state.fate?.mark {
         case .refused: .fault
         case .late: .quiet
         default: .plain
         }
-      return Span(fitting(width, words(lamp).map { "\(mark) \($0)" } + [mark]), style)
+      return Span(fitting(width, words(voteStatus).map { "\(mark) \($0)" } + [mark]), style)
     }
   }
 }

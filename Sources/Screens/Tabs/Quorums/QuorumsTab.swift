@@ -26,7 +26,7 @@ enum QuorumsTab: TabDefinition {
       [.enter], "Enter", QuorumsAction.why, "why",
       "explain the phase of this sequence number at the selected replica", rank: 12),
     key(
-      [.character("/")], "/", QuorumsAction.nextLamp, "vote",
+      [.character("/")], "/", QuorumsAction.nextVoteStatus, "vote",
       "explain the next vote at the selected replica; after the last, show the missing votes",
       rank: 11
     ).named("quorums-lamp"),
@@ -45,7 +45,7 @@ enum QuorumsTab: TabDefinition {
 
   /// In PBFT, every replica collects votes.
   private static let certificates: TabContent<QuorumsAction> = TabContent(
-    part: { .page($0, $1, draw: Scene.drawQuorumsTab, click: Scene.quorumsTarget) },
+    part: { .wholeTab($0, $1, draw: Scene.drawQuorumsTab, click: Scene.quorumsTarget) },
     refresh: { $0.refreshQuorumsTab() }, perform: { $0.performOnQuorums($1) },
     lines: { model, words in words.firstSequence.map(model.quorumLines) })
 

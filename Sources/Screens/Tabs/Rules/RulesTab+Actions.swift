@@ -42,7 +42,7 @@ extension Model {
   /// Switches the selected rule at this moment; in the past that opens a branch.
   fileprivate mutating func switchRule() {
     tab = .rules
-    act(switchCommand)
+    performCommand(switchCommand)
   }
 
   /// The command that switches the selected rule.

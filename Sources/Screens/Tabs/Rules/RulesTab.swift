@@ -28,7 +28,7 @@ enum RulesTab: TabDefinition {
   ]
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [.page(scene, bodyLayout.above, draw: Scene.drawRulesTab, click: Scene.rulesTarget)]
+    [.wholeTab(scene, bodyLayout.above, draw: Scene.drawRulesTab, click: Scene.rulesTarget)]
   }
 
   static func open(_ model: inout Model) { model.showRules() }

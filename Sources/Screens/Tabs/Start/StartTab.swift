@@ -33,7 +33,7 @@ enum StartTab: TabDefinition {
   static let queries: [TabQuery] = []
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [.page(scene, bodyLayout.above, draw: Scene.drawStartTab, click: Scene.startTarget)]
+    [.wholeTab(scene, bodyLayout.above, draw: Scene.drawStartTab, click: Scene.startTarget)]
   }
 
   static func refresh(_ model: inout Model) { model.refreshStartTab() }

@@ -24,7 +24,9 @@ enum TimelineAction: TabAction {
     case .goThere: model.goToChosenBranch()
     case .choose(let index, let step):
       model.branchChoice = index
-      if let step { model.act(.goTo(step: step, branch: model.history.branches[index].name)) }
+      if let step {
+        model.performTimeCommand(.goTo(step: step, branch: model.history.branches[index].name))
+      }
     }
     return .none
   }

@@ -23,7 +23,7 @@ enum TimelineTab: TabDefinition {
   ]
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [.page(scene, bodyLayout.above, draw: Scene.drawTimelineTab, click: Scene.branchTarget)]
+    [.wholeTab(scene, bodyLayout.above, draw: Scene.drawTimelineTab, click: Scene.branchTarget)]
   }
 
   static func open(_ model: inout Model) { model.showTimeline() }

@@ -16,11 +16,11 @@ extension ViewChangePresenter {
     let members = derivation.members.map(\.replica)
     let isNew =
       derivation.newView.map { $0.step == world.step }
-      ?? (members != then.story.gathered(in: scene.before).map(\.replica))
+      ?? (members != then.viewChangeRecord.gathered(in: scene.before).map(\.replica))
     let style = Style(.viewChange, .bold).changed(if: isNew)
     var (lead, short): (String, String)
     if let newView = derivation.newView {
-      let differs = story.newViews.count > 1 ? " \(index + 1)" : ""
+      let differs = viewChangeRecord.newViews.count > 1 ? " \(index + 1)" : ""
       lead =
         newView.isKeptBack
         ? "NEW-VIEW\(differs) withheld by \(newView.sender)"
@@ -140,7 +140,7 @@ extension ViewChangePresenter {
     let isAsked = scene.model.activeQuestion.map {
       !$0.isRevealed && $0.question.kind == .proposals
     }
-    return isAsked == true ? [] : story.derivations(in: world)
+    return isAsked == true ? [] : viewChangeRecord.derivations(in: world)
   }
 
   func derivation(_ index: Int, _ width: Int) -> ViewChangeSection {
@@ -218,7 +218,7 @@ extension ViewChangePresenter {
   }
 
   private func previousRows(_ index: Int) -> [NewViewRow] {
-    let earlier = then.story.derivations(in: scene.before)
+    let earlier = then.viewChangeRecord.derivations(in: scene.before)
     return earlier[min(index, earlier.count - 1)].rows
   }
 

@@ -28,7 +28,8 @@ extension ViewChangePresenter {
         .replica(id))
     }
     func isNew(_ id: ReplicaID) -> Bool {
-      then.story.progress(of: id, in: scene.before) != story.progress(of: id, in: world)
+      then.viewChangeRecord.progress(of: id, in: scene.before)
+        != viewChangeRecord.progress(of: id, in: world)
     }
     let long = ids.flatMap { id -> [ViewChangeLine] in
       let texts = ([formatter.sentence(id), formatter.timer(id)].filter { !$0.isEmpty }).joined(

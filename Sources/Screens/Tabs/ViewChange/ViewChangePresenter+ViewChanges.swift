@@ -50,7 +50,9 @@ extension ViewChangePresenter {
     func opened(_ all: Bool) -> [ViewChangeLine] {
       rows.flatMap { line -> [ViewChangeLine] in
         guard case .viewChange(let sender, let number)? = line.item,
-          let sent = story.viewChanges.first(where: { $0.sender == sender && $0.number == number })
+          let sent = viewChangeRecord.viewChanges.first(where: {
+            $0.sender == sender && $0.number == number
+          })
         else { return [line] }
         let isOpened = line.item.map { scene.model.viewChange.opened.contains($0) } ?? false
         let details = content(sent, line.item, width)
@@ -73,14 +75,16 @@ extension ViewChangePresenter {
 
   private func table(_ columns: Columns, _ width: Int) -> [ViewChangeLine] {
     let ids = formatter.members
-    let cells = story.viewChanges.map { sent in
+    let cells = viewChangeRecord.viewChanges.map { sent in
       ids.map { cell(sent.arrival(at: $0), columns.showsTimes) }
     }
-    let senders = story.viewChanges.map(formatter.sender)
-    let whens = story.viewChanges.map { when($0, columns.showsWhy) }
-    let lows = story.viewChanges.map { "\($0.content.stable.sequence.number)" }
-    let signers = story.viewChanges.map { self.signers($0.content, columns.namesSigners) }
-    let proofs = story.viewChanges.map { self.proofs($0.content, columns.proofs) }
+    let senders = viewChangeRecord.viewChanges.map(formatter.sender)
+    let whens = viewChangeRecord.viewChanges.map { when($0, columns.showsWhy) }
+    let lows = viewChangeRecord.viewChanges.map { "\($0.content.stable.sequence.number)" }
+    let signers = viewChangeRecord.viewChanges.map {
+      self.signers($0.content, columns.namesSigners)
+    }
+    let proofs = viewChangeRecord.viewChanges.map { self.proofs($0.content, columns.proofs) }
     let widths = (
       sender: widest(senders, "from"), when: widest(whens, "sent"),
       low: widest(lows, "h"), signers: widest(signers, "C"),
@@ -99,7 +103,7 @@ extension ViewChangePresenter {
     ].joined(separator: " ")
     for name in names { head += gap + name.left(cellWidth) }
     var lines = [ViewChangeLine([Span(head, Style(.label, .bold))])]
-    for (row, sent) in story.viewChanges.enumerated() {
+    for (row, sent) in viewChangeRecord.viewChanges.enumerated() {
       let isNew = sent.step == world.step
       var line = ViewChangeLine(
         [
@@ -139,7 +143,7 @@ extension ViewChangePresenter {
 
   /// When and why the sender left its view; nil if the VIEW-CHANGE was sent before that.
   func asking(behind sent: TrackedMessage<ViewChange>) -> ViewChangeRecord.Initiation? {
-    story.asked[sent.sender.index].flatMap { $0.step <= sent.step ? $0 : nil }
+    viewChangeRecord.asked[sent.sender.index].flatMap { $0.step <= sent.step ? $0 : nil }
   }
 
   /// Whether a VIEW-CHANGE was sent before the replica that it names left its view.

@@ -27,7 +27,7 @@ struct ViewChangePresenter {
   }
 
   var world: World { scene.world }
-  var story: ViewChangeRecord { formatter.story }
+  var viewChangeRecord: ViewChangeRecord { formatter.viewChangeRecord }
   var view: View { formatter.view }
   var primary: ReplicaID { formatter.primary }
   var hasBegun: Bool { formatter.hasBegun }

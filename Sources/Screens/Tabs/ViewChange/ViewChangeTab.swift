@@ -43,7 +43,7 @@ enum ViewChangeTab: TabDefinition {
 
   /// In PBFT, the rows of one view change open to show their certificates.
   private static let certificates: TabContent<ViewChangeAction> = TabContent(
-    part: { .page($0, $1, draw: Scene.drawViewChangeTab, click: Scene.viewChangeTarget) },
+    part: { .wholeTab($0, $1, draw: Scene.drawViewChangeTab, click: Scene.viewChangeTarget) },
     refresh: { $0.refreshViewChangeTab() }, perform: { $0.performOnViewChange($1) },
     lines: { $0.viewChangeLines(for: $1) })
 
@@ -106,7 +106,7 @@ extension ViewChangePresenter {
     }
     guard hasBegun else { return [title, formatter.states()] + formatter.explanation + replicas }
     return [title, formatter.states()]
-      + story.viewChanges.flatMap(plainModeLines) + formatter.refusedAsks.map(\.text)
+      + viewChangeRecord.viewChanges.flatMap(plainModeLines) + formatter.refusedAsks.map(\.text)
       + derivations.indices.flatMap { plainModeLines(derivations[$0], $0) } + replicas
   }
 

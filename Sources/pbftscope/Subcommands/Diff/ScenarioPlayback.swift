@@ -24,7 +24,7 @@ struct ScenarioPlayback {
     let hash: StateHash
   }
 
-  private var retelling: Replay
+  private var replay: Replay
   private var letters: DigestLabeller
   /// The steps to which each line of the page led, in order; empty where the page goes back in time.
   private let lines: [(last: Int, line: Int)]
@@ -59,14 +59,14 @@ struct ScenarioPlayback {
       branches.count == 1 && zip(lines, lines.dropFirst()).allSatisfy { $0.last <= $1.last }
     self.lines = isStraight ? lines : []
     letters = DigestLabeller(configuration)
-    retelling = Replay(history)
+    replay = Replay(history)
   }
 
   var header: String { Trace.header(configuration, program: PBFTScope.version) }
 
   /// What happens next; nil at the end of the line.
   mutating func next() -> TraceEvent? {
-    guard let traceEvent = retelling.next() else { return nil }
+    guard let traceEvent = replay.next() else { return nil }
     letters.note(traceEvent)
     return traceEvent
   }

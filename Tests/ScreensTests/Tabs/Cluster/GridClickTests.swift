@@ -21,7 +21,7 @@ import Testing
     let y = try #require(driver.place(of: "  R3", below: "PREPARE 2f")).y
     driver.click(Position(x: x, y: y))
     #expect(driver.model.replica == ReplicaID(1))
-    #expect(driver.model.quorums.lamp == .vote(.prepare, ReplicaID(3)))
+    #expect(driver.model.quorums.voteStatus == .vote(.prepare, ReplicaID(3)))
     #expect(driver.picture(columns, rows).text.contains("vote  R1 stores R3's PREPARE v0 seq 1 B"))
     driver.press(.character("3"))
     let end = try #require(driver.place(of: "[R3]", below: "▲▼")).x

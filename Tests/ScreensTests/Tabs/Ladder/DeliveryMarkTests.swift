@@ -65,10 +65,12 @@ import Testing
         }
         let strays = driver.model.history.traceEvents(in: 1...step).joined()
         let table = QuorumTable(n, in: driver.model.world, strays: Array(strays))
-        guard let lamp = table.lamp(.vote(kind, sender), at: to),
-          lamp.digest == message.digest, lamp.view == message.view
+        guard let voteStatus = table.voteStatus(.vote(kind, sender), at: to),
+          voteStatus.digest == message.digest, voteStatus.view == message.view
         else { continue }
-        #expect(scene.text(scene.glyph(lamp)) == logged, "#\(id) at step \(step): \(lamp.state)")
+        #expect(
+          scene.text(scene.glyph(voteStatus)) == logged,
+          "#\(id) at step \(step): \(voteStatus.state)")
       }
     }
     #expect(seen.contains("✓"))

@@ -41,7 +41,7 @@ extension QuorumsTabTests {
       driver.text.told(
         "R3 stores R1's PREPARE v0 seq 1 A but does not count it, because it accepted B"))
     var rows: [VoteRow] = []
-    while let row = driver.model.quorums.lamp, rows.count < 50 {
+    while let row = driver.model.quorums.voteStatus, rows.count < 50 {
       rows.append(row)
       for (columns, height) in PictureTests.sizes {
         #expect(driver.picture(columns, height).text.contains("\n vote  "), "\(row)")
@@ -57,8 +57,8 @@ extension QuorumsTabTests {
     driver.press(.character("1"))
     #expect(driver.picture(160, 45).text.contains("✗"))
     let lamps = driver.table.prepares.rows.flatMap(\.statuses)
-    let refusals = lamps.compactMap { lamp in
-      lamp.state.fate?.refusal?.rule ?? lamp.second?.finding.rule
+    let refusals = lamps.compactMap { voteStatus in
+      voteStatus.state.fate?.refusal?.rule ?? voteStatus.second?.finding.rule
     }
     #expect(refusals.contains(.oneVote), "\(refusals)")
   }
@@ -73,7 +73,7 @@ extension QuorumsTabTests {
 
   @Test func `every key of the page acts, and those of time go on as ever`() throws {
     var driver = try Fixture.equivocation.driver()
-    let entries = KeyTable.table.filter { $0.group == .page(.quorums) }
+    let entries = KeyTable.table.filter { $0.group == .tab(.quorums) }
     #expect(entries.count == 4)
     let step = driver.model.history.step
     driver.press(.left)

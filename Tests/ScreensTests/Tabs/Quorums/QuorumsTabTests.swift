@@ -57,13 +57,13 @@ import Testing
     var seen = 0
     for kind in [VoteKind.prePrepare, .prepare, .commit] {
       for row in table.block(kind).rows {
-        for lamp in row.statuses.enumerated() {
-          let told = view.cell(kind.message, row.sender, lamp.offset)
+        for voteStatus in row.statuses.enumerated() {
+          let told = view.cell(kind.message, row.sender, voteStatus.offset)
           let place =
-            "\(kind.message.rawValue) of \(row.sender) at R\(lamp.offset): \(lamp.element.state)"
+            "\(kind.message.rawValue) of \(row.sender) at R\(voteStatus.offset): \(voteStatus.element.state)"
           #expect(
-            told?.hasPrefix(Self.glyph(lamp.element)) == true, "\(place): \(told ?? "-")")
-          if let digest = lamp.element.digest, let told {
+            told?.hasPrefix(Self.glyph(voteStatus.element)) == true, "\(place): \(told ?? "-")")
+          if let digest = voteStatus.element.digest, let told {
             let name = EventFormatter(digests: driver.model.world.letters).name(of: digest)
             #expect(told.contains(" \(name)"), "\(place): \(told)")
           }
@@ -87,9 +87,9 @@ import Testing
     #expect(seen >= 4 * 8)
   }
 
-  private static func glyph(_ lamp: VoteStatus) -> String {
-    switch lamp.state {
-    case .counts: lamp.isSpare ? "≡" : "✓"
+  private static func glyph(_ voteStatus: VoteStatus) -> String {
+    switch voteStatus.state {
+    case .counts: voteStatus.isSpare ? "≡" : "✓"
     case .otherDigest, .early, .later, .withoutRequests: "○"
     case .copy(.onItsWay): "►"
     case .copy(.held): "■"

@@ -22,7 +22,7 @@ import Testing
       driver.model.goTo(step: step)
       driver.press(.character("V"))
       let telling = Scene(driver.model).viewChangePresenter
-      guard !telling.story.newViews.isEmpty else { continue }
+      guard !telling.viewChangeRecord.newViews.isEmpty else { continue }
       told += 1
       let derivation = telling.derivations[0]
       let row = try #require(derivation.rows.first)

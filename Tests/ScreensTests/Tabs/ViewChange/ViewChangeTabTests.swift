@@ -159,7 +159,7 @@ import Testing
     var early: Int = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
-      let story = driver.scene.viewChangePresenter.story
+      let story = driver.scene.viewChangePresenter.viewChangeRecord
       guard story.asked[3] == nil, story.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
       else { continue }
       early += 1

@@ -100,7 +100,7 @@ extension Selection {
   }
 
   /// The rules that made O, row by row: which proof won and which lost, and which numbers are filled with null.
-  static func findings(
+  static func ruleResults(
     on viewChanges: [ViewChange], _ selection: Selection, _ off: RuleSet
   ) -> [RuleResult] {
     var findings: [RuleResult] = []
