@@ -3,10 +3,8 @@
 .PHONY: run test test-one dist install uninstall bench pictures format lint clean
 
 # `make run` is tuned for a short first build; Package.swift says which modules it optimises.
-# With the integrated driver, a module starts to compile as soon as the interfaces of its
-# dependencies exist, without waiting for their machine code.
 QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope \
-  --use-integrated-swift-driver -debug-info-format none
+  -debug-info-format none
 
 # Tests build in their own folder, because their flags differ from those of `swift build`.
 TEST_OPTIONS = --scratch-path .build-test -debug-info-format none

@@ -31,16 +31,15 @@ func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
 let library: [SwiftSetting] =
   common
   + flags(
-    ["-O", "-whole-module-optimization", "-num-threads", "2", "-assert-config", "Debug"], in: "test"
+    [
+      "-O", "-whole-module-optimization", "-disable-batch-mode", "-num-threads", "2",
+      "-assert-config", "Debug",
+    ], in: "test"
   )
 
-/// Settings for a library that `make run` optimises, but whose code need not be inlined elsewhere.
+/// Settings for a library that `make run` leaves unoptimised, to shorten the first build.
 ///
-/// Without cross-module optimisation, the module's interface is ready within seconds, and the
-/// modules that import it compile while it is being optimised.
-let hotLibrary: [SwiftSetting] = library + flags(["-disable-cmo"], in: "run")
-
-/// Settings for a library that `make run` leaves unoptimised, because it does little work per event.
+/// Only the simulator and the cell buffer are hot enough to need optimisation there.
 let coldLibrary: [SwiftSetting] = library + flags(["-Onone"], in: "run")
 
 /// Settings for the executable, which neither `make run` nor `make test` optimises.
@@ -65,17 +64,16 @@ let package = Package(
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
       providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
-    // Replication and PBFT keep cross-module optimisation: the simulator inlines their code.
     .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: library),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: library),
-    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hotLibrary),
+    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: library),
     // The former name of CrashTolerant, for dependents that import it.
     .target(name: "Benign", dependencies: ["CrashTolerant"], swiftSettings: common),
     .target(
-      name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: hotLibrary),
+      name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: library),
     .target(
       name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
-      swiftSettings: hotLibrary),
+      swiftSettings: coldLibrary),
     .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: coldLibrary),
     .target(
       name: "Explanations",
@@ -100,7 +98,7 @@ let package = Package(
         "Export",
       ],
       swiftSettings: coldLibrary),
-    .target(name: "Cells", swiftSettings: hotLibrary),
+    .target(name: "Cells", swiftSettings: library),
     .target(
       name: "Screens",
       dependencies: [
