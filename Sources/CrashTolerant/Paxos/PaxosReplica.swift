@@ -6,8 +6,6 @@ public import PBFT
 /// it has promised, and takes the owner of that one for the leader. A ballot is written as a view: `1.2` is the second
 /// round of R2, counted from zero.
 public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
-  public static var protocolName: String { ReplicationProtocol.paxos.name }
-
   public enum Role: Int, Hashable, Sendable {
     case follower, candidate, leader
 

@@ -5,8 +5,6 @@ public import PBFT
 ///
 /// It stands crashes and a network that loses, delays and repeats. It believes what it is told.
 public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
-  public static var protocolName: String { ReplicationProtocol.vr.name }
-
   /// What it takes part in (VRR 4).
   public enum Status: Int, Hashable, Sendable {
     case normal, viewChange, recovering

@@ -2,6 +2,8 @@ public import CrashTolerant
 public import PBFT
 
 extension ViewstampedReplica: Node, BuiltInNode {
+  public static var protocolName: String { ReplicationProtocol.vr.name }
+
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
@@ -46,6 +48,8 @@ extension ViewstampedReplica: Node, BuiltInNode {
 }
 
 extension PaxosReplica: Node, BuiltInNode {
+  public static var protocolName: String { ReplicationProtocol.paxos.name }
+
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
