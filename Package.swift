@@ -27,7 +27,8 @@ func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
 /// Compiler settings for the library modules.
 ///
 /// The tests run thousands of simulations, so `make test` optimises the libraries but keeps their
-/// assertions. SwiftPM expects one object file per source file, which `-num-threads` provides.
+/// assertions. With `-num-threads`, whole-module optimisation writes one object file per source
+/// file, as SwiftPM expects.
 let library: [SwiftSetting] =
   common
   + flags(
