@@ -14,12 +14,12 @@ package struct Exercise: Sendable {
   /// How far a submission may go: what takes more never ends, or might as well not.
   package static let mostSteps = 20_000
 
-  /// Plays a page up to its task.
+  /// Plays a scenario up to its task.
   ///
   /// - Parameters:
-  ///   - script: The page.
-  ///   - seed: The seed of its world, in place of its own.
-  /// - Throws: `LanguageError` for a page without a task, or one that does not get there.
+  ///   - scenario: The exercise's scenario.
+  ///   - seed: A seed that replaces the scenario's own.
+  /// - Throws: `LanguageError` if the scenario has no task or does not reach it.
   package init(_ scenario: Scenario, seed: UInt64? = nil) throws(LanguageError) {
     guard let (line, assignment) = scenario.exercise, !assignment.goals.isEmpty else {
       throw LanguageError(

@@ -161,7 +161,7 @@ import Testing
         }
       }
     }
-    #expect(seen == ["last", "told", "gap", "given", "departures", "proposed", "view"])
+    #expect(seen.sorted() == ["departures", "gap", "given", "last", "proposed", "told", "view"])
   }
 
   // MARK: Reading
