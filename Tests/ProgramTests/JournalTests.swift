@@ -9,10 +9,12 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Sessions that survive` {
-    @Test(arguments: ["step 1", "crsh R0\n", "st\u{0}\u{0}\u{0}", "\u{0}\u{0}\u{0}\u{0}"])
-    func `a torn last line is reported and kept, and a new journal goes on`(line: String)
+    // A real NUL in an argument would cut off the failure message.
+    @Test(arguments: ["step 1", "crsh R0\n", "st␀␀␀", "␀␀␀␀"])
+    func `a torn last line is reported and kept, and a new journal goes on`(written: String)
       async throws
     {
+      let line = written.replacing("␀", with: "\u{0}")
       var twin = try await MirroredTerminal.started()
       for _ in 0..<4 { try twin.press(.right, "Right") }
       try await twin.waitUntilScreenMatches()
@@ -184,12 +186,14 @@ extension RealProgram {
 }
 
 extension MirroredTerminal {
-  /// The files in which this terminal's programs have written what was done.
+  /// The journals of this terminal's programs, oldest first.
+  ///
+  /// Their names cannot order them: within one second they differ by a process ID, which wraps around.
   func journals() throws -> [String] {
     let folder = terminal.stateHome + "/pbftscope"
     guard FileManager.default.fileExists(atPath: folder) else { return [] }
-    return try FileManager.default.contentsOfDirectory(atPath: folder)
-      .filter { $0.hasSuffix(".pbft") }.sorted().map { "\(folder)/\($0)" }
+    return try Tmux.shell("ls -tr '\(folder)'").split(separator: "\n")
+      .filter { $0.hasSuffix(".pbft") }.map { "\(folder)/\($0)" }
   }
 
   func loadedJournal() throws -> SessionReader.Loaded {
