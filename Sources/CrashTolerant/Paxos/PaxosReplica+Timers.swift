@@ -4,14 +4,14 @@ public import PBFT
 extension PaxosReplica {
   private var hasUnexecuted: Bool { entries.last.map { $0.sequence > executed } ?? false }
 
-  /// T, and longer after elections in vain.
+  /// The election timeout: T, and longer after failed elections.
   public var wait: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionsInVain)
   }
 
   /// How long a follower that knows of something unexecuted waits for its leader; nil where it waits for nothing.
   ///
-  /// Proposers that overtake each other would go on for ever: each waits longer after an election in vain, and the one
+  /// Proposers that overtake each other would go on for ever: each waits longer after a failed election, and the one
   /// who comes after the leader waits least (PMS 2.4 leaves open how).
   var leaderTimeout: Duration? {
     guard role == .follower, hasUnexecuted || !waiting.isEmpty || settings.heartbeat != nil else {

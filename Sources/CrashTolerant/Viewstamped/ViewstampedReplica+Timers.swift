@@ -2,7 +2,7 @@ public import PBFT
 
 /// When a replica of VR waits, and what it does when its timers expire.
 extension ViewstampedReplica {
-  /// T, and longer after view changes in vain.
+  /// The view-change timeout: T, and longer after failed view changes.
   ///
   /// Each view change in a row doubles the wait, until something new is executed (added here).
   public var wait: Duration {
