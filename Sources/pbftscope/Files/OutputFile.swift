@@ -97,7 +97,7 @@ final class OutputFile {
     // Else a power cut could leave the new name with nothing in it.
     guard JournalFile.sync(writer.descriptor) else { throw Self.refused(path) }
     self.move = nil
-    PartialFileCleanup.forget()
+    defer { PartialFileCleanup.forget() }
     var other = stat()
     let isTaken = isNew && lstat(move.to, &other) == 0
     guard !isTaken, rename(move.from, move.to) == 0 else {
@@ -122,10 +122,9 @@ final class OutputFile {
     while true {
       number += 1
       let new = "\(folder(of: end))/.pbftscope-\(getpid())-\(number)"
-      let descriptor = open(new, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
+      let descriptor = PartialFileCleanup.create(new)
       if descriptor < 0, errno == EEXIST { continue }
       guard descriptor >= 0 else { throw refused(path) }
-      PartialFileCleanup.remember(new)
       if let old {
         // Only some may give a file away; the mode comes after, for this may change it.
         _ = fchown(descriptor, old.st_uid, old.st_gid)
@@ -172,21 +171,23 @@ extension OutputFile {
   /// Writes texts into files with the same name but for their endings, and returns the names: a number is added where
   /// one of them is taken.
   ///
-  /// All are written, or none.
+  /// All are written, or none. A signal takes effect only afterwards, so that it leaves no empty file.
   static func create(
     _ name: String, in folder: String, _ texts: [(ending: String, text: String)]
   ) throws(FileError) -> [String] {
-    let names = try freeNames(name, texts.map(\.ending), in: folder)
-    do throws(FileError) {
-      for (name, (_, text)) in zip(names, texts) {
-        let file = try OutputFile("\(folder)/\(name)")
-        file.write(text)
-        try file.finish()
+    try PartialFileCleanup.withSignalsBlocked { () throws(FileError) -> [String] in
+      let names = try freeNames(name, texts.map(\.ending), in: folder)
+      do throws(FileError) {
+        for (name, (_, text)) in zip(names, texts) {
+          let file = try OutputFile("\(folder)/\(name)")
+          file.write(text)
+          try file.finish()
+        }
+        return names
+      } catch {
+        names.forEach { unlink("\(folder)/\($0)") }
+        throw error
       }
-      return names
-    } catch {
-      names.forEach { unlink("\(folder)/\($0)") }
-      throw error
     }
   }
 

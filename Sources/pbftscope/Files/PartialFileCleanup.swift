@@ -2,12 +2,38 @@ internal import Platform
 
 /// Deletes the partly written file if a signal ends the program.
 enum PartialFileCleanup {
+  private static let signals: [Int32] = [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM]
   private nonisolated(unsafe) static var path: UnsafeMutablePointer<CChar>?
 
-  static func remember(_ name: String) {
+  /// Creates a file that a signal will delete, and returns its descriptor.
+  ///
+  /// Like `open`, it returns -1 and sets `errno` if the file exists or cannot be created.
+  static func create(_ name: String) -> Int32 {
+    withSignalsBlocked {
+      let descriptor: Int32 = open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
+      if descriptor >= 0 { remember(name) }
+      return descriptor
+    }
+  }
+
+  /// Runs `body`, and delays the signals that would end the program until it has returned.
+  static func withSignalsBlocked<Value, Failure: Error>(
+    _ body: () throws(Failure) -> Value
+  ) throws(Failure) -> Value {
+    var blocked: sigset_t = sigset_t()
+    var before: sigset_t = sigset_t()
+    sigemptyset(&blocked)
+    for number in signals { sigaddset(&blocked, number) }
+    pthread_sigmask(SIG_BLOCK, &blocked, &before)
+    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
+    return try body()
+  }
+
+  /// Installs the handlers; the signals must be blocked, because it briefly replaces other handlers.
+  private static func remember(_ name: String) {
     forget()
     path = strdup(name)
-    for number in [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM] {
+    for number in signals {
       var before = sigaction()
       sigaction(number, nil, &before)
       let handler = signal(number) { number in
@@ -15,7 +41,7 @@ enum PartialFileCleanup {
         signal(number, SIG_DFL)
         raise(number)
       }
-      // Whoever ignores it, or has taken it already, goes on so.
+      // A signal that was ignored or already had a handler stays that way.
       if handler != nil { sigaction(number, &before, nil) }
     }
   }

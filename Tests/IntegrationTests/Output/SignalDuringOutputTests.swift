@@ -1,0 +1,72 @@
+#if os(Linux)
+  import Foundation
+  import Testing
+
+  /// Sends SIGTERM at the exact moment at which the program creates or writes a file.
+  ///
+  /// A `kill` from another process rarely hits that moment, so the kernel sends the signal, through
+  /// a directory notification (`F_NOTIFY` in fcntl(2)).
+  @Suite(.enabled(if: FileManager.default.fileExists(atPath: "/proc/sys/fs/dir-notify-enable")))
+  struct `A signal during output` {
+    /// The values of `DN_MODIFY` and `DN_CREATE`, which Glibc does not export to Swift.
+    enum Moment: Int32, CaseIterable {
+      case firstWrite = 2
+      case creation = 4
+    }
+
+    private static let setSignal: Int32 = 10  // F_SETSIG
+    private static let notify: Int32 = 1_026  // F_NOTIFY
+
+    @Test(
+      arguments: [
+        "run \"$SCENARIO\" --trace out.jsonl", "shot \"$SCENARIO\" -o out.svg",
+        "--plain --no-journal \"$SCENARIO\"",
+      ], Moment.allCases)
+    func `leaves no temporary file`(arguments: String, moment: Moment) throws {
+      let folder = try runUntilSignalled(arguments, typing: "save out.pbft\n", at: moment)
+      #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
+    }
+
+    @Test(arguments: Moment.allCases)
+    func `lets soak finish writing the scenario that it found`(moment: Moment) throws {
+      let folder = try runUntilSignalled("soak --without committed --seed 1", at: moment)
+      #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["soak-1.pbft"])
+      #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))
+    }
+
+    /// Runs the program in an empty folder, and returns that folder after SIGTERM has ended it.
+    private func runUntilSignalled(
+      _ arguments: String, typing input: String = "", at moment: Moment
+    ) throws -> ScratchDirectory {
+      let (home, folder) = (try ScratchDirectory(), try ScratchDirectory())
+      let scenario = try home.file("world seed=1\nrequest alice append x a\nstep 3\n")
+      let (process, pipe) = (Process(), Pipe())
+      process.executableURL = URL(fileURLWithPath: "/bin/sh")
+      // The shell waits for a line, so that the notification is set up before the program starts.
+      process.arguments = [
+        "-c", "read start && cd '\(folder.path)' && exec '\(Program.path)' \(arguments)",
+      ]
+      process.environment = [
+        "SCENARIO": scenario, "XDG_STATE_HOME": home.path, "XDG_CONFIG_HOME": home.path,
+      ]
+      process.standardInput = pipe
+      process.standardOutput = FileHandle.nullDevice
+      process.standardError = FileHandle.nullDevice
+      try process.run()
+
+      let directory = open(folder.path, O_RDONLY | O_CLOEXEC)
+      defer { close(directory) }
+      // Without an owner, the signal would go to the tests.
+      try #require(fcntl(directory, F_SETOWN, process.processIdentifier) == 0)
+      try #require(fcntl(directory, Self.setSignal, SIGTERM) == 0)
+      try #require(fcntl(directory, Self.notify, moment.rawValue) == 0)
+
+      try pipe.fileHandleForWriting.write(contentsOf: Data("\n\(input)".utf8))
+      try pipe.fileHandleForWriting.close()
+      withExtendedLifetime(home) { process.waitUntilExit() }
+      #expect(process.terminationReason == .uncaughtSignal)
+      #expect(process.terminationStatus == SIGTERM)
+      return folder
+    }
+  }
+#endif
