@@ -75,12 +75,12 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     case gone
   }
 
-  mutating func take(_ deed: Update, _ id: Int, to: ReplicaID, _ time: Instant, _ step: Int) {
+  mutating func take(_ update: Update, _ id: Int, to: ReplicaID, _ time: Instant, _ step: Int) {
     live[to.index].removeAll { $0.id == id }
     let isSettled = arrivals[to.index].isSettled
-    if case .gone = deed { return }
+    if case .gone = update { return }
     if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
-    switch deed {
+    switch update {
     case .sent(let arrives):
       live[to.index].append((id, arrives))
       if !isSettled { (arrivals[to.index].time, arrivals[to.index].step) = (time, step) }

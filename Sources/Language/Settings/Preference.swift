@@ -35,11 +35,11 @@ package enum Preference: Hashable, Sendable {
 package struct PreferenceList: Sendable {
   /// What a line may name; the names are those of the screen.
   package struct Names: Sendable {
-    let themes, paces, deeds: [String]
+    let themes, paces, actions: [String]
 
     /// The names of the themes, of the paces and of what a key can do, each as it is to be written.
-    package init(themes: [String], paces: [String], deeds: [String]) {
-      (self.themes, self.paces, self.deeds) = (themes, paces, deeds)
+    package init(themes: [String], paces: [String], actions: [String]) {
+      (self.themes, self.paces, self.actions) = (themes, paces, actions)
     }
   }
 
@@ -89,7 +89,7 @@ extension Parser {
       // Not only words: `*` and `"\""` are keys, too.
       guard let key = next else { throw unexpected("a key and an action, such as x drop") }
       skip()
-      return .key(key.text, column: key.column, does: try keyActionName(among: names.deeds))
+      return .key(key.text, column: key.column, does: try keyActionName(among: names.actions))
     default:
       throw parseError(
         "unknown setting \(token.shown)", at: token, expected, among: Preference.words)

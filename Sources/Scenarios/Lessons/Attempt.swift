@@ -61,7 +61,7 @@ package struct Attempt: Sendable {
   /// Checks the one step taken since the last call, if any; for callers that never go back in time.
   package mutating func advance(with history: History) {
     guard history.step > seen else { return }
-    look(at: history.world, after: history.deed(after: history.step - 1))
+    look(at: history.world, after: history.recordedAction(after: history.step - 1))
     seen = history.step
   }
 
@@ -72,15 +72,15 @@ package struct Attempt: Sendable {
       past.seek(seen)
       while past.step + 1 < history.step {
         past.seek(past.step + 1)
-        look(at: past.world, after: history.deed(after: past.step - 1))
+        look(at: past.world, after: history.recordedAction(after: past.step - 1))
       }
     }
-    look(at: history.world, after: history.deed(after: history.step - 1))
+    look(at: history.world, after: history.recordedAction(after: history.step - 1))
     seen = history.step
   }
 
-  private mutating func look(at world: World, after deed: RecordedAction?) {
-    if case .command(let command)? = deed, command.counts { take(command, world) }
+  private mutating func look(at world: World, after action: RecordedAction?) {
+    if case .command(let command)? = action, command.counts { take(command, world) }
     // A faulty spare starts to count when it joins, which is some steps after the command.
     if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
     look(at: world)

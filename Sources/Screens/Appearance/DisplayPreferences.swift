@@ -23,7 +23,7 @@ package struct DisplayPreferences: Sendable {
   package init(parsing text: String) {
     let names = PreferenceList.Names(
       themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.word),
-      deeds: KeyMap.bindableActions)
+      actions: KeyMap.bindableActions)
     let list = PreferenceList(parsing: text, among: names)
     parseErrors = list.parseErrors
     var given: [(key: Key, line: Int, column: Int)] = []
@@ -34,7 +34,7 @@ package struct DisplayPreferences: Sendable {
       case .motion(let isOn): motion = isOn
       case .mouse(let isOn): mouse = isOn
       case .pace(let word): pace = Speed.allCases.first { $0.word == word }
-      case .key(let word, let column, let deed):
+      case .key(let word, let column, let action):
         do throws(LanguageError) {
           let key = try Self.key(word, line, column)
           if let before = given.first(where: { $0.key == key }) {
@@ -43,7 +43,7 @@ package struct DisplayPreferences: Sendable {
               problem: "\(key.label) is already bound on line \(before.line)",
               expected: "another key")
           }
-          keys.bind(key, to: deed)
+          keys.bind(key, to: action)
           given.append((key, line, column))
         } catch {
           parseErrors.append(error)

@@ -23,7 +23,7 @@ extension Scene {
   /// Found by letting the next event happen in a copy of the simulation.
   var nextEvent: [String] {
     var command: Command = .step
-    switch model.history.nextDeed {
+    switch model.history.nextRecordedAction {
     case .wait: return ["Time passes."]
     case .skipped(let command):
       return ["`\(command.text)` will be skipped because it no longer applies."]

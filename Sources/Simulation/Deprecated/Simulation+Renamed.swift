@@ -95,6 +95,12 @@ extension History {
   public func deeds(of branch: Int, after first: Int, upTo last: Int) -> [RecordedAction] {
     recordedActions(of: branch, after: first, upTo: last)
   }
+
+  @available(*, deprecated, renamed: "recordedAction(after:)")
+  public func deed(after step: Int) -> RecordedAction? { recordedAction(after: step) }
+
+  @available(*, deprecated, renamed: "nextRecordedAction")
+  public var nextDeed: RecordedAction? { nextRecordedAction }
 }
 
 extension MirroredSimulation {

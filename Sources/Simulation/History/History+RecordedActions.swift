@@ -19,19 +19,19 @@ extension History {
   public func recordedActions(of branch: Int, after first: Int, upTo last: Int) -> [RecordedAction]
   {
     let branch = branches[branch]
-    var deeds: [RecordedAction] = []
+    var recorded: [RecordedAction] = []
     for action in branch.actions[(first - branch.fork)..<(last - branch.fork)] {
-      if action == .step, case .steps(let count)? = deeds.last {
-        deeds[deeds.count - 1] = .steps(count + 1)
+      if action == .step, case .steps(let count)? = recorded.last {
+        recorded[recorded.count - 1] = .steps(count + 1)
       } else {
-        deeds.append(RecordedAction(action))
+        recorded.append(RecordedAction(action))
       }
     }
-    return deeds
+    return recorded
   }
 
   /// What was done next on this line; nil at its end.
-  public var nextDeed: RecordedAction? { deed(after: step) }
+  public var nextRecordedAction: RecordedAction? { recordedAction(after: step) }
 
   /// The command that a replay skipped at a step because it no longer applied; nil at any other step.
   package func skippedCommand(at step: Int) -> Command? {
@@ -42,7 +42,7 @@ extension History {
   }
 
   /// What was done after a step of this line; nil at its end.
-  public func deed(after step: Int) -> RecordedAction? {
+  public func recordedAction(after step: Int) -> RecordedAction? {
     (0..<end).contains(step) ? RecordedAction(action(after: step)) : nil
   }
 }

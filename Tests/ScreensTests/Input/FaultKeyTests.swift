@@ -12,7 +12,7 @@ import Testing
     driver.type("e")
     #expect(driver.shows("equivocate R0; request bob append x 2"))
     #expect(
-      driver.model.history.deed(after: 2)
+      driver.model.history.recordedAction(after: 2)
         == .command(.request(ClientID(1), .append(key: "x", value: "2"))))
     driver.press(.right, times: 2)
     #expect(driver.shows("R0 equivocates: seq 1 is A for R1 and R2, B for R3."))

@@ -24,7 +24,7 @@ import Testing
     driver.press(.up, .character("g"))
     #expect(driver.shows("deliver #") && driver.scene.lastEvent[0].contains("receives"))
     #expect(
-      driver.model.history.deed(after: 3) == .command(.drop(.number(id))))
+      driver.model.history.recordedAction(after: 3) == .command(.drop(.number(id))))
   }
 
   @Test func `a link is selected by click or key, and delayed, cut or healed`() throws {
