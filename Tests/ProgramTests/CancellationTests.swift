@@ -142,12 +142,17 @@ extension RealProgram {
 }
 
 extension Session {
-  /// All that was done by hand, in words.
+  /// The text of all commands except those that advance the simulation.
+  ///
+  /// The journal records a long run in parts whose sizes depend on timing. It writes a part of one
+  /// event as `step`, and a part without events as `run`.
   fileprivate var commands: [String] {
     lines.compactMap {
       guard case .command(let command) = $0.entry else { return nil }
-      if case .run = command { return nil }
-      return command.text
+      switch command {
+      case .step, .run: return nil
+      default: return command.text
+      }
     }
   }
 }
