@@ -145,8 +145,10 @@ import Testing
   func `modules above Simulation read replicas through the checked accessors`(module: String) throws
   {
     for file in try RepositoryFiles.swiftFiles(in: "Sources/\(module)") {
+      // The drawings have `nodes` too; any other use is taken for `World.nodes`.
       let text = try RepositoryFiles.text(of: file)
-      for unchecked in ["replicas[", "world.replicas", "world.nodes", "usesOtherProtocol"] {
+        .replacing(#/(layout|diagram|places)\.nodes/#, with: "")
+      for unchecked in ["replicas[", "world.replicas", ".nodes", "usesOtherProtocol"] {
         #expect(!text.contains(unchecked), "\(file): use summary(of:), pbft(_:) or supports(_:)")
       }
     }
