@@ -3,7 +3,7 @@ package import Simulation
 
 extension Condition {
   /// The same condition, about another replica.
-  package func about(of replica: ReplicaID) -> Condition {
+  package func about(_ replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {
     case .phase(let phase, let n, let digest, _): .phase(phase, n, digest, scope)
@@ -25,12 +25,12 @@ extension Condition {
       .sent(
         LinkPattern(from: .replica(replica), to: pattern.to, only: pattern.only), relation, number)
     case .timer(_, let name): .timer(.replica(replica), name)
-    case .disk(let inner): .disk(inner.about(of: replica))
+    case .disk(let inner): .disk(inner.about(replica))
     case .accepted, .violated, .idle, .time: self
-    case .not(let inner): .not(inner.about(of: replica))
-    case .among(let protocols, let inner): .among(protocols, inner.about(of: replica))
-    case .and(let one, let other): .and(one.about(of: replica), other.about(of: replica))
-    case .or(let one, let other): .or(one.about(of: replica), other.about(of: replica))
+    case .not(let inner): .not(inner.about(replica))
+    case .among(let protocols, let inner): .among(protocols, inner.about(replica))
+    case .and(let one, let other): .and(one.about(replica), other.about(replica))
+    case .or(let one, let other): .or(one.about(replica), other.about(replica))
     }
   }
 }

@@ -76,7 +76,7 @@ extension EventFormatter {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
     }
-    return world.correct.first { !world.holds(condition.about(of: $0)) }
+    return world.correct.first { !world.holds(condition.about($0)) }
   }
 
   /// What makes a condition true that should not be.

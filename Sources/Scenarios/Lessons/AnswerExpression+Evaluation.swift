@@ -17,7 +17,7 @@ extension AnswerExpression {
       return .truth(world.holds(condition))
     case .who(let condition):
       try world.resolve(condition)
-      return .replicas(world.members.replicas.filter { world.holds(condition.about(of: $0)) })
+      return .replicas(world.members.replicas.filter { world.holds(condition.about($0)) })
     case .watchExpression(let watchExpression):
       try world.check(watchExpression)
       return AnswerValue(world.value(of: watchExpression))

@@ -19,7 +19,7 @@ extension World {
     switch condition {
     case .refused(_, .allCorrect):
       return !correct.isEmpty
-        && correct.allSatisfy { meets(expectation: condition.about(of: $0)) }
+        && correct.allSatisfy { meets(expectation: condition.about($0)) }
     case .refused(let rule, let scope):
       return formerlyRefusing.contains(rule) && holds(.nothingNew(rule, scope))
     case .and(let one, let other): return meets(expectation: one) && meets(expectation: other)
