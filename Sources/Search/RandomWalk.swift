@@ -116,7 +116,7 @@ package struct RandomWalk: Sendable {
   mutating func attempt(_ command: Command) { trial.attempt(command) }
 }
 
-/// The storm: everything at once.
+/// The phase in which faults are injected.
 extension RandomWalk {
   /// What happens in one round.
   static let rounds: [RandomSource.WeightedChoice<RandomAction>] = [
@@ -176,7 +176,7 @@ extension RandomWalk {
   }
 }
 
-/// Other members: never so few that more than f of them would be faulty.
+/// Reconfiguration, which never leaves more than f faulty members.
 extension RandomWalk {
   mutating func changeMembers() {
     guard let administrator = world.clients.last, administrator.id.isAdministrator,

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// An explanation of view changes, for a page without any.
+/// An explanation of view changes, shown until one has begun.
 extension ViewChangeFormatter {
   /// Step by step, as it would be with the rules that are on.
   package var explanation: [String] {

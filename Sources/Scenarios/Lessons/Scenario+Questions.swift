@@ -59,7 +59,7 @@ extension Scenario {
 extension Scenario.QuestionBlock {
   /// What is right at this moment.
   ///
-  /// - Throws: `CommandError` where the cluster contradicts the page, or where neither says what is right.
+  /// - Throws: `CommandError` if the cluster contradicts the scenario, or if neither gives the answer.
   package func solution(in world: World) throws(CommandError) -> Solution {
     let fact = try answer?.value(in: world)
     var right: [Int] = []

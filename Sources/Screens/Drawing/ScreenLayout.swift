@@ -33,7 +33,7 @@ enum ClickTarget: Hashable, Sendable {
 }
 
 extension Scene {
-  /// What stands around every page.
+  /// The parts that surround every tab: header, tab bar, timeline and footer.
   func frameParts(_ layout: ScreenLayout, of shown: Scene) -> [ScreenPart] {
     [
       ScreenPart("header", layout.header) { shown.drawHeader(&$0, layout.header) },

@@ -167,7 +167,7 @@ extension KeyMap {
     return words.joined(separator: " ")
   }
 
-  /// The words that a key is told behind.
+  /// The words that precede the name of a key in a sentence.
   private static let leading = ["Press", "press", "(press", "then", "Then"]
 
   /// What the keys that do something else now are called in sentences, and what does that in their place.

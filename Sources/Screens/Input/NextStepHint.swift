@@ -54,6 +54,6 @@ package enum NextStepHint {
 }
 
 extension Model {
-  /// What leads on, for whoever listens.
+  /// The hint as a command in plain mode, and as a key on the screen.
   package func hint(_ hint: NextStepHint) -> String { isPlainMode ? hint.words : hint.keys }
 }

@@ -22,10 +22,10 @@ package struct ActiveQuestion: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// The line of the script at which a stop waits; nil at the end of the page.
+  /// The scenario's line at which a stop waits; nil at the end of the scenario.
   func line(of stop: Int) -> Int? { stops.indices.contains(stop) ? stops[stop] : nil }
 
-  /// The question that a stop asks, or whose answer it tells.
+  /// The question that a stop asks, or whose answer it reveals.
   func asked(at stop: Int) -> Scenario.QuestionBlock? {
     line(of: stop).flatMap { scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0) }
   }

@@ -242,14 +242,14 @@ extension Model {
   /// That is so without a lesson, after its end, and while the user plays freely.
   mutating func runToStop() -> Bool {
     guard run == nil, let lesson else { return false }
-    // What is handed over is the user's world until it is solved; only the key for the next stop leads on.
+    // The user controls the cluster until the assignment is solved; only the next-stop key skips it.
     if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
     let passed = lesson.lastPassed(in: history)
     let next = passed.map { $0 + 1 } ?? 0
     if lesson.reached.indices.contains(next) {
       let stop = lesson.reached[next]
       guard stop.step > history.step, stop.isOnLine(of: history) else {
-        // From a stop where nothing has been done since, the lesson leads on.
+        // If the user has done nothing since the last stop, the lesson continues to the next one.
         guard let passed, lesson.reached[passed].step == history.step else { return false }
         visit(next)
         return true
@@ -283,7 +283,7 @@ extension Model {
   }
 }
 
-/// How a lesson turns the pages, and what it points at.
+/// The tab that a lesson shows, and what it highlights.
 extension Model {
   /// Turns to what the lesson shows at the present stop; from there on the user does.
   mutating func showLessonTab() {
@@ -312,7 +312,7 @@ extension Model {
     case .quorums(let n): (tab, quorums.sequence) = (.quorums, n)
     case .viewChange(let view): (tab, viewChange.view) = (.viewChange, view)
     case .message(let reference):
-      // One that has gone meanwhile cannot be shown; `check` finds such a page.
+      // A message that is no longer in flight cannot be shown; `check` reports such a scenario.
       showMessage(reference.flatMap { try? world.envelope($0).id })
     case .rules(let rule):
       tab = .rules

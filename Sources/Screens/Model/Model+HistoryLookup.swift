@@ -31,9 +31,9 @@ extension Model {
   }
 }
 
-/// What a page must know of the whole history is looked up little by little, so that no key has to wait for it.
+/// Tabs scan the history incrementally, so that no key has to wait for the scan.
 extension Model {
-  /// How many parts of the history each page goes through at one input: two take about as long as half a frame.
+  /// How many parts of the history each tab scans for one input; two take about as long as half a frame.
   static let partsAtOnce = 2
 
   /// Notes how far the look-up has come; before the present step it continues with the next tick.
@@ -41,7 +41,7 @@ extension Model {
     if known < history.step { lookedUp = min(lookedUp ?? known, known) }
   }
 
-  /// Looks up all that the page is to show.
+  /// Looks up everything that the tab shows.
   package mutating func lookUpAll() {
     while isLookingUp, !isRunning { _ = update(.tick) }
   }

@@ -35,7 +35,7 @@ extension Model {
     }
   }
 
-  /// Another story in the place of this one; how it is looked at stays.
+  /// Replaces the history and the lesson, and keeps the display preferences.
   package mutating func open(_ history: History, _ lesson: Lesson?) {
     var model = Model(history: history, lesson: lesson, theme: theme, glyphs: glyphs)
     model.size = size

@@ -109,7 +109,7 @@ extension FaultMenu {
   }
 }
 
-/// Other members, where machines stand by: no fault, but what somebody does about one.
+/// The reconfiguration items, offered if there are spare replicas.
 extension FaultMenu {
   static func memberKinds(in world: World) -> [FaultMenuTemplate] {
     guard let administrator = world.administrator else { return [] }

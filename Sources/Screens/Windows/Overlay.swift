@@ -38,7 +38,7 @@ package enum Overlay: Hashable, Sendable {
   case ladderFilter(choice: Int)
 }
 
-/// What keys still do while a window lies over the page.
+/// The keys that still act while a window covers the tab.
 extension Overlay {
   /// Whether a key that the window does not handle keeps its usual action.
   ///
@@ -58,7 +58,7 @@ extension Overlay {
 
   private var isHelp: Bool { if case .help = self { true } else { false } }
 
-  /// What it tells is of the focused replica.
+  /// Whether the window is about the selected replica.
   private var tellsOfReplica: Bool {
     switch self {
     case .state, .faults, .why, .places: true
@@ -66,7 +66,7 @@ extension Overlay {
     }
   }
 
-  /// What it tells is of the present moment, and is seen to change with it.
+  /// Whether the window is about the current step, and changes with it.
   private var tellsOfMoment: Bool {
     switch self {
     case .state, .question, .why, .places, .faults: true
@@ -75,7 +75,7 @@ extension Overlay {
   }
 }
 
-/// What lies over a page.
+/// Draws the open window and finds its click targets.
 extension Scene {
   func drawOverlay(_ buffer: inout CellBuffer, _ region: Region) {
     switch model.overlay {

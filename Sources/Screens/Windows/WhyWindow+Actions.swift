@@ -76,7 +76,7 @@ extension Model {
   }
 }
 
-/// The cell of the phase grid that the window of reasons tells about.
+/// The cell of the phase grid that the Why window explains.
 package struct WhyCell: Hashable, Sendable {
   package internal(set) var sequence: SequenceNumber
   package internal(set) var milestone: Milestone

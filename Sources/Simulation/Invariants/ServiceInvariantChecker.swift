@@ -16,7 +16,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
 
-  /// Whether a request counts only with its client's signature: where nobody lies, its name is believed.
+  /// Whether a request counts only with its client's signature: crash-tolerant protocols trust its name.
   let needsSignatures: Bool
 
   init(machines: Int, clients: Int, forgetful: Bool, needsSignatures: Bool = true) {

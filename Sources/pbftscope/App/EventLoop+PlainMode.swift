@@ -64,7 +64,7 @@ extension EventLoop {
     return true
   }
 
-  /// Performs the effect of an input; returns false if the program is to end.
+  /// Performs the file operation, if any, that a line has asked for.
   private mutating func perform(_ response: UpdateEffect) {
     switch response {
     case .save(let path): save(path)

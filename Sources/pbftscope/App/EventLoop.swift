@@ -71,7 +71,7 @@ struct EventLoop {
     }
   }
 
-  /// Loads the list of demos; reading forty scenarios takes longer than drawing the first frame.
+  /// Loads the list of demos; reading them takes longer than drawing the first frame.
   mutating func loadDemoList() {
     model.demos = findDemos(beside: opened)
     model.openFile = opened.map { demoPath(of: $0, among: model.demos) }
@@ -286,7 +286,7 @@ struct EventLoop {
     }
   }
 
-  /// Another story on the screen, with a journal of its own.
+  /// Shows another scenario or session, with a journal of its own.
   private mutating func show(_ opened: SessionFile.Opened, from file: String?) {
     model.open(opened.history, opened.lesson)
     model.openFile = file.map { demoPath(of: $0, among: model.demos) }

@@ -130,7 +130,7 @@ extension StateFolder.Entry {
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
-    // A page that is longer than what was read is taken to be right.
+    // A scenario that is longer than the part that was read is assumed to be valid.
     if let heading = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
         _ = try Scenario(parsing: lines[...heading].joined(separator: "\n"))
@@ -153,7 +153,7 @@ extension StateFolder.Entry {
 extension StateFolder {
   /// Whether nobody has opened the screen from here before; from now on somebody has.
   ///
-  /// Where that cannot be written down nobody is told the same every time.
+  /// False if the marker file cannot be written, so that the tour does not open every time.
   func isFirstRun() -> Bool {
     let mark = "\(path)/toured"
     guard access(mark, F_OK) != 0, (try? make()) != nil else { return false }

@@ -151,13 +151,13 @@ package struct LadderTabState: Sendable {
   }
 }
 
-/// What the keys of the page Ladder do.
+/// An action on the Ladder tab.
 enum LadderAction: TabAction {
   /// Moves the selection down or up by this many rows.
   case move(Int)
   /// Opens the Message tab on a message copy from the selected row.
   case inspect
-  /// The page Message, with this copy.
+  /// Opens the Message tab on this copy.
   case open(Int)
   /// Selects this row, or the nearest one before it.
   case choose(SequenceDiagramIndex)
@@ -256,7 +256,7 @@ extension Model {
     return true
   }
 
-  /// After every input: what the page is to show is known.
+  /// Looks up what the tab shows; called after every input.
   mutating func refreshLadderTab() {
     guard tab == .ladder else { return }
     let inFlight = Dictionary(world.inFlight.map { ($0.id, $0) }) { first, _ in first }

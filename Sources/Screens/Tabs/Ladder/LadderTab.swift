@@ -23,7 +23,7 @@ enum LadderTab: TabDefinition {
       "filter by message type, replica or client, sequence number or view", rank: 2),
   ]
 
-  /// In the linear mode the log of each replica takes its place.
+  /// In plain mode, each replica's log replaces this tab.
   static let queries: [TabQuery] = []
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {

@@ -163,7 +163,7 @@ extension Model {
     focus = .messages
   }
 
-  /// After every input: what the page is to show is known.
+  /// Looks up what the tab shows; called after every input.
   mutating func refreshMessageTab() {
     guard tab == .message else { return }
     if messageTab.id == nil { messageTab.id = selected?.id ?? lastArrived }

@@ -217,7 +217,7 @@ extension Scene {
     }.uniqued()
     let telling = ["v view", "n sequence", "d digest", "d state digest", "r result", "sender"]
     let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
-    // The requests differ because their digest does; the sender is told with the signature.
+    // The requests differ because their digest does; the sender is shown with the signature.
     return known.contains("d digest") ? known.filter { $0 != "m requests" } : known
   }
 

@@ -100,7 +100,7 @@ extension Model {
     quorums.voteStatus = row
   }
 
-  /// After every input: what the page is to show is known.
+  /// Looks up what the tab shows; called after every input.
   mutating func refreshQuorumsTab() {
     let showsState = if case .state = overlay { true } else { false }
     if tab == .quorums {

@@ -245,7 +245,7 @@ extension QuorumTable {
   var areViewsAlike: Bool { isOfOneView && columns.allSatisfy(\.isActive) }
 }
 
-/// What can be clicked on the page Quorums.
+/// The click targets of the Quorums tab.
 extension Scene {
   func quorumsTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let content = quorumsContent

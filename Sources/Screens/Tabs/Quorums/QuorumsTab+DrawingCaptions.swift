@@ -73,7 +73,7 @@ extension Scene {
   }
 }
 
-/// What the page Quorums says below its table.
+/// The text below the table of the Quorums tab.
 extension Scene {
   func quorumFormatter(_ content: QuorumsContent) -> QuorumFormatter {
     QuorumFormatter(content.table, in: world, formatter)

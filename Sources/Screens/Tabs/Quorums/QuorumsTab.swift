@@ -61,7 +61,7 @@ enum QuorumsTab: TabDefinition {
     lines: { model, words in words.firstSequence.map(model.tallyLines) })
 }
 
-/// What the linear mode tells of the votes for a number.
+/// The plain-mode query for the votes for a sequence number.
 extension QuorumsTab {
   static let queries: [TabQuery] = [
     TabQuery(
@@ -85,7 +85,7 @@ extension Model {
     return model.tallies.flatMap(\.plainLines)
   }
 
-  /// How things stand with one sequence number: what the page Quorums shows of it.
+  /// The Quorums tab's content for one sequence number, as plain lines.
   func quorumLines(_ n: SequenceNumber) -> [String] {
     let known = QuorumTable.numbers(in: world)
     guard known[0] <= n, n <= known[known.count - 1] else {

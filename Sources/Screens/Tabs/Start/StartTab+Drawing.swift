@@ -27,7 +27,7 @@ extension Scene {
   }
 }
 
-/// A line of the page.
+/// A line of the Start tab.
 enum StartLine {
   case heading(String)
   /// What can be chosen, with its place among all.
@@ -44,7 +44,7 @@ extension Scene {
     let lines: [StartLine]
   }
 
-  /// Where the parts of the page are: one column, or two where there is room beside each other.
+  /// The regions of the tab: one column, or two if it is wide enough.
   func startLayout(_ region: Region) -> (columns: [StartColumn], detail: Region) {
     let said = min(4, max(region.rows * 2 / 5, 0))
     let (below, above) = region.split(bottom: said)

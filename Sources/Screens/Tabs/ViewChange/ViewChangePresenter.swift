@@ -118,7 +118,7 @@ struct ViewChangePresenter {
   }
 }
 
-/// An explanation of view changes, for a page without any.
+/// An explanation of view changes, shown until one has begun.
 extension ViewChangePresenter {
   func explanation(_ width: Int) -> ViewChangeSection {
     let focused = scene.model.replica

@@ -110,7 +110,7 @@ extension Model {
     performOnViewChange(.show(all[(here + 1) % all.count]))
   }
 
-  /// After every input: what the page is to show is known.
+  /// Looks up what the tab shows; called after every input.
   mutating func refreshViewChangeTab() {
     guard tab == .viewChange else { return }
     viewChange.memory.follow(history, atMost: Self.partsAtOnce)

@@ -59,7 +59,7 @@ enum ViewChangeTab: TabDefinition {
     lines: { model, _ in model.succession.flatMap(\.plainLines) })
 }
 
-/// What the linear mode tells of a view change.
+/// The plain-mode query for a view change.
 extension ViewChangeTab {
   static let queries: [TabQuery] = [
     TabQuery(
@@ -70,7 +70,7 @@ extension ViewChangeTab {
 }
 
 extension Model {
-  /// How things stand with a view: what the page View change shows of it.
+  /// The View change tab's content for one view, as plain lines.
   func viewChangeLines(for words: [String]) -> [String]? {
     let number: Int? = words.firstNumber
     guard words.isEmpty || number.map({ (0...TabQuery.most).contains($0) }) == true else {
@@ -94,7 +94,7 @@ extension Model {
   }
 }
 
-/// What the page View change shows, in lines that can be read aloud: one fact each.
+/// The View change tab's content for plain mode, one fact on each line.
 extension ViewChangePresenter {
   var plainModeLines: [String] {
     let title =
@@ -152,7 +152,7 @@ extension ViewChangePresenter {
 }
 
 extension ViewChangeLine {
-  /// Its text, with commas where only blanks set apart what it tells.
+  /// Its text, with commas in place of the gaps between columns.
   fileprivate var words: String {
     let parts = spans.map(\.text).joined().split(separator: "  ").map { $0.drop { $0 == " " } }
     return parts.reduce("") { text, part in

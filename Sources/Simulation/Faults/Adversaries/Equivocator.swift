@@ -35,7 +35,7 @@ struct Equivocator: Adversary {
       guard plan.votes else { return nil }
       switch message {
       case .prePrepare(_, let batch):
-        // It does not propose a request of its stories a second time.
+        // It does not propose either of the conflicting requests again.
         let repeated = batch?.requests.contains(where: told.requests.contains) ?? false
         return repeated ? nil : message
       case .commit(let commit) where commit.view == told.view && commit.sequence == told.sequence:
@@ -128,7 +128,7 @@ extension Equivocator {
     let proposal = nodeContext.proposal(in: message)
     guard let told else { return proposal == nil ? [Outgoing(message)] : [] }
     guard plan.votes else { return [] }
-    // It does not propose a request of its stories a second time.
+    // It does not propose either of the conflicting requests again.
     let isRepeated = proposal?.batch.requests.contains(where: told.requests.contains) ?? false
     return isRepeated ? [] : [Outgoing(message)]
   }
