@@ -79,6 +79,7 @@ extension EventFormatter {
     case .resend: .resend
     case .retry: .rebroadcast
     case .idle: .idleNull
+    default: fatalError()  // FILL(text)
     }
   }
 
@@ -109,6 +110,7 @@ extension EventFormatter {
     case .accepted: .promiseKept
     case .nack: .nackTells
     case .catchUp, .learn: .commitOwnBallot
+    default: fatalError()  // FILL(text)
     }
   }
 

@@ -17,6 +17,7 @@ extension EventFormatter {
     case .accepted: "accept"
     case .requested: "request"
     case .epoch: "epoch"
+    default: fatalError()  // FILL(text)
     }
   }
 
@@ -53,6 +54,7 @@ extension EventFormatter {
         "\(members.epoch) \(members.since)",
         members.leaders.map(\.description).joined(separator: " "),
       ]
+    default: fatalError()  // FILL(text)
     }
   }
 
@@ -103,6 +105,7 @@ extension EventFormatter {
         + "the requests after \(members.since.label)"
     case .requested(let request):
       return "\(owner) requests \(request.operation.text) as \(request)"
+    default: fatalError()  // FILL(text)
     }
   }
 

@@ -41,6 +41,7 @@ extension EventFormatter {
       let members = m.proofs.last.map { " {\(names($0.members.leaders))}" } ?? ""
       return "\(kind) \(m.number)\(members)"
     case .benign(let m): return short(m)
+    default: fatalError()  // FILL(text)
     }
   }
 
@@ -96,6 +97,7 @@ extension EventFormatter {
       [MessageField("answers", short(m.item)), field("d requested", m.item.digest)] + data(m)
     case .epoch(let m): [MessageField("e epoch", "\(m.number)")] + m.proofs.flatMap(epoch)
     case .benign(let m): fields(m)
+    default: fatalError()  // FILL(text)
     }
   }
 

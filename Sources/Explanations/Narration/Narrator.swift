@@ -128,6 +128,7 @@ package struct Narrator {
     case .held(let finding) where finding.rule == .stepDown && finding.verdict == .accepted:
       (5, "steps down")
     case .judged, .judgedLater, .held, .executed, .requested: nil
+    default: fatalError()  // FILL(why)
     }
   }
 

@@ -77,6 +77,7 @@ extension EventFormatter {
       .majorityPromises, .highestBallotValue, .noOpFills, .oneValuePerBallot, .acceptedByMajority,
       .commitOwnBallot, .stepDown, .nackTells, .duelBackOff:
       return paxos(rule, facts)
+    default: fatalError()  // FILL(text)
     }
   }
 

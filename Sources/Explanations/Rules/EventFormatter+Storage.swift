@@ -20,6 +20,7 @@ extension EventFormatter {
     case .stable: return "the stable checkpoint at \(n)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return contents(of: record)
+    default: fatalError()  // FILL(text)
     }
   }
 
@@ -54,6 +55,7 @@ extension EventFormatter {
     case .stable: return "the stable checkpoint \(n)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return short(record)
+    default: fatalError()  // FILL(text)
     }
   }
 

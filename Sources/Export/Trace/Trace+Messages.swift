@@ -61,6 +61,7 @@ extension Message {
         ("proofs", .array(epoch.proofs.map { .object($0.fields) })),
       ]
     case .benign(let message): return message.fields
+    default: fatalError()  // FILL(text)
     }
   }
 

@@ -43,6 +43,7 @@ extension Trace {
       )
     case .requested(let request): return ("request", request.fields)
     case .epoch(let members): return ("epoch", [("at", .name(owner))] + members.fields)
+    default: fatalError()  // FILL(text)
     }
   }
 

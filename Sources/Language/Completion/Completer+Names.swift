@@ -85,6 +85,7 @@ extension Completer {
     case .accept: "the leader proposes a request for a sequence number"
     case .accepted: "the sender has accepted the proposal"
     case .nack: "the sender has promised a higher ballot"
+    default: fatalError()  // FILL(text)
     }
   }
 

@@ -30,7 +30,7 @@ extension Client {
     effects.observe(.epoch(settings.members))
     // It begins to count once more. The last replies have moved with the state, so that it may ask all members for the same request.
     for request in [outstanding].compactMap(\.self) + others.map(\.request) {
-      effects.append(.broadcast(.request(request)))
+      effects.append(.broadcast(repetition(of: request)))
     }
     return .accepted(.epochProof, values)
   }

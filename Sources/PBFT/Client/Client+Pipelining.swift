@@ -23,16 +23,27 @@ extension Client {
   mutating func receive(
     _ reply: Reply, at place: Int, _ effects: inout [Effect]
   ) -> RuleResult {
+    if settings.hasOptimisations {
+      var held: [Reply] = others[place].replies
+      let (result, proof): (RuleResult, [Reply]?) = count(
+        reply, to: others[place].request, &held, &effects)
+      others[place].replies = held
+      if let proof { accept(proof, at: place, &effects) }
+      return result
+    }
     let isOne = !settings.rulesOff.contains(.oneReply)
     if let finding = others[place].replies.take(reply, oneOfEach: isOne) { return finding }
     let matching = others[place].replies.filter { $0.result == reply.result }
-    if matching.count >= settings.needs.replies {
-      others.remove(at: place)
-      effects.observe(
-        .accepted(reply.timestamp, result: reply.result, from: matching.map(\.replica)))
-      sendNext(&effects)
-    }
+    if matching.count >= settings.needs.replies { accept(matching, at: place, &effects) }
     return .accepted(.replyQuorum, Values(.have, matching.count, .need, settings.needs.replies))
+  }
+
+  /// Accepts the result of the first of these replies, to a request beside the oldest.
+  private mutating func accept(_ matching: [Reply], at place: Int, _ effects: inout [Effect]) {
+    let timestamp: Timestamp = others.remove(at: place).request.timestamp
+    effects.observe(
+      .accepted(timestamp, result: matching[0].result, from: matching.map(\.replica)))
+    sendNext(&effects)
   }
 
   /// The oldest is answered: its timer runs for the next one.

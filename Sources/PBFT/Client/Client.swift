@@ -6,7 +6,7 @@ public struct Client: Hashable, Sendable {
   /// The request it waits for.
   public private(set) var outstanding: Request?
   /// The replies to it, one of each replica, in order of arrival.
-  public private(set) var replies: [Reply] = []
+  public internal(set) var replies: [Reply] = []
   /// What else it waits for, in order, where it may have several requests outstanding.
   public internal(set) var others: [Outstanding] = []
   /// What it will ask for when the outstanding request is answered.
@@ -24,14 +24,16 @@ public struct Client: Hashable, Sendable {
   public private(set) var epochs: [Membership] = []
   /// The latest epoch that it has asked for, since it last sent its request again.
   var wantedEpoch = 0
+  /// Whether the outstanding request went out as a READ, and has not been sent for ordering.
+  public internal(set) var isReading: Bool = false
 
   public init(_ id: ClientID, settings: Settings, signer: Signer) {
     self.id = id
     self.settings = settings
-    self.signer = signer
+    self.signer = settings.requestsUseMACs ? signer.usingMACs(for: settings.machines) : signer
   }
 
-  public mutating func use(_ signer: Signer) { self.signer = signer }
+  public mutating func use(_ signer: Signer) { self.signer = signer.continuing(self.signer) }
 
   /// Goes by these settings from now on: the laboratory has taken a rule away, or given it back.
   public mutating func use(_ settings: Settings) {
@@ -40,7 +42,7 @@ public struct Client: Hashable, Sendable {
   }
 
   @inline(__always)
-  private func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
+  func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
   /// Asks for an operation: at once, or after what it has asked for before.
   public mutating func submit(_ operation: Operation, into effects: inout [Effect]) {
@@ -56,9 +58,14 @@ public struct Client: Hashable, Sendable {
     replies.removeAll(keepingCapacity: true)
     retries = 0
     effects.observe(.requested(request))
-    // It sends the request to what it believes is the primary (§4.1).
-    effects.append(
-      .send(.request(request), to: .replica(settings.primary(of: view))))
+    isReading = settings.hasFastReads && request.operation.isReadOnly
+    if isReading {
+      // It multicasts a read-only request to all replicas (§5.1).
+      effects.append(.broadcast(.read(ReadRequest(request))))
+    } else {
+      // It sends the request to what it believes is the primary (§4.1).
+      effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
+    }
     setTimer(&effects)
     if settings.outstanding > 1 { sendNext(&effects) }
   }
@@ -134,6 +141,13 @@ public struct Client: Hashable, Sendable {
           .timestamp, reply.timestamp.number, .lastTimestamp,
           outstanding?.timestamp.number ?? 0))
     }
+    if settings.hasOptimisations {
+      var held: [Reply] = replies
+      let (result, proof): (RuleResult, [Reply]?) = count(reply, to: request, &held, &effects)
+      replies = held
+      if let proof { accept(proof, request, &effects) }
+      return result
+    }
     let isOne = !isOff(.oneReply)
     if let finding = replies.take(reply, oneOfEach: isOne) { return finding }
     // f + 1 valid replies of different replicas with the same t and r (§4.1).
@@ -154,6 +168,7 @@ public struct Client: Hashable, Sendable {
   ) {
     let result = matching[0].result
     outstanding = nil
+    isReading = false
     accepted = ReplyTable.Entry(timestamp: request.timestamp, result: result)
     // At least one of the f + 1 is correct and has reached the lowest view among them.
     if let lowest = matching.min(by: { $0.view < $1.view }) { view = max(view, lowest.view) }
@@ -184,6 +199,7 @@ public struct Client: Hashable, Sendable {
     }
     retries += 1
     wantedEpoch = 0
+    if isReading, !abandonRead(request, &effects) { return setTimer(&effects) }
     guard !isOff(.rebroadcast) else {
       // It asks only the replica that it takes for the primary, again and again.
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))

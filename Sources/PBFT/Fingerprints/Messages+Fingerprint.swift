@@ -26,6 +26,7 @@ extension Checkpoint: Fingerprintable {
 extension Reply: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, timestamp, client, replica, result, signature)
+    if kind != .committed || isDigest { fingerprint.combine(Int(kind.rawValue), isDigest, version) }
   }
 }
 
@@ -104,6 +105,36 @@ extension Epoch: Fingerprintable {
   }
 }
 
+extension Claims.Entry: Fingerprintable {
+  public func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(sequence, digest, view)
+  }
+}
+
+extension ReadRequest: Fingerprintable {
+  public func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(request, wantsFullReplies)
+  }
+}
+
+extension ViewChangeAck: Fingerprintable {
+  public func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(view, subject, digest, replica, signature)
+  }
+}
+
+extension NewKey: Fingerprintable {
+  public func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(counter, replica, signature)
+  }
+}
+
+extension Decided: Fingerprintable {
+  public func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(sequence, batch, epoch, replica, signature)
+  }
+}
+
 extension Message: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
@@ -120,6 +151,10 @@ extension Message: Fingerprintable {
     case .data(let message): fingerprint.combine(10, message)
     case .epoch(let message): fingerprint.combine(11, message)
     case .benign(let message): fingerprint.combine(12, message)
+    case .read(let message): fingerprint.combine(13, message)
+    case .viewChangeAck(let message): fingerprint.combine(14, message)
+    case .newKey(let message): fingerprint.combine(15, message)
+    case .decided(let message): fingerprint.combine(16, message)
     }
   }
 }

@@ -16,6 +16,11 @@ extension Replica: Fingerprintable {
     if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
     if clock != 0 { fingerprint.combine(clock) }
     if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successors) }
+    if settings.usesMACs {
+      fingerprint.combine(macs, signer.authenticator, keyCounter)
+      fingerprint.combine(keys.value.token, keys.value.counters)
+    }
+    if settings.hasOptimisations { fingerprint.combine(optimisations) }
   }
 }
 

@@ -26,6 +26,11 @@ extension Replica {
     if !epochProofs.isEmpty { bits.combine(epochProofs.count, successors) }
     if hasAskedForHelp { bits.combine(true, epochState.askedForProofs) }
     if !epochState.deferredProofs.isEmpty { bits.combine(epochState.deferredProofs) }
+    if settings.usesMACs {
+      bits.combine(macs, signer.authenticator, keyCounter)
+      bits.combine(keys.value.token != nil, keys.value.counters)
+    }
+    if settings.hasOptimisations { bits.combine(optimisations) }
     var sum = bits.bits
     for place in log.slots.indices {
       sum &+= Slot.searchKeyBits(at: place, in: log.slots)
@@ -127,6 +132,9 @@ extension Client {
     }
     return Fingerprint.bits {
       $0.combine(id, outstanding, answers, queue, lastTimestamp, view)
+      if isReading { $0.combine(true) }
+      // With digest replies, what a timeout or a digest leads to depends on it.
+      if settings.usesDigestReplies { $0.combine(retries > 0) }
       for other in others { $0.combine(other.request, other.replies) }
       if !epochs.isEmpty || wantedEpoch > 0 { $0.combine(epochs.count, wantedEpoch) }
     }

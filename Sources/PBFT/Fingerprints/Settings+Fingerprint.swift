@@ -32,6 +32,10 @@ extension Settings: Fingerprintable {
     if spare > 0 { fingerprint.combine(spare) }
     if outstanding > 1 { fingerprint.combine(outstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
+    if usesMACs { fingerprint.combine("macs", signsRequests, keyRefresh) }
+    if hasOptimisations {
+      fingerprint.combine(executesTentatively, hasFastReads, needsReplyQuorum, usesDigestReplies)
+    }
     if `protocol` != .pbft { fingerprint.combine(`protocol`.rawValue) }
   }
 }

@@ -12,6 +12,7 @@ extension StableStorage: Fingerprintable {
 extension StableStorage.Entry: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, accepted, prepared, committed, batches)
+    if !replaced.isEmpty || decided != nil { fingerprint.combine(replaced, decided) }
   }
 }
 

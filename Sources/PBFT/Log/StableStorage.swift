@@ -21,13 +21,15 @@ public indirect enum StableRecord: Hashable, Sendable {
   case epoch(EpochProof)
   /// What a replica writes that trusts the others.
   case benign(CrashTolerantRecord)
+  /// A batch that it executes because f + 1 replicas have reported it in DECIDED messages.
+  case decided(SequenceNumber, Batch)
 
   /// The rule that this write obeys; nil where no message depends on it.
   public var rule: Rule? {
     switch self {
     case .prePrepared: .durablePrePrepared
     case .prepared: .durablePrepared
-    case .committed: .durableExecuted
+    case .committed, .decided: .durableExecuted
     case .viewChange: .durableView
     case .newView: .durableNewView
     case .checkpoint: .durableCheckpoint
@@ -54,6 +56,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     case .stable(let proof): proof.sequence
     case .epoch(let proof): proof.members.since
     case .benign(let record): record.sequence
+    case .decided(let sequence, _): sequence
     case .viewChange, .newView: nil
     }
   }
@@ -67,7 +70,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     case .newView(let newView): newView.view
     case .epoch(let proof): View(0, in: proof.members.epoch)
     case .benign(let record): record.view
-    case .checkpoint, .stable: nil
+    case .checkpoint, .stable, .decided: nil
     }
   }
 
@@ -79,6 +82,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     case .checkpoint(let checkpoint, _): checkpoint.digest
     case .stable(let proof): proof.digest
     case .benign(.entry(let entry)): entry.batch.digest
+    case .decided(_, let batch): batch.digest
     case .viewChange, .newView, .epoch, .benign: nil
     }
   }
@@ -95,6 +99,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     case .stable: "stable"
     case .epoch: "epoch"
     case .benign(let record): record.word
+    case .decided: "decided"
     }
   }
 }
@@ -115,6 +120,13 @@ public struct StableStorage: Hashable, Sendable {
     public internal(set) var committed: Committed?
     /// The requests known for this number.
     public internal(set) var batches: [Batch] = []
+    /// With MACs, the rest of Q: the other digests that it pre-prepared here, each with its last view.
+    public internal(set) var replaced: [Claims.Entry] = []
+    /// What was executed on the word of f + 1 DECIDED messages.
+    public internal(set) var decided: Batch?
+
+    /// The batch that was executed, however it was decided.
+    public var executed: Batch? { committed?.batch ?? decided }
 
     func batch(_ digest: Digest) -> Batch? { batches.first { $0.digest == digest } }
   }
@@ -174,6 +186,10 @@ public struct StableStorage: Hashable, Sendable {
       entries[place].committed = Committed(
         prePrepare: prePrepare, commits: commits, batch: batch)
       if !batch.isNull { lastExecutionView = max(lastExecutionView, prePrepare.view) }
+    case .decided(let sequence, let batch):
+      let place = place(of: sequence)
+      add(batch, at: place)
+      entries[place].decided = batch
     case .viewChange(let viewChange):
       view = viewChange.view
       isActive = false
@@ -210,6 +226,12 @@ public struct StableStorage: Hashable, Sendable {
     let place = place(of: prePrepare.sequence)
     if let batch { add(batch, at: place) }
     if let held = entries[place].accepted, held.view > prePrepare.view { return }
+    if let held = entries[place].accepted, !held.isSigned, held.digest != prePrepare.digest {
+      entries[place].replaced.removeAll {
+        $0.digest == held.digest || $0.digest == prePrepare.digest
+      }
+      entries[place].replaced.append(Claims.Entry(held.sequence, held.digest, in: held.view))
+    }
     entries[place].accepted = prePrepare
   }
 
@@ -239,7 +261,7 @@ public struct StableStorage: Hashable, Sendable {
     let base = checkpoints.last { $0.sequence <= stable.sequence }?.sequence ?? .zero
     checkpoints.removeAll { $0.sequence < base }
     entries.removeAll {
-      $0.sequence <= base || ($0.sequence <= stable.sequence && $0.committed == nil)
+      $0.sequence <= base || ($0.sequence <= stable.sequence && $0.executed == nil)
     }
   }
 }

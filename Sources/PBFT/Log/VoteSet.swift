@@ -93,7 +93,18 @@ struct Vote: Hashable, Sendable {
   let sequence: SequenceNumber
   let digest: Digest
   let replica: ReplicaID
-  let signature: Signature
+  /// The verdict without the authenticator, so that a vote is copied in seven words.
+  private let verdict: Int32
+
+  @inline(__always)
+  init(
+    view: View, sequence: SequenceNumber, digest: Digest, replica: ReplicaID, signature: Signature
+  ) {
+    (self.view, self.sequence, self.digest, self.replica) = (view, sequence, digest, replica)
+    verdict = signature.word
+  }
+
+  var signature: Signature { @inline(__always) get { Signature(word: verdict) } }
 
   /// Its sender has signed it, and everybody can tell.
   @inline(__always)

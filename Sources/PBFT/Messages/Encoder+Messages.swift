@@ -1,7 +1,8 @@
 /// The bytes of each message that its sender signs.
 extension Encoder {
   static func reply(
-    _ view: View, _ timestamp: Timestamp, _ client: ClientID, _ replica: ReplicaID, _ result: String
+    _ view: View, _ timestamp: Timestamp, _ client: ClientID, _ replica: ReplicaID,
+    _ result: String, _ kind: Reply.Kind, _ isDigest: Bool, _ version: SequenceNumber
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "REPLY")
     encoder.append(view.number)
@@ -9,6 +10,29 @@ extension Encoder {
     encoder.append(client.index)
     encoder.append(replica.index)
     encoder.append(result)
+    if kind != .committed || isDigest {
+      encoder.append(Int(kind.rawValue))
+      encoder.append(isDigest ? 1 : 0)
+      encoder.append(version.number)
+    }
+    return encoder
+  }
+
+  static func viewChangeAck(
+    _ view: View, _ subject: ReplicaID, _ digest: Digest, _ replica: ReplicaID
+  ) -> Encoder {
+    var encoder: Encoder = Encoder(tag: "VIEW-CHANGE-ACK")
+    encoder.append(view.number)
+    encoder.append(subject.index)
+    encoder.append(digest)
+    encoder.append(replica.index)
+    return encoder
+  }
+
+  static func newKey(_ counter: Int, _ replica: ReplicaID) -> Encoder {
+    var encoder: Encoder = Encoder(tag: "NEW-KEY")
+    encoder.append(counter)
+    encoder.append(replica.index)
     return encoder
   }
 

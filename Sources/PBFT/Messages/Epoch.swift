@@ -24,7 +24,7 @@ public struct EpochProof: Hashable, Sendable {
   func signers(among before: Membership, after earlier: some Sequence<Membership>) -> Int {
     let stable = stable(after: earlier)
     let signers = checkpoints.filter {
-      $0.isOfAuthor && $0.isVote(of: before) && $0.sequence == stable.sequence
+      $0.isOfAuthor && $0.isSigned && $0.isVote(of: before) && $0.sequence == stable.sequence
         && $0.digest == stable.digest
     }
     return before.count(of: ReplicaSet(signers.map(\.replica)))
@@ -46,6 +46,6 @@ public struct Epoch: Hashable, Sendable {
     self.number = number
     self.proofs = proofs
     self.sender = sender
-    signature = signer.sign(as: sender, in: nil) { .epoch(number, proofs, sender) }
+    signature = signer.signing.sign(as: sender, in: nil) { .epoch(number, proofs, sender) }
   }
 }

@@ -39,8 +39,10 @@ extension Message {
     case .reply(let m):
       .reply(
         Reply(
-          view: change?.view ?? m.view, timestamp: m.timestamp, client: m.client,
-          replica: change?.sender ?? m.replica, result: change?.result ?? m.result, by: key))
+          m.kind, view: change?.view ?? m.view, timestamp: m.timestamp, client: m.client,
+          replica: change?.sender ?? m.replica,
+          result: change?.result.map { m.isDigest ? Reply.digest(of: $0) : $0 } ?? m.result,
+          isDigest: m.isDigest, version: m.version, by: key))
     case .checkpoint(let m): .checkpoint(m.altered(change, by: key))
     case .viewChange(let m): .viewChange(m.altered(change, by: key))
     case .newView(let m):
@@ -66,11 +68,29 @@ extension Message {
           m.number, proofs: m.proofs,
           sender: change?.sender.map { .replica($0) } ?? m.sender, by: key))
     case .benign(let m): .benign(m.altered(change, by: key))
+    case .read(let m):
+      .read(
+        ReadRequest(
+          Request(
+            m.request.operation, timestamp: m.request.timestamp, client: m.request.client, by: key),
+          wantsFullReplies: m.wantsFullReplies))
+    case .viewChangeAck(let m):
+      .viewChangeAck(
+        ViewChangeAck(
+          view: change?.view ?? m.view, subject: m.subject, digest: change?.digest ?? m.digest,
+          replica: change?.sender ?? m.replica, by: key))
+    case .newKey(let m):
+      .newKey(NewKey(counter: m.counter, replica: change?.sender ?? m.replica, by: key))
+    case .decided(let m):
+      .decided(
+        Decided(
+          sequence: change?.sequence ?? m.sequence, batch: change?.requests ?? m.batch,
+          replica: change?.sender ?? m.replica, in: m.epoch, by: key))
     }
   }
 
   /// The same message after some of its bytes were destroyed: nobody's key verifies it any more.
-  public var corrupted: Message { altered(nil, by: .broken) }
+  public var corrupted: Message { altered(nil, by: Signer.broken.making(authenticator)) }
 }
 
 // Messages that are parts of others are altered there too.
@@ -103,7 +123,11 @@ extension ViewChange {
   public func altered(_ change: Message.Change?, by key: Signer) -> ViewChange {
     if case .claims(let claims) = evidence {
       return ViewChange(
-        view: change?.view ?? view, claims: claims, replica: change?.sender ?? replica, by: key)
+        view: change?.view ?? view,
+        claims: Claims(
+          low: change?.sequence ?? claims.low, checkpoints: claims.checkpoints,
+          prepared: claims.prepared, prePrepared: claims.prePrepared),
+        replica: change?.sender ?? replica, by: key)
     }
     return ViewChange(
       view: change?.view ?? view,
@@ -151,14 +175,16 @@ extension Message.Kind {
   /// The fields of these messages that can be altered.
   public var fields: [Message.Field] {
     switch self {
-    case .request: []
+    case .request, .read: []
+    case .viewChangeAck: [.view, .digest, .sender]
+    case .decided: [.sequence, .digest, .sender]
     case .prePrepare, .prepare, .commit: [.view, .sequence, .digest, .sender]
     case .reply: [.view, .sender, .result]
     case .checkpoint, .fetch, .data: [.sequence, .digest, .sender]
     // The n of a VIEW-CHANGE is the checkpoint that its C has to prove.
     case .viewChange: [.view, .sequence, .sender]
     case .newView, .status: [.view, .sender]
-    case .epoch: [.sender]
+    case .epoch, .newKey: [.sender]
     case .accept: [.view, .sequence, .digest, .sender]
     case .prepareOk, .accepted: [.view, .sequence, .sender]
     case .startViewChange, .doViewChange, .startView, .getState, .newState, .recovery,

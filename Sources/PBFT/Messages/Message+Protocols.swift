@@ -46,6 +46,16 @@ extension Message.Kind {
     }
   }
 
+  /// The messages that a cluster with these settings uses.
+  public static func all(under settings: Settings) -> [Message.Kind] {
+    all(in: settings.protocol) + (settings.hasFastReads ? [.read] : [])
+      + (settings.usesMACs ? [.viewChangeAck, .newKey] : [])
+      + (settings.forwardsDecisions ? [.decided] : [])
+  }
+
+  /// The messages that PBFT uses only with MACs or the optimisations of section 5.
+  package static let optional: [Message.Kind] = [.read, .viewChangeAck, .newKey, .decided]
+
   /// What messages of this name do in a protocol.
   public enum Role: String, Hashable, Sendable {
     case ask, propose, vote, tell, answer, elect, move
@@ -54,7 +64,7 @@ extension Message.Kind {
   /// In Multi-Paxos a PREPARE elects, in VR it proposes, and in PBFT it votes.
   public func role(in protocol: ReplicationProtocol) -> Role {
     switch self {
-    case .request: .ask
+    case .request, .read: .ask
     case .prePrepare, .accept: .propose
     case .prepare:
       switch `protocol` {
@@ -65,9 +75,11 @@ extension Message.Kind {
     case .commit: `protocol` == .pbft ? .vote : .tell
     case .prepareOk, .accepted, .checkpoint: .vote
     case .reply: .answer
-    case .viewChange, .newView, .startViewChange, .doViewChange, .startView, .promise, .nack: .elect
+    case .viewChange, .newView, .startViewChange, .doViewChange, .startView, .promise, .nack,
+      .viewChangeAck:
+      .elect
     case .status, .fetch, .data, .epoch, .getState, .newState, .recovery, .recoveryResponse,
-      .catchUp, .learn:
+      .catchUp, .learn, .newKey, .decided:
       .move
     }
   }

@@ -3,19 +3,35 @@ extension Message {
   /// The epoch whose key must sign it; nil for requests and for catching up, which use the long-term key.
   package var keyEpoch: Int? {
     switch self {
-    case .prePrepare, .prepare, .commit, .reply, .viewChange, .newView: view?.epoch
+    case .prePrepare, .prepare, .commit, .reply, .viewChange, .newView, .viewChangeAck: view?.epoch
     case .checkpoint(let checkpoint): checkpoint.epoch
-    case .request, .status, .fetch, .data, .epoch, .benign: nil
+    case .decided(let decided): decided.epoch
+    case .request, .status, .fetch, .data, .epoch, .benign, .read, .newKey: nil
     }
   }
 
   /// Its Ed25519 signature, the public key of the sender that it names, and the result of verifying them.
   ///
-  /// Nil for messages between VR or Multi-Paxos replicas, which have no signature bytes.
+  /// Nil for a message with MACs, and between VR or Multi-Paxos replicas, which have no signature bytes.
   package func signatureCheck(in directory: KeyDirectory) -> SignatureCheck? {
-    signedContent.map {
+    guard authenticator.isEmpty else { return nil }
+    return signedContent.map {
       directory.repeatCheck(of: signature, over: $0, claiming: KeyName(author, epoch: keyEpoch))
     }
+  }
+
+  /// The MACs on the message; empty if it is signed.
+  public var authenticator: Authenticator { signature.authenticator }
+
+  /// The number of MACs on the message.
+  public var macCount: Int { authenticator.count }
+
+  /// Each MAC on the message and the result of verifying it, whether or not its key is still current.
+  package func macChecks(in directory: KeyDirectory) -> [MACCheck] {
+    guard let content = signedContent else { return [] }
+    let client: ClientID? = if case .reply(let reply) = self { reply.client } else { nil }
+    return directory.repeatMACChecks(
+      of: signature, over: content, claiming: KeyName(author, epoch: keyEpoch), client: client)
   }
 
   private var signedContent: Encoder? {
@@ -26,7 +42,8 @@ extension Message {
     case .commit(let m): .vote("COMMIT", m.view, m.sequence, m.digest, m.replica)
     case .checkpoint(let m):
       .vote("CHECKPOINT", View(0, in: m.epoch), m.sequence, m.digest, m.replica)
-    case .reply(let m): .reply(m.view, m.timestamp, m.client, m.replica, m.result)
+    case .reply(let m):
+      .reply(m.view, m.timestamp, m.client, m.replica, m.result, m.kind, m.isDigest, m.version)
     case .viewChange(let m): ViewChange.content(m.view, m.evidence, m.replica)
     case .newView(let m): .newView(m.view, m.viewChanges, m.prePrepares, m.replica)
     case .status(let m):
@@ -34,6 +51,10 @@ extension Message {
     case .fetch(let m): .item("FETCH", m.item, m.replica)
     case .data(let m): .item("DATA", m.item, m.replica)
     case .epoch(let m): .epoch(m.number, m.proofs, m.sender)
+    case .read(let m): Message.request(m.request).signedContent
+    case .viewChangeAck(let m): .viewChangeAck(m.view, m.subject, m.digest, m.replica)
+    case .newKey(let m): .newKey(m.counter, m.replica)
+    case .decided(let m): .vote("DECIDED", View(0, in: m.epoch), m.sequence, m.digest, m.replica)
     case .benign: nil
     }
   }

@@ -17,6 +17,10 @@ public indirect enum Message: Hashable, Sendable {
   case epoch(Epoch)
   /// What replicas say that trust one another.
   case benign(CrashTolerantMessage)
+  case read(ReadRequest)
+  case viewChangeAck(ViewChangeAck)
+  case newKey(NewKey)
+  case decided(Decided)
 
   /// The kind of message, by the paper's name.
   public enum Kind: String, Hashable, Sendable, CaseIterable {
@@ -32,6 +36,11 @@ public indirect enum Message: Hashable, Sendable {
     case fetch = "FETCH"
     case data = "DATA"
     case epoch = "EPOCH"
+    // PBFT with MACs and the optimisations of section 5
+    case read = "READ"
+    case viewChangeAck = "VIEW-CHANGE-ACK"
+    case newKey = "NEW-KEY"
+    case decided = "DECIDED"
     // Viewstamped Replication
     case prepareOk = "PREPARE-OK"
     case startViewChange = "START-VIEW-CHANGE"
@@ -64,6 +73,10 @@ public indirect enum Message: Hashable, Sendable {
       case .fetch: "FE"
       case .data: "DA"
       case .epoch: "EP"
+      case .read: "RD"
+      case .viewChangeAck: "VA"
+      case .newKey: "NK"
+      case .decided: "DE"
       case .prepareOk: "OK"
       case .startViewChange: "SC"
       case .doViewChange: "DC"
@@ -97,6 +110,10 @@ public indirect enum Message: Hashable, Sendable {
     case .data: .data
     case .epoch: .epoch
     case .benign(let message): message.content.kind
+    case .read: .read
+    case .viewChangeAck: .viewChangeAck
+    case .newKey: .newKey
+    case .decided: .decided
     }
   }
 
@@ -116,6 +133,10 @@ public indirect enum Message: Hashable, Sendable {
     case .data(let message): .replica(message.replica)
     case .epoch(let message): message.sender
     case .benign(let message): .replica(message.replica)
+    case .read(let message): .client(message.request.client)
+    case .viewChangeAck(let message): .replica(message.replica)
+    case .newKey(let message): .replica(message.replica)
+    case .decided(let message): .replica(message.replica)
     }
   }
 
@@ -137,6 +158,10 @@ public indirect enum Message: Hashable, Sendable {
     case .data(let message): message.signature
     case .epoch(let message): message.signature
     case .benign(let message): message.signature
+    case .read(let message): message.request.signature
+    case .viewChangeAck(let message): message.signature
+    case .newKey(let message): message.signature
+    case .decided(let message): message.signature
     }
   }
 
@@ -159,6 +184,10 @@ public indirect enum Message: Hashable, Sendable {
     case .data(let message): message.isAuthentic(for: receiver)
     case .epoch(let message): message.signature.signedBy == message.sender
     case .benign(let message): message.signature.isSignedBy(message.replica)
+    case .read(let message): message.request.isAuthentic(for: receiver)
+    case .viewChangeAck(let message): message.isAuthentic(for: receiver)
+    case .newKey(let message): message.isAuthentic(for: receiver)
+    case .decided(let message): message.isAuthentic(for: receiver)
     }
   }
 
@@ -172,7 +201,8 @@ public indirect enum Message: Hashable, Sendable {
     case .newView(let message): message.view
     case .status(let message): message.view
     case .benign(let message): message.view
-    case .request, .checkpoint, .fetch, .data, .epoch: nil
+    case .viewChangeAck(let message): message.view
+    case .request, .checkpoint, .fetch, .data, .epoch, .read, .newKey, .decided: nil
     }
   }
 
@@ -184,9 +214,10 @@ public indirect enum Message: Hashable, Sendable {
     case .checkpoint(let message): message.sequence
     case .fetch(let message): message.item.sequence
     case .data(let message): message.item.sequence
-    case .viewChange(let message): message.stable.sequence
+    case .viewChange(let message): message.low
     case .benign(let message): message.sequence
-    case .request, .reply, .newView, .status, .epoch: nil
+    case .decided(let message): message.sequence
+    case .request, .reply, .newView, .status, .epoch, .read, .viewChangeAck, .newKey: nil
     }
   }
 
@@ -201,7 +232,10 @@ public indirect enum Message: Hashable, Sendable {
     case .data(let message): message.item.digest
     case .viewChange(let message): message.digest
     case .benign(let message): message.digest
-    case .reply, .newView, .status, .epoch: nil
+    case .read(let message): message.request.digest
+    case .viewChangeAck(let message): message.digest
+    case .decided(let message): message.digest
+    case .reply, .newView, .status, .epoch, .newKey: nil
     }
   }
 }

@@ -119,27 +119,3 @@ extension Checkpoint {
     epoch == members.epoch && members.contains(replica)
   }
 }
-
-/// ⟨REPLY, v, t, c, i, r⟩σi: the result of a request, and the view its sender is in (§4.1).
-public struct Reply: Signed {
-  public let view: View
-  public let timestamp: Timestamp
-  public let client: ClientID
-  public let replica: ReplicaID
-  public let result: String
-  public let signature: Signature
-
-  public init(
-    view: View, timestamp: Timestamp, client: ClientID, replica: ReplicaID, result: String,
-    by signer: Signer
-  ) {
-    self.view = view
-    self.timestamp = timestamp
-    self.client = client
-    self.replica = replica
-    self.result = result
-    signature = signer.sign(as: .replica(replica), in: view.epoch) {
-      .reply(view, timestamp, client, replica, result)
-    }
-  }
-}

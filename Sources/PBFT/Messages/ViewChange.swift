@@ -28,6 +28,14 @@ public struct ViewChange: Signed {
     if case .proofs(_, let prepared) = evidence { prepared } else { [] }
   }
 
+  /// *P*, *Q* and *C* where it only claims; otherwise nil.
+  public var claims: Claims? {
+    if case .claims(let claims) = evidence { claims } else { nil }
+  }
+
+  /// *h*, the sender's last stable checkpoint, whether proved or claimed.
+  public var low: SequenceNumber { claims?.low ?? stable.sequence }
+
   /// A VIEW-CHANGE that only claims.
   public init(view: View, claims: Claims, replica: ReplicaID, by signer: Signer) {
     self.init(view: view, on: .claims(claims), replica: replica, by: signer)

@@ -10,6 +10,8 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   case retry
   /// Of a primary that has nothing to propose (§4.3).
   case idle
+  /// Replaces the replica's MAC keys (TOCS 2002).
+  case keyRefresh
 
   /// How many there are.
   public static let count = allCases.count
@@ -21,6 +23,7 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
     case .resend: "resend"
     case .retry: "retry"
     case .idle: "idle"
+    case .keyRefresh: "key-refresh"
     }
   }
 }

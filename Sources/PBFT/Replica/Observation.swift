@@ -26,6 +26,12 @@ public enum Observation: Hashable, Sendable {
   case accepted(Timestamp, result: String, from: [ReplicaID])
   /// A client sent a new request.
   case requested(Request)
+  /// It executed a batch that has only prepared; `executed` follows if the batch commits (§5.1).
+  indirect case executedTentatively(TentativeExecution)
+  /// It undid a tentative execution.
+  indirect case rolledBack(TentativeExecution)
+  /// It answered a READ from its state after this sequence number (§5.1).
+  case answeredRead(Request, result: String, after: SequenceNumber)
 
   /// How a replica entered a view: the NEW-VIEW, and the selection that the replica computed from
   /// it (§4.4).

@@ -12,7 +12,7 @@ extension Settings {
 
   /// Whether release 4009fe6 had all the features that these settings use.
   package var existedInFirstRelease: Bool {
-    `protocol` == .pbft && spare == 0 && outstanding == 1 && clockBound == nil
+    `protocol` == .pbft && spare == 0 && outstanding == 1 && clockBound == nil && !hasOptimisations
   }
 
   /// Whether the recovery steps that both earlier releases lacked are left out.

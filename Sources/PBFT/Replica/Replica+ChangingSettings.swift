@@ -16,8 +16,7 @@ extension Replica {
     execute(&effects)
     for n in ownCheckpoints.map(\.sequence) { stabilise(n, &effects) }
     propose(&effects)
-    updateResendTimer(&effects)
-    if settings.idleInterval != nil { updateIdleTimer(&effects) }
+    finishEvent(&effects)
   }
 
   /// Goes by these settings from now on; what follows from them is drawn with the next event.

@@ -53,6 +53,8 @@ public struct Replica: Hashable, Sendable {
   /// How many resend periods have passed without progress.
   var periodsInVain = 0
   var lastToken = 0
+  var keys: Boxed<KeyRefreshState> = .empty
+  var optimisationState: Boxed<OptimisationState> = .empty
 
   /// A request that waits for its execution.
   public struct Waiting: Hashable, Sendable {
@@ -127,7 +129,7 @@ public struct Replica: Hashable, Sendable {
     precondition(settings.problem == nil, settings.problem ?? "")
     self.id = id
     self.settings = settings
-    self.signer = signer
+    self.signer = settings.usesMACs ? signer.usingMACs(for: settings.machines) : signer
     self.tells = tells
     epochState = EpochState(settings.founders, low: .zero, window: settings.logWindow)
   }
@@ -156,7 +158,9 @@ public struct Replica: Hashable, Sendable {
   }
 
   /// Signs with another key of the same owner from now on (the same world under another scheme).
-  public mutating func use(_ signer: Signer) { self.signer = signer.grown(to: self.signer.epoch) }
+  public mutating func use(_ signer: Signer) {
+    self.signer = signer.grown(to: self.signer.epoch).continuing(self.signer)
+  }
 
   /// Takes one event and adds everything that follows from it, in order.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
@@ -169,10 +173,18 @@ public struct Replica: Hashable, Sendable {
     case .timer(.viewChange, let token): viewChangeTimerFired(token, &effects)
     case .timer(.resend, let token): resendTimerFired(token, &effects)
     case .timer(.idle, let token): idleTimerFired(token, &effects)
+    case .timer(.keyRefresh, let token): keyTimerFired(token, &effects)
     case .timer(.retry, _): break
     case .restart: restart(&effects)
     case .reconnected(let other, let isWhole): handleReconnection(other, isWhole: isWhole, &effects)
     }
+    finishEvent(&effects)
+  }
+
+  /// Does what any event may have made possible, and updates the timers.
+  @inline(__always)
+  mutating func finishEvent(_ effects: inout [Effect]) {
+    if settings.hasOptimisations { continueOptimisations(&effects) }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
   }
@@ -183,8 +195,7 @@ public struct Replica: Hashable, Sendable {
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
     let finding = receive(message, link: link, &effects)
-    updateResendTimer(&effects)
-    if settings.idleInterval != nil { updateIdleTimer(&effects) }
+    finishEvent(&effects)
     return finding
   }
 
@@ -200,7 +211,8 @@ public struct Replica: Hashable, Sendable {
   private mutating func receive(
     _ message: Message, link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
-    if !isPlainVote(message) || !isMember, let finding = interceptBeforeDispatch(message, &effects)
+    if !isPlainVote(message) || !isMember,
+      let finding = interceptBeforeDispatch(message, link: link, &effects)
     {
       return finding
     }
@@ -216,6 +228,10 @@ public struct Replica: Hashable, Sendable {
     case .fetch(let fetch): return receive(fetch, &effects)
     case .data(let data): return receive(data, &effects)
     case .epoch(let epoch): return receive(epoch, &effects)
+    case .read(let read): return receive(read, &effects)
+    case .viewChangeAck(let ack): return receive(ack, &effects)
+    case .newKey(let newKey): return receive(newKey, &effects)
+    case .decided(let decided): return receive(decided, &effects)
     // Replies are for clients, and the rest for replicas of other protocols.
     case .reply, .benign: return .refused(.replyCurrent)
     }
@@ -234,6 +250,7 @@ public struct Replica: Hashable, Sendable {
     default: return false
     }
     return signature.isSignedBy(sender) && settings.members.contains(sender) && hasOnlyFounders
+      && !settings.usesMACs
   }
 
   /// Handles a message that must not reach a handler, because of its sender or because this replica
@@ -241,10 +258,12 @@ public struct Replica: Hashable, Sendable {
   ///
   /// Returns nil for any other message.
   @inline(never)
-  private mutating func interceptBeforeDispatch(_ message: Message, _ effects: inout [Effect])
-    -> RuleResult?
-  {
-    let refusal: RuleResult? = rejection(of: message)
+  private mutating func interceptBeforeDispatch(
+    _ message: Message, link: Principal, _ effects: inout [Effect]
+  ) -> RuleResult? {
+    let refusal: RuleResult? =
+      rejection(of: message)
+      ?? (settings.usesMACs ? checkMACs(of: message, link: link, &effects) : nil)
     if refusal.isNil, isMember { return nil }
     askIfOfLaterEpoch(message, &effects)
     return refusal ?? receiveOutside(message, &effects)
@@ -270,7 +289,7 @@ public struct Replica: Hashable, Sendable {
     default:
       if settings.members.contains(sender) { return true }
       // Who stands outside may ask, and help others to catch up.
-      let isHelp: Bool = [.status, .fetch, .data, .epoch].contains(message.kind)
+      let isHelp: Bool = [.status, .fetch, .data, .epoch, .newKey].contains(message.kind)
       return isHelp && sender.index < settings.machineCount
     }
   }
@@ -283,10 +302,20 @@ public struct Replica: Hashable, Sendable {
 
   /// Processes a message that was buffered for the view just entered.
   mutating func receiveBuffered(_ message: Message, _ effects: inout [Effect]) {
-    let place = effects.count
+    processLater(message, &effects) { replica, effects in
+      replica.receive(message, link: message.author, &effects)
+    }
+  }
+
+  /// Handles a message that was held back, and reports the verdict before the effects that follow.
+  mutating func processLater(
+    _ message: Message, _ effects: inout [Effect],
+    by handle: (inout Replica, inout [Effect]) -> RuleResult
+  ) {
+    let place: Int = effects.count
     effects.observe(.judgedLater(message, .refused(.authentic)))
-    let finding = receive(message, link: message.author, &effects)
-    effects[place] = .observed(.judgedLater(message, finding))
+    let result: RuleResult = handle(&self, &effects)
+    effects[place] = .observed(.judgedLater(message, result))
   }
 
   /// Whether the laboratory has switched this rule off.

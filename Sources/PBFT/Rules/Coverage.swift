@@ -61,6 +61,18 @@ extension RuleResult {
     case .recoveringSilent: end = path.startIndex
     // Where members can change, their epoch is looked at first.
     case .sameEpoch, .oldVotesVoid: end = path.startIndex
+    // With MACs, the sender's link and key are checked next after the MAC itself.
+    case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
+      end = path.firstIndex(of: .authentic).map { $0 + 1 }
+    case .requestVouched: end = path.firstIndex(of: .requestsAuthentic)
+    case .claimsInWindow: end = path.firstIndex(of: .stableProof)
+    case .tentativeQuorum, .writeQuorum: end = path.firstIndex(of: .replyQuorum)
+    case .readQuorum: end = path.firstIndex(of: verdict == .accepted ? .replyQuorum : .oneReply)
+    case .requestNewest where kind == .read: end = path.firstIndex(of: .noReadsAtChange)
+    case .stateTransfer where kind == .read: end = path.firstIndex(of: .readAfterRollBack)
+    case .readCommitted where verdict == .accepted: return ArraySlice(path.filter { $0 != rule })
+    case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
+      end = path.firstIndex(of: .decisionVouched)
     case .repliesOfEpoch: end = path.firstIndex(of: .replyCurrent)
     // A full buffer refuses what would have been kept, and what it holds already is nothing new.
     case .bufferBound: end = path.firstIndex(of: .higherViewKept)
@@ -90,6 +102,10 @@ extension Rule {
     case .fetch: Paths.fetch
     case .data: Paths.data
     case .epoch: Paths.epoch
+    case .read: Paths.read
+    case .viewChangeAck: Paths.start + [.viewChangeAck]
+    case .newKey: Paths.start + [.keyCurrent]
+    case .decided: Paths.start + [.decisionVouched]
     // What the others say is decided by one rule each.
     default: []
     }
@@ -122,5 +138,8 @@ extension Rule {
     static let fetch = start + [.dataHeld]
     static let data = start + [.dataWanted, .dataDigest, .requestsAuthentic]
     static let epoch = start + [.epochProof]
+    static let read: [Rule] = [
+      .authentic, .onlyReads, .noReadsAtChange, .readCommitted, .readAfterRollBack,
+    ]
   }
 }

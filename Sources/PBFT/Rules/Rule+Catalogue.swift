@@ -33,6 +33,16 @@ extension Rule {
       .oldVotesVoid, .fillToCheckpoint, .pendingWaits, .stableHandOver, .sameEpoch, .epochProof,
       .stayUntilTakenOver, .oldKeysErased, .repliesOfEpoch:
       "membership"
+    case .ownWords: "5.2"
+    case .keyCurrent, .requestVouched, .prePreparedSet, .claimsInWindow, .viewChangeAck,
+      .checkpointChoice, .noConflict, .vouchedPrepared, .bodyHeld, .nullBelow:
+      "TOCS"
+    case .preparedNullKept, .decisionVouched, .tentativeSameView, .readAfterRollBack, .writeQuorum:
+      "extension"
+    case .tentativePrepared, .tentativeQuorum, .rollBack, .digestReply, .onlyReads, .readCommitted,
+      .readQuorum:
+      "5.1"
+    case .noReadsAtChange: "membership"
     default: crashTolerantEntry.source
     }
   }
@@ -61,6 +71,13 @@ extension Rule {
       .garbageCollection, .dataWanted, .clientWindow:
       .resources
     case .checkpointNew, .timerCurrent, .viewChangeCurrent, .durableExecuted: .nothing
+    case .ownWords, .keyCurrent, .checkpointChoice, .noConflict, .vouchedPrepared, .nullBelow,
+      .preparedNullKept, .tentativePrepared, .tentativeQuorum, .tentativeSameView, .rollBack,
+      .digestReply, .onlyReads, .readCommitted, .readAfterRollBack, .readQuorum, .writeQuorum,
+      .noReadsAtChange:
+      .safety
+    case .requestVouched, .prePreparedSet, .viewChangeAck, .bodyHeld, .decisionVouched: .liveness
+    case .claimsInWindow: .resources
     default: crashTolerantEntry.protects
     }
   }
@@ -164,6 +181,30 @@ extension Rule {
     case .clientWindow: "Outstanding request limit"
     case .clockNear: "Check the primary's clock"
     case .clockOnce: "Check the clock only once"
+    case .ownWords: "MACs convince only their receiver"
+    case .keyCurrent: "Current key"
+    case .requestVouched: "f + 1 vouch for a request"
+    case .prePreparedSet: "Report every pre-prepared digest"
+    case .claimsInWindow: "Well-formed claims"
+    case .viewChangeAck: "Acknowledged VIEW-CHANGEs"
+    case .checkpointChoice: "Choose a checkpoint"
+    case .noConflict: "No conflicting claim"
+    case .vouchedPrepared: "f + 1 vouch for a claim"
+    case .bodyHeld: "New primary holds the requests"
+    case .nullBelow: "Null only if nothing prepared"
+    case .preparedNullKept: "Keep a prepared null request"
+    case .decisionVouched: "Decision forwarding"
+    case .tentativePrepared: "Tentative once prepared"
+    case .tentativeQuorum: "2f + 1 tentative replies"
+    case .tentativeSameView: "Tentative replies of one view"
+    case .rollBack: "Roll back"
+    case .digestReply: "Check the full result"
+    case .onlyReads: "Reads change nothing"
+    case .readCommitted: "Read committed state"
+    case .readAfterRollBack: "No reads after a rollback"
+    case .readQuorum: "2f + 1 answers to a read"
+    case .writeQuorum: "2f + 1 replies to every request"
+    case .noReadsAtChange: "No reads between epochs"
     default: crashTolerantEntry.title
     }
   }

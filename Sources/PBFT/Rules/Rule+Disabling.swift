@@ -27,6 +27,7 @@ extension Rule {
     case .epochProof: "any sender could then announce any membership and be believed"
     case .clientWindow: "the table of last replies has a fixed size for each client"
     case .oldKeysErased: "an erased key cannot be restored"
+    case .claimsInWindow: "the decision procedure is defined only for well-formed claims"
     default: crashTolerantRequirement
     }
   }

@@ -27,7 +27,11 @@ extension Rule {
       .changeForEpoch, .oneChange, .leastMembers, .changeAtCheckpoint, .oldVotesVoid,
       .fillToCheckpoint, .pendingWaits, .stableHandOver, .sameEpoch, .epochProof,
       .stayUntilTakenOver, .oldKeysErased, .repliesOfEpoch, .clientOrder, .clientWindow, .clockNear,
-      .clockOnce:
+      .clockOnce, .ownWords, .keyCurrent, .requestVouched, .prePreparedSet, .claimsInWindow,
+      .viewChangeAck, .checkpointChoice, .noConflict, .vouchedPrepared, .bodyHeld, .nullBelow,
+      .preparedNullKept, .decisionVouched, .tentativePrepared, .tentativeQuorum, .tentativeSameView,
+      .rollBack, .digestReply, .onlyReads, .readCommitted, .readAfterRollBack, .readQuorum,
+      .writeQuorum, .noReadsAtChange:
       [.pbft]
     case .logInOrder, .prepareOkCounts, .committedByMajority, .viewChangingSilent, .oneVoiceCalls,
       .twoExchanges, .doViewChangeQuorum, .latestNormalView, .lastNormalOnNormal, .highestCommit,

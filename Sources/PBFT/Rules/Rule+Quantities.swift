@@ -83,6 +83,23 @@ extension Rule {
     case .clientWindow: [.timestamp, .lastTimestamp, .need]
     case .clockNear: [.clock, .ownClock]
     case .clockOnce: [.n]
+    // MACs and the optimisations of section 5
+    case .ownWords, .viewChangeAck: [.replica, .view, .have, .need]
+    case .keyCurrent: [.replica, .have, .need]
+    case .requestVouched: [.client, .n, .have, .need]
+    case .prePreparedSet: [.have, .view]
+    case .claimsInWindow: [.n, .low, .high]
+    case .checkpointChoice, .nullBelow, .decisionVouched: [.n, .have, .need]
+    case .noConflict, .vouchedPrepared: [.n, .view, .have, .need]
+    case .bodyHeld, .preparedNullKept, .noReadsAtChange: [.n]
+    case .tentativePrepared, .readCommitted: [.n, .executed]
+    case .tentativeQuorum, .writeQuorum: [.have, .need]
+    case .tentativeSameView: [.view]
+    case .rollBack: [.n, .view]
+    case .digestReply: [.timestamp, .replica]
+    case .onlyReads: [.client, .timestamp]
+    case .readAfterRollBack: [.n, .executed, .ownView]
+    case .readQuorum: [.timestamp, .have, .need]
     default: crashTolerantEntry.quantities
     }
   }

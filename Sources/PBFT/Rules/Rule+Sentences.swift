@@ -177,6 +177,50 @@ extension Rule {
       "A replica does not recheck the clock reading of a batch that a new view re-proposes or that has 2f + 1 COMMITs."
     case .repliesOfEpoch:
       "A client counts replies together only if they come from the same epoch and from members of that epoch."
+    case .ownWords:
+      "A message with MACs counts only if it comes from its author, or if f + 1 replicas confirm that it did."
+    case .keyCurrent:
+      "A replica rejects a MAC that was made with a key from before its last NEW-KEY."
+    case .requestVouched:
+      "A backup accepts a request whose MAC is invalid there once the primary and f other backups vouch for it."
+    case .prePreparedSet:
+      "A VIEW-CHANGE lists in Q, for each sequence number and digest, the last view in which it was pre-prepared."
+    case .claimsInWindow:
+      "The claims in a VIEW-CHANGE must be from earlier views and lie between its sender's watermarks."
+    case .viewChangeAck:
+      "The new primary uses a VIEW-CHANGE only if 2f - 1 other replicas acknowledge that they hold the same one."
+    case .checkpointChoice:
+      "A new view starts from the highest checkpoint that f + 1 replicas claim and that 2f + 1 have not passed."
+    case .noConflict:
+      "A new view re-proposes a batch only if 2f + 1 replicas prepared nothing later, and nothing else in the same view."
+    case .vouchedPrepared:
+      "A claim to have prepared a batch is believed only if f + 1 replicas pre-prepared it in that view or later."
+    case .bodyHeld: "The new primary re-proposes a batch only once it holds the batch's requests."
+    case .nullBelow:
+      "A new view fills a sequence number with null only if 2f + 1 replicas that have not discarded it prepared nothing there."
+    case .preparedNullKept:
+      "A null request that has prepared stays in the new view like any other, even at the end of the log."
+    case .decisionVouched:
+      "A replica executes a batch that f + 1 replicas report to have executed at that sequence number."
+    case .tentativePrepared:
+      "A replica executes a request tentatively only if it has prepared and all lower sequence numbers have committed."
+    case .tentativeQuorum: "A client needs 2f + 1 equal replies if some of them are tentative."
+    case .tentativeSameView:
+      "A client counts tentative replies together only if they are from the same view."
+    case .rollBack: "A replica undoes a tentative execution when it leaves its view."
+    case .digestReply:
+      "A client accepts the one full result only if it matches the other replicas' digests. Otherwise it asks all replicas for the result."
+    case .onlyReads: "A replica rejects a READ whose operation would change the state."
+    case .readCommitted:
+      "A replica answers a READ only when everything that it has executed has committed."
+    case .readAfterRollBack:
+      "A replica answers no READ during a view change, nor after a rollback until it has executed that sequence number again."
+    case .readQuorum:
+      "A client needs 2f + 1 equal answers to a READ. Otherwise it sends the request again to be ordered."
+    case .writeQuorum:
+      "With fast reads or replies=quorum, a client needs 2f + 1 equal replies to every request."
+    case .noReadsAtChange:
+      "A replica that has executed the last sequence number of its epoch answers no READ until the next epoch starts."
     default: crashTolerantEntry.sentence
     }
   }

@@ -42,6 +42,13 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case stayUntilTakenOver, oldKeysErased, repliesOfEpoch
   // Several requests of a client at once, and the primary's clock
   case clientOrder, clientWindow, clockNear, clockOnce
+  // MACs and their view change (§5.2, TOCS 2002)
+  case ownWords, keyCurrent, requestVouched, prePreparedSet, claimsInWindow, viewChangeAck
+  case checkpointChoice, noConflict, vouchedPrepared, bodyHeld, nullBelow, preparedNullKept
+  case decisionVouched
+  // Tentative execution, digest replies and read-only requests (§5.1)
+  case tentativePrepared, tentativeQuorum, tentativeSameView, rollBack, digestReply
+  case onlyReads, readCommitted, readAfterRollBack, readQuorum, writeQuorum, noReadsAtChange
   // Where nobody lies: one member in common is enough, and so is one reply
   case majority, firstReply
   // Viewstamped Replication: the normal case, the view change, recovery and state transfer

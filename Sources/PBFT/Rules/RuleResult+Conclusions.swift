@@ -15,7 +15,8 @@ extension RuleResult {
     }
     switch rule {
     // One of f + 1 replies is no result yet; who lacks nothing is sent nothing.
-    case .replyQuorum: follows(rule, holds && isEnough)
+    case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
+      follows(rule, holds && isEnough)
     case .statusHelps: follows(rule, holds && have > 0)
     default: tell(self)
     }
@@ -61,6 +62,7 @@ extension RuleResult {
       follows(.viewChangeCounts, false)
     case .viewChangeCounts where !isEnough: follows(.newViewQuorum, false)
     case .join: follows(.joinWeak, holds)
+    case .claimsInWindow where !holds: follows(.viewChangeCounts, false)
     // Viewstamped Replication and Multi-Paxos: one member in common is enough.
     case .prepareOkCounts where !isEnough:
       follows(.committedByMajority, false)

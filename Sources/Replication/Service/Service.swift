@@ -24,6 +24,9 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
+  /// Whether it leaves the state unchanged: the service decides this, not the client (§5.1).
+  public var isReadOnly: Bool { if case .get = self { true } else { false } }
+
   /// The operation as the language writes it: `append x a`.
   public var description: String {
     switch self {

@@ -10,7 +10,7 @@ package struct KeyName: Hashable, Sendable {
   }
 }
 
-/// The Ed25519 keys of one simulation, derived from its seed.
+/// The keys of one simulation, derived from its seed.
 ///
 /// It stands in for the key distribution that the paper assumes: everybody knows every public key (§2).
 package struct KeyDirectory: Sendable {
@@ -24,6 +24,31 @@ package struct KeyDirectory: Sendable {
     encoder.append(name.owner)
     if let epoch = name.epoch { encoder.append(epoch) }
     return KeyPair(seed: Digest(of: encoder).bytes)
+  }
+
+  /// The key from which all MAC keys derive.
+  var masterKey: [UInt8] {
+    var encoder: Encoder = Encoder(tag: "pbftscope session keys")
+    encoder.append(Int(Int64(bitPattern: seed)))
+    return Digest(of: encoder).bytes
+  }
+
+  /// Repeats the checks that gave a message with MACs its verdicts, to show them.
+  package func repeatMACChecks(
+    of signature: Signature, over content: Encoder, claiming claimed: KeyName, client: ClientID?
+  ) -> [MACCheck] {
+    let used: KeyName? =
+      signature.signedBy.map { KeyName($0, epoch: claimed.epoch) } ?? signature.keyOfWrongEpoch
+    let master: [UInt8] = masterKey
+    return signature.authenticator.checks(
+      over: content, by: used ?? claimed, claiming: claimed, client: client,
+      masters: (master, master)
+    ) { receiver in
+      guard case .replica(let replica) = receiver, signature.signedBy != nil else {
+        return used == nil
+      }
+      return !signature.canTell(replica)
+    }
   }
 
   /// Repeats the check that gave a message its verdict, to show it.

@@ -1,6 +1,6 @@
 /// How messages are signed.
 public enum Scheme: String, Hashable, Sendable, CaseIterable {
-  /// Ed25519 signatures over the canonical bytes, each verified once.
+  /// Ed25519 signatures, or HMACs where MACs are used, over the canonical bytes, each verified once.
   case ed25519
   /// A mark that only the owner of a key can make; costs nothing. For search, replay and benchmarks.
   case ideal
@@ -17,8 +17,14 @@ public struct Signature: Hashable, Sendable {
   ///
   /// Bit 15 marks a signature that is valid for nobody: −1 for destroyed bytes, otherwise a key of the wrong epoch, with
   /// that epoch in the upper half.
-  /// Four bytes, so that a vote ends with a whole word and is copied in whole words.
-  @usableFromInline let word: Int32
+  @usableFromInline package let word: Int32
+  /// The MACs that take the place of a digital signature; empty if there is one.
+  ///
+  /// It does not count for equality: a message that is resent under a new key is the same message.
+  public internal(set) var authenticator: Authenticator = .none
+
+  /// A verdict that was stored without its authenticator.
+  package init(word: Int32) { self.word = word }
 
   /// What only a key can bring about, taken as given: for what has been signed already.
   ///
@@ -54,12 +60,21 @@ public struct Signature: Hashable, Sendable {
 
   /// Whether this replica's key has made it, and that one can tell.
   @inlinable public func isSignedBy(_ replica: ReplicaID, for receiver: ReplicaID) -> Bool {
-    isSignedBy(replica) || (word & 0xFFFF == Int32(replica.number) && canTell(receiver))
+    word & 0xFFFF == Int32(replica.number) && canTell(receiver)
   }
 
   /// Whether it is good for a replica, whoever has made it.
   @inlinable func canTell(_ receiver: ReplicaID) -> Bool {
     verdict != -1 && word >> (16 + Int32(receiver.number & 15)) & 1 == 0
+      && authenticator.isAddressed(to: receiver)
+  }
+
+  /// The same verdict, reached by these MACs.
+  @inline(__always)
+  func with(_ authenticator: Authenticator) -> Signature {
+    var signature: Signature = self
+    signature.authenticator = authenticator
+    return signature
   }
 
   /// A signature that nobody's key verifies.

@@ -11,6 +11,12 @@ public struct Signer: Hashable, Sendable {
   private var keys: KeyRing?
   /// The earliest epoch whose key it still holds.
   package private(set) var epoch: Int = 0
+  /// The MACs that it puts on a message; empty if it signs.
+  package internal(set) var authenticator: Authenticator = .none
+  /// The number of NEW-KEY messages that its owner has issued.
+  ///
+  /// Like the keys, it survives a restart: the journal version keeps it in a secure co-processor.
+  package var keyCounter: Int = 0
 
   /// No key at all: whatever is signed with it is authentic for nobody.
   public static let broken: Signer = Signer(owner: .replica(ReplicaID(0)), keys: nil).corrupting
@@ -35,21 +41,44 @@ public struct Signer: Hashable, Sendable {
   /// Signs a message that names `sender`, and verifies it under that sender's public key (§4.1).
   ///
   /// The result is the verdict that every receiver uses. The ideal scheme compares owner and epoch
-  /// instead, and never asks for the content.
+  /// instead, and never asks for the content. With MACs (§5.2) each receiver has its own verdict,
+  /// and a message for a `client` gets a single MAC.
   @inline(__always)
-  package func sign(as sender: Principal, in messageEpoch: Int?, _ content: () -> Encoder)
-    -> Signature
-  {
+  package func sign(
+    as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
+    _ content: () -> Encoder
+  ) -> Signature {
+    let entries: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
     if keys == nil, !isBroken, sender == owner, messageEpoch ?? epoch >= epoch {
-      return Signature(signedBy: sender, exceptFor: deaf)
+      return Signature(signedBy: sender, exceptFor: deaf).with(entries)
     }
-    return signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), content)
+    return signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), entries, client, content)
+      .with(entries)
   }
 
   @inline(never)
-  private func signAndVerify(claiming claimed: KeyName, _ content: () -> Encoder) -> Signature {
+  private func signAndVerify(
+    claiming claimed: KeyName, _ entries: Authenticator, _ client: ClientID?,
+    _ content: () -> Encoder
+  ) -> Signature {
     let used: KeyName = KeyName(owner, epoch: claimed.epoch.map { max($0, epoch) })
-    if let keys {
+    if let keys, !entries.isEmpty {
+      let checks: [MACCheck] = entries.checks(
+        over: content(), by: used, claiming: claimed, client: client, masters: keys.masterKeys
+      ) { receiver in
+        guard case .replica(let replica) = receiver else { return isBroken }
+        return isBroken || deaf.contains(replica)
+      }
+      var rejecting: ReplicaSet = deaf
+      for check in checks where !check.isValid {
+        if case .replica(let replica) = check.receiver { rejecting.insert(replica) }
+      }
+      // A sender that spoils every entry on purpose is still the author.
+      let isSpoiltBySender: Bool = client == nil && rejecting == deaf && used == claimed
+      if checks.contains(where: \.isValid) || (isSpoiltBySender && !isBroken) {
+        return Signature(signedBy: claimed.owner, exceptFor: rejecting)
+      }
+    } else if let keys {
       let check: SignatureCheck = SignatureCheck(
         signing: content(), with: isBroken ? nil : keys.pair(used), against: keys.publicKey(claimed)
       )

@@ -51,6 +51,7 @@ extension Role {
     case .checkpoint, .status, .fetch, .data, .getState, .newState, .recovery, .recoveryResponse,
       .catchUp, .learn:
       self = .upkeep
+    default: fatalError()  // FILL(screens)
     }
   }
 }

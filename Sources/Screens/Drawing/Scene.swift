@@ -70,6 +70,7 @@ struct Scene {
     case .checkpoint, .fetch, .data: return message.sequence.map { "\($0.number)" } ?? ""
     case .status(let status): return status.view.description
     case .epoch(let epoch): return "\(epoch.number)"
+    default: fatalError()  // FILL(screens)
     }
   }
 

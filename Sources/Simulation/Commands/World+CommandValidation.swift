@@ -139,6 +139,11 @@ extension World {
         "\(owner) has no \(name.word) timer",
         help: "replicas have view-change, resend and idle timers, and clients have a retry timer")
     }
+    guard name != .keyRefresh || settings.usesMACs else {
+      throw CommandError(
+        "\(owner) has no key-refresh timer",
+        help: "`world auth=macs` starts a cluster with MAC keys")
+    }
   }
 
   private func check(_ operation: Operation) throws(CommandError) {

@@ -43,8 +43,13 @@ struct EventHash {
   private mutating func add(_ message: Message) {
     fingerprint.combine(message.kind.rawValue, message.author, message.view, message.sequence)
     switch message {
-    case .reply(let reply): fingerprint.combine(reply.timestamp, reply.result)
+    case .reply(let reply):
+      fingerprint.combine(reply.timestamp, reply.result)
+      if reply.kind != .committed { fingerprint.combine(Int(reply.kind.rawValue)) }
     case .viewChange(let viewChange):
+      for claim in viewChange.claims?.prepared ?? [] {
+        fingerprint.combine(claim.view, claim.sequence, claim.digest)
+      }
       for proof in viewChange.prepared {
         fingerprint.combine(proof.view, proof.sequence, proof.digest)
       }

@@ -52,7 +52,9 @@ extension Observation {
       } else {
         nil
       }
-    case .judged, .stable, .transferred, .view, .requested, .epoch: nil
+    case .judged, .stable, .transferred, .view, .requested, .epoch, .executedTentatively,
+      .rolledBack, .answeredRead:
+      nil
     }
   }
 }

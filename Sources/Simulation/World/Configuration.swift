@@ -54,6 +54,13 @@ public struct Configuration: Hashable, Sendable {
       return "latency = \(leastLatency.inLargestUnit) to \(mostLatency.inLargestUnit): "
         + "expected values from 1 us to 3600 s, with the smaller one first"
     }
+    if settings.usesMACs, let period = settings.keyRefresh,
+      period.microseconds <= 4 * mostLatency.microseconds
+    {
+      return
+        "key-refresh = \(period.inLargestUnit): keys would expire while messages are in flight "
+        + "(use more than 4 times the latency of \(mostLatency.inLargestUnit), or off)"
+    }
     if voteWait > .seconds(3_600) {
       return "vote-wait = \(voteWait.inLargestUnit): expected at most 3600 s"
     }

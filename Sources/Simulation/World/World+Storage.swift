@@ -57,6 +57,8 @@ extension World {
     let crashed = replicas[replica.index]
     tellForgotten(disk.forgotten(by: crashed), replica, &traceEvents)
     invariantChecker.remember(crashed)
+    // A tentative execution is not on the disk.
+    if let lost = crashed.tentative { pendingEffects.append(.observed(.rolledBack(lost))) }
     replicas[replica.index] = Replica(
       restoring: disk, as: replica, settings: settings(of: replica), signer: crashed.signer,
       telling: records.tells)

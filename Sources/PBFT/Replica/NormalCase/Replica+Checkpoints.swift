@@ -2,8 +2,14 @@
 extension Replica {
   mutating func takeCheckpoint(_ effects: inout [Effect]) {
     let checkpoint = Checkpoint(
-      sequence: lastExecuted, digest: state.digest, replica: id, in: view.epoch, by: signer)
+      sequence: lastExecuted, digest: state.digest, replica: id, in: view.epoch,
+      by: checkpointSigner)
     record(checkpoint, state, &effects)
+  }
+
+  /// The CHECKPOINTs that end an epoch are signed even with MACs: they prove the next epoch to anybody.
+  var checkpointSigner: Signer {
+    state.epochs.last?.since == lastExecuted ? signer.signing : signer
   }
 
   /// Multicasts an own CHECKPOINT and keeps the state that it promises.
@@ -105,7 +111,9 @@ extension Replica {
       if let digest = quorumDigest(at: n) { stabilise(unreached: n, digest, &effects) }
       return
     }
-    let matching = checkpoints.filter { $0.sequence == n && $0.digest == own.digest }
+    let matching = checkpoints.filter {
+      $0.sequence == n && $0.digest == own.digest && ($0.isSigned || !own.message.isSigned)
+    }
     let need = needs(at: n).stable
     let values = Values(.have, matching.count, .need, need, .n, n.number)
     guard matching.count >= need else {
@@ -185,6 +193,8 @@ extension Replica {
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }
     if tells.contains(.writes) { effects.append(.write(.stable(proof))) }
     effects.observe(.stable(proof, low: low, high: high))
+    if settings.hasOptimisations { trimOptimisations() }
     if !state.epochs.isEmpty { handOver(&effects) }
+    if settings.usesMACs { followWatermarksWithClaims(&effects) }
   }
 }

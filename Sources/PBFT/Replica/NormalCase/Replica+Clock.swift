@@ -1,5 +1,8 @@
 /// The primary's clock, on which all agree with its proposal (added here).
 extension Replica {
+  /// The key under which the service stores the agreed time.
+  package static let timeKey: String = "time"
+
   /// What a primary puts into its proposal; nil where clocks are not agreed on.
   var clockToPropose: Int? { settings.clockBound == nil ? nil : clock }
 
@@ -23,8 +26,8 @@ extension Replica {
   /// Time never goes back in the state: *time(n) = max(clock, time(n − 1) + 1)*.
   mutating func advanceTime(by batch: Batch) {
     guard let clock = batch.clock else { return }
-    let last = Timestamp(state.store["time"].flatMap { Int($0) } ?? -1)
-    _ = state.store.execute(.put(key: "time", value: "\(max(clock, last.next.number))"))
+    let last = Timestamp(state.store[Self.timeKey].flatMap { Int($0) } ?? -1)
+    _ = state.store.execute(.put(key: Self.timeKey, value: "\(max(clock, last.next.number))"))
   }
 
   /// Whether correct replicas have accepted this proposal's clock already, so that its age does not matter.

@@ -10,20 +10,48 @@ extension Replica {
       guard n > lastExecuted, n <= epochEnd, let place = log.find(n),
         log.slots[place].announced == .committed,
         let batch = log.slots[place].batch
-      else { break }
+      else {
+        guard settings.forwardsDecisions, executeForwardedDecision(&effects) else { break }
+        executedAny = true
+        continue
+      }
       lastExecuted = n
       executedAny = true
       // Stable storage: what was committed is on the disk before a reply tells of it.
       write(.durableExecuted, log.slots[place].committedRecord(in: settings), &effects)
-      if !log.slots[place].isExecutedEarly { execute(batch, n, &effects) }
-      // A checkpoint is produced when n is divisible by K (§4.3).
-      if isCheckpoint(n) { takeCheckpoint(&effects) }
-      if !pendingMembers.isNil { handOver(&effects) }
+      if settings.hasOptimisations {
+        executeWithOptimisations(batch, at: n, wasForwarded: false, &effects)
+      } else if !log.slots[place].isExecutedEarly {
+        execute(batch, n, &effects)
+      }
+      followExecution(of: n, &effects)
     }
     if isOff(.executeInOrder) { executedAny = executeEarly(&effects) || executedAny }
     guard executedAny else { return }
     updateTimer(&effects)
     propose(&effects)
+  }
+
+  /// Takes a checkpoint or ends the epoch, if either is due after n.
+  @inline(__always)
+  mutating func followExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
+    // A checkpoint is produced when n is divisible by K (§4.3).
+    if isCheckpoint(n) { takeCheckpoint(&effects) }
+    if !pendingMembers.isNil { handOver(&effects) }
+  }
+
+  /// Executes a committed batch unless that was done tentatively, and keeps it for lagging replicas.
+  mutating func executeWithOptimisations(
+    _ batch: Batch, at n: SequenceNumber, wasForwarded: Bool, _ effects: inout [Effect]
+  ) {
+    if !confirmTentative(batch, at: n, &effects), log[n]?.isExecutedEarly != true {
+      execute(batch, n, &effects)
+    }
+    if settings.forwardsDecisions {
+      optimisations.executed.append(
+        OptimisationState.ExecutedBatch(sequence: n, batch: batch, wasForwarded: wasForwarded))
+    }
+    trimOptimisations()
   }
 
   private mutating func execute(
@@ -63,14 +91,26 @@ extension Replica {
   private mutating func execute(
     _ request: Request, _ n: SequenceNumber, index: Int, _ effects: inout [Effect]
   ) {
-    guard let (result, isSkipped) = run(request, at: n, &effects) else {
-      return postpone(request)
-    }
+    guard let outcome = run(request, at: n, &effects) else { return postpone(request) }
+    finish(request, n, index: index, outcome, hasReplied: false, &effects)
+  }
+
+  /// Reports a committed request's result and replies, unless a tentative reply has been sent.
+  @inline(__always)
+  mutating func finish(
+    _ request: Request, _ n: SequenceNumber, index: Int,
+    _ outcome: (result: String, isSkipped: Bool), hasReplied: Bool, _ effects: inout [Effect]
+  ) {
+    let (result, isSkipped): (String, Bool) = outcome
     report(
       isSkipped ? .details : .executions,
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
     if !isSkipped { (timeoutsInVain, lastExecutionView) = (0, view) }
-    if !isSkipped || state.replies[request.client]?.result(of: request.timestamp) != nil {
+    if hasReplied {
+      // The stored reply is now the committed one, for a client that asks again.
+    } else if settings.usesDigestReplies, !isSkipped {
+      reply(.committed, to: request, result, mayDigest: true, &effects)
+    } else if !isSkipped || state.replies[request.client]?.result(of: request.timestamp) != nil {
       reply(request.timestamp, to: request.client, result, &effects)
     }
     dropAnswered(request.client)

@@ -9,6 +9,7 @@ extension Replica {
     {
       return finding
     }
+    if settings.usesMACs, let finding = rejectionBelowStart(n) { return finding }
     // Somebody sends it its own back.
     if prePrepare.replica == id, log[n]?.prePrepare == prePrepare {
       return .nothingNew(.onePrePrepare, Values(.n, n.number))
@@ -29,7 +30,8 @@ extension Replica {
       }
       for request in batch.requests
       where !request.isAuthentic(for: id) && !isOff(.requestsAuthentic) {
-        return .refused(.requestsAuthentic, Values(.client, Int(request.client.number)))
+        let proposal: UnverifiedProposal = UnverifiedProposal(prePrepare: prePrepare, batch: batch)
+        if let finding = checkUnverified(request, in: proposal, &effects) { return finding }
       }
     }
     if let batch, batch.clock != nil, !isClockSettled(of: batch, at: n),
@@ -248,6 +250,7 @@ extension Replica {
       view: accepted.view, sequence: accepted.sequence, digest: accepted.digest, replica: id,
       by: signer)
     log.slots[place].add(prepare, in: settings)
+    if settings.usesMACs { recordPrePrepared(accepted) }
     // Stable storage: what it votes for is on its disk before the PREPARE leaves.
     write(.durablePrePrepared, .prePrepared(accepted, log.slots[place].batch), &effects)
     effects.append(.broadcast(.prepare(prepare)))
@@ -280,6 +283,7 @@ extension Replica {
         .phases, .phase(.prepared, accepted.view, n, accepted.digest, .accepted(.prepared, tally)),
         &effects)
       sendCommit(at: place, accepted, &effects)
+      if settings.executesTentatively { reportTentativeGap(below: n, &effects) }
     }
     if log.slots[place].phase(in: settings) >= .committed,
       log.slots[place].announced < .committed

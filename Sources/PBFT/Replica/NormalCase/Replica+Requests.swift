@@ -15,6 +15,9 @@ extension Replica {
       reply(request.timestamp, to: request.client, result, &effects)
       return .accepted(.requestFresh, values)
     }
+    if settings.executesTentatively, case .client = link {
+      repeatTentativeReply(to: request, &effects)
+    }
     let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     if settings.outstanding > 1, let finding = checkTimestampJump(request, after: last, &effects) {
       return finding
@@ -175,6 +178,7 @@ extension Replica {
     let place = log.place(of: n)
     log.slots[place].accept(prePrepare, in: settings)
     log.slots[place].add(batch)
+    if settings.usesMACs { recordPrePrepared(prePrepare) }
     // Stable storage: on the disk before it leaves, or a restart could propose something else at n.
     write(.durablePrePrepared, .prePrepared(prePrepare, batch), &effects)
     effects.append(.broadcast(.prePrepare(prePrepare, batch)))

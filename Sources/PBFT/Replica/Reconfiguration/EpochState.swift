@@ -19,6 +19,7 @@ struct EpochState: Hashable, Sendable {
   var deferredProofs: [EpochProof] = []
   /// The replicas that it has asked for such proofs since its resend timer last fired.
   var askedForProofs: ReplicaSet = ReplicaSet()
+  var macs: Boxed<MACState> = .empty
 
   /// View 0 of these members, with an empty log above `low`.
   init(_ members: Membership, low: SequenceNumber, window: Int) {

@@ -34,10 +34,12 @@ extension Replica {
     let servesState: Bool = isMember || !successors.isNil
     let ended: EpochState = epochState
     stopTimer(&effects)
+    if settings.hasOptimisations { rollBack(&effects) }
     epochState = EpochState(next, low: low, window: settings.logWindow)
     carryOver(from: ended, endingAt: next.since, &effects)
     signer = signer.grown(to: next.epoch)
     followEpoch()
+    if settings.hasOptimisations { trimOptimisations() }
     effects.observe(.held(.accepted(.oldKeysErased, Values(.view, view.number))))
     effects.observe(.held(.accepted(.sameEpoch, Values(.view, view.number))))
     effects.observe(.epoch(next))

@@ -42,11 +42,11 @@ extension Replica {
   /// What a machine that is no member makes of a message; nil where it makes of it what members do.
   mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
     switch message {
-    case .epoch, .status, .fetch, .data: return nil
+    case .epoch, .status, .fetch, .data, .newKey: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil
-    case .request(let request):
+    case .request, .read:
       // The client does not know yet who the members are.
-      if view.epoch > 0 { _ = reconcileEpoch(0, of: .client(request.client), &effects) }
+      if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }
     default: break
     }
     return .refused(.sameEpoch, Values(.replica, id.index, .view, view.number))

@@ -22,8 +22,10 @@ extension Replica {
     repeatExecution(from: disk)
     resumeEpoch()
     for entry in disk.entries where log.contains(entry.sequence) { restore(entry) }
+    if settings.usesMACs { restoreClaims(from: disk) }
+    if settings.hasOptimisations { restoreOptimisations(from: disk) }
     lastAssigned = max(
-      low, newView?.prePrepares.last?.sequence ?? low,
+      low, newView?.prePrepares.last?.sequence ?? low, macs.startingCheckpoint?.sequence ?? low,
       log.slots.last { $0.prePrepare != nil }?.sequence ?? low)
     resumeWaiting()
     // A checkpoint below which it has not executed everything is fetched, as it was before the crash.
@@ -49,10 +51,10 @@ extension Replica {
     }
     // What follows from it has been told already.
     var told: [Effect] = []
-    while let committed = disk[lastExecuted.next]?.committed, lastExecuted.next > lastExecuted {
+    while let batch = disk[lastExecuted.next]?.executed, lastExecuted.next > lastExecuted {
       lastExecuted = lastExecuted.next
-      if settings.clockBound != nil { advanceTime(by: committed.batch) }
-      for request in committed.batch.requests { _ = run(request, at: lastExecuted, &told) }
+      if settings.clockBound != nil { advanceTime(by: batch) }
+      for request in batch.requests { _ = run(request, at: lastExecuted, &told) }
     }
   }
 
@@ -138,7 +140,7 @@ extension StableStorage {
       findings.append(.refused(.durableCheckpoint, Values(.n, own.sequence.number)))
     }
     var executed = checkpoints.last?.sequence ?? .zero
-    while self[executed.next]?.committed != nil, executed.next > executed {
+    while self[executed.next]?.executed != nil, executed.next > executed {
       executed = executed.next
     }
     if executed < replica.lastExecuted {
@@ -187,5 +189,6 @@ extension Replica {
   public mutating func corruptState() {
     let key = state.store.entries.first?.key ?? "bogus"
     _ = state.store.execute(.append(key: key, value: "?"))
+    _ = optimisations.tentativeState?.store.execute(.append(key: key, value: "?"))
   }
 }

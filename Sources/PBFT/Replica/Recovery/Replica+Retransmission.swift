@@ -10,7 +10,9 @@ extension Replica {
     }
     if let last = ownCheckpoints.last, last.sequence > low { return true }
     // What it executed in an earlier view counts too: others may need its votes in this one.
-    if log.slots.contains(where: { $0.sequence > low && $0.announced < .committed }) {
+    if log.slots.contains(where: {
+      $0.sequence > low && $0.announced < .committed && !wasForwarded($0.sequence)
+    }) {
       return true
     }
     return checkpointAhead != nil
@@ -83,9 +85,7 @@ extension Replica {
       if view.epoch > before { return }
     }
     // The VIEW-CHANGE is sent again until a NEW-VIEW for this view or a higher one has been processed.
-    if !isActive, let own = viewChanges.first(where: { $0.replica == id }) {
-      effects.append(.broadcast(.viewChange(own)))
-    }
+    if !isActive, let own = renewedViewChange { effects.append(.broadcast(own)) }
     if isActive, !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
     effects.append(.broadcast(.status(status)))
     // The replicas that it asks may have discarded the checkpoint for a later one by now.
@@ -97,6 +97,8 @@ extension Replica {
       fetchState(&effects)
     }
     fetchMissingBatches(&effects)
+    // A new primary fetches the batches that its NEW-VIEW waits for again.
+    if settings.usesMACs { sendNewView(&effects) }
   }
 
   /// Sends a STATUS over a link that works again, as each end of a new connection would.
@@ -152,29 +154,35 @@ extension Replica {
         .statusHelps, Values(.replica, status.replica.index, .have, effects.count - before))
     }
     if status.view < view || (status.view == view && !status.isActive) {
+      if settings.usesMACs { resendAcknowledgements(to: status.replica, &effects) }
       if isActive {
-        if let newView { effects.append(.send(.newView(newView), to: to)) }
+        if let newView { resend(.newView(newView), to: status.replica, &effects) }
         // The votes of the view that it has yet to enter go along: it keeps them until it has. Asking for
         // them only then could take longer than its patience with this view.
         resendVotes(to: status, lacking: [], &effects)
-      } else if let own = viewChanges.first(where: { $0.replica == id }) {
-        effects.append(.send(.viewChange(own), to: to))
+      } else if let own = renewedViewChange {
+        effects.append(.send(own, to: to))
       }
     }
     // A stable checkpoint goes with its whole proof: the log below it is gone, and some of those that made
     // it stable may never speak again (§4.3).
     if stable.sequence > status.lowWatermark {
       for checkpoint in stable.checkpoints {
-        effects.append(.send(.checkpoint(checkpoint), to: to))
+        if checkpoint.isSigned {
+          effects.append(.send(.checkpoint(checkpoint), to: to))
+        } else {
+          resend(.checkpoint(checkpoint), to: status.replica, &effects)
+        }
       }
     }
     for own in ownCheckpoints
     where own.sequence > max(status.lowWatermark, stable.sequence) {
-      effects.append(.send(.checkpoint(own.message), to: to))
+      resend(.checkpoint(own.message), to: status.replica, &effects)
     }
     if isActive, status.isActive, status.view == view {
       resendVotes(to: status, lacking: status.lacks, &effects)
     }
+    if settings.forwardsDecisions { forwardDecisions(to: status, &effects) }
     if (status.view > view && status.isActive) || status.lastExecuted > lastExecuted
       || status.lowWatermark > low
     {
@@ -189,11 +197,11 @@ extension Replica {
   ///
   /// If it has asked in vain before, everybody's, since those who voted then may be gone, or in
   /// another view; and the PRE-PREPARE of what has been executed here. All of it is signed by its
-  /// authors, so it does not matter who sends it.
+  /// authors, so it does not matter who sends it. With MACs it does: see ``resend(_:to:_:)``.
   private func resendVotes(
     to status: Status, lacking lacks: [MissingMessages], _ effects: inout [Effect]
   ) {
-    let to = Principal.replica(status.replica)
+    let to: ReplicaID = status.replica
     let asksAgain = status.periods > 1
     for slot in log.slots {
       let lack = lacks.first { $0.sequence == slot.sequence }
@@ -202,17 +210,39 @@ extension Replica {
       if isPrimary || (asksAgain && slot.sequence <= lastExecuted), lack?.hasPrePrepare != true,
         let held = slot.prePrepare, let batch = slot.batch
       {
-        effects.append(.send(.prePrepare(held, batch), to: to))
+        resend(.prePrepare(held, batch), to: to, &effects)
       }
       func isLacking(_ voter: ReplicaID, _ held: UInt16?) -> Bool {
         (voter == id || asksAgain) && (held ?? 0) & (1 << UInt16(voter.index)) == 0
       }
       for prepare in slot.prepares where isLacking(prepare.replica, lack?.prepares) {
-        effects.append(.send(.prepare(prepare), to: to))
+        resend(.prepare(prepare), to: to, &effects)
       }
       for commit in slot.commits where isLacking(commit.replica, lack?.commits) {
-        effects.append(.send(.commit(commit), to: to))
+        resend(.commit(commit), to: to, &effects)
       }
+    }
+  }
+
+  /// Sends a logged message again; with MACs only its own, since the receiver rejects any other (§5.2).
+  func resend(_ message: Message, to receiver: ReplicaID, _ effects: inout [Effect]) {
+    guard !settings.usesMACs || message.author == .replica(id) else { return }
+    effects.append(.send(renewed(message, for: receiver), to: .replica(receiver)))
+  }
+
+  /// Sends its own messages about everything that it has not executed.
+  func resendUndecided(to receiver: ReplicaID, _ effects: inout [Effect]) {
+    guard isActive else {
+      if let own = renewedViewChange { effects.append(.send(own, to: .replica(receiver))) }
+      if receiver == primary { resendAcknowledgements(to: receiver, &effects) }
+      return
+    }
+    for slot in log.slots where slot.sequence > lastExecuted {
+      if let held = slot.prePrepare, let batch = slot.batch {
+        resend(.prePrepare(held, batch), to: receiver, &effects)
+      }
+      for prepare in slot.prepares { resend(.prepare(prepare), to: receiver, &effects) }
+      for commit in slot.commits { resend(.commit(commit), to: receiver, &effects) }
     }
   }
 
@@ -220,6 +250,11 @@ extension Replica {
   /// on from there.
   mutating func restart(_ effects: inout [Effect]) {
     noteAsking()
+    if settings.hasOptimisations {
+      rollBack(&effects)
+      optimisations.pendingReads.removeAll()
+    }
+    if settings.usesMACs { refreshKeys(&effects) }
     guard isMember else {
       resendToken = nil
       resumeServing()
@@ -231,8 +266,8 @@ extension Replica {
     resendToken = nil
     idleToken = nil
     future.removeAll()
-    if !isActive, let own = viewChanges.first(where: { $0.replica == id }) {
-      effects.append(.broadcast(.viewChange(own)))
+    if !isActive, let own = renewedViewChange {
+      effects.append(.broadcast(own))
       if rest == nil {
         startTimer(
           .newView, after: timeout,
@@ -242,6 +277,7 @@ extension Replica {
     }
     effects.append(.broadcast(.status(status)))
     if transfer != nil { fetchState(&effects) }
+    if settings.usesMACs { fetchStartingCheckpoint(&effects) }
     if isActive { fetchMissingBatches(&effects) }
     startTimerIfNeeded(&effects)
     propose(&effects)

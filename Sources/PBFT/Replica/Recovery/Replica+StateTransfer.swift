@@ -15,7 +15,8 @@ extension Replica {
     where held.sequence > known && held.sequence > best?.0 ?? .zero {
       // f + 1: at least one of them is correct (§4.3).
       let needs = needs(at: held.sequence)
-      let needed = isOutOfReach(held.sequence) ? needs.vouching : needs.stable
+      // With MACs nobody can forward the proof of a stable checkpoint, so f + 1 must always do.
+      let needed = isOutOfReach(held.sequence) || settings.usesMACs ? needs.vouching : needs.stable
       if votes(for: held.sequence, held.digest) >= needed { best = (held.sequence, held.digest) }
     }
     return best
@@ -50,6 +51,7 @@ extension Replica {
       ?? checkpoints.filter { $0.sequence == n && $0.digest == digest }.map(\.replica)
     let others = vouching.filter { $0 != id }
     guard !others.isEmpty, !isOff(.stateTransfer) else { return }
+    if settings.executesTentatively { rollBack(&effects) }
     transfer = Transfer(sequence: n, digest: digest, sources: others, attempt: 0)
     // It waits for no request while it fetches; the wait for a NEW-VIEW goes on (§4.4).
     if isActive { stopTimer(&effects) }
@@ -65,7 +67,9 @@ extension Replica {
 
   func fetchState(_ effects: inout [Effect]) {
     guard let transfer else { return }
-    let fetch = Fetch(.state(transfer.sequence, transfer.digest), replica: id, by: signer)
+    let fetch = Fetch(
+      .state(transfer.sequence, transfer.digest), replica: id,
+      by: signer.addressing(transfer.source))
     effects.append(.send(.fetch(fetch), to: .replica(transfer.source)))
   }
 
@@ -80,6 +84,8 @@ extension Replica {
 
   private func vouching(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
+    // Claims do not show who holds the batch, and the correct holder may be outside V.
+    if settings.usesMACs, isTakenOver(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {
       for proof in viewChange.prepared
@@ -128,11 +134,13 @@ extension Replica {
     guard let content else {
       // It holds this no longer: its own checkpoint tells where it is instead.
       if let own = ownCheckpoints.first, own.sequence >= fetch.item.sequence {
-        effects.append(.send(.checkpoint(own.message), to: to))
+        resend(.checkpoint(own.message), to: fetch.replica, &effects)
       }
       return .refused(.dataHeld, values)
     }
-    effects.append(.send(.data(DataMessage(fetch.item, content, replica: id, by: signer)), to: to))
+    let data: DataMessage = DataMessage(
+      fetch.item, content, replica: id, by: signer.addressing(fetch.replica))
+    effects.append(.send(.data(data), to: to))
     return .accepted(.dataHeld, values)
   }
 
@@ -140,6 +148,9 @@ extension Replica {
     let n = data.item.sequence
     switch (data.item, data.content) {
     case (.batch(_, let digest), .batch(let batch)):
+      if settings.usesMACs, storeAwaitedBody(batch, at: n, &effects) {
+        return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.number))
+      }
       guard let place = log.find(n), log.slots[place].prePrepare?.digest == digest,
         !log.slots[place].hasBatch
       else {
@@ -148,7 +159,9 @@ extension Replica {
       guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigest(data) }
       // The requests are signed by their clients, by whatever way they come (§4.2).
       for request in batch.requests
-      where !request.isAuthentic(for: id) && !isOff(.requestsAuthentic) {
+      where !request.isAuthentic(for: id) && !isOff(.requestsAuthentic)
+        && !isBelieved(request, in: batch, at: n, &effects)
+      {
         return .refused(.requestsAuthentic, Values(.client, Int(request.client.number)))
       }
       // A proposal that has come without its requests is held against the clock with them.
@@ -213,12 +226,13 @@ extension Replica {
     state = snapshot
     followEpoch()
     lastExecuted = n
+    if settings.hasOptimisations { trimOptimisations() }
     // What others have executed is progress: the wait starts again at its base.
     timeoutsInVain = 0
     effects.observe(.transferred(n, digest))
     for entry in snapshot.replies.all { dropAnswered(entry.client) }
     let checkpoint = Checkpoint(
-      sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: signer)
+      sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     record(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
     // The checkpoint that ends the epoch was stable before its state arrived.

@@ -5,17 +5,10 @@ extension Replica {
     guard !isActive, isPrimary else { return }
     let matching = viewChanges.filter { $0.view == view }
     guard matching.count >= needs.newView,
-      let own = matching.first(where: { $0.replica == id })
+      let own = matching.first(where: { $0.replica == id }),
+      let (members, selection) =
+        settings.usesMACs ? selectionFromClaims(&effects) : selection(from: matching, own: own)
     else { return }
-    // V: the first 2f + 1 by arrival, the primary's own included; more only where claims contradict each other.
-    let others = matching.filter { $0.replica != id }
-    var members = [own] + others.prefix(needs.newView - 1)
-    var choice = choice(from: members)
-    while case .waits = choice, members.count <= others.count {
-      members.append(others[members.count - 1])
-      choice = self.choice(from: members)
-    }
-    guard case .decided(let selection) = choice else { return }
     let proposals = selection.rows.map {
       PrePrepare(view: view, sequence: $0.sequence, digest: $0.digest, replica: id, by: signer)
     }
@@ -31,6 +24,12 @@ extension Replica {
     write(.durableNewView, .newView(newView), &effects)
     effects.append(.broadcast(.newView(newView)))
     enter(newView, selection, &effects)
+  }
+
+  /// V: the first 2f + 1 VIEW-CHANGEs by arrival, the primary's own included.
+  private func selection(from all: [ViewChange], own: ViewChange) -> ([ViewChange], Selection) {
+    let members: [ViewChange] = [own] + all.filter { $0.replica != id }.prefix(needs.newView - 1)
+    return (members, Selection(from: members, rulesOff: settings.rulesOff))
   }
 
   mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
@@ -58,7 +57,7 @@ extension Replica {
     // V holds valid VIEW-CHANGEs for this view of 2f + 1 different replicas (§4.4).
     var senders = ReplicaSet()
     for viewChange in newView.viewChanges
-    where viewChange.view == w && viewChange.isAuthentic(for: id)
+    where viewChange.view == w && (settings.usesMACs || viewChange.isAuthentic(for: id))
       && settings.members.contains(viewChange.replica) && rejection(of: viewChange) == nil
     {
       senders.insert(viewChange.replica)
@@ -85,6 +84,7 @@ extension Replica {
           .have, newView.prePrepares.count, .need, selection.rows.count, .minS,
           selection.minS.number, .maxS, selection.maxS.number))
     }
+    if settings.usesMACs, let finding = holdUnlessConfirmed(newView, &effects) { return finding }
     // Stable storage: the view is on the disk before a vote in it leaves.
     write(.durableNewView, .newView(newView), &effects)
     enter(newView, selection, &effects)
@@ -108,13 +108,15 @@ extension Replica {
     return zip(proposals, selection.rows).allSatisfy { proposal, row in
       proposal.sequence == row.sequence && proposal.digest == row.digest
         && proposal.view == newView.view && proposal.replica == newView.replica
-        && proposal.isAuthentic(for: id)
+        // With MACs, the NEW-VIEW's own authenticator covers O.
+        && (settings.usesMACs || proposal.isAuthentic(for: id))
     }
   }
 
   private mutating func enter(
     _ newView: NewView, _ selection: Selection, _ effects: inout [Effect]
   ) {
+    if settings.hasOptimisations { abandonView(&effects) }
     // What is complete only after its VIEW-CHANGE has left, it has never told anybody of: no COMMIT was sent for
     // it, and it does not count as prepared (§4.4).
     if isActive || isOff(.active) {
@@ -131,37 +133,27 @@ extension Replica {
     epochState.aheadOfWindow = 0
     for place in log.slots.indices { log.slots[place].leaveView() }
     if tells.contains(.details) {
-      for finding in Selection.ruleResults(on: newView.viewChanges, selection, settings.rulesOff) {
-        effects.observe(.held(finding))
-      }
+      let results: [RuleResult] =
+        settings.usesMACs
+        ? decision(on: newView.viewChanges).ruleResults
+        : Selection.ruleResults(on: newView.viewChanges, selection, settings.rulesOff)
+      for result in results { effects.observe(.held(result)) }
     }
     viewChanges.removeAll { $0.view <= newView.view }
     effects.observe(
       .view(view, active: true, Observation.ViewEntry(newView: newView, selection: selection)))
-    adopt(selection.stable, &effects)
+    if settings.usesMACs {
+      noteStartingCheckpoint(of: selection)
+      fetchStartingCheckpoint(&effects)
+    } else {
+      adopt(selection.stable, &effects)
+    }
     // That checkpoint may have ended the epoch, and this view with it.
     guard view == newView.view else { return }
     lastAssigned = max(selection.maxS, low)
     for proposal in newView.prePrepares
     where proposal.view == view && admits(proposal.sequence) {
-      // Each PRE-PREPARE of O goes into the log, and each backup multicasts a PREPARE for it (§4.4).
-      let place = log.place(of: proposal.sequence)
-      log.slots[place].accept(proposal, in: settings)
-      if proposal.digest == Batch.null.digest { log.slots[place].add(.null) }
-      // It may be committed already: its clock has been judged once, and never is again.
-      if let batch = log.slots[place].batch, batch.clock != nil {
-        let finding = rejectionOfClock(in: batch)
-        if let finding, isOff(.clockOnce) {
-          effects.observe(.held(finding))
-          continue
-        }
-        let values = Values(.n, proposal.sequence.number)
-        report(
-          .details,
-          .held(finding.isNil ? .notYet(.clockOnce, values) : .accepted(.clockOnce, values)),
-          &effects)
-      }
-      if !isPrimary { sendPrepare(at: place, &effects) }
+      acceptReproposal(proposal, &effects)
     }
     fetchMissingBatches(&effects)
     for n in log.numbers {
@@ -170,6 +162,31 @@ extension Replica {
     resumeRequests(&effects)
     receiveBufferedMessages(&effects)
     propose(&effects)
+  }
+
+  /// Each PRE-PREPARE of O goes into the log, and each backup multicasts a PREPARE for it (§4.4).
+  mutating func acceptReproposal(_ proposal: PrePrepare, _ effects: inout [Effect]) {
+    let place = log.place(of: proposal.sequence)
+    log.slots[place].accept(proposal, in: settings)
+    if proposal.digest == Batch.null.digest { log.slots[place].add(.null) }
+    // It may be committed already: its clock has been judged once, and never is again.
+    if let batch = log.slots[place].batch, batch.clock != nil {
+      let finding = rejectionOfClock(in: batch)
+      if let finding, isOff(.clockOnce) {
+        effects.observe(.held(finding))
+        return
+      }
+      let values = Values(.n, proposal.sequence.number)
+      report(
+        .details,
+        .held(finding.isNil ? .notYet(.clockOnce, values) : .accepted(.clockOnce, values)),
+        &effects)
+    }
+    if !isPrimary {
+      sendPrepare(at: place, &effects)
+    } else if settings.usesMACs {
+      recordPrePrepared(proposal)
+    }
   }
 
   /// min-s may be ahead of the own stable checkpoint: its proof is taken over, and the state fetched if it

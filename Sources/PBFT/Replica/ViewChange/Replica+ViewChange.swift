@@ -2,6 +2,7 @@
 extension Replica {
   /// Stops working in its view and asks for view w.
   mutating func startViewChange(to w: View, _ effects: inout [Effect]) {
+    if settings.hasOptimisations { abandonView(&effects) }
     view = w
     isActive = false
     stopTimer(&effects)
@@ -18,8 +19,10 @@ extension Replica {
             ? .notYet(.proofsInViewChange, values) : .accepted(.proofsInViewChange, values)),
         &effects)
     }
-    let viewChange = ViewChange(
-      view: w, stable: stable, prepared: prepared, replica: id, by: signer)
+    let viewChange: ViewChange =
+      settings.usesMACs
+      ? viewChangeWithClaims(&effects)
+      : ViewChange(view: w, stable: stable, prepared: prepared, replica: id, by: signer)
     viewChanges.removeAll { [id] in $0.replica == id }
     viewChanges.append(viewChange)
     // Stable storage: the view it asks for is on its disk before the VIEW-CHANGE leaves.
@@ -35,7 +38,7 @@ extension Replica {
     }
   }
 
-  private func isInWindow(_ n: SequenceNumber, above low: SequenceNumber) -> Bool {
+  func isInWindow(_ n: SequenceNumber, above low: SequenceNumber) -> Bool {
     settings.isWindowOpen || n.number - low.number <= settings.logSize
   }
 
@@ -64,6 +67,7 @@ extension Replica {
     if let finding = rejection(of: viewChange) { return finding }
     viewChanges.removeAll { $0.replica == viewChange.replica }
     viewChanges.append(viewChange)
+    if settings.usesMACs { acknowledge(viewChange, &effects) }
     // Counted now: once the last of them has come, the view is entered and they are gone.
     let have = viewChanges.count { $0.view == viewChange.view }
     joinIfNeeded(&effects)
@@ -76,6 +80,7 @@ extension Replica {
 
   /// What makes a VIEW-CHANGE invalid, or nil.
   func rejection(of viewChange: ViewChange) -> RuleResult? {
+    if settings.usesMACs { return rejectionOfClaims(in: viewChange) }
     // Where messages are signed, a claim without a proof counts for nothing, whichever rule is off.
     guard case .proofs(let stable, _) = viewChange.evidence else {
       return .refused(.stableProof, Values(.have, 0, .need, needs.stable, .n, 0))

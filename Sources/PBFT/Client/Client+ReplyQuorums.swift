@@ -1,0 +1,136 @@
+/// Counting tentative replies, answers to a READ and digest replies (§5.1).
+extension Client {
+  /// The replies that count together, and the rule that says how many are needed.
+  public struct ReplyGroup: Hashable, Sendable {
+    public let rule: Rule
+    public let replies: [Reply]
+    public let requirement: VoteRequirement
+
+    public var isEnough: Bool { replies.count >= requirement.now }
+
+    fileprivate var result: RuleResult {
+      .accepted(rule, Values(.have, replies.count, .need, requirement.now))
+    }
+  }
+
+  /// How many held replies count together with this one, and how many are needed.
+  public func tally(for reply: Reply) -> RuleResult {
+    let held: [Reply] = others.first { $0.request.timestamp == reply.timestamp }?.replies ?? replies
+    return group(of: reply, among: held).result
+  }
+
+  /// The largest set of these replies that supports the result of `reply`.
+  public func group(of reply: Reply, among held: [Reply]) -> ReplyGroup {
+    let equal: [Reply] = held.filter { $0.hasSameResult(as: reply) }
+    func group(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
+      let need: Int = isOff(rule) ? settings.needs.replies : settings.needs.quorum
+      return ReplyGroup(
+        rule: rule, replies: replies,
+        requirement: rule == .replyQuorum
+          ? settings.need(.replies)
+          : VoteRequirement(.quorum, in: settings.members.cluster, now: need))
+    }
+    // 2f + 1 equal answers (§5.1): one is from a correct replica that executed the last accepted write.
+    if reply.kind == .read {
+      return group(.readQuorum, equal.filter { $0.kind == .read && $0.version == reply.version })
+    }
+    let committed: ReplyGroup = group(
+      settings.needsReplyQuorum ? .writeQuorum : .replyQuorum,
+      equal.filter { $0.kind == .committed })
+    let tentative: [Reply] = equal.filter { $0.kind == .tentative }
+    guard !committed.isEnough, !tentative.isEmpty else { return committed }
+    // 2f + 1 replies (§5.1): the request has prepared at f + 1 correct replicas, so it survives a view
+    // change. That holds only within one view, since two views may have given it two sequence numbers.
+    let ofOneView: [Reply] =
+      tentative.map { one in tentative.filter { $0.view == one.view } }.max { $0.count < $1.count }
+      ?? []
+    return group(
+      .tentativeQuorum, committed.replies + (isOff(.tentativeSameView) ? tentative : ofOneView))
+  }
+
+  /// Adds a reply to those held for a request.
+  ///
+  /// Once the request is answered, it also returns the replies that show this; the first has the full result.
+  func count(
+    _ reply: Reply, to request: Request, _ held: inout [Reply], _ effects: inout [Effect]
+  ) -> (RuleResult, [Reply]?) {
+    // A READ and its repetition as an ordered request share a timestamp.
+    guard (reply.kind == .read) == isReading else {
+      return (.nothingNew(.readQuorum, Values(.timestamp, reply.timestamp.number)), nil)
+    }
+    let wasAsking: Bool = mustAskAll(for: request, held)
+    held.removeAll { $0.replica == reply.replica && reply.supersedes($0) }
+    if let rejection = held.take(reply, oneOfEach: !isOff(.oneReply)) { return (rejection, nil) }
+    let own: ReplyGroup = group(of: reply, among: held)
+    if reply.kind == .tentative, !isOff(.tentativeSameView) {
+      let isMixed: Bool = held.contains {
+        $0.kind == .tentative && $0.view != reply.view && $0.hasSameResult(as: reply)
+      }
+      if isMixed || own.isEnough {
+        let verdict: Verdict = own.isEnough ? .accepted : .notYet
+        effects.observe(
+          .held(RuleResult(.tentativeSameView, verdict, Values(.view, reply.view.number))))
+      }
+    }
+    guard let agreed = own.isEnough ? own : agreement(among: held) else { return (own.result, nil) }
+    let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
+    let values: Values = Values(.timestamp, request.timestamp.number, .replica, replier.index)
+    // The digests let it check the one full result (§5.1).
+    if let full = held.first(where: {
+      !$0.isDigest && ($0.hasSameResult(as: agreed.replies[0]) || isOff(.digestReply))
+    }) {
+      guard agreed.replies.contains(where: \.isDigest) else { return (own.result, agreed.replies) }
+      if !isOff(.digestReply) { effects.observe(.held(.accepted(.digestReply, values))) }
+      return (own.result, [full] + agreed.replies.filter { $0 != full })
+    }
+    let isWrong: Bool = held.contains { $0.replica == replier }
+    effects.observe(.held(RuleResult(.digestReply, isWrong ? .refused : .notYet, values)))
+    if !wasAsking, mustAskAll(for: request, held) {
+      effects.append(.broadcast(repetition(of: request)))
+    }
+    return (own.result, nil)
+  }
+
+  /// A group of digests that is large enough, if any.
+  private func agreement(among held: [Reply]) -> ReplyGroup? {
+    held.filter(\.isDigest).map { group(of: $0, among: held) }.first(where: \.isEnough)
+  }
+
+  /// Whether enough digests agree, but the result is wrong or the client has already waited too long for it.
+  private func mustAskAll(for request: Request, _ held: [Reply]) -> Bool {
+    guard settings.usesDigestReplies, agreement(among: held) != nil else { return false }
+    let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
+    return retries > 0 || held.contains { $0.replica == replier }
+  }
+
+  /// The message that asks all replicas again, for full replies (§5.1).
+  func repetition(of request: Request) -> Message {
+    isReading ? .read(ReadRequest(request, wantsFullReplies: true)) : .request(request)
+  }
+
+  /// After a timeout, turns a READ into an ordered request (§5.1); returns whether it did.
+  ///
+  /// If only the full result is missing, it first asks all replicas for that.
+  mutating func abandonRead(_ request: Request, _ effects: inout [Effect]) -> Bool {
+    if retries == 1, agreement(among: replies) != nil {
+      effects.append(.broadcast(repetition(of: request)))
+      return false
+    }
+    let most: Int = replies.map { group(of: $0, among: replies).replies.count }.max() ?? 0
+    let values: Values = Values(
+      .timestamp, request.timestamp.number, .have, most, .need, settings.needs.quorum)
+    effects.observe(.held(.refused(.readQuorum, values)))
+    isReading = false
+    replies.removeAll()
+    return true
+  }
+}
+
+extension Reply {
+  /// Whether it replaces an earlier reply of the same replica, being more final or more complete.
+  fileprivate func supersedes(_ earlier: Reply) -> Bool {
+    if earlier.kind == .tentative, kind == .committed || view > earlier.view { return true }
+    return earlier.isDigest && !isDigest && kind == earlier.kind
+      && (kind != .tentative || view == earlier.view)
+  }
+}

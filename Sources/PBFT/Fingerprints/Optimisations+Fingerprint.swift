@@ -1,0 +1,22 @@
+extension MACState: Fingerprintable {
+  func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(prePrepared, acknowledgements, unconfirmedNewViews, startingCheckpoint)
+    fingerprint.combine(unverifiedProposals.count)
+    for proposal in unverifiedProposals { fingerprint.combine(proposal.prePrepare, proposal.batch) }
+  }
+}
+
+extension OptimisationState: Fingerprintable {
+  func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(tentative, tentativeState, rolledBack, readFloor, pendingReads, decisions)
+    fingerprint.combine(executed.count)
+    for one in executed { fingerprint.combine(one.sequence, one.batch, one.wasForwarded) }
+  }
+}
+
+extension TentativeExecution: Fingerprintable {
+  /// The outcomes follow from the batch and the state before it.
+  public func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(sequence, view, batch)
+  }
+}

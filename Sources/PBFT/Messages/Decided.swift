@@ -1,0 +1,25 @@
+/// ⟨DECIDED, e, n, d, i⟩: replica i has executed this batch at sequence number n.
+///
+/// This is decision forwarding (Berger, Reiser and Bessani, SRDS 2021), which is not in the paper.
+public struct Decided: Signed {
+  public let sequence: SequenceNumber
+  public let batch: Batch
+  /// The epoch of the members that decided it.
+  public let epoch: Int
+  public let replica: ReplicaID
+  public let signature: Signature
+
+  public init(
+    sequence: SequenceNumber, batch: Batch, replica: ReplicaID, in epoch: Int = 0, by signer: Signer
+  ) {
+    self.sequence = sequence
+    self.batch = batch
+    self.epoch = epoch
+    self.replica = replica
+    signature = signer.sign(as: .replica(replica), in: epoch) {
+      .vote("DECIDED", View(0, in: epoch), sequence, batch.digest, replica)
+    }
+  }
+
+  public var digest: Digest { batch.digest }
+}

@@ -1,0 +1,66 @@
+/// ⟨REPLY, v, t, c, i, r⟩σi: the result of a request, and the view its sender is in (§4.1).
+public struct Reply: Signed {
+  /// The kind of execution that a reply reports (§5.1).
+  public enum Kind: UInt8, Hashable, Sendable {
+    /// The request has committed at the sender.
+    case committed
+    /// The request has only prepared, so its execution may be rolled back.
+    case tentative
+    /// The sender answered a READ without ordering it.
+    case read
+  }
+
+  public let view: View
+  public let timestamp: Timestamp
+  public let client: ClientID
+  public let replica: ReplicaID
+  public let kind: Kind
+  /// Whether ``result`` holds only the result's digest, in hexadecimal (§5.1).
+  public let isDigest: Bool
+  public let signature: Signature
+  public let result: String
+  /// For a READ, the sequence number of the key's last write, or of the last checkpoint if that is later.
+  ///
+  /// Answers must agree on it. A key can return to an earlier value, and equal results from before
+  /// and after another write would let a later read return that write.
+  public let version: SequenceNumber
+
+  public init(
+    view: View, timestamp: Timestamp, client: ClientID, replica: ReplicaID, result: String,
+    by signer: Signer
+  ) {
+    self.init(
+      .committed, view: view, timestamp: timestamp, client: client, replica: replica,
+      result: result, by: signer)
+  }
+
+  public init(
+    _ kind: Kind, view: View, timestamp: Timestamp, client: ClientID, replica: ReplicaID,
+    result: String, isDigest: Bool = false, version: SequenceNumber = .zero, by signer: Signer
+  ) {
+    self.view = view
+    self.timestamp = timestamp
+    self.client = client
+    self.replica = replica
+    self.kind = kind
+    self.isDigest = isDigest
+    self.result = result
+    self.version = version
+    signature = signer.sign(as: .replica(replica), in: view.epoch, for: client) {
+      .reply(view, timestamp, client, replica, result, kind, isDigest, version)
+    }
+  }
+
+  /// What a digest reply holds in place of this result.
+  public static func digest(of result: String) -> String {
+    var encoder: Encoder = Encoder(tag: "result")
+    encoder.append(result)
+    return Digest(of: encoder).description
+  }
+
+  /// Whether two replies report the same result, in full or as a digest.
+  public func hasSameResult(as other: Reply) -> Bool {
+    if isDigest == other.isDigest { return result == other.result }
+    return isDigest ? result == Self.digest(of: other.result) : other.hasSameResult(as: self)
+  }
+}

@@ -1,0 +1,223 @@
+/// The decision procedure of the view change with MACs, with every count that it rests on (TOCS 2002).
+///
+/// The new primary, the backups that check its NEW-VIEW and the screen all use this one function.
+public struct ClaimDecision: Hashable, Sendable {
+  /// A checkpoint that some replica claims in *C*.
+  public struct CheckpointCandidate: Hashable, Sendable {
+    public let entry: Claims.Entry
+    /// The replicas that claim it; f + 1 are needed.
+    public let holders: [ReplicaID]
+    /// The replicas whose stable checkpoint is not above it; a quorum is needed.
+    public let notAhead: [ReplicaID]
+  }
+
+  /// A batch that some replica claims in *P*.
+  public struct Candidate: Hashable, Sendable {
+    public let entry: Claims.Entry
+    public let claimants: [ReplicaID]
+    /// A1: the replicas that prepared nothing later, and nothing else in that view; a quorum is needed.
+    public let unopposed: [ReplicaID]
+    /// A2: the replicas that pre-prepared it in that view or later; f + 1 are needed.
+    public let vouchers: [ReplicaID]
+  }
+
+  /// The result for one sequence number.
+  public enum Outcome: Hashable, Sendable {
+    case chosen(Claims.Entry)
+    case null
+    /// More VIEW-CHANGEs are needed.
+    case waits
+  }
+
+  /// One sequence number above the chosen checkpoint.
+  public struct Row: Hashable, Sendable {
+    public let sequence: SequenceNumber
+    /// Highest view first. Two can pass only if neither committed, so a tie goes by digest.
+    public let candidates: [Candidate]
+    /// B: the replicas that prepared nothing here; a quorum is needed for null.
+    public let unprepared: [ReplicaID]
+    public let outcome: Outcome
+  }
+
+  /// *2f + 1*.
+  public let quorum: Int
+  /// *f + 1*.
+  public let weak: Int
+  /// Highest first.
+  public let checkpoints: [CheckpointCandidate]
+  /// The checkpoint that the view starts from; nil if none qualifies yet.
+  public private(set) var checkpoint: CheckpointCandidate?
+  /// A row for each sequence number from the checkpoint to the highest one claimed in *P*.
+  public private(set) var rows: [Row] = []
+
+  private let claims: [Claimed]
+  private let rulesOff: RuleSet
+
+  private struct Claimed: Hashable, Sendable {
+    let replica: ReplicaID
+    let claims: Claims
+  }
+
+  /// Weighs the claims of these well-formed VIEW-CHANGEs, one per replica.
+  public init(_ viewChanges: [ViewChange], members: Membership, logSize: Int, rulesOff: RuleSet) {
+    let needs: Thresholds = Thresholds(members.cluster, without: rulesOff)
+    let all: [Claimed] = viewChanges.sorted { $0.replica < $1.replica }.compactMap { viewChange in
+      viewChange.claims.map { Claimed(replica: viewChange.replica, claims: $0) }
+    }
+    (quorum, weak, claims, self.rulesOff) = (needs.newView, needs.weak, all, rulesOff)
+    checkpoints = Set(all.flatMap(\.claims.checkpoints))
+      .sorted { ($1.sequence, $0.digest, $0.view) < ($0.sequence, $1.digest, $1.view) }
+      .map { entry in
+        CheckpointCandidate(
+          entry: entry,
+          holders: all.filter { $0.claims.checkpoints.contains(entry) }.map(\.replica),
+          notAhead: all.filter { $0.claims.low <= entry.sequence }.map(\.replica))
+      }
+    checkpoint = checkpoints.first(where: qualifies)
+    guard let start = checkpoint?.entry.sequence else { return }
+    // A quorum has h <= start, so nothing has committed above start + L.
+    let isWindowOpen: Bool =
+      rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
+    let limit: SequenceNumber = start + (isWindowOpen ? Selection.mostRows : logSize)
+    let last: SequenceNumber =
+      all.flatMap(\.claims.prepared).map(\.sequence).filter { $0 > start && $0 <= limit }.max()
+      ?? start
+    rows = (start.number..<last.number).map { row(at: SequenceNumber($0 + 1)) }
+  }
+
+  /// A correct replica holds the checkpoint, and a quorum can still report what lies above it.
+  private func qualifies(_ candidate: CheckpointCandidate) -> Bool {
+    rulesOff.contains(.checkpointChoice)
+      || (candidate.holders.count >= weak && candidate.notAhead.count >= quorum)
+  }
+
+  private func replicas(where isTrue: (Claims) -> Bool) -> [ReplicaID] {
+    claims.filter { isTrue($0.claims) }.map(\.replica)
+  }
+
+  private func row(at n: SequenceNumber) -> Row {
+    let candidates: [Candidate] = Set(claims.flatMap(\.claims.prepared).filter { $0.sequence == n })
+      .sorted { ($1.view, $0.digest) < ($0.view, $1.digest) }.map(candidate)
+    // B. A replica with h >= n has discarded n, so its silence shows nothing.
+    let unprepared: [ReplicaID] = replicas { claims in
+      (claims.low < n || rulesOff.contains(.nullBelow))
+        && !claims.prepared.contains { $0.sequence == n }
+    }
+    let chosen: Candidate? = candidates.first { isUnopposed($0) && isVouchedFor($0) }
+    let outcome: Outcome =
+      chosen.map { .chosen($0.entry) } ?? (unprepared.count >= quorum ? .null : .waits)
+    return Row(sequence: n, candidates: candidates, unprepared: unprepared, outcome: outcome)
+  }
+
+  private func candidate(_ entry: Claims.Entry) -> Candidate {
+    let n: SequenceNumber = entry.sequence
+    return Candidate(
+      entry: entry, claimants: replicas { $0.prepared.contains(entry) },
+      unopposed: replicas { claims in
+        claims.low < n
+          && claims.prepared.allSatisfy { $0.sequence != n || $0.view < entry.view || $0 == entry }
+      },
+      vouchers: replicas { claims in
+        claims.prePrepared.contains {
+          $0.sequence == n && $0.digest == entry.digest && $0.view >= entry.view
+        }
+      })
+  }
+
+  /// A1: no other batch can have committed here.
+  private func isUnopposed(_ candidate: Candidate) -> Bool {
+    candidate.unopposed.count >= quorum || rulesOff.contains(.noConflict)
+  }
+
+  /// A2: a correct replica has seen the batch proposed, so the claim is not invented.
+  private func isVouchedFor(_ candidate: Candidate) -> Bool {
+    candidate.vouchers.count >= weak || rulesOff.contains(.vouchedPrepared)
+  }
+
+  /// The rows of *O*: nulls at the end are left out, unless they prepared and so may have committed.
+  private var proposedRows: ArraySlice<Row> {
+    let last: Int? = rows.lastIndex { row in
+      guard case .chosen(let entry) = row.outcome else { return false }
+      return entry.digest != Batch.null.digest || !rulesOff.contains(.preparedNullKept)
+    }
+    return rows[..<(last.map { $0 + 1 } ?? 0)]
+  }
+
+  /// What the new view takes over, or what is still missing.
+  public var choice: Selection.Choice {
+    guard claims.count >= quorum else {
+      return .waits(Selection.Shortage(sequence: nil, have: claims.count, need: quorum))
+    }
+    guard let start = checkpoint?.entry else { return .waits(checkpointShortage) }
+    if let open = rows.first(where: { $0.outcome == .waits }) {
+      return .waits(
+        Selection.Shortage(sequence: open.sequence, have: open.unprepared.count, need: quorum))
+    }
+    let proposed: [Selection.Row] = proposedRows.compactMap { row in
+      guard let chosen = row.candidates.first(where: { row.outcome == .chosen($0.entry) }) else {
+        return rulesOff.contains(.nullRequest)
+          ? nil : Selection.Row(sequence: row.sequence, digest: Batch.null.digest, reason: .null)
+      }
+      return Selection.Row(
+        sequence: row.sequence, digest: chosen.entry.digest,
+        reason: .proof(chosen.entry.view, from: chosen.claimants))
+    }
+    let stable: StableProof =
+      start.sequence == .zero
+      ? .start : StableProof(sequence: start.sequence, digest: start.digest, checkpoints: [])
+    return .decided(
+      Selection(
+        minS: start.sequence, maxS: proposedRows.last?.sequence ?? start.sequence, stable: stable,
+        rows: proposed))
+  }
+
+  /// The holders of the best-supported checkpoint that a quorum has not passed.
+  private var checkpointShortage: Selection.Shortage {
+    let most: Int? = checkpoints.filter { $0.notAhead.count >= quorum }.map(\.holders.count).max()
+    return Selection.Shortage(sequence: nil, have: most ?? 0, need: weak)
+  }
+
+  /// The verdict of each enabled rule on the checkpoints and on each row, up to the one chosen.
+  public var ruleResults: [RuleResult] {
+    var results: [RuleResult] = []
+    for candidate in checkpoints {
+      let isHeld: Bool = candidate.holders.count >= weak
+      let (have, need): (Int, Int) =
+        isHeld && candidate != checkpoint
+        ? (candidate.notAhead.count, quorum) : (candidate.holders.count, weak)
+      results.append(result(.checkpointChoice, candidate.entry.sequence, have, need))
+      if candidate == checkpoint { break }
+    }
+    for row in rows { results += self.results(for: row) }
+    return results.filter { !rulesOff.contains($0.rule) }
+  }
+
+  private func results(for row: Row) -> [RuleResult] {
+    let n: SequenceNumber = row.sequence
+    var results: [RuleResult] = []
+    for candidate in row.candidates {
+      let view: View = candidate.entry.view
+      results.append(result(.noConflict, n, candidate.unopposed.count, quorum, in: view))
+      results.append(result(.vouchedPrepared, n, candidate.vouchers.count, weak, in: view))
+      guard row.outcome == .chosen(candidate.entry) else { continue }
+      if candidate.entry.digest == Batch.null.digest {
+        results.append(.accepted(.preparedNullKept, Values(.n, n.number)))
+      }
+      return results
+    }
+    results.append(result(.nullBelow, n, row.unprepared.count, quorum))
+    if row.outcome == .null, n > proposedRows.last?.sequence ?? .zero {
+      results.append(.notYet(.preparedNullKept, Values(.n, n.number)))
+    }
+    return results
+  }
+
+  private func result(
+    _ rule: Rule, _ n: SequenceNumber, _ have: Int, _ need: Int, in view: View? = nil
+  ) -> RuleResult {
+    RuleResult(
+      rule, have >= need ? .accepted : .notYet,
+      view.map { Values(.n, n.number, .view, $0.number, .have, have, .need, need) }
+        ?? Values(.n, n.number, .have, have, .need, need))
+  }
+}

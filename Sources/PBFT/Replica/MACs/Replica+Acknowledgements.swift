@@ -1,0 +1,139 @@
+/// VIEW-CHANGE-ACKs, which let a replica rely on a VIEW-CHANGE that it cannot prove (TOCS 2002).
+extension Replica {
+  /// Reports a VIEW-CHANGE that it has accepted to the primary of that view.
+  func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
+    let h: SequenceNumber = viewChange.low
+    report(
+      .details,
+      .held(
+        .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number))),
+      &effects)
+    let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
+    if newPrimary != id { acknowledge(viewChange, to: newPrimary, &effects) }
+  }
+
+  private func acknowledge(
+    _ viewChange: ViewChange, to receiver: ReplicaID, _ effects: inout [Effect]
+  ) {
+    // A NEW-VIEW already vouches for its primary's own VIEW-CHANGE.
+    guard !isOff(.viewChangeAck), viewChange.replica != receiver,
+      viewChange.replica != settings.primary(of: viewChange.view)
+    else { return }
+    let ack: ViewChangeAck = ViewChangeAck(
+      view: viewChange.view, subject: viewChange.replica, digest: viewChange.digest, replica: id,
+      by: signer.addressing(receiver))
+    effects.append(.send(.viewChangeAck(ack), to: .replica(receiver)))
+  }
+
+  /// Acknowledges the VIEW-CHANGEs of its view to a replica that has not entered that view.
+  func resendAcknowledgements(to receiver: ReplicaID, _ effects: inout [Effect]) {
+    guard !isPrimary else { return }
+    let held: [ViewChange] =
+      isActive
+      ? newView?.viewChanges ?? [] : viewChanges.filter { $0.view == view && $0.replica != id }
+    for viewChange in held { acknowledge(viewChange, to: receiver, &effects) }
+  }
+
+  mutating func receive(_ ack: ViewChangeAck, _ effects: inout [Effect]) -> RuleResult {
+    let subject: Values = Values(.replica, ack.subject.index, .view, ack.view.number)
+    guard ack.view.epoch == view.epoch else {
+      return .refused(.sameEpoch, Values(.view, ack.view.number, .ownView, view.number))
+    }
+    guard settings.usesMACs, settings.members.contains(ack.subject) else {
+      return .refused(.viewChangeAck, subject)
+    }
+    let isSamePair: (ViewChangeAck) -> Bool = {
+      $0.replica == ack.replica && $0.subject == ack.subject
+    }
+    guard isAhead(ack.view),
+      !acknowledgements.contains(where: { isSamePair($0) && $0.view >= ack.view })
+    else { return .nothingNew(.viewChangeAck, subject) }
+    macs.acknowledgements.removeAll(where: isSamePair)
+    macs.acknowledgements.append(ack)
+    let have: Int = acknowledgers(of: ack.subject, ack.view, ack.digest).count
+    let need: Int = settings.primary(of: ack.view) == id ? acknowledgementsNeeded : needs.weak - 1
+    sendNewView(&effects)
+    return .accepted(
+      .viewChangeAck,
+      Values(.replica, ack.subject.index, .view, ack.view.number, .have, have, .need, need))
+  }
+
+  /// Whether this replica can still enter a view.
+  private func isAhead(_ other: View) -> Bool { other > view || (other == view && !isActive) }
+
+  /// *2f − 1*: with the author and the new primary, a quorum then holds the VIEW-CHANGE.
+  public var acknowledgementsNeeded: Int { isOff(.viewChangeAck) ? 0 : max(0, needs.quorum - 2) }
+
+  /// The replicas that have acknowledged a VIEW-CHANGE here, other than its author and the new primary.
+  public func acknowledgers(of viewChange: ViewChange) -> [ReplicaID] {
+    acknowledgers(of: viewChange.replica, viewChange.view, viewChange.digest)
+  }
+
+  private func acknowledgers(of subject: ReplicaID, _ view: View, _ digest: Digest) -> [ReplicaID] {
+    acknowledgements.filter { $0.subject == subject && $0.view == view && $0.digest == digest }
+      .map(\.replica).filter { $0 != subject && $0 != settings.primary(of: view) }.sorted()
+  }
+
+  /// *S*, at the new primary: its own VIEW-CHANGE, then those that enough replicas have acknowledged.
+  public var acknowledgedViewChanges: [ViewChange] {
+    let matching: [ViewChange] = viewChanges.filter { $0.view == view }
+    return matching.filter { $0.replica == id }
+      + matching.filter {
+        $0.replica != id && acknowledgers(of: $0).count >= acknowledgementsNeeded
+      }
+  }
+
+  /// The VIEW-CHANGEs in a NEW-VIEW for which this replica has only the new primary's word.
+  public func unconfirmed(in newView: NewView) -> [ViewChange] {
+    isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
+  }
+
+  private func isConfirmed(_ named: ViewChange, in newView: NewView) -> Bool {
+    if named.replica == newView.replica { return true }
+    if viewChanges.contains(where: { $0.digest == named.digest }) { return true }
+    if named.isAuthentic(for: id),
+      named.signature.authenticator.keyNumber(for: id).map(isCurrent) ?? true
+    {
+      return true
+    }
+    let isConfirmedByAuthor: Bool = acknowledgements.contains {
+      $0.replica == named.replica && $0.subject == named.replica && $0.digest == named.digest
+    }
+    // With the new primary they are f + 1, so a correct replica received it from its author.
+    return isConfirmedByAuthor || acknowledgers(of: named).count + 1 >= needs.weak
+  }
+
+  /// Holds a NEW-VIEW until all its VIEW-CHANGEs are confirmed; returns nil once they are.
+  mutating func holdUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult? {
+    let missing: [ViewChange] = unconfirmed(in: newView)
+    let count: Int = newView.viewChanges.count
+    guard let first = missing.first else {
+      let values: Values = Values(.view, newView.view.number, .have, count, .need, count)
+      if !isOff(.ownWords) { report(.details, .held(.accepted(.ownWords, values)), &effects) }
+      return nil
+    }
+    // The others answer a STATUS with their acknowledgements.
+    if !unconfirmedNewViews.contains(where: { $0.view == newView.view }) {
+      effects.append(.broadcast(.status(status)))
+    }
+    macs.unconfirmedNewViews.removeAll { $0.replica == newView.replica }
+    macs.unconfirmedNewViews.append(newView)
+    return .kept(
+      .ownWords,
+      Values(
+        .replica, first.replica.index, .view, newView.view.number, .have, count - missing.count,
+        .need, count))
+  }
+
+  /// Processes the held NEW-VIEWs that are now confirmed, and drops those of views that have passed.
+  mutating func retryUnconfirmedNewViews(_ effects: inout [Effect]) {
+    for newView in unconfirmedNewViews
+    where !isAhead(newView.view) || unconfirmed(in: newView).isEmpty {
+      macs.unconfirmedNewViews.removeAll { $0 == newView }
+      guard isAhead(newView.view) else { continue }
+      processLater(.newView(newView), &effects) { replica, effects in
+        replica.receive(newView, &effects)
+      }
+    }
+  }
+}

@@ -1,0 +1,94 @@
+/// Checking MACs and replacing their keys (§5.2; TOCS 2002).
+extension Replica {
+  /// Checks who delivered a message with MACs and under which key; returns why it is rejected, or nil.
+  mutating func checkMACs(
+    of message: Message, link: Principal, _ effects: inout [Effect]
+  ) -> RuleResult? {
+    guard !message.authenticator.isEmpty, !isOff(.authentic), message.kind != .request else {
+      return nil
+    }
+    // A forwarder cannot tell whether this replica's entry is valid, so only requests are relayed (§5.2).
+    if link != message.author, !isOff(.ownWords) {
+      guard case .replica(let forwarder) = link else { return .refused(.ownWords) }
+      return .refused(.ownWords, Values(.replica, forwarder.index))
+    }
+    guard case .replica(let sender) = message.author,
+      let used = message.authenticator.keyNumber(for: id)
+    else { return nil }
+    startKeyTimer(&effects)
+    guard !isCurrent(key: used) else { return nil }
+    // The sender may have missed the NEW-KEY, and this replica has now missed a message.
+    effects.append(.send(newKey, to: .replica(sender)))
+    isBehind = true
+    return .refused(
+      .keyCurrent, Values(.replica, sender.index, .have, used, .need, signer.currentKeyNumber))
+  }
+
+  /// A MAC under an old key is rejected, since an attacker may have learnt that key (TOCS 2002).
+  func isCurrent(key: Int) -> Bool { key == signer.currentKeyNumber || isOff(.keyCurrent) }
+
+  private var newKey: Message { .newKey(NewKey(counter: keyCounter, replica: id, by: signer)) }
+
+  /// The timer runs from the first use of a key, so that an idle cluster comes to rest.
+  private mutating func startKeyTimer(_ effects: inout [Effect]) {
+    guard let period = settings.keyRefresh, keys.value.token == nil else { return }
+    let token: Int = nextToken()
+    keys.value.token = token
+    effects.append(.setTimer(.keyRefresh, token: token, after: period))
+  }
+
+  mutating func keyTimerFired(_ token: Int, _ effects: inout [Effect]) {
+    guard settings.usesMACs,
+      token == Self.forcedToken || token == keys.value.token || isOff(.timerCurrent)
+    else {
+      effects.observe(.held(.nothingNew(.timerCurrent)))
+      return
+    }
+    refreshKeys(&effects)
+  }
+
+  /// Chooses new keys for the messages that it receives, and announces them in a signed NEW-KEY.
+  mutating func refreshKeys(_ effects: inout [Effect]) {
+    keys.value.token = nil
+    signer.keyCounter += 1
+    effects.observe(.held(.accepted(.keyCurrent, Values(.need, signer.currentKeyNumber))))
+    effects.append(.broadcast(newKey))
+  }
+
+  mutating func receive(_ newKey: NewKey, _ effects: inout [Effect]) -> RuleResult {
+    let sender: ReplicaID = newKey.replica
+    let values: Values = Values(
+      .replica, sender.index, .have, newKey.counter % Authenticator.keyCount)
+    var counters: [Int] = keys.value.counters
+    while counters.count <= sender.index { counters.append(0) }
+    guard settings.usesMACs, sender != id, newKey.counter > counters[sender.index] else {
+      return .nothingNew(.keyCurrent, values)
+    }
+    counters[sender.index] = newKey.counter
+    keys.value.counters = counters
+    signer.useKey(newKey.counter, for: sender)
+    // The sender rejects whatever is still in flight under its old key.
+    if isMember, settings.members.contains(sender) { resendUndecided(to: sender, &effects) }
+    return .accepted(.keyCurrent, values)
+  }
+
+  /// One of its own messages, ready to be sent again to one replica.
+  ///
+  /// With MACs, it gets an entry under the receiver's current key.
+  func renewed(_ message: Message, for receiver: ReplicaID) -> Message {
+    guard settings.usesMACs else { return message }
+    switch message {
+    case .checkpoint(let checkpoint) where checkpoint.isSigned: return message
+    default: return message.altered(nil, by: signer.addressing(receiver))
+    }
+  }
+
+  /// Its VIEW-CHANGE, ready to be sent again.
+  ///
+  /// It keeps an entry for everybody, because the new primary may include it in the NEW-VIEW.
+  var renewedViewChange: Message? {
+    viewChanges.first { $0.replica == id }.map {
+      .viewChange(settings.usesMACs ? $0.altered(nil, by: signer) : $0)
+    }
+  }
+}

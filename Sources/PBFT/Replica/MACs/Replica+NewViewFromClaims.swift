@@ -1,0 +1,120 @@
+/// Starting a view from claims (TOCS 2002).
+extension Replica {
+  func decision(on viewChanges: [ViewChange]) -> ClaimDecision {
+    ClaimDecision(
+      viewChanges, members: settings.members, logSize: settings.logSize,
+      rulesOff: settings.rulesOff)
+  }
+
+  /// As the new primary: the VIEW-CHANGEs for its NEW-VIEW and what follows from them; nil while it must wait.
+  func selectionFromClaims(_ effects: inout [Effect]) -> ([ViewChange], Selection)? {
+    let acknowledged: [ViewChange] = acknowledgedViewChanges
+    guard acknowledged.count >= needs.newView else {
+      let values: Values = Values(
+        .view, view.number, .have, acknowledged.count, .need, needs.newView)
+      report(.details, .held(.notYet(.viewChangeAck, values)), &effects)
+      return nil
+    }
+    let decision: ClaimDecision = decision(on: acknowledged)
+    guard case .decided(let selection) = decision.choice else {
+      for result in decision.ruleResults where result.verdict != .accepted {
+        report(.details, .held(result), &effects)
+      }
+      return nil
+    }
+    // A3: it proposes only what it holds. It waits instead of choosing otherwise, since the backups
+    // repeat the choice without this condition.
+    let missing: [Selection.Row] = missingBodies(of: selection)
+    for row in missing {
+      report(.details, .held(.notYet(.bodyHeld, Values(.n, row.sequence.number))), &effects)
+      let fetch: Fetch = Fetch(.batch(row.sequence, row.digest), replica: id, by: signer)
+      effects.append(.broadcast(.fetch(fetch)))
+    }
+    guard missing.isEmpty else { return nil }
+    for row in selection.rows where needsBody(row) {
+      report(.details, .held(.accepted(.bodyHeld, Values(.n, row.sequence.number))), &effects)
+    }
+    return (acknowledged, selection)
+  }
+
+  /// The re-proposed batches that a new primary must fetch before it sends its NEW-VIEW.
+  public func missingBodies(of selection: Selection) -> [Selection.Row] {
+    selection.rows.filter { row in
+      needsBody(row) && log[row.sequence]?.batches.contains { $0.digest == row.digest } != true
+    }
+  }
+
+  /// The log has no room for a batch outside the watermarks.
+  private func needsBody(_ row: Selection.Row) -> Bool {
+    !isOff(.bodyHeld) && row.digest != Batch.null.digest && admits(row.sequence)
+  }
+
+  /// Stores a fetched batch that its NEW-VIEW waits for; returns false if it waits for no such batch.
+  mutating func storeAwaitedBody(
+    _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
+  ) -> Bool {
+    guard !isActive, isPrimary,
+      case .decided(let selection) = decision(on: acknowledgedViewChanges).choice,
+      missingBodies(of: selection).contains(where: { $0.sequence == n && $0.digest == batch.digest }
+      ),
+      settings.requestsUseMACs || batch.requests.allSatisfy({ $0.isAuthentic(for: id) })
+    else { return false }
+    let place: Int = log.place(of: n)
+    log.slots[place].add(batch)
+    sendNewView(&effects)
+    return true
+  }
+
+  /// Notes the checkpoint that a new view starts from.
+  ///
+  /// It is not stable yet: f + 1 claims show only that one correct replica holds it. If that replica
+  /// discarded its log now, the others might never gather enough claims or CHECKPOINTs to follow.
+  mutating func noteStartingCheckpoint(of selection: Selection) {
+    macs.startingCheckpoint = selection.stable.digest.map { Claims.Entry(selection.minS, $0) }
+    macs.acknowledgements.removeAll { [view] in $0.view <= view }
+  }
+
+  /// Fetches the state that its view starts from, unless it has that state.
+  mutating func fetchStartingCheckpoint(_ effects: inout [Effect]) {
+    guard let start = macs.startingCheckpoint, start.sequence > low else { return }
+    let holders: [ReplicaID] = (newView?.viewChanges ?? [])
+      .filter { $0.claims?.checkpoints.contains(start) == true }.map(\.replica)
+    repairState(at: start.sequence, start.digest, from: holders, &effects)
+  }
+
+  /// Rejects a proposal at or below the checkpoint that the view starts from, which may be above h.
+  func rejectionBelowStart(_ n: SequenceNumber) -> RuleResult? {
+    guard let start = macs.startingCheckpoint?.sequence, n <= start else { return nil }
+    return .refused(
+      .withinWatermarks, Values(.n, n.number, .low, start.number, .high, high.number))
+  }
+
+  /// After h has moved: shortens *Q*, and takes up the rows of the NEW-VIEW that lay above H before.
+  mutating func followWatermarksWithClaims(_ effects: inout [Effect]) {
+    macs.prePrepared.removeAll { [low] in $0.sequence <= low }
+    guard isActive, let newView, newView.view == view else { return }
+    let rows: [PrePrepare] = newView.prePrepares.filter {
+      admits($0.sequence) && $0.sequence <= epochEnd && log[$0.sequence]?.prePrepare == nil
+    }
+    for row in rows {
+      acceptReproposal(row, &effects)
+      if let place = log.find(row.sequence) { advancePhase(at: place, &effects) }
+    }
+    if !rows.isEmpty { fetchMissingBatches(&effects) }
+  }
+
+  /// Restores *Q* and the starting checkpoint after a crash.
+  mutating func restoreClaims(from disk: StableStorage) {
+    for entry in disk.entries where entry.sequence > low {
+      for replaced in entry.replaced where replaced.view.epoch == view.epoch {
+        recordPrePrepared(replaced)
+      }
+      if let accepted = entry.accepted, accepted.view.epoch == view.epoch {
+        recordPrePrepared(accepted)
+      }
+    }
+    if let newView, case .decided(let selection) = decision(on: newView.viewChanges).choice {
+      noteStartingCheckpoint(of: selection)
+    }
+  }
+}

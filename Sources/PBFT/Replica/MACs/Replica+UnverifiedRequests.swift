@@ -1,0 +1,71 @@
+/// Requests whose authenticator is valid at some replicas only (TOCS 2002).
+extension Replica {
+  /// Decides on a proposal with a request that this replica cannot verify; nil lets it pass.
+  mutating func checkUnverified(
+    _ request: Request, in proposal: UnverifiedProposal, _ effects: inout [Effect]
+  ) -> RuleResult? {
+    let n: SequenceNumber = proposal.prePrepare.sequence
+    if isBelieved(request, in: proposal.batch, at: n, &effects) { return nil }
+    guard settings.requestsUseMACs, !isOff(.requestVouched), log[n]?.prePrepare == nil else {
+      return .refused(.requestsAuthentic, Values(.client, Int(request.client.number)))
+    }
+    if !unverifiedProposals.contains(where: { $0.prePrepare.sequence == n }) {
+      macs.unverifiedProposals.append(proposal)
+    }
+    // The empty slot makes the replica ask for what it misses.
+    _ = log.place(of: n)
+    return .kept(.requestVouched, vouching(for: request, in: proposal.batch, at: n))
+  }
+
+  /// Whether a correct replica has verified a request whose MAC is invalid here.
+  func isBelieved(
+    _ request: Request, in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
+  ) -> Bool {
+    guard settings.requestsUseMACs else { return false }
+    if waiting.contains(where: { $0.request.digest == request.digest }) { return true }
+    // A new view re-proposes only what f + 1 replicas have pre-prepared.
+    if let slot = log[n], slot.prePrepare?.digest == batch.digest, isTakenOver(slot) { return true }
+    guard !isOff(.requestVouched), vouchers(for: batch, at: n) >= needs.weak else { return false }
+    report(
+      .details, .held(.accepted(.requestVouched, vouching(for: request, in: batch, at: n))),
+      &effects)
+    return true
+  }
+
+  /// The primary and the backups that have sent a PREPARE for this batch: of f + 1, one is correct.
+  private func vouchers(for batch: Batch, at n: SequenceNumber) -> Int {
+    1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
+  }
+
+  private func vouching(for request: Request, in batch: Batch, at n: SequenceNumber) -> Values {
+    Values(
+      .client, Int(request.client.number), .n, n.number, .have, vouchers(for: batch, at: n), .need,
+      needs.weak)
+  }
+
+  /// Processes the held PRE-PREPAREs for which enough replicas now vouch.
+  mutating func retryUnverifiedProposals(_ effects: inout [Effect]) {
+    for proposal in unverifiedProposals {
+      let n: SequenceNumber = proposal.prePrepare.sequence
+      let isObsolete: Bool = n <= low || log[n]?.prePrepare != nil
+      guard isObsolete || vouchers(for: proposal.batch, at: n) >= needs.weak else { continue }
+      macs.unverifiedProposals.removeAll { $0 == proposal }
+      guard !isObsolete else { continue }
+      processLater(.prePrepare(proposal.prePrepare, proposal.batch), &effects) { replica, effects in
+        replica.receive(proposal.prePrepare, proposal.batch, &effects)
+      }
+    }
+  }
+
+  /// On leaving a view, forgets the requests that may be valid at too few replicas.
+  ///
+  /// A former primary would otherwise force one view change after another for a request that only
+  /// it can verify. A correct client sends its request again.
+  mutating func dropUnverifiedRequests() {
+    macs.unverifiedProposals.removeAll()
+    guard settings.requestsUseMACs, isActive, isPrimary else { return }
+    let unprepared: [Request] = log.slots.filter { $0.announced < .prepared }
+      .flatMap { $0.batch?.requests ?? [] }
+    waiting.removeAll { unprepared.contains($0.request) }
+  }
+}

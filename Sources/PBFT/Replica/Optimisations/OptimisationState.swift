@@ -1,0 +1,102 @@
+/// What a replica keeps for tentative execution, read-only requests and decision forwarding.
+struct OptimisationState: EmptyByDefault {
+  var tentative: TentativeExecution?
+  /// The state after ``tentative``; the replica's own state stays the committed one.
+  var tentativeState: Snapshot?
+  var rolledBack: TentativeExecution?
+  /// The highest sequence number for which it may have sent a reply that its state no longer reflects.
+  var readFloor: SequenceNumber = .zero
+  var pendingReads: [ReadRequest] = []
+  var decisions: [Decided] = []
+  /// The batches executed above h, in order, where decisions are forwarded.
+  var executed: [ExecutedBatch] = []
+
+  struct ExecutedBatch: Hashable, Sendable {
+    let sequence: SequenceNumber
+    let batch: Batch
+    /// Whether DECIDED messages rather than COMMITs made the replica execute it.
+    let wasForwarded: Bool
+  }
+}
+
+/// The execution of a batch that has prepared but not committed (§5.1).
+public struct TentativeExecution: Hashable, Sendable {
+  /// What one request of the batch returned.
+  public struct Outcome: Hashable, Sendable {
+    public let request: Request
+    /// Nil if an earlier request of its client is missing, so that it was postponed.
+    public let result: String?
+    /// Whether it had been executed before, so that the stored result was returned.
+    public let isSkipped: Bool
+  }
+
+  public let sequence: SequenceNumber
+  public let view: View
+  public let batch: Batch
+  public let outcomes: [Outcome]
+}
+
+extension Replica {
+  var optimisations: OptimisationState {
+    get { optimisationState.value }
+    _modify { yield &optimisationState.value }
+  }
+
+  /// The batch after ``lastExecuted``, if it has been executed tentatively.
+  public var tentative: TentativeExecution? { optimisations.tentative }
+
+  /// The last tentative execution that was undone, until its sequence number is executed again.
+  public var rolledBack: TentativeExecution? { optimisations.rolledBack }
+
+  /// The READs that it cannot answer yet, the newest of each client.
+  public var pendingReads: [ReadRequest] { optimisations.pendingReads }
+
+  /// The DECIDED messages for sequence numbers that it has not executed.
+  public var decisions: [Decided] { optimisations.decisions }
+
+  /// Does what an event has made possible under MACs and the optimisations of section 5.
+  @inline(never)
+  mutating func continueOptimisations(_ effects: inout [Effect]) {
+    if !epochState.macs.isEmpty {
+      retryUnconfirmedNewViews(&effects)
+      retryUnverifiedProposals(&effects)
+    }
+    // Reads go first, or a steady stream of tentative executions would starve them.
+    if settings.hasFastReads { answerPendingReads(&effects) }
+    if settings.executesTentatively { executeTentatively(&effects) }
+  }
+
+  /// Gives up what holds only within the view that it is leaving.
+  mutating func abandonView(_ effects: inout [Effect]) {
+    rollBack(&effects)
+    if settings.usesMACs { dropUnverifiedRequests() }
+  }
+
+  /// Drops what it kept for sequence numbers that it has now executed or discarded.
+  mutating func trimOptimisations() {
+    let (low, lastExecuted): (SequenceNumber, SequenceNumber) = (low, lastExecuted)
+    var kept: OptimisationState = optimisations
+    kept.decisions.removeAll { [view] in $0.sequence <= lastExecuted || $0.epoch != view.epoch }
+    kept.executed.removeAll { $0.sequence <= low || $0.sequence > lastExecuted }
+    if kept.rolledBack?.sequence ?? .zero <= lastExecuted { kept.rolledBack = nil }
+    if kept.readFloor <= lastExecuted { kept.readFloor = .zero }
+    optimisations = kept
+  }
+
+  /// Restores the executed batches and the read floor after a crash.
+  mutating func restoreOptimisations(from disk: StableStorage) {
+    if settings.forwardsDecisions {
+      optimisations.executed = disk.entries.compactMap { entry in
+        entry.executed.map {
+          OptimisationState.ExecutedBatch(
+            sequence: entry.sequence, batch: $0, wasForwarded: entry.committed == nil)
+        }
+      }
+    }
+    // The disk does not record tentative executions, but it does record what had prepared.
+    if settings.executesTentatively, disk[lastExecuted.next]?.prepared != nil {
+      optimisations.readFloor = lastExecuted.next
+    }
+    trimOptimisations()
+  }
+}

@@ -1,0 +1,78 @@
+/// Decision forwarding: executing what f + 1 replicas report to have executed (not in the paper).
+///
+/// It works in any view, also during a view change.
+extension Replica {
+  /// Sends the batches that a lagging replica has not executed.
+  mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
+    for executed in optimisations.executed where executed.sequence > status.lastExecuted {
+      // The other replica may need this one's votes after all, so it completes that slot too.
+      if executed.wasForwarded, log[executed.sequence]?.announced ?? .committed < .committed {
+        isBehind = true
+      }
+      guard !isOff(.decisionVouched), executed.sequence <= status.lowWatermark + settings.logSize
+      else { continue }
+      let decided: Decided = Decided(
+        sequence: executed.sequence, batch: executed.batch, replica: id, in: view.epoch,
+        by: signer.addressing(status.replica))
+      effects.append(.send(.decided(decided), to: .replica(status.replica)))
+    }
+  }
+
+  mutating func receive(_ decided: Decided, _ effects: inout [Effect]) -> RuleResult {
+    let n: SequenceNumber = decided.sequence
+    guard settings.forwardsDecisions, !isOff(.decisionVouched) else {
+      return .refused(.decisionVouched, Values(.n, n.number))
+    }
+    guard decided.epoch == view.epoch, n <= epochEnd else {
+      return .refused(
+        .sameEpoch, Values(.view, View(0, in: decided.epoch).number, .ownView, view.number))
+    }
+    guard n > lastExecuted,
+      !decisions.contains(where: { $0.sequence == n && $0.replica == decided.replica })
+    else { return .nothingNew(.decisionVouched, Values(.n, n.number)) }
+    guard admits(n) else {
+      return .refused(.withinWatermarks, Values(.n, n.number, .low, low.number, .high, high.number))
+    }
+    // The digest does not cover signatures, so a Byzantine sender could replace them.
+    if !settings.requestsUseMACs, !isOff(.requestsAuthentic),
+      let forged = decided.batch.requests.first(where: { !$0.isAuthentic(for: id) })
+    {
+      return .refused(.requestsAuthentic, Values(.client, Int(forged.client.number)))
+    }
+    optimisations.decisions.append(decided)
+    let have: Int = reports(agreeingWith: decided)
+    execute(&effects)
+    return RuleResult(
+      .decisionVouched, have >= needs.weak ? .accepted : .kept,
+      Values(.n, n.number, .have, have, .need, needs.weak))
+  }
+
+  private func reports(agreeingWith decided: Decided) -> Int {
+    decisions.count {
+      $0.sequence == decided.sequence && $0.digest == decided.digest && $0.epoch == view.epoch
+    }
+  }
+
+  /// Executes the next batch if f + 1 replicas have: one of them is correct, so it has committed.
+  ///
+  /// Returns whether it did.
+  mutating func executeForwardedDecision(_ effects: inout [Effect]) -> Bool {
+    let n: SequenceNumber = lastExecuted.next
+    guard n <= epochEnd,
+      let decided = decisions.first(where: {
+        $0.sequence == n && reports(agreeingWith: $0) >= needs.weak
+      })
+    else { return false }
+    lastExecuted = n
+    write(.durableExecuted, .decided(n, decided.batch), &effects)
+    executeWithOptimisations(decided.batch, at: n, wasForwarded: true, &effects)
+    followExecution(of: n, &effects)
+    return true
+  }
+
+  /// Whether it executed a sequence number on the word of others, so that it needs no votes for it.
+  func wasForwarded(_ n: SequenceNumber) -> Bool {
+    settings.forwardsDecisions
+      && optimisations.executed.contains { $0.sequence == n && $0.wasForwarded }
+  }
+}

@@ -1,0 +1,93 @@
+/// Read-only requests, which each replica answers from its own state (§5.1).
+extension Replica {
+  mutating func receive(_ read: ReadRequest, _ effects: inout [Effect]) -> RuleResult {
+    let request: Request = read.request
+    let values: Values = Values(
+      .client, Int(request.client.number), .timestamp, request.timestamp.number)
+    // The service decides whether an operation only reads (§5.1).
+    guard settings.hasFastReads, request.operation.isReadOnly || isOff(.onlyReads) else {
+      return .refused(.onlyReads, values)
+    }
+    if let held = pendingReads.first(where: { $0.request.client == request.client })?.request,
+      held.timestamp > request.timestamp
+    {
+      return .nothingNew(
+        .requestNewest,
+        Values(.timestamp, request.timestamp.number, .heldTimestamp, held.timestamp.number))
+    }
+    if let obstacle = readObstacle {
+      optimisations.pendingReads.removeAll { $0.request.client == request.client }
+      optimisations.pendingReads.append(read)
+      return obstacle
+    }
+    answer(read, &effects)
+    return .accepted(.readCommitted, Values(.executed, lastExecuted.number))
+  }
+
+  /// Why this replica cannot answer a READ now, or nil.
+  public var readObstacle: RuleResult? {
+    // The next members may already have accepted writes that this replica will never see.
+    if let end = pendingMembers?.since, lastExecuted >= end, !isOff(.noReadsAtChange) {
+      return .kept(.noReadsAtChange, Values(.n, end.number))
+    }
+    // It answers only from committed state (§5.1).
+    if let tentative, !isOff(.readCommitted) {
+      return .kept(
+        .readCommitted, Values(.n, tentative.sequence.number, .executed, lastExecuted.number))
+    }
+    if let needed = transfer?.sequence ?? (lastExecuted < low ? low : nil) {
+      return .kept(.stateTransfer, Values(.n, needed.number, .executed, lastExecuted.number))
+    }
+    guard !isOff(.readAfterRollBack) else { return nil }
+    // A client may have accepted what this replica has since rolled back.
+    let floor: SequenceNumber = optimisations.readFloor
+    if floor > tentative?.sequence ?? lastExecuted {
+      return .kept(.readAfterRollBack, Values(.n, floor.number, .executed, lastExecuted.number))
+    }
+    return isActive ? nil : .kept(.readAfterRollBack, Values(.ownView, view.number))
+  }
+
+  mutating func answerPendingReads(_ effects: inout [Effect]) {
+    let reads: [ReadRequest] = pendingReads
+    guard !reads.isEmpty, !isMember || readObstacle == nil else { return }
+    optimisations.pendingReads.removeAll()
+    guard isMember else { return }
+    let values: Values = Values(.executed, lastExecuted.number)
+    for read in reads {
+      processLater(.read(read), &effects) { replica, effects in
+        replica.answer(read, &effects)
+        return .accepted(.readCommitted, values)
+      }
+    }
+  }
+
+  private mutating func answer(_ read: ReadRequest, _ effects: inout [Effect]) {
+    let request: Request = read.request
+    var store: KeyValueStore = (optimisations.tentativeState ?? state).store
+    let result: String = store.execute(request.operation)
+    // Only without the rule `only-reads` does a READ change anything.
+    if !request.operation.isReadOnly {
+      _ = state.store.execute(request.operation)
+      optimisations.tentativeState?.store = store
+    }
+    let after: SequenceNumber = tentative?.sequence ?? lastExecuted
+    effects.observe(.answeredRead(request, result: result, after: after))
+    reply(
+      .read, to: request, result, mayDigest: !read.wantsFullReplies,
+      version: version(of: request.operation.key, after: after), &effects)
+  }
+
+  /// The last sequence number that may have written a key, or the last checkpoint if that is later.
+  ///
+  /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all agree.
+  private func version(of key: String, after n: SequenceNumber) -> SequenceNumber {
+    func writes(_ batch: Batch) -> Bool {
+      (batch.clock != nil && key == Self.timeKey)
+        || batch.requests.contains { !$0.operation.isReadOnly && $0.operation.key == key }
+    }
+    if let tentative, writes(tentative.batch) { return tentative.sequence }
+    let checkpoint: SequenceNumber = SequenceNumber(
+      n.number - n.number % settings.checkpointInterval)
+    return max(checkpoint, optimisations.executed.last { writes($0.batch) }?.sequence ?? .zero)
+  }
+}

@@ -1,0 +1,17 @@
+/// Replies that may be tentative, answer a READ, or hold only a digest (§5.1).
+extension Replica {
+  /// Sends a reply; where `mayDigest` allows, only the designated replica sends the result itself.
+  func reply(
+    _ kind: Reply.Kind, to request: Request, _ result: String, mayDigest: Bool,
+    version: SequenceNumber = .zero, _ effects: inout [Effect]
+  ) {
+    let isDigest: Bool =
+      mayDigest && settings.usesDigestReplies
+      && settings.replier(for: request.timestamp, of: request.client) != id
+    let reply: Reply = Reply(
+      kind, view: view, timestamp: request.timestamp, client: request.client, replica: id,
+      result: isDigest ? Reply.digest(of: result) : result, isDigest: isDigest, version: version,
+      by: signer)
+    effects.append(.send(.reply(reply), to: .client(request.client)))
+  }
+}

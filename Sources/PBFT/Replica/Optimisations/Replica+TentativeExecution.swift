@@ -1,0 +1,100 @@
+/// Tentative execution: replying after the prepare phase, and undoing that in a view change (§5.1).
+extension Replica {
+  /// Executes the next batch on a copy of the state, if it has prepared and all below it has committed (§5.1).
+  mutating func executeTentatively(_ effects: inout [Effect]) {
+    let n: SequenceNumber = lastExecuted.next
+    guard isActive, transfer.isNil, n <= epochEnd, !isOff(.executeInOrder),
+      let place = log.find(n), !log.slots[place].isExecutedEarly,
+      log.slots[place].announced >= (isOff(.tentativePrepared) ? .prePrepared : .prepared),
+      tentative == nil, let batch = log.slots[place].batch, canBeUndone(batch)
+    else { return }
+    let committed: Snapshot = state
+    if settings.clockBound != nil { advanceTime(by: batch) }
+    var outcomes: [TentativeExecution.Outcome] = []
+    for request in batch.requests {
+      let outcome: (result: String, isSkipped: Bool)? = run(request, at: n, &effects)
+      outcomes.append(
+        TentativeExecution.Outcome(
+          request: request, result: outcome?.result, isSkipped: outcome?.isSkipped ?? false))
+    }
+    let execution: TentativeExecution = TentativeExecution(
+      sequence: n, view: view, batch: batch, outcomes: outcomes)
+    optimisations.tentative = execution
+    optimisations.tentativeState = state
+    optimisations.rolledBack = nil
+    state = committed
+    effects.observe(.executedTentatively(execution))
+    report(.details, .held(.accepted(.tentativePrepared, Values(.n, n.number))), &effects)
+    for outcome in outcomes where !outcome.isSkipped {
+      guard let result = outcome.result else { continue }
+      reply(.tentative, to: outcome.request, result, mayDigest: true, &effects)
+    }
+  }
+
+  /// A reconfiguration changes more than the state, and a null request has nobody waiting for it.
+  private func canBeUndone(_ batch: Batch) -> Bool {
+    !batch.isNull
+      && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
+  }
+
+  /// Reports that a prepared batch must wait, because a lower one has not committed (§5.1).
+  func reportTentativeGap(below n: SequenceNumber, _ effects: inout [Effect]) {
+    guard n > lastExecuted.next else { return }
+    let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
+    report(.details, .held(.notYet(.tentativePrepared, values)), &effects)
+  }
+
+  /// Makes the tentative execution of a committed batch final, without running it again.
+  ///
+  /// Returns false if that batch was not executed tentatively.
+  mutating func confirmTentative(
+    _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
+  ) -> Bool {
+    guard let tentative, let after = optimisations.tentativeState, tentative.sequence == n,
+      tentative.batch.digest == batch.digest
+    else {
+      rollBack(&effects)
+      return false
+    }
+    state = after
+    optimisations.tentative = nil
+    optimisations.tentativeState = nil
+    report(.details, .held(.notYet(.rollBack, Values(.n, n.number))), &effects)
+    for (index, outcome) in tentative.outcomes.enumerated() {
+      guard let result = outcome.result else {
+        postpone(outcome.request)
+        continue
+      }
+      finish(
+        outcome.request, n, index: index, (result, outcome.isSkipped),
+        hasReplied: !outcome.isSkipped, &effects)
+    }
+    report(.phases, .executedBatch(n, batch.digest), &effects)
+    return true
+  }
+
+  /// Discards the tentative state: the next view may order another batch at that sequence number (§5.1).
+  mutating func rollBack(_ effects: inout [Effect]) {
+    guard let tentative, let after = optimisations.tentativeState else { return }
+    optimisations.tentative = nil
+    optimisations.tentativeState = nil
+    guard !isOff(.rollBack) else {
+      state = after
+      return
+    }
+    optimisations.rolledBack = tentative
+    optimisations.readFloor = max(optimisations.readFloor, tentative.sequence)
+    effects.observe(.rolledBack(tentative))
+    let values: Values = Values(.n, tentative.sequence.number, .view, tentative.view.number)
+    report(.details, .held(.accepted(.rollBack, values)), &effects)
+  }
+
+  /// Repeats the tentative reply, in full, to a client that asks again.
+  func repeatTentativeReply(to request: Request, _ effects: inout [Effect]) {
+    let outcome: TentativeExecution.Outcome? = tentative?.outcomes.first {
+      $0.request.digest == request.digest && !$0.isSkipped
+    }
+    guard let result = outcome?.result else { return }
+    reply(.tentative, to: request, result, mayDigest: false, &effects)
+  }
+}

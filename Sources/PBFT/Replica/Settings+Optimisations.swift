@@ -1,0 +1,66 @@
+/// What follows from the settings for MACs and the optimisations of section 5.
+extension Settings {
+  public static let defaultKeyRefresh: Duration = .seconds(10)
+
+  /// Whether MACs or any optimisation of section 5 is on.
+  public var hasOptimisations: Bool {
+    @inline(__always) get {
+      usesMACs || executesTentatively || hasFastReads || waitsForReplyQuorum || usesDigestReplies
+    }
+  }
+
+  /// Whether a request has a MAC for each replica, so that it can be valid at only some of them.
+  public var requestsUseMACs: Bool { usesMACs && !signsRequests }
+
+  /// Whether every request needs 2f + 1 replies.
+  ///
+  /// Fast reads depend on it: a read's quorum must include a correct replica that executed each accepted write.
+  public var needsReplyQuorum: Bool { waitsForReplyQuorum || hasFastReads }
+
+  /// Whether replicas send DECIDED to a replica that lags.
+  ///
+  /// Votes with MACs cannot be forwarded, and 2f + 1 replies may need a replica that has left the view.
+  public var forwardsDecisions: Bool { @inline(__always) get { usesMACs || needsReplyQuorum } }
+
+  /// The replica that sends the full result of a request under digest replies.
+  ///
+  /// The client designates it (§5.1), here by its choice of timestamp, so that the replicas take turns.
+  public func replier(for timestamp: Timestamp, of client: ClientID) -> ReplicaID {
+    let replicas: [ReplicaID] = members.replicas
+    let turn: UInt = timestamp.number.magnitude + UInt(client.index)
+    return replicas[Int(turn % UInt(replicas.count))]
+  }
+
+  /// The first of these settings that is on, as a `world` line spells it.
+  private var firstOptimisation: String? {
+    let all: [(isOn: Bool, text: String)] = [
+      (usesMACs, "auth = macs"), (executesTentatively, "tentative = on"),
+      (hasFastReads, "reads = fast"), (waitsForReplyQuorum, "replies = quorum"),
+      (usesDigestReplies, "digest-replies = on"),
+    ]
+    return all.first(where: \.isOn)?.text
+  }
+
+  /// Why these settings cannot work together, or nil.
+  var optimisationProblem: String? {
+    if signsRequests, !usesMACs {
+      return
+        "requests = signed: requests are always signed unless replicas use MACs (add auth=macs)"
+    }
+    guard hasOptimisations, let setting = firstOptimisation else { return nil }
+    if `protocol` != .pbft {
+      return "\(setting): this is a variant of PBFT, which \(`protocol`.name) does not have"
+    }
+    if let compatibility {
+      return "\(setting): release \(compatibility.rawValue) did not have it (add compat=off)"
+    }
+    if hasFastReads, outstanding > 1 {
+      return "reads = fast: replicas expect consecutive timestamps when outstanding is above 1, "
+        + "and a fast read would leave a gap (use outstanding=1)"
+    }
+    if usesMACs, let keyRefresh, keyRefresh < .milliseconds(1) || keyRefresh > .seconds(3_600) {
+      return "key-refresh = \(keyRefresh.inLargestUnit): expected 1 ms to 3600 s, or off"
+    }
+    return nil
+  }
+}

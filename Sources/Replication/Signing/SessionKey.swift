@@ -1,0 +1,89 @@
+internal import CSodium
+
+/// Identifies the secret key that one sender shares with one receiver.
+struct SessionKeyName: Hashable, Sendable {
+  /// The sender, and the epoch if the message belongs to one.
+  let sender: KeyName
+  let receiver: Principal
+  let number: Int
+
+  /// A different integer for each name.
+  fileprivate var identifier: UInt64 {
+    UInt64(sender.owner.word) | UInt64(receiver.word) << 12 | UInt64(number) << 24
+      | UInt64(truncatingIfNeeded: sender.epoch.map { $0 + 1 } ?? 0) << 28
+  }
+}
+
+/// A secret key for MACs (HMAC-SHA-512-256).
+struct SessionKey: Sendable {
+  private let bytes: [UInt8]
+
+  /// Derives the key from a simulation's master key of 32 bytes.
+  init(_ name: SessionKeyName, from master: [UInt8]) {
+    precondition(master.count == Int(crypto_kdf_blake2b_KEYBYTES), "a master key has 32 bytes")
+    var bytes: [UInt8] = [UInt8](repeating: 0, count: Int(crypto_auth_hmacsha512256_KEYBYTES))
+    crypto_kdf_derive_from_key(&bytes, bytes.count, name.identifier, "pbft-mac", master)
+    self.bytes = bytes
+  }
+
+  func mac(over content: [UInt8]) -> [UInt8] {
+    var tag: [UInt8] = [UInt8](repeating: 0, count: Int(crypto_auth_hmacsha512256_BYTES))
+    crypto_auth(&tag, content, UInt64(content.count), bytes)
+    return tag
+  }
+
+  func verifies(_ tag: [UInt8], over content: [UInt8]) -> Bool {
+    tag.count == Int(crypto_auth_hmacsha512256_BYTES)
+      && crypto_auth_verify(tag, content, UInt64(content.count), bytes) == 0
+  }
+}
+
+/// One entry of an authenticator, and its verification by its receiver.
+package struct MACCheck: Hashable, Sendable {
+  package let receiver: Principal
+  package let keyNumber: Int
+  package let tag: [UInt8]
+  package let isValid: Bool
+
+  /// Makes the MAC with the sender's key, and verifies it with the key that the receiver expects.
+  ///
+  /// A spoilt MAC has its bits inverted in between.
+  init(
+    over content: Encoder, with key: SessionKey, isSpoilt: Bool, expecting name: SessionKeyName,
+    _ expected: SessionKey
+  ) {
+    let correct: [UInt8] = key.mac(over: content.bytes)
+    receiver = name.receiver
+    keyNumber = name.number
+    tag = isSpoilt ? correct.map { ~$0 } : correct
+    isValid = expected.verifies(tag, over: content.bytes)
+  }
+}
+
+extension Authenticator {
+  /// Makes and verifies each MAC of a message that names the sender `claimed`.
+  ///
+  /// - Parameters:
+  ///   - content: The bytes of the message.
+  ///   - used: The sender whose keys really make the MACs.
+  ///   - claimed: The sender whose keys the receivers verify them with.
+  ///   - client: The receiver, if the message is a REPLY.
+  ///   - masters: The master keys from which the sender's and the receivers' keys derive.
+  ///   - isSpoilt: Whether the entry of a receiver is destroyed.
+  /// - Returns: One check for each entry.
+  func checks(
+    over content: Encoder, by used: KeyName, claiming claimed: KeyName, client: ClientID?,
+    masters: (sender: [UInt8], receiver: [UInt8]), isSpoilt: (Principal) -> Bool
+  ) -> [MACCheck] {
+    func check(_ receiver: Principal, _ number: Int) -> MACCheck {
+      let name: SessionKeyName = SessionKeyName(sender: used, receiver: receiver, number: number)
+      let expected: SessionKeyName = SessionKeyName(
+        sender: claimed, receiver: receiver, number: number)
+      return MACCheck(
+        over: content, with: SessionKey(name, from: masters.sender), isSpoilt: isSpoilt(receiver),
+        expecting: expected, SessionKey(expected, from: masters.receiver))
+    }
+    if self == .forClient { return client.map { [check(.client($0), 0)] } ?? [] }
+    return receivers.map { check(.replica($0), keyNumber(for: $0) ?? 0) }
+  }
+}
