@@ -47,6 +47,9 @@ extension RandomWalk {
     let target: ReplicaID = randomSource.one(of: replicas)
     for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {
       randomSource.draw(from: Self.aimedActions)(&self, target)
+      if world.settings.hasOptimisations, randomSource.chance(30) {
+        disturbOptimisations(at: target)
+      }
       attempt(.run(.milliseconds(randomSource.number(0...200))))
     }
   }
@@ -55,7 +58,7 @@ extension RandomWalk {
   private mutating func requestFromAll() {
     let client: ClientID = ClientID(randomSource.below(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
-    attempt(.request(client, .append(key: "x", value: "\(client.index)")))
+    attempt(.request(client, randomOperation(of: client)))
     if randomSource.chance(50), world.clients[client.index].retries == 0 {
       attempt(.fire(.client(client), .retry))
     }

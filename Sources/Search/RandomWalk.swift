@@ -30,7 +30,10 @@ package struct RandomWalk: Sendable {
     var randomSource = RandomSource(seed)
     var configuration = Self.configuration(seed, rulesOff, &randomSource)
     if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
-    if isMixed { Self.mixFeatures(into: &configuration, &randomSource) }
+    if isMixed {
+      Self.mixFeatures(into: &configuration, &randomSource)
+      Self.mixOptimisations(into: &configuration)
+    }
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
     let faultCount =
@@ -151,7 +154,7 @@ extension RandomWalk {
   mutating func request() {
     let client = randomSource.one(of: clients)
     guard world.clients[client.index].queue.count < 2 else { return }
-    attempt(.request(client, .append(key: "x", value: "\(client.index)")))
+    attempt(.request(client, randomOperation(of: client)))
   }
 
   mutating func misbehave(_ client: ClientID) {

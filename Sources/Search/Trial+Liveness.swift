@@ -114,6 +114,8 @@ extension Trial {
   private func missing(_ wanted: [RequestName], since begin: Instant = .start) -> LivenessFailure? {
     for name in wanted {
       guard world.holds(.accepted(name, result: nil)) else { return late(name, since: begin) }
+      // No replica executes a fast read.
+      if world.isFastRead(name) { continue }
       for replica in correct {
         let reply = replica.state.replies[name.client]
         guard let reply, reply.hasExecuted(name.timestamp) else {

@@ -1,6 +1,11 @@
 public import PBFT
 
 extension World {
+  /// Whether a client sent this request as a READ, so that no replica need ever execute it.
+  package func isFastRead(_ name: RequestName) -> Bool {
+    settings.hasFastReads && (try? find(name))?.operation.isReadOnly == true
+  }
+
   /// What a replica has executed at a number instead of this; nil where it has executed this, or nothing that is known.
   ///
   /// It may accept another proposal for the number in a later view, where a rule is off or more than f are faulty.

@@ -7,19 +7,29 @@ internal import Simulation
 /// What a long run takes, with all its past and without.
 extension Bench {
   private static let lengths = [("100k", 100_000), ("1m", 1_000_000)]
-  private static let variants: [(ReplicationProtocol, keepsPast: Bool)] = [
-    (.pbft, true), (.pbft, false), (.vr, true), (.paxos, true),
+  private static let variants: [(tag: String, Settings, keepsPast: Bool)] = [
+    ("", Settings(), true), ("", Settings(), false), ("-vr", Settings(of: .vr), true),
+    ("-paxos", Settings(of: .paxos), true), ("-optimised", optimised, true),
   ]
+
+  /// MACs and every optimisation of section 5.
+  private static var optimised: Settings {
+    var settings: Settings = Settings()
+    settings.usesMACs = true
+    settings.executesTentatively = true
+    settings.hasFastReads = true
+    settings.usesDigestReplies = true
+    return settings
+  }
 
   /// Bytes and microseconds a step under a steady load, each length in a process of its own: what one has freed the
   /// next would use again.
   func measureLengths(_ name: String) throws {
     for (length, steps) in Self.lengths {
-      for (known, keepsPast) in Self.variants {
-        let prefix: String = known.formatTag.map { "\(name)-\($0)" } ?? name
-        let name = "\(prefix)-\(length)-\(keepsPast ? "kept" : "straight")"
+      for (tag, settings, keepsPast) in Self.variants {
+        let name = "\(name)\(tag)-\(length)-\(keepsPast ? "kept" : "straight")"
         if name == only {
-          try measureLength(name, steps, of: known, keepingPast: keepsPast)
+          try measureLength(name, steps, with: settings, keepingPast: keepsPast)
         } else if isWanted(name), let process = ProcessLauncher(["bench", "--only", name]).start() {
           var status: Int32 = 0
           waitpid(process, &status, 0)
@@ -29,10 +39,10 @@ extension Bench {
   }
 
   private func measureLength(
-    _ name: String, _ steps: Int, of known: ReplicationProtocol, keepingPast: Bool
+    _ name: String, _ steps: Int, with settings: Settings, keepingPast: Bool
   ) throws {
     let page = Scenario(
-      configuration: Configuration(settings: Settings(of: known), scheme: .ideal),
+      configuration: Configuration(settings: settings, scheme: .ideal),
       statements: [.command(.load(every: .milliseconds(300))), .time(.forward(steps - 1))])
     let before = MemoryUsage.resident ?? 0
     let start = ContinuousClock.now

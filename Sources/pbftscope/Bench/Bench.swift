@@ -27,6 +27,7 @@ struct Bench: ParsableCommand {
     }
     measureInvariantChecker("judge", requests)
     measureEngine("engine-ed25519", .ed25519, observing: [], few)
+    measureMACs("macs", few)
     measureGrowth("memory-flat")
     try measureLengths("length")
     try measureHistory("engine-history-ideal", .ideal, steps)

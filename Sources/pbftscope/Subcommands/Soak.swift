@@ -53,7 +53,7 @@ struct Soak: ParsableCommand {
 
   @Flag(
     help:
-      "Also test the optional features, such as reconfiguration and batching, with message loss aimed at one replica."
+      "Also test the optional features, such as reconfiguration, MACs and fast reads, with message loss aimed at one replica."
   )
   var mixed: Bool = false
 

@@ -32,7 +32,7 @@ public struct ClaimDecision: Hashable, Sendable {
   /// One sequence number above the chosen checkpoint.
   public struct Row: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// Highest view first. Two can pass only if neither committed, so a tie goes by digest.
+    /// Highest view first, then by digest: two can both pass only if neither committed.
     public let candidates: [Candidate]
     /// B: the replicas that prepared nothing here; a quorum is needed for null.
     public let unprepared: [ReplicaID]

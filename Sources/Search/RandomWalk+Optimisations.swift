@@ -1,0 +1,61 @@
+internal import PBFT
+internal import Simulation
+
+/// `soak --mixed` with MACs and the optimisations of section 5.
+extension RandomWalk {
+  /// Turns on any combination of these settings in about two of three configurations.
+  ///
+  /// It has its own random numbers, so the other settings of a seed do not depend on it.
+  static func mixOptimisations(into configuration: inout Configuration) {
+    var randomSource: RandomSource = RandomSource(~configuration.seed)
+    guard randomSource.chance(70) else { return }
+    var settings: Settings = configuration.settings
+    settings.usesMACs = randomSource.chance(60)
+    if settings.usesMACs {
+      settings.signsRequests = randomSource.chance(30)
+      settings.keyRefresh = randomSource.one(of: [nil, .seconds(2), .seconds(4), .seconds(10)])
+    }
+    settings.executesTentatively = randomSource.chance(55)
+    settings.hasFastReads = settings.outstanding == 1 && randomSource.chance(65)
+    settings.waitsForReplyQuorum = settings.hasFastReads || randomSource.chance(30)
+    settings.usesDigestReplies = randomSource.chance(35)
+    configuration.settings = settings
+  }
+
+  /// What a client asks for: with optimisations also reads, and writes that repeat a value.
+  mutating func randomOperation(of client: ClientID) -> Operation {
+    let append: Operation = .append(key: "x", value: "\(client.index)")
+    guard world.settings.hasOptimisations else { return append }
+    return switch randomSource.below(10) {
+    case 0..<4: .get(key: "x")
+    case 4..<6: .put(key: "x", value: randomSource.one(of: ["a", "b"]))
+    default: append
+    }
+  }
+
+  /// A fault that matters only with these settings.
+  mutating func disturbOptimisations(at target: ReplicaID) {
+    switch randomSource.below(6) {
+    case 0: attempt(.fire(.replica(randomSource.one(of: replicas)), .keyRefresh))
+    case 1: loseCommits()
+    case 2:
+      let kind: Message.Kind = randomSource.one(of: Message.Kind.optional + [.viewChange])
+      attempt(
+        .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100))
+    default:
+      let client: ClientID = randomSource.one(of: clients)
+      if world.clients[client.index].queue.isEmpty { attempt(.request(client, .get(key: "x"))) }
+    }
+  }
+
+  /// A request prepares but does not commit, and a view change follows, so that replicas roll it back.
+  private mutating func loseCommits() {
+    request()
+    attempt(.lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.commit)), percent: 100))
+    attempt(.run(Duration(microseconds: 4 * world.configuration.mostLatency.microseconds)))
+    for replica in world.members.replicas where randomSource.chance(85) {
+      attempt(.fire(.replica(replica), .viewChange))
+    }
+    attempt(.heal(nil))
+  }
+}

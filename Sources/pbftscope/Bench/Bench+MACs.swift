@@ -1,0 +1,27 @@
+internal import PBFT
+internal import Simulation
+
+/// Real MACs against real signatures.
+extension Bench {
+  /// Prints deliveries a second with each, and their ratio: the medians of five runs, taken in turn.
+  func measureMACs(_ name: String, _ requests: Int) {
+    guard isWanted(name) else { return }
+    func rate(usingMACs: Bool) -> Double {
+      var configuration: Configuration = Self.configuration(.ed25519, clients: 10)
+      configuration.settings.usesMACs = usingMACs
+      var world: World = World(configuration, observing: [])
+      let start: ContinuousClock.Instant = ContinuousClock.now
+      let deliveries: Int = world.runLoad(requests: requests)
+      return Double(deliveries) / Self.seconds(since: start)
+    }
+    var (signatures, macs): ([Double], [Double]) = ([], [])
+    for _ in 0..<5 {
+      signatures.append(rate(usingMACs: false))
+      macs.append(rate(usingMACs: true))
+    }
+    let (slow, fast): (Double, Double) = (Self.median(signatures), Self.median(macs))
+    Self.print(
+      name, fast / slow, "times",
+      more: "\"signatures\":\(Self.rounded(slow)),\"macs\":\(Self.rounded(fast))")
+  }
+}
