@@ -9,11 +9,13 @@ extension RandomSource {
   /// Any misbehaviour of the catalogue, with whatever it needs to know, directed at whomever.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
     let replicas = world.machines
-    let kind = one(of: FaultKind.all(in: world.settings.protocol))
+    let kind = one(of: FaultKind.all(under: world.settings))
+    let optional: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
+      Message.Kind.optional.contains)
     let parameter: FaultSpecification.Parameter? =
       switch kind.form {
       case .none: nil
-      case .message: .message(one(of: Self.kinds))
+      case .message: .message(one(of: Self.kinds + optional))
       case .client: .client(one(of: world.clients).id)
       case .time: .time(.milliseconds(number(0...4_000)))
       case .count: .count(number(2...4))

@@ -13,7 +13,7 @@ extension RandomWalk {
     .init(5) { $0.behave($1) },
     .init(16) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
     .init(6) {
-      let kinds: [FaultKind] = FaultKind.all(in: $0.world.settings.protocol)
+      let kinds: [FaultKind] = FaultKind.all(under: $0.world.settings)
       $0.attempt($0.randomSource.one(of: kinds).suggestion(for: $1, in: $0.world))
     },
     .init(5) { $0.attempt(.honest($1)) },

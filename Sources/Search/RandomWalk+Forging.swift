@@ -57,6 +57,7 @@ extension RandomWalk {
       randomSource.chance(85)
         ? known.lastExecuted.number + randomSource.number(0...2)
         : randomSource.number(-1...high + 9))
+    if world.settings.forwardsDecisions, randomSource.chance(10) { return .decided(n, digest()) }
     switch randomSource.below(16) {
     case 0..<4: return .prePrepare(view, n, digest())
     case 4..<7: return .prepare(view, n, digest())

@@ -166,7 +166,12 @@ extension RandomWalk {
   }
 
   mutating func randomClientFault() -> ClientFault {
-    switch randomSource.below(8) {
+    if world.settings.requestsUseMACs, randomSource.chance(40) {
+      let receivers: [ReplicaID] = replicas.filter { _ in randomSource.chance(50) }
+      return receivers.isEmpty || randomSource.chance(30) ? .badMACToBackups : .badMAC(receivers)
+    }
+    if world.settings.hasFastReads, randomSource.chance(15) { return .writeAsRead }
+    return switch randomSource.below(8) {
     case 0: .onlyTo(randomSource.one(of: replicas))
     case 1: .mute
     case 2: .slow(.milliseconds(randomSource.number(1...4_000)))

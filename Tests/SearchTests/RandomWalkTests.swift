@@ -42,7 +42,7 @@ import Testing
       }
     }
     #expect(misconducts.count == FaultKind.all(in: .pbft).count)
-    #expect(ofClients == Set(ClientFault.words))
+    #expect(ofClients == Set(ClientFault.words).subtracting(["bad-mac", "write-as-read"]))
     #expect(alterations == Set(Alteration.words))
     #expect(others.count == 11, "\(others.sorted())")
   }

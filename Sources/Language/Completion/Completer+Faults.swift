@@ -41,15 +41,19 @@ extension Completer {
     }
   }
 
+  /// The list typed so far, such as `R1,`, with each name that it does not have yet.
+  func list(of names: [Completion]) -> [Completion] {
+    guard let end = partial.lastIndex(of: ",") else { return names }
+    let before = String(partial[...end])
+    let named = before.lowercased().split(separator: ",").map(String.init)
+    return names.filter { !named.contains($0.text.lowercased()) }
+      .map { Completion(before + $0.text, $0.explanation) }
+  }
+
   /// What may follow of `to R1,R2 n 1..3 v 0`.
   private func target(after words: [String]) -> [Completion] {
     switch words.last {
-    case "to":
-      guard let end = partial.lastIndex(of: ",") else { return principals }
-      let before = String(partial[...end])
-      let named = before.lowercased().split(separator: ",").map(String.init)
-      return principals.filter { !named.contains($0.text.lowercased()) }
-        .map { Completion(before + $0.text, $0.explanation) }
+    case "to": return list(of: principals)
     case "n": return ["1", "1..3"].map { Completion($0, "these sequence numbers") }
     case "v": return ["0", "0..2"].map { Completion($0, "these views") }
     default:

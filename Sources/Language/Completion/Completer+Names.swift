@@ -114,7 +114,14 @@ extension Completer {
         Completion("huge-timestamp", "give each request a timestamp that is far too high"),
         Completion("impatient", "send to all replicas at once, then every 100ms"),
         Completion("unsigned", "send requests with invalid signatures"),
+        Completion("bad-mac", "send invalid MACs to some replicas (auth=macs)"),
+        Completion("write-as-read", "send each write as a READ (reads=fast)"),
       ]
+    case 2 where rest[1].lowercased() == "bad-mac":
+      return [Completion("to", "for these replicas: to R1,R2")]
+    case 3 where rest[1].lowercased() == "bad-mac":
+      let backups: Completion = Completion("backups", "all replicas except the current primary")
+      return list(of: replicas) + (partial.contains(",") ? [] : [backups])
     case 2 where rest[1].lowercased() == "only-to": return replicas
     case 2 where rest[1].lowercased() == "slow": return durations
     default: return []

@@ -88,11 +88,29 @@ extension Parser {
     case "huge-timestamp": misconduct = .hugeTimestamp
     case "impatient": misconduct = .impatient
     case "unsigned": misconduct = .unsigned
+    case "bad-mac": misconduct = try badMAC()
+    case "write-as-read": misconduct = .writeAsRead
     default:
       throw parseError(
         "\(token.shown) is not a client fault", at: token, expected, among: words)
     }
     return .misbehaveClient(client, misconduct)
+  }
+
+  /// `to R1,R2` or `to backups`.
+  private mutating func badMAC() throws(LanguageError) -> ClientFault {
+    guard take("to") else { throw unexpected("`to R1,R2` or `to backups`", among: ["to"]) }
+    if take("backups") { return .badMACToBackups }
+    var receivers: [ReplicaID] = []
+    repeat {
+      let token: Token? = next
+      let receiver: ReplicaID = try replica()
+      if let token, receivers.contains(receiver) {
+        throw parseError("\(receiver) is named twice", at: token)
+      }
+      receivers.append(receiver)
+    } while take(sign: ",")
+    return .badMAC(receivers)
   }
 }
 
@@ -102,6 +120,8 @@ extension ClientFault {
     switch self {
     case .onlyTo(let replica): "only-to \(replica)"
     case .slow(let duration): "slow \(duration.text)"
+    case .badMAC(let receivers): "bad-mac to " + receivers.map(\.description).joined(separator: ",")
+    case .badMACToBackups: "bad-mac to backups"
     default: word
     }
   }
@@ -118,6 +138,11 @@ extension ClientFault {
       case .hugeTimestamp: "gives each request a timestamp that is far too high"
       case .impatient: "sends each request to all replicas at once, then again every 100ms"
       case .unsigned: "sends requests with invalid signatures"
+      case .badMAC(let receivers):
+        "sends requests with invalid MACs for "
+          + receivers.map(\.description).joined(separator: ", ")
+      case .badMACToBackups: "sends requests with a valid MAC for the current primary only"
+      case .writeAsRead: "sends each write to all replicas as a READ"
       }
     return "from now on \(client) \(what); clients do not count against f"
   }

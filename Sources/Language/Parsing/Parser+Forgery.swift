@@ -51,6 +51,7 @@ extension Parser {
     case .data:
       take("state") ? .dataState(try sequence()) : .data(try sequence(), try digestName())
     case .epoch: try epoch()
+    case .decided: .decided(try sequence(), try digestName())
     default: try told(kind)
     }
   }

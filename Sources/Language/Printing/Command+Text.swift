@@ -92,6 +92,7 @@ extension Forgery.Content {
     case .fetch(let n, let digest): "FETCH \(n) \(digest.text)"
     case .data(let n, let digest): "DATA \(n) \(digest.text)"
     case .dataState(let n): "DATA state \(n)"
+    case .decided(let n, let digest): "DECIDED \(n) \(digest.text)"
     case .told(let kind, let told): "\(kind.rawValue) \(told.text)"
     case .epoch(let epoch, let members, let signers):
       "EPOCH \(epoch)" + members.map { " \($0)" }.joined() + Self.from(signers)

@@ -32,7 +32,8 @@ extension CommandGuide {
     "CONDITION": "a test such as R2 prepared 1, view 1 or alice/1 accepted",
     "OPERATION": "put KEY VALUE, append KEY VALUE, add KEY NUMBER, get KEY or delete KEY",
     "EVENT": "phase, event, view, refusal, violation, checkpoint, fault, timeout or note",
-    "BEHAVIOUR": "one of " + FaultKind.all(in: .pbft).map(\.word).joined(separator: ", "),
+    "BEHAVIOUR": "one of "
+      + FaultKind.allCases.filter { $0.isOf(.pbft) }.map(\.word).joined(separator: ", "),
     "TAB": "one of " + TabSelection.words.joined(separator: ", "),
   ]
 

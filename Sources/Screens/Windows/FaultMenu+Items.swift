@@ -36,9 +36,21 @@ extension FaultMenu {
         .impatient, "floods all replicas",
         "The client sends each request to all replicas immediately, and again every 100 ms."
       ),
-      (.unsigned, "uses invalid signatures", "No replica can verify the client's requests."),
+      (
+        .unsigned,
+        world.settings.requestsUseMACs ? "sends no valid MAC" : "uses invalid signatures",
+        "No replica can verify the client's requests."
+      ),
+      (
+        .badMACToBackups, "sends invalid MACs",
+        "Only the current primary can verify the client's requests. Press Tab to name other receivers."
+      ),
+      (
+        .writeAsRead, "sends writes as READs",
+        "The client sends each write to all replicas as a READ, to have it executed without ordering."
+      ),
     ]
-    return misconducts.map { misconduct in
+    return misconducts.filter { $0.0.obstacle(under: world.settings) == nil }.map { misconduct in
       FaultMenuTemplate(
         group: group, word: misconduct.0.word, title: misconduct.title,
         sentence: misconduct.sentence,

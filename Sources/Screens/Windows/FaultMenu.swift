@@ -37,12 +37,12 @@ struct FaultMenuTemplate: Sendable {
 
 /// Everything bad that can be done, in the order of the menu.
 enum FaultMenu {
-  static let kinds: [FaultMenuTemplate] =
-    running + links + network + sending + timers + byzantineFaults
+  static let kinds: [FaultMenuTemplate] = running + links + network + sending + timers
 
   /// The lines of every replica, then those of the first clients.
   static func kinds(in world: World) -> [FaultMenuTemplate] {
-    kinds.filter { $0.isOf(world.settings.protocol) } + memberKinds(in: world)
+    kinds.filter { $0.isOf(world.settings.protocol) } + byzantineFaults(under: world.settings)
+      + memberKinds(in: world)
       + world.clients.prefix(3).flatMap { kinds(for: $0.id, in: world) }
   }
 
@@ -161,14 +161,17 @@ enum FaultMenu {
   ]
 
   /// Every kind of Byzantine fault, with parameters that suit the current state.
-  private static let byzantineFaults = FaultKind.Role.allCases.flatMap { role in
-    FaultKind.allCases.filter { $0.role == role }.map { kind in
-      FaultMenuTemplate(
-        group: "Byzantine behaviour \(role.rawValue)", word: kind.word, title: kind.title,
-        sentence: "The replica \(kind.sentence).",
-        command: { kind.suggestion(for: $0, in: $1) },
-        isOn: { misbehaves($0, $1) { $0.kind == kind } },
-        delay: { kind.delay(for: $0, in: $1) }, isOf: { kind.isOf($0) })
+  private static func byzantineFaults(under settings: Settings) -> [FaultMenuTemplate] {
+    FaultKind.Role.allCases.flatMap { role in
+      FaultKind.all(under: settings).filter { $0.role == role }.map { kind in
+        FaultMenuTemplate(
+          group: "Byzantine behaviour \(role.rawValue)", word: kind.word,
+          title: kind.title(under: settings),
+          sentence: "The replica \(kind.sentence(under: settings)).",
+          command: { kind.suggestion(for: $0, in: $1) },
+          isOn: { misbehaves($0, $1) { $0.kind == kind } },
+          delay: { kind.delay(for: $0, in: $1) })
+      }
     }
   }
 

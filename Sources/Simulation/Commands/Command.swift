@@ -150,7 +150,7 @@ public struct Forgery: Hashable, Sendable {
     /// `REPLY v0 alice/1 LIE`
     case reply(View, RequestName, result: String)
     /// `VIEW-CHANGE v1`: with the replica's true C and an empty P; `stable n10 bogus` claims another C and
-    /// `prepared n1 v0 A` a proof, signed with the only key it has.
+    /// `prepared n1 v0 A` a proof, signed with the only key it has. With MACs it is a claim in P and Q.
     case viewChange(View, stable: ClaimedCheckpoint? = nil, prepared: [ClaimedProof])
     /// `NEW-VIEW v1 from R1 R2 R3`: V is made of the VIEW-CHANGEs that it holds from these (all: empty), O
     /// is left empty with `empty`.
@@ -166,6 +166,8 @@ public struct Forgery: Hashable, Sendable {
     /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: these are the members of epoch 1, and the others of its name have signed the
     /// state before it: those that are faulty with the keys that they still hold, the rest with the forger's.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
+    /// `DECIDED n1 A`: the replica says that it has executed these requests.
+    case decided(SequenceNumber, DigestName)
     /// `DO-VIEW-CHANGE v1 of v9 bob/1`: what replicas say that trust one another.
     case told(Message.Kind, CrashTolerantFields)
   }

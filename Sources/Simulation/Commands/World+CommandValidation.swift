@@ -52,7 +52,9 @@ extension World {
     case .twin(let replica, let groups): try checkTwin(replica, groups)
     case .misbehaveClient(let client, let misconduct):
       try check(.client(client))
+      if let refusal = misconduct.obstacle(under: settings) { throw refusal }
       switch misconduct {
+      case .badMAC(let receivers): for replica in receivers { try check(.replica(replica)) }
       case .onlyTo(let replica): try check(.replica(replica))
       case .slow(let duration) where duration > .seconds(3_600):
         throw CommandError(

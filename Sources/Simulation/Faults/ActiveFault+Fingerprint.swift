@@ -68,7 +68,10 @@ extension ClientFault: Fingerprintable {
     switch self {
     case .onlyTo(let replica): fingerprint.combine(replica)
     case .slow(let duration): fingerprint.combine(duration)
-    case .mute, .oldTimestamps, .twoOperations, .hugeTimestamp, .impatient, .unsigned: break
+    case .badMAC(let receivers): fingerprint.combine(receivers)
+    case .mute, .oldTimestamps, .twoOperations, .hugeTimestamp, .impatient, .unsigned,
+      .badMACToBackups, .writeAsRead:
+      break
     }
   }
 }

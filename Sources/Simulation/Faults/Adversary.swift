@@ -96,10 +96,29 @@ extension Replica {
     return newView
   }
 
-  /// Whether the message is this replica's own PREPARE or COMMIT.
+  /// Whether the message is this replica's own PREPARE, COMMIT or DECIDED.
   func isOwnVote(_ message: Message) -> Bool {
-    (message.kind == .prepare || message.kind == .commit) && message.author == .replica(id)
+    [.prepare, .commit, .decided].contains(message.kind) && message.author == .replica(id)
   }
+
+  /// The same vote for something else.
+  ///
+  /// A DECIDED contains its batch, so it names another request or the null request.
+  func falsified(_ vote: Message) -> Message {
+    guard case .decided(let decided) = vote else {
+      return vote.altered(.digest(.bogus, nil), by: signer)
+    }
+    let invented: Request = Request(
+      .put(key: "x", value: "INVENTED"), timestamp: Timestamp(1), client: ClientID(0),
+      by: requestSigner)
+    let other: Batch =
+      otherRequest(than: decided.batch).map { Batch([$0]) }
+      ?? (decided.batch.isNull ? Batch([invented]) : .null)
+    return vote.altered(.digest(other.digest, other), by: signer)
+  }
+
+  /// Its keys, for a request that it makes in a client's name.
+  var requestSigner: Signer { settings.requestsUseMACs ? signer : signer.signing }
 
   /// A PRE-PREPARE for the given batch, signed by this replica.
   func proposal(_ batch: Batch, at n: SequenceNumber, in view: View) -> Message {
@@ -117,6 +136,18 @@ extension Replica {
   func otherRequest(than batch: Batch?) -> Request? {
     waiting.first { !(batch?.requests.contains($0.request) ?? false) }?.request
   }
+
+  /// The digest of a waiting request other than this one, or else the digest of no request.
+  func otherDigest(than digest: Digest?) -> Digest {
+    waiting.map { Batch([$0.request]).digest }.first { $0 != digest } ?? .bogus
+  }
+}
+
+extension Signer {
+  /// The same keys, making what this message has: a signature, or MACs.
+  ///
+  /// Even with MACs some messages are signed, such as the CHECKPOINT that ends an epoch.
+  func matching(_ message: Message) -> Signer { message.authenticator.isEmpty ? signing : self }
 }
 
 extension Digest {

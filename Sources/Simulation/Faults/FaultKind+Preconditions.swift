@@ -5,6 +5,7 @@ extension FaultKind {
   ///
   /// A backup leads a later view: that is no obstacle, and `delay(for:in:)` says it.
   public func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
+    if let refusal = obstacle(under: world.settings) { return refusal }
     if world.isCrashed(replica) {
       return CommandError("\(replica) has crashed", help: "run `restart \(replica)` first")
     }
@@ -14,6 +15,15 @@ extension FaultKind {
         help: "run `honest \(replica)` first")
     }
     return nil
+  }
+
+  /// Why it makes no sense with the way in which this cluster authenticates messages, or nil.
+  private func obstacle(under settings: Settings) -> CommandError? {
+    if needsMACs, !settings.usesMACs { return .needsMACs(word) }
+    guard self == .inventProofs, settings.usesMACs else { return nil }
+    return CommandError(
+      "with MACs, a VIEW-CHANGE contains no certificates to forge",
+      help: "use `invent-prepared` for a false claim")
   }
 
   /// Why it does not do it at once, and from when on it will; nil when it can begin now.
@@ -40,6 +50,15 @@ extension FaultKind {
         + "\(replica) is a backup again"
     default: return nil
     }
+  }
+}
+
+extension CommandError {
+  /// The error for a fault that exists only with MACs.
+  static func needsMACs(_ fault: String) -> CommandError {
+    CommandError(
+      "\(fault) needs MACs, but this cluster uses signatures",
+      help: "`world auth=macs` starts a cluster with MACs")
   }
 }
 
@@ -147,13 +166,14 @@ extension FaultSpecification {
     case (.withhold, .message(let kind)):
       switch kind {
       case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data, .prepareOk, .accept,
-        .accepted:
+        .accepted, .decided:
         true
       default: false
       }
     case (.lieToClients, _), (.askForView, _), (.hideProofs, _), (.inventProofs, _),
       (.inventCheckpoint, _), (.twoFaced, _),
-      (.omitInNewView, _), (.twoNewViews, _), (.thinNewView, _), (.byHand, _):
+      (.omitInNewView, _), (.twoNewViews, _), (.thinNewView, _), (.byHand, _), (.inventPrepared, _),
+      (.inventPrePrepared, _), (.privateViewChange, _), (.inventViewChanges, _):
       false
     default: true
     }
@@ -165,7 +185,7 @@ extension FaultSpecification {
 
   private func reaches(_ recipient: Principal) -> Bool {
     switch recipient {
-    case .client: isForClients || kind == .forgeSender
+    case .client: isForClients || kind == .forgeSender || kind == .badMAC
     case .replica: !isForClients
     }
   }

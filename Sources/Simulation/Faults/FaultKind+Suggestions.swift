@@ -9,7 +9,7 @@ extension FaultKind {
     var parameter: FaultSpecification.Parameter?
     var target = FaultTarget.everything
     switch form {
-    case .none: break
+    case .none: if self == .badMAC { target = FaultTarget(to: [last]) }
     case .message:
       // A primary leaves one backup in the dark, a backup keeps its votes.
       let known = world.settings.protocol

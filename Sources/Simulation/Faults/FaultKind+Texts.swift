@@ -1,3 +1,5 @@
+public import PBFT
+
 extension FaultKind {
   /// What it is, in a line of a menu.
   public var title: String { texts.title }
@@ -157,6 +159,63 @@ extension FaultKind {
         "replaces a log entry",
         "replaces the first inherited request with a made-up one when it becomes the leader"
       )
+    case .badMAC:
+      (
+        "sends invalid MACs",
+        "puts an invalid MAC for the given receivers, or for all, into each of its authenticators"
+      )
+    case .inventPrepared:
+      (
+        "invents a prepared request",
+        "claims in its VIEW-CHANGEs (the set P) to have prepared a different request"
+      )
+    case .inventPrePrepared:
+      (
+        "invents a pre-prepared request",
+        "claims in its VIEW-CHANGEs (the set Q) to have pre-prepared a different request"
+      )
+    case .privateViewChange:
+      (
+        "hides its VIEW-CHANGE from backups",
+        "sends its VIEW-CHANGE only to the new primary, with a MAC for no other replica"
+      )
+    case .inventViewChanges:
+      (
+        "invents VIEW-CHANGEs",
+        "puts made-up VIEW-CHANGEs into its NEW-VIEW, in which no replica has prepared anything"
+      )
+    }
+  }
+
+  /// The title for a cluster with these settings.
+  public func title(under settings: Settings) -> String { texts(under: settings).title }
+
+  /// The sentence for a cluster with these settings.
+  public func sentence(under settings: Settings) -> String { texts(under: settings).sentence }
+
+  /// With MACs, a VIEW-CHANGE contains claims instead of certificates, and nothing is signed.
+  private func texts(under settings: Settings) -> (title: String, sentence: String) {
+    switch self {
+    case .hideProofs where settings.usesMACs:
+      (
+        "hides prepared requests",
+        "claims nothing above its stable checkpoint in its VIEW-CHANGEs (empty sets P and Q)"
+      )
+    case .inventCheckpoint where settings.usesMACs:
+      (
+        "invents a stable checkpoint",
+        "claims in its VIEW-CHANGEs (the set C) that a made-up state is stable"
+      )
+    case .twoFaced where settings.usesMACs:
+      (title, "sends its real VIEW-CHANGE to some replicas and one with an empty P to the rest")
+    case .forgeSender where settings.usesMACs:
+      (
+        title,
+        "sends a copy of each of its messages in the given replica's name, with MACs made with its own keys"
+      )
+    case .omitInNewView where settings.usesMACs:
+      (title, "sends a NEW-VIEW with no PRE-PREPAREs (an empty O), whatever the VIEW-CHANGEs claim")
+    default: texts
     }
   }
 

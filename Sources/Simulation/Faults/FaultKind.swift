@@ -38,6 +38,12 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case hideLog = "hide-log"
   case inventLog = "invent-log"
   case replaceLog = "replace-log"
+  // Only with MACs
+  case badMAC = "bad-mac"
+  case inventPrepared = "invent-prepared"
+  case inventPrePrepared = "invent-pre-prepared"
+  case privateViewChange = "private-view-change"
+  case inventViewChanges = "invent-view-changes"
 
   /// In which role a replica can do it.
   public enum Role: String, Hashable, Sendable, CaseIterable {
@@ -62,10 +68,11 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     case .wrongDigest, .secondProposal, .repeatRequest, .inventRequest, .skipNumber, .beyondWindow,
       .censor, .slow, .wrongView:
       .primary
-    case .omitInNewView, .twoNewViews, .thinNewView, .replaceLog: .newPrimary
+    case .omitInNewView, .twoNewViews, .thinNewView, .replaceLog, .inventViewChanges: .newPrimary
     case .withhold, .usurp, .wrongVotes, .repeatVotes, .lieToClients, .askForView, .hideProofs,
       .inventProofs, .inventCheckpoint, .twoFaced, .wrongCheckpoints, .bogusState, .forgeSender,
-      .byHand, .falseVotes, .hideLog, .inventLog:
+      .byHand, .falseVotes, .hideLog, .inventLog, .badMAC, .inventPrepared, .inventPrePrepared,
+      .privateViewChange:
       .replica
     }
   }
@@ -80,9 +87,27 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Everything that a replica of this protocol can do, in the order of a menu.
+  /// Whether it exists only with `auth=macs`.
+  public var needsMACs: Bool {
+    switch self {
+    case .badMAC, .inventPrepared, .inventPrePrepared, .privateViewChange, .inventViewChanges: true
+    default: false
+    }
+  }
+
+  /// Whether a replica of a cluster with these settings can do it.
+  public func isAvailable(under settings: Settings) -> Bool {
+    isOf(settings.protocol) && (settings.usesMACs ? self != .inventProofs : !needsMACs)
+  }
+
+  /// Everything that a replica of this protocol can do without MACs, in the order of a menu.
   public static func all(in protocol: ReplicationProtocol) -> [FaultKind] {
-    allCases.filter { $0.isOf(`protocol`) }
+    allCases.filter { $0.isOf(`protocol`) && !$0.needsMACs }
+  }
+
+  /// Everything that a replica of a cluster with these settings can do.
+  public static func all(under settings: Settings) -> [FaultKind] {
+    allCases.filter { $0.isAvailable(under: settings) }
   }
 
   public var form: ParameterForm {
@@ -114,9 +139,15 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
 }
 
 extension FaultSpecification {
-  /// Which messages the adversary sees: one that leaves a number out must see every later number too.
+  /// Which messages the adversary sees.
   var reach: FaultTarget {
-    kind == .skipNumber ? FaultTarget(to: target.recipients, views: target.views) : target
+    switch kind {
+    // One that leaves a number out must see every later number too.
+    case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
+    // Every receiver gets the whole authenticator, including the invalid entries of others.
+    case .badMAC: FaultTarget(numbers: target.numbers, views: target.views)
+    default: target
+    }
   }
 
   /// The adversary that does it.
@@ -158,6 +189,11 @@ extension FaultSpecification {
     case (.hideLog, _): HiddenLog()
     case (.inventLog, _): InventedLog()
     case (.replaceLog, _): ReplacedLog()
+    case (.badMAC, _): BadMAC(receivers: target.recipients)
+    case (.inventPrepared, _): InventedClaims(isPrepared: true)
+    case (.inventPrePrepared, _): InventedClaims(isPrepared: false)
+    case (.privateViewChange, _): PrivateViewChange()
+    case (.inventViewChanges, _): InventedViewChanges()
     case (.byHand, _), (.censor, _), (.slow, _), (.withhold, _), (.repeatVotes, _),
       (.askForView, _), (.forgeSender, _):
       ManualAdversary()

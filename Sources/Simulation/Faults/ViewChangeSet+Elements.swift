@@ -36,7 +36,7 @@ extension Message {
   func elements(of set: ViewChangeSet) -> [any ViewChangeElement] {
     switch (self, set) {
     case (.viewChange(let m), .c): m.stable.checkpoints
-    case (.viewChange(let m), .p): m.prepared
+    case (.viewChange(let m), .p): m.claims?.prepared ?? m.prepared as [any ViewChangeElement]
     case (.newView(let m), .v): m.viewChanges
     case (.newView(let m), .o): m.prePrepares
     default: []

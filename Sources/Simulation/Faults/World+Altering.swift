@@ -24,7 +24,10 @@ extension World {
     if let field = alteration.field, !envelope.message.kind.fields.contains(field) {
       throw Self.misses(field, envelope.message.kind)
     }
-    if case .digest(let name) = alteration { _ = try resolve(name) }
+    if case .digest(let name) = alteration {
+      _ = try resolve(name)
+      if envelope.message.kind == .decided { _ = try decidedBatch(name) }
+    }
     if case .entry(let set, let entry, let inner) = alteration {
       try check(set, entry, inner, in: envelope.message)
     }
@@ -77,6 +80,7 @@ extension World {
       replace(place, envelope, message, alteration, &traceEvents)
     case .corrupt:
       let noise: Signer = configuration.signer(of: envelope.from).corrupting
+        .making(envelope.message.authenticator)
       replace(place, envelope, envelope.message.altered(nil, by: noise), alteration, &traceEvents)
     case .entry(let set, let entry, let inner):
       let altered = message(envelope.message, with: set, entry, inner, by: signer(of: envelope))
@@ -95,7 +99,9 @@ extension World {
     guard case .replica(let sender) = envelope.from else {
       preconditionFailure("\(envelope.message.kind.rawValue) of \(envelope.from) has no fields")
     }
-    return allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender))
+    // It keeps the MACs' receivers and key numbers, or the signature of a signed message.
+    return (allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender)))
+      .making(envelope.message.authenticator)
   }
 
   /// The change that the words stand for; nil where no field is changed.
@@ -148,6 +154,11 @@ extension World {
         "\(message.kind.rawValue) has no set \(set.rawValue)",
         help: "C and P belong to a VIEW-CHANGE, and V and O belong to a NEW-VIEW")
     }
+    if set == .c, settings.usesMACs {
+      throw CommandError(
+        "with MACs, C contains no CHECKPOINT messages to alter",
+        help: "use `invent-checkpoint`, or forge a VIEW-CHANGE with `stable n5 bogus`")
+    }
     guard inner == .withheld || inner.field != nil else {
       throw CommandError(
         "this alteration does not apply to an entry of \(set.rawValue)",
@@ -187,6 +198,10 @@ extension World {
     }
     switch message {
     case .viewChange(let m):
+      if let claims = m.claims {
+        return .viewChange(
+          m.claiming(claims.with(prepared: altered(claims.prepared, in: .p)), by: key))
+      }
       let stable = StableProof(
         sequence: m.stable.sequence, digest: m.stable.digest,
         checkpoints: altered(m.stable.checkpoints, in: .c))

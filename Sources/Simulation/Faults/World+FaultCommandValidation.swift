@@ -50,7 +50,7 @@ extension World {
       throw CommandError(
         "\(kind.word) is not available in \(protocolName)",
         help: "choose from "
-          + FaultKind.all(in: settings.protocol).map(\.word).joined(separator: ", "))
+          + FaultKind.all(under: settings).map(\.word).joined(separator: ", "))
     }
     switch (kind.form, misconduct.parameter) {
     case (.message, .message), (.time, .time), (.count, .count), (.view, .view), (.none, nil),

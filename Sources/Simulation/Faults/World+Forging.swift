@@ -34,12 +34,18 @@ extension World {
       return .checkpoint(
         Checkpoint(
           sequence: n, digest: try resolve(digest).digest, replica: name,
-          in: forger.members(at: n).epoch, by: key))
+          in: forger.members(at: n).epoch,
+          by: forger.state.epochs.contains { $0.since == n } ? key.signing : key))
     case .reply(let view, let request, let result):
+      let version: SequenceNumber? = readVersion(of: request, for: result)
       return .reply(
         Reply(
-          view: view, timestamp: request.timestamp, client: request.client, replica: name,
-          result: result, by: key))
+          version == nil ? .committed : .read, view: view, timestamp: request.timestamp,
+          client: request.client, replica: name, result: result, version: version ?? .zero, by: key)
+      )
+    case .viewChange(let view, let checkpoint, let prepared) where settings.usesMACs:
+      let claims: Claims = try claims(checkpoint, prepared, of: forger)
+      return .viewChange(ViewChange(view: view, claims: claims, replica: name, by: key))
     case .viewChange(let view, let checkpoint, let claims):
       let stable = try checkpoint.map { claim throws(CommandError) in try proof(claim, by: forger) }
       return .viewChange(
@@ -74,8 +80,72 @@ extension World {
         Epoch(
           epoch, proofs: [try proof(of: epoch, members, signers, by: forger)],
           sender: .replica(name), by: key))
+    case .decided(let n, let digest):
+      guard settings.forwardsDecisions else {
+        throw CommandError(
+          "this cluster sends no DECIDED messages",
+          help: "they are used with auth=macs, reads=fast or replies=quorum")
+      }
+      return .decided(
+        Decided(
+          sequence: n, batch: try decidedBatch(digest), replica: name, in: forger.view.epoch,
+          by: key))
+    case .told(let kind, _) where Message.Kind.all(under: settings).contains(kind):
+      throw CommandError(
+        "\(kind.rawValue) cannot be forged", help: "use `alter` or `duplicate` on one that was sent"
+      )
     case .told(let kind, _): throw Self.unknown(kind, in: settings.protocol)
     }
+  }
+
+  /// The version for a forged answer to a READ; nil if the client is not waiting for such an answer.
+  ///
+  /// It is that of another answer with the same result, so that the two count together.
+  private func readVersion(of name: RequestName, for result: String) -> SequenceNumber? {
+    guard name.client.index < clients.count, clients[name.client.index].isReading,
+      clients[name.client.index].outstanding?.timestamp == name.timestamp
+    else { return nil }
+    let underway: [Reply] = inFlight.compactMap {
+      if case .reply(let reply) = $0.message, reply.client == name.client { reply } else { nil }
+    }
+    return (clients[name.client.index].replies + underway).first {
+      $0.timestamp == name.timestamp
+        && $0.result == ($0.isDigest ? Reply.digest(of: result) : result)
+    }?.version ?? .zero
+  }
+
+  /// The batch for a forged or altered DECIDED, which contains the requests themselves.
+  func decidedBatch(_ name: DigestName) throws(CommandError) -> Batch {
+    guard let batch = try resolve(name).batch else {
+      throw CommandError(
+        "a DECIDED contains its requests, and none are known for this digest",
+        help: "name a request, such as `alice/1`, or `null`")
+    }
+    return batch
+  }
+
+  /// The claims of a forged VIEW-CHANGE with MACs: its stable checkpoint unless another is given, and these entries as P and Q.
+  private func claims(
+    _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
+  ) throws(CommandError) -> Claims {
+    var claims: Claims = forger.claims.withoutProgress
+    if let checkpoint {
+      guard checkpoint.signers.isEmpty else {
+        throw CommandError(
+          "with MACs, a VIEW-CHANGE contains no CHECKPOINTs of other replicas",
+          help: "remove `from …`")
+      }
+      claims = claims.starting(at: checkpoint.sequence, try stateDigest(checkpoint.digest))
+    }
+    let entries: [Claims.Entry] = try prepared.map { claim throws(CommandError) in
+      Claims.Entry(claim.sequence, try resolve(claim.digest).digest, in: claim.view)
+    }
+    return claims.with(prepared: entries, prePrepared: entries)
+  }
+
+  /// The digest of a claimed state; `bogus` is the one that `bogus-state` serves.
+  private func stateDigest(_ name: DigestName) throws(CommandError) -> Digest {
+    name == .bogus ? BogusState.digest : try resolve(name).digest
   }
 
   /// Other members than there are, after the last stable checkpoint of the forger.
@@ -96,7 +166,7 @@ extension World {
       checkpoints: signers.map { signer in
         Checkpoint(
           sequence: next.since, digest: digest, replica: signer, in: epoch - 1,
-          by: isFaulty(signer) ? replicas[signer.index].signer : forger.signer)
+          by: (isFaulty(signer) ? replicas[signer.index].signer : forger.signer).signing)
       })
   }
 
@@ -104,7 +174,7 @@ extension World {
   private func proof(
     _ claim: Forgery.ClaimedCheckpoint, by forger: Replica
   ) throws(CommandError) -> StableProof {
-    let digest = claim.digest == .bogus ? BogusState.digest : try resolve(claim.digest).digest
+    let digest: Digest = try stateDigest(claim.digest)
     for signer in claim.signers { try check(.replica(signer)) }
     let signers = claim.signers.isEmpty ? forger.settings.members.replicas : claim.signers
     return .invented(claim.sequence, digest, from: signers, by: forger.signer)
@@ -150,6 +220,9 @@ extension World {
       let known = forger.viewChanges + (forger.newView?.viewChanges ?? [])
       if let held = known.first(where: { $0.replica == member && $0.view == view }) {
         chosen.append(held)
+      } else if member == forger.id, settings.usesMACs {
+        let claims: Claims = forger.claims.with(prepared: [])
+        chosen.append(ViewChange(view: view, claims: claims, replica: member, by: forger.signer))
       } else if member == forger.id {
         chosen.append(
           ViewChange(
@@ -160,7 +233,7 @@ extension World {
           help: "use `run` until that message arrives")
       }
     }
-    let rows = emptyO ? [] : Selection(from: chosen, rulesOff: settings.rulesOff).rows
+    let rows = emptyO ? [] : forger.rows(from: chosen) ?? []
     return NewView(
       view: view, viewChanges: chosen,
       prePrepares: rows.map {

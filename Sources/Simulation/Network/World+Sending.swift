@@ -9,7 +9,7 @@ extension World {
     guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !settings.isReconfigurable
     else {
       for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
-        send(message, from: from, to: .replica(other), &traceEvents)
+        send(message, from: from, to: .replica(other), isBroadcast: true, &traceEvents)
       }
       return
     }
@@ -36,7 +36,8 @@ extension World {
 
   /// A principal's honest code sends a message; what really leaves is up to the adversary in it.
   mutating func send(
-    _ message: Message, from: Principal, to: Principal, _ traceEvents: inout [TraceEvent]
+    _ message: Message, from: Principal, to: Principal, isBroadcast: Bool = false,
+    _ traceEvents: inout [TraceEvent]
   ) {
     guard isInWorld(to) else { return }
     if hasTwins, !isHeard(from, by: to) { return }
@@ -45,29 +46,11 @@ extension World {
       return
     }
     if case .client(let client) = from, let misconduct = clientFaults[client.index] {
-      sendFromFaultyClient(message, misconduct, from: client, to: to, &traceEvents)
+      sendFromFaultyClient(
+        message, misconduct, from: client, to: to, isBroadcast: isBroadcast, &traceEvents)
       return
     }
     transmit(message, from: from, to: to, &traceEvents)
-  }
-
-  /// Sends what a faulty client substitutes for the message of its honest code.
-  private mutating func sendFromFaultyClient(
-    _ message: Message, _ misconduct: ClientFault, from client: ClientID, to: Principal,
-    _ traceEvents: inout [TraceEvent]
-  ) {
-    guard case .request(let request) = message, case .replica(let replica) = to else { return }
-    let leaving = misconduct.outgoing(request, to: replica, from: clients[client.index])
-    if leaving.isEmpty {
-      lastMessageID += 1
-      let id = lastMessageID
-      emit(.drop(id: id, message, from: .client(client), to: to, .withheld), &traceEvents)
-    }
-    for one in leaving {
-      transmit(
-        .request(one.request), from: .client(client), to: .replica(one.to), after: one.late,
-        &traceEvents)
-    }
   }
 
   /// A copy of a message goes onto a link.

@@ -27,7 +27,8 @@ extension Forgery.Content {
   fileprivate var sequence: SequenceNumber? {
     switch self {
     case .prePrepare(_, let n, _), .prepare(_, let n, _), .commit(_, let n, _),
-      .checkpoint(let n, _), .fetch(let n, _), .data(let n, _), .dataState(let n):
+      .checkpoint(let n, _), .fetch(let n, _), .data(let n, _), .dataState(let n),
+      .decided(let n, _):
       n
     case .viewChange(_, let stable, let prepared):
       (prepared.map(\.sequence) + [stable?.sequence].compactMap { $0 }).max()

@@ -113,8 +113,10 @@ extension RuleCatalogue {
     ]
     for role in FaultKind.Role.allCases {
       lines += ["", "### \(heading(role))", ""]
-      for kind in FaultKind.all(role) {
-        lines.append("- `\(kind.word)`: The replica \(kind.sentence).")
+      for kind in FaultKind.allCases where kind.isOf(.pbft) && kind.role == role {
+        lines.append(
+          "- `\(kind.word)`\(kind.needsMACs ? " (with `auth=macs`)" : ""): The replica \(kind.sentence)."
+        )
       }
     }
     return lines

@@ -22,7 +22,7 @@ import Testing
     ),
     (
       "misbehave alice slw",
-      "line 1, column 17: \"slw\" is not a client fault; did you mean \"slow\"? (expected a client fault: only-to, mute, slow, old-timestamps, two-operations, huge-timestamp, impatient, unsigned)"
+      "line 1, column 17: \"slw\" is not a client fault; did you mean \"slow\"? (expected a client fault: only-to, mute, slow, old-timestamps, two-operations, huge-timestamp, impatient, unsigned, bad-mac, write-as-read)"
     ),
     ("twin R3 R1", "line 1, column 11: the line ends too early (expected | and another group)"),
     ("twin R3 R1 | R1", "line 1, column 14: R1 appears twice in the groups"),

@@ -59,7 +59,7 @@ extension SyntaxGenerator {
   private mutating func clientMisconduct() -> ClientFault {
     pick([
       .onlyTo(replica()), .mute, .slow(duration()), .oldTimestamps, .twoOperations, .hugeTimestamp,
-      .impatient, .unsigned,
+      .impatient, .unsigned, .badMAC([replica()]), .badMACToBackups, .writeAsRead,
     ])
   }
 
@@ -144,6 +144,7 @@ extension SyntaxGenerator {
         prepared: some(2) { Forgery.ClaimedProof($0.sequence(), $0.view(), $0.digest()) })
     case .newView: .newView(view(), from: some(3) { $0.replica() }, emptyO: coin())
     case .status: .status(view())
+    case .decided: .decided(sequence(), digest())
     case .fetch: .fetch(sequence(), digest())
     case .data: coin() ? .data(sequence(), digest()) : .dataState(sequence())
     case .epoch:

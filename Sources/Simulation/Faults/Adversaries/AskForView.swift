@@ -13,9 +13,11 @@ struct AskForView: Adversary {
     if let last, now < last + replica.settings.resendPeriod { return [] }
     last = now
     let message = Message.viewChange(
-      ViewChange(
-        view: view, stable: replica.stable, prepared: replica.log.slots.compactMap(\.certificate),
-        replica: replica.id, by: replica.signer))
+      replica.settings.usesMACs
+        ? ViewChange(view: view, claims: replica.claims, replica: replica.id, by: replica.signer)
+        : ViewChange(
+          view: view, stable: replica.stable, prepared: replica.log.slots.compactMap(\.certificate),
+          replica: replica.id, by: replica.signer))
     return replica.settings.members.replicas.filter { $0 != replica.id }.map {
       (message, .replica($0))
     }

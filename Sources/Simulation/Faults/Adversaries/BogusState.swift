@@ -25,7 +25,9 @@ struct BogusState: Adversary {
   ) -> [Outgoing] {
     switch message {
     case .checkpoint(let checkpoint) where checkpoint.replica == replica.id && lie == .checkpoint:
-      return [Outgoing(message.altered(.digest(Self.digest, nil), by: replica.signer))]
+      return [
+        Outgoing(message.altered(.digest(Self.digest, nil), by: replica.signer.matching(message)))
+      ]
     case .data(let data):
       guard case .state = data.item else { return [Outgoing(message)] }
       return [

@@ -51,6 +51,7 @@ struct Equivocator: Adversary {
       }
       return message.altered(.digest(.bogus, nil), by: replica.signer)
         .altered(.sender(replica.id), by: replica.signer)
+    case .decided: return replica.isInUpperHalf(recipient) ? replica.falsified(message) : message
     default: return message
     }
   }

@@ -1,18 +1,24 @@
 internal import PBFT
 
 /// Hides in its VIEW-CHANGEs what has prepared at it: P is empty.
+///
+/// With MACs it also hides Q and its later checkpoints, which would vouch for the claims of others.
 struct HiddenProofs: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
     guard let viewChange = replica.ownViewChange(in: message) else { return [Outgoing(message)] }
-    return [Outgoing(.viewChange(viewChange.withoutProofs(by: replica.signer)))]
+    let hiding: ViewChange =
+      viewChange.claims.map { viewChange.claiming($0.withoutProgress, by: replica.signer) }
+      ?? viewChange.withoutProofs(by: replica.signer)
+    return [Outgoing(.viewChange(hiding))]
   }
 }
 
 extension ViewChange {
   /// The same with an empty P.
   func withoutProofs(by signer: Signer) -> ViewChange {
-    ViewChange(view: view, stable: stable, prepared: [], replica: replica, by: signer)
+    if let claims { return claiming(claims.with(prepared: []), by: signer) }
+    return ViewChange(view: view, stable: stable, prepared: [], replica: replica, by: signer)
   }
 }

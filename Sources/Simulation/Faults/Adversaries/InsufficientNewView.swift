@@ -17,19 +17,24 @@ struct InsufficientNewView: Adversary {
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
     guard let old = replica.ownNewView(in: message) else { return [Outgoing(message)] }
-    var members = old.viewChanges
+    // With MACs, V can hold more than a quorum.
+    var members: [ViewChange] =
+      replica.settings.usesMACs
+      ? Array(old.viewChanges.prefix(replica.settings.needs.newView)) : old.viewChanges
     switch flaw {
     case .few: members.removeLast()
     case .twice: members[members.count - 1] = members[0]
     case .other:
       members = members.map {
-        $0.replica != replica.id
-          ? $0
-          : ViewChange(
-            view: old.view.next, stable: $0.stable, prepared: $0.prepared, replica: replica.id,
-            by: replica.signer)
+        $0.replica != replica.id ? $0 : $0.altered(.view(old.view.next), by: replica.signer)
       }
     }
-    return [Outgoing(.newView(replica.newView(old.view, from: members)))]
+    // Too few claims decide nothing, so O then stays as it was.
+    let thin: NewView =
+      replica.newView(old.view, from: members)
+      ?? NewView(
+        view: old.view, viewChanges: members, prePrepares: old.prePrepares, replica: replica.id,
+        by: replica.signer)
+    return [Outgoing(.newView(thin))]
   }
 }

@@ -3,7 +3,8 @@ internal import PBFT
 /// Claims in its VIEW-CHANGEs that a state that never was is stable, at the checkpoint after its own last
 /// execution.
 ///
-/// It can sign the CHECKPOINTs of the proof with its own key only.
+/// It can sign the CHECKPOINTs of the proof with its own key only. With MACs there is no proof, and
+/// the claim alone goes into *C*.
 struct InventedCheckpoint: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
@@ -11,6 +12,10 @@ struct InventedCheckpoint: Adversary {
     guard let old = replica.ownViewChange(in: message) else { return [Outgoing(message)] }
     let interval = replica.settings.checkpointInterval
     let n = SequenceNumber((replica.lastExecuted.number / interval + 1) * interval)
+    if let claims = old.claims {
+      let lie: Claims = claims.starting(at: n, BogusState.digest)
+      return [Outgoing(.viewChange(old.claiming(lie, by: replica.signer)))]
+    }
     let stable = StableProof.invented(
       n, BogusState.digest, from: replica.settings.members.replicas, by: replica.signer)
     return [

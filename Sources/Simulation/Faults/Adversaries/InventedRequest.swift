@@ -11,7 +11,7 @@ struct InventedRequest: Adversary {
     // It has no key but its own to sign with (§4.1).
     let invented = Request(
       .put(key: "x", value: "INVENTED"), timestamp: asked.timestamp, client: asked.client,
-      by: replica.signer)
+      by: replica.requestSigner)
     return [
       Outgoing(
         replica.proposal(Batch([invented]), at: prePrepare.sequence, in: prePrepare.view))

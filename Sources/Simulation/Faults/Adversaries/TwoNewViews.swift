@@ -17,18 +17,26 @@ struct TwoNewViews: Adversary {
     let members = old.viewChanges.map {
       $0.replica == replica.id ? $0.withoutProofs(by: replica.signer) : $0
     }
-    return [Outgoing(.newView(replica.newView(old.view, from: members)))]
+    return [Outgoing(.newView(replica.newView(old.view, from: members) ?? old))]
   }
 }
 
 extension Replica {
-  /// A NEW-VIEW of its own with the O that follows from this V.
-  func newView(_ view: View, from members: [ViewChange]) -> NewView {
-    let rows = Selection(from: members, rulesOff: settings.rulesOff).rows
+  /// A NEW-VIEW of its own with the O that follows from this V; nil if the claims in V do not settle O.
+  func newView(_ view: View, from members: [ViewChange]) -> NewView? {
+    guard let rows = rows(from: members) else { return nil }
     return NewView(
       view: view, viewChanges: members,
       prePrepares: rows.map {
         PrePrepare(view: view, sequence: $0.sequence, digest: $0.digest, replica: id, by: signer)
       }, replica: id, by: signer)
+  }
+
+  /// The rows of the O that follows from this V; nil if the claims in V do not settle O.
+  func rows(from members: [ViewChange]) -> [Selection.Row]? {
+    let choice: Selection.Choice = Selection.choose(
+      from: members, by: settings.members, logSize: settings.logSize, rulesOff: settings.rulesOff)
+    if case .decided(let selection) = choice { return selection.rows }
+    return nil
   }
 }

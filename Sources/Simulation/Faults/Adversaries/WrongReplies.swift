@@ -6,9 +6,11 @@ struct WrongReplies: Adversary {
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
     guard case .reply(let reply) = message else { return [Outgoing(message)] }
-    let lie = Reply(
-      view: reply.view, timestamp: reply.timestamp, client: reply.client, replica: replica.id,
-      result: "LIE", by: replica.signer)
+    // A tentative reply, an answer to a READ and a digest reply each keep their form.
+    let lie: Reply = Reply(
+      reply.kind, view: reply.view, timestamp: reply.timestamp, client: reply.client,
+      replica: replica.id, result: reply.isDigest ? Reply.digest(of: "LIE") : "LIE",
+      isDigest: reply.isDigest, version: reply.version, by: replica.signer)
     return [Outgoing(.reply(lie))]
   }
 

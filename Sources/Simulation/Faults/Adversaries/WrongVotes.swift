@@ -14,7 +14,7 @@ struct WrongVotes: Adversary {
     guard replica.isOwnVote(message) else { return [Outgoing(message)] }
     let wrong =
       switch part {
-      case .digest: message.altered(.digest(.bogus, nil), by: replica.signer)
+      case .digest: replica.falsified(message)
       case .view: message.altered(message.view.map { .view($0.next) }, by: replica.signer)
       case .number:
         message.altered(message.sequence.map { .sequence($0.next) }, by: replica.signer)

@@ -1,0 +1,26 @@
+internal import PBFT
+
+/// The fault `bad-mac`: puts invalid MACs for some receivers into the authenticators of its messages (§5.2).
+///
+/// Every copy of a broadcast gets the same authenticator, so the other receivers accept the message
+/// and cannot tell that anything is wrong.
+struct BadMAC: Adversary {
+  /// The receivers whose MACs are invalid; nil for all.
+  let receivers: [Principal]?
+
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+  ) -> [Outgoing] {
+    guard message.author == .replica(replica.id), !message.authenticator.isEmpty else {
+      return [Outgoing(message)]
+    }
+    let signer: Signer = replica.signer.making(message.authenticator)
+    if case .client = recipient {
+      return [Outgoing(includes(recipient) ? message.altered(nil, by: signer.corrupting) : message)]
+    }
+    let spoilt: [ReplicaID] = message.authenticator.receivers.filter { includes(.replica($0)) }
+    return [Outgoing(message.altered(nil, by: signer.failing(for: ReplicaSet(spoilt))))]
+  }
+
+  private func includes(_ receiver: Principal) -> Bool { receivers?.contains(receiver) ?? true }
+}

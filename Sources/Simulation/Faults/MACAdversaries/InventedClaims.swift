@@ -1,0 +1,39 @@
+internal import PBFT
+
+/// The faults `invent-prepared` and `invent-pre-prepared`: a false claim in each VIEW-CHANGE (TOCS 2002).
+///
+/// It names another request at the first sequence number above h, in the view before the new one.
+struct InventedClaims: Adversary {
+  /// Whether the claim is in *P*, backed by its own *Q*, or only in *Q*.
+  let isPrepared: Bool
+
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+  ) -> [Outgoing] {
+    guard let old = replica.ownViewChange(in: message), let claims = old.claims, old.view.place > 0
+    else { return [Outgoing(message)] }
+    let n: SequenceNumber = claims.low.next
+    let real: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
+    let invented: Claims.Entry = Claims.Entry(
+      n, replica.otherDigest(than: real), in: View(old.view.place - 1, in: old.view.epoch))
+    // It replaces the true entries, because receivers limit the entries per sequence number.
+    let replacing: ([Claims.Entry]) -> [Claims.Entry] = {
+      [invented] + $0.filter { $0.sequence != n }
+    }
+    let lie: Claims = claims.with(
+      prepared: isPrepared ? replacing(claims.prepared) : nil,
+      prePrepared: replacing(claims.prePrepared))
+    return [Outgoing(.viewChange(old.claiming(lie, by: replica.signer)))]
+  }
+
+  /// Supplies a request that it has claimed, which its honest code does not hold at that sequence number.
+  func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
+    guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
+      n == replica.low.next,
+      let batch = replica.waiting.map({ Batch([$0.request]) }).first(where: { $0.digest == digest })
+    else { return [] }
+    let data: DataMessage = DataMessage(
+      fetch.item, .batch(batch), replica: replica.id, by: replica.signer.addressing(fetch.replica))
+    return [(.data(data), .replica(fetch.replica))]
+  }
+}

@@ -1,0 +1,15 @@
+internal import PBFT
+
+/// The fault `private-view-change`: sends its VIEW-CHANGE only to the new primary, with a MAC for it alone.
+///
+/// No backup can then verify that VIEW-CHANGE in a NEW-VIEW. This is why there are VIEW-CHANGE-ACKs (TOCS 2002).
+struct PrivateViewChange: Adversary {
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+  ) -> [Outgoing] {
+    guard let viewChange = replica.ownViewChange(in: message) else { return [Outgoing(message)] }
+    let primary: ReplicaID = replica.settings.primary(of: viewChange.view)
+    guard recipient == .replica(primary) else { return [] }
+    return [Outgoing(message.altered(nil, by: replica.signer.addressing(primary)))]
+  }
+}
