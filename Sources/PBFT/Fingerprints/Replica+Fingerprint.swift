@@ -20,7 +20,7 @@ extension Replica: Fingerprintable {
       fingerprint.combine(macs, signer.authenticator, keyCounter)
       fingerprint.combine(keys.value.token, keys.value.counters)
     }
-    if settings.hasOptimisations { fingerprint.combine(optimisations) }
+    if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
   }
 }
 

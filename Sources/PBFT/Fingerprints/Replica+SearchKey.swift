@@ -30,7 +30,7 @@ extension Replica {
       bits.combine(macs, signer.authenticator, keyCounter)
       bits.combine(keys.value.token != nil, keys.value.counters)
     }
-    if settings.hasOptimisations { bits.combine(optimisations) }
+    if settings.hasOptimisations { bits.combine(optimisationState.value) }
     var sum = bits.bits
     for place in log.slots.indices {
       sum &+= Slot.searchKeyBits(at: place, in: log.slots)

@@ -34,7 +34,8 @@ extension Settings: Fingerprintable {
     if let clockBound { fingerprint.combine(clockBound) }
     if usesMACs { fingerprint.combine("macs", signsRequests, keyRefresh) }
     if hasOptimisations {
-      fingerprint.combine(executesTentatively, hasFastReads, needsReplyQuorum, usesDigestReplies)
+      fingerprint.combine(executesTentatively, hasFastReads, usesDigestReplies)
+      fingerprint.combine(waitsForReplyQuorum || hasFastReads)
     }
     if `protocol` != .pbft { fingerprint.combine(`protocol`.rawValue) }
   }

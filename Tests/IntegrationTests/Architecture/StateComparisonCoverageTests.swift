@@ -6,7 +6,7 @@ import Testing
   /// What a fingerprint leaves out, by type.
   private let leftOut: [String: Set<String>] = [
     // The key is that of the name.
-    "Replica": ["signer", "epochEnd"], "Client": ["signer"],
+    "Replica": ["epochEnd"], "Client": ["signer"],
     // Worked out from the rest.
     "Settings": ["needs"], "Cluster": ["liarsTolerated"], "Slot": ["prepareTally", "commitTally"],
     // One vote after the other is combined, however they are kept.
@@ -17,6 +17,7 @@ import Testing
     "Digest": ["second", "third", "fourth"], "Request": ["content"], "Batch": ["clock"],
     // Another property says the same.
     "ReplicaID": ["number"], "ClientID": ["number"], "Twin": ["groups"], "Signature": ["word"],
+    "Vote": ["verdict"], "Authenticator": ["halves"], "TentativeExecution": ["outcomes"],
     // How the same things are kept.
     "EventQueue": ["heap", "lastTicket"],
   ]
@@ -31,7 +32,7 @@ import Testing
   /// What a situation leaves out, by type, and why.
   private let outsideOfSituations: [String: [String: String]] = [
     "Replica": [
-      "signer": "it is that of its name", "tells": "only observers hear it",
+      "tells": "only observers hear it",
       "lastExecutionView": "only how long it waits depends on it",
       "timeoutsInVain": "only how long it waits depends on it",
       "resendMark": "what counts is whether it has got further since",
@@ -44,7 +45,7 @@ import Testing
     ],
     "Client": [
       "settings": "they are those of the replicas", "signer": "it is that of its name",
-      "accepted": "it is past", "retries": "only how long it waits depends on it",
+      "accepted": "it is past",
       "token": "a token only tells one timer from the next",
     ],
     "World": [

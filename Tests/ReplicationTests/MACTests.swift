@@ -1,0 +1,73 @@
+import Testing
+
+@testable import Replication
+
+@Suite struct `MACs between pairs of principals` {
+  private let replicas = (0..<4).map { ReplicaID($0) }
+  private let content = Encoder(tag: "content")
+
+  private func signer(_ number: Int, _ scheme: Scheme) -> Signer {
+    Signer(owner: .replica(replicas[number]), seed: 1, scheme: scheme).usingMACs(for: replicas)
+  }
+
+  /// The replicas that accept it as a message from R0.
+  private func convinced(by signer: Signer, in epoch: Int? = nil) -> [Int] {
+    let signature = signer.sign(as: .replica(replicas[0]), in: epoch) { content }
+    return replicas.filter { signature.isSignedBy(replicas[0], for: $0) }.map(\.index)
+  }
+
+  @Test(arguments: Scheme.allCases)
+  func `each receiver has its own verdict, under either scheme`(scheme: Scheme) {
+    let honest = signer(0, scheme)
+    #expect(convinced(by: honest) == [1, 2, 3])
+    #expect(convinced(by: honest.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
+    #expect(convinced(by: honest.failing(for: ReplicaSet(replicas))) == [])
+    #expect(convinced(by: honest.addressing(replicas[3])) == [3])
+    #expect(convinced(by: honest.signing) == [0, 1, 2, 3])
+    #expect(convinced(by: honest.corrupting) == [])
+    #expect(convinced(by: signer(1, scheme)) == [])
+    #expect(convinced(by: honest.grown(to: 1), in: 0) == [])
+    #expect(convinced(by: honest.grown(to: 1), in: 1) == [1, 2, 3])
+  }
+
+  @Test func `the verdict comes from the MAC: keys from another seed convince nobody`() {
+    let owner = Principal.replica(replicas[0])
+    let ring = KeyRing(
+      of: owner, in: 0, issued: KeyDirectory(seed: 2), published: KeyDirectory(seed: 1))
+    #expect(convinced(by: Signer(owner: owner, keys: ring).usingMACs(for: replicas)) == [])
+  }
+
+  @Test func `every sender, receiver and key number has its own MAC`() {
+    var tags: [[UInt8]] = []
+    for sender in replicas.indices {
+      for counter in 0..<Authenticator.keyCount {
+        var signer = signer(sender, .ideal)
+        for other in replicas where other.index != sender { signer.useKey(counter, for: other) }
+        let checks = KeyDirectory(seed: 1).repeatMACChecks(
+          of: signer.sign { content }, over: content, claiming: KeyName(signer.owner, epoch: nil),
+          client: nil)
+        #expect(checks.allSatisfy { $0.isValid && $0.keyNumber == counter })
+        tags += checks.map(\.tag)
+      }
+    }
+    #expect(Set(tags).count == 4 * 3 * Authenticator.keyCount)
+  }
+
+  @Test func `a MAC does not verify for other bytes`() {
+    let name = SessionKeyName(
+      sender: KeyName(.replica(replicas[0]), epoch: nil), receiver: .replica(replicas[1]), number: 0
+    )
+    let key = SessionKey(name, from: KeyDirectory(seed: 1).masterKey)
+    #expect(key.verifies(key.mac(over: [1, 2]), over: [1, 2]))
+    #expect(!key.verifies(key.mac(over: [1, 2]), over: [1, 3]))
+  }
+
+  @Test func `the last key of the largest cluster is not mistaken for a reply's MAC`() {
+    let all = (0..<16).map { ReplicaID($0) }
+    var signer = Signer(owner: .replica(all[15]), seed: 1, scheme: .ideal).usingMACs(for: all)
+    for other in all.dropLast() { signer.useKey(Authenticator.keyCount - 1, for: other) }
+    #expect(signer.sign { content }.authenticator.count == 15)
+    #expect(
+      signer.sign(as: signer.owner, in: 0, for: ClientID(0)) { content }.authenticator.count == 1)
+  }
+}
