@@ -68,7 +68,24 @@ package enum Trace {
     if let idle = settings.idleInterval {
       fields.append((settings.heartbeat == nil ? "idle" : "heartbeat", .number(idle.microseconds)))
     }
-    return JSON.object(fields).text
+    return JSON.object(fields + optimisations(settings)).text
+  }
+
+  /// The header's fields for MACs and the optimisations of section 5; none at their defaults.
+  private static func optimisations(_ settings: Settings) -> [(String, JSON)] {
+    var fields: [(String, JSON)] = []
+    if settings.usesMACs {
+      fields += [
+        ("auth", .string("macs")),
+        ("requests", .string(settings.signsRequests ? "signed" : "macs")),
+        ("keyRefresh", settings.keyRefresh.map { .number($0.microseconds) } ?? .null),
+      ]
+    }
+    if settings.executesTentatively { fields.append(("tentative", .bool(true))) }
+    if settings.hasFastReads { fields.append(("reads", .string("fast"))) }
+    if settings.needsReplyQuorum { fields.append(("replies", .string("quorum"))) }
+    if settings.usesDigestReplies { fields.append(("digestReplies", .bool(true))) }
+    return fields
   }
 
   /// The trace line for one event.

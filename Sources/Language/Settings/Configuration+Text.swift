@@ -71,6 +71,7 @@ extension Parser {
     if case .permuted = configuration.settings.primaries {
       configuration.settings.primaries = .permuted(seed: configuration.seed)
     }
+    try reconcileOptimisations(in: &configuration.settings, named: seen)
     if let problem = configuration.problem {
       let word = problem.prefix { $0 != " " }
       let name = word == "client" ? "client-timeout" : String(word)
@@ -78,6 +79,32 @@ extension Parser {
       throw LanguageError(line: line, column: place.column, problem: problem)
     }
     return configuration
+  }
+
+  /// Refuses a setting on this line that another one rules out, and resets those that need MACs when MACs are off.
+  private func reconcileOptimisations(
+    in settings: inout Settings, named seen: [Token]
+  ) throws(LanguageError) {
+    for token in seen {
+      switch Setting(named: token.text) {
+      case .requests where !settings.usesMACs:
+        throw parseError(
+          "requests applies only to MACs; with auth=signatures every request is signed "
+            + "(add auth=macs)", at: token)
+      case .keyRefresh where !settings.usesMACs:
+        throw parseError(
+          "key-refresh applies only to MACs; signing keys are not refreshed (add auth=macs)",
+          at: token)
+      case .replies where settings.hasFastReads && !settings.waitsForReplyQuorum:
+        throw parseError(
+          "replies = weak: a fast read could miss a write that only f + 1 replicas confirmed "
+            + "(use reads=ordered, or without=write-quorum to see it happen)", at: token)
+      default: continue
+      }
+    }
+    guard !settings.usesMACs else { return }
+    settings.signsRequests = false
+    settings.keyRefresh = Settings.defaultKeyRefresh
   }
 
   private mutating func set(
@@ -112,6 +139,13 @@ extension Parser {
     case .timerSpread:
       configuration.timerSpread = try count("timer-spread")
       _ = take(sign: "%")
+    case .auth: configuration.settings.usesMACs = try !either("signatures", or: "macs")
+    case .requests: configuration.settings.signsRequests = try !either("macs", or: "signed")
+    case .keyRefresh: configuration.settings.keyRefresh = take("off") ? nil : try duration()
+    case .tentative: configuration.settings.executesTentatively = try either("on", or: "off")
+    case .reads: configuration.settings.hasFastReads = try !either("ordered", or: "fast")
+    case .replies: configuration.settings.waitsForReplyQuorum = try !either("weak", or: "quorum")
+    case .digestReplies: configuration.settings.usesDigestReplies = try either("on", or: "off")
     case .without:
       configuration.settings.rulesOff = try rulesOff(in: configuration.settings.protocol)
     case .scheme: configuration.scheme = try scheme()

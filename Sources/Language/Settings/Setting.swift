@@ -17,7 +17,16 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case voteWait = "vote-wait"
   case clock, skew
   case timerSpread = "timer-spread"
+  case auth, requests
+  case keyRefresh = "key-refresh"
+  case tentative, reads, replies
+  case digestReplies = "digest-replies"
   case without
+
+  /// The settings that choose MACs and the optimisations of section 5.
+  package static let optimisations: [Setting] = [
+    .auth, .requests, .keyRefresh, .tentative, .reads, .replies, .digestReplies,
+  ]
 
   /// The name as it is written.
   package var word: String { rawValue }
@@ -45,7 +54,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .seed: "the random seed"
     case .clients: "the number of clients"
     case .latency: "message delay, such as 50ms..100ms"
-    case .scheme: "how messages are signed: ed25519 or ideal"
+    case .scheme: "real or simulated cryptography: ed25519 or ideal"
     case .primaries: "order of primaries: in-turn, or random (shuffled)"
     case .idle: "idle time before the primary proposes a null request: 3s, or off"
     case .heartbeat: "idle time before the leader sends a heartbeat, or off"
@@ -56,6 +65,13 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .clock: "maximum clock difference that a backup accepts in a proposal, or off"
     case .skew: "maximum random amount by which a replica's clock is ahead"
     case .timerSpread: "maximum random time added to each timer, such as 5%"
+    case .auth: "authenticate with signatures or with macs"
+    case .requests: "with auth=macs: requests use macs or are signed"
+    case .keyRefresh: "with auth=macs: how long a key is used, or off"
+    case .tentative: "execute once prepared, before the commit"
+    case .reads: "whether reads are ordered, or answered at once"
+    case .replies: "a client needs f + 1 (weak) or 2f + 1 (quorum)"
+    case .digestReplies: "one replica sends the result, others a digest"
     case .without: "rules to disable, such as join,back-off"
     }
   }
@@ -123,8 +139,11 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
         ("50ms..100ms", "the default"), ("10ms..500ms", "many messages arrive out of order"),
       ].map(Completion.init)
     case .scheme:
-      [("ed25519", "real signatures"), ("ideal", "simulated signatures: same results, faster")]
-        .map(Completion.init)
+      [
+        ("ed25519", "real signatures and MACs"),
+        ("ideal", "simulated signatures and MACs: same results, faster"),
+      ]
+      .map(Completion.init)
     case .primaries:
       [
         ("in-turn", "replica v mod n in view v, as in the paper"),
@@ -176,6 +195,48 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
         ("50%", "expiry times vary widely"),
       ]
       .map(Completion.init)
+    case .auth:
+      [
+        ("signatures", "anyone can check who wrote a message (section 4)"),
+        ("macs", "cheaper, but only the receiver can check (section 5.2)"),
+      ]
+      .map(Completion.init)
+    case .requests:
+      [
+        ("macs", "one MAC per replica; some may be invalid"),
+        ("signed", "one signature, valid for all replicas or none"),
+      ]
+      .map(Completion.init)
+    case .keyRefresh:
+      [
+        ("2s", "keys change often"), ("10s", "the default"), ("60s", "keys change rarely"),
+        ("off", "keys are not changed periodically"),
+      ]
+      .map(Completion.init)
+    case .tentative:
+      [
+        ("off", "execute once committed: 5 message delays"),
+        ("on", "execute once prepared: 4 message delays (section 5.1)"),
+      ]
+      .map(Completion.init)
+    case .reads:
+      [
+        ("ordered", "a get is ordered like any other request"),
+        ("fast", "replicas answer a get directly: 2 message delays (section 5.1)"),
+      ]
+      .map(Completion.init)
+    case .replies:
+      [
+        ("weak", "a client needs f + 1 matching replies"),
+        ("quorum", "a client needs 2f + 1 matching replies"),
+      ]
+      .map(Completion.init)
+    case .digestReplies:
+      [
+        ("off", "every replica sends the result"),
+        ("on", "one replica sends the result, the others its digest (section 5.1)"),
+      ]
+      .map(Completion.init)
     case .without:
       Rule.allCases.filter { $0.cannotBeOff == nil }.map { Completion($0.name, $0.title) }
     }
@@ -213,6 +274,15 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .clock: settings.clockBound?.text
     case .skew: configuration.skew > .seconds(0) ? configuration.skew.text : nil
     case .timerSpread: configuration.timerSpread == 5 ? nil : "\(configuration.timerSpread)%"
+    case .auth: settings.usesMACs ? "macs" : nil
+    case .requests: settings.usesMACs && settings.signsRequests ? "signed" : nil
+    case .keyRefresh:
+      settings.usesMACs && settings.keyRefresh != Settings.defaultKeyRefresh
+        ? settings.keyRefresh?.text ?? "off" : nil
+    case .tentative: settings.executesTentatively ? "on" : nil
+    case .reads: settings.hasFastReads ? "fast" : nil
+    case .replies: settings.waitsForReplyQuorum ? "quorum" : nil
+    case .digestReplies: settings.usesDigestReplies ? "on" : nil
     case .without:
       settings.takenAway.isEmpty ? nil : settings.takenAway.map(\.name).joined(separator: ",")
     }
@@ -221,9 +291,10 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   /// Its value in a configuration, also where a `world` line omits it.
   package func text(in configuration: Configuration) -> String {
     if let written = writtenValue(in: configuration) { return written }
+    let settings: Settings = configuration.settings
     return switch self {
-    case .protocol: configuration.settings.protocol.rawValue
-    case .faults: "\(configuration.settings.cluster.faultsTolerated)"
+    case .protocol: settings.protocol.rawValue
+    case .faults: "\(settings.cluster.faultsTolerated)"
     case .primaries: "in-turn"
     case .idle, .heartbeat: "off"
     case .spare: "0"
@@ -232,8 +303,20 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .voteWait, .skew: "0ms"
     case .clock: "off"
     case .timerSpread: "5%"
+    case _ where needless(in: settings.protocol) != nil: "none"
+    case .auth: "signatures"
+    case .requests: settings.requestsUseMACs ? "macs" : "signed"
+    case .keyRefresh: settings.usesMACs ? settings.keyRefresh?.text ?? "off" : "off"
+    case .tentative, .digestReplies: "off"
+    case .reads: "ordered"
+    case .replies: settings.needsReplyQuorum ? "quorum" : "weak"
     default: "none"
     }
+  }
+
+  /// The optimisations that are not at their defaults.
+  package static func optimisations(in configuration: Configuration) -> [Setting] {
+    optimisations.filter { $0.writtenValue(in: configuration) != nil }
   }
 
   /// A world in which it has another value, written so.
@@ -264,6 +347,10 @@ extension Setting {
     case .outstanding, .order: "each client has one request outstanding"
     case .voteWait: "votes go to one replica only"
     case .clock, .skew: "its proposals carry no clock reading"
+    case .auth, .requests, .keyRefresh: "MACs are implemented only for PBFT"
+    case .tentative: "tentative execution is implemented only for PBFT"
+    case .reads: "read-only requests are implemented only for PBFT"
+    case .replies, .digestReplies: "a client needs only one reply"
     }
   }
 

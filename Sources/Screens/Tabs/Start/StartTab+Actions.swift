@@ -58,7 +58,7 @@ extension Model {
     .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clientTimeout, .clients, .seed,
     .latency, .primaries, .idle, .spare, .outstanding, .order, .voteWait, .clock, .skew,
     .timerSpread, .scheme,
-  ]
+  ] + Setting.optimisations
 
   /// The chapters of the page, each with its rows.
   var startChapters: [(title: String, rows: [StartRow])] {

@@ -177,15 +177,15 @@ extension Scene {
       "Start the new cluster with "
         + settings.map { "\($0.word)=\($0.text(in: draft))" }.joined(separator: " ")
     }
+    let basics: [[Setting]] = [
+      [.replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clients, .seed, .latency],
+      [.replicas, .checkpoints, .log, .seed, .latency], [.replicas, .checkpoints, .log, .seed],
+    ]
+    let chosen: [Setting] = Setting.optimisations(in: draft)
+    let rows: [String] = basics.map { beginRow($0 + chosen) }
+    guard !chosen.isEmpty else { return fitting(width, rows) }
     return fitting(
-      width,
-      [
-        beginRow([
-          .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clients, .seed, .latency,
-        ]),
-        beginRow([.replicas, .checkpoints, .log, .seed, .latency]),
-        beginRow([.replicas, .checkpoints, .log, .seed]),
-      ])
+      width, rows + [beginRow([.replicas] + chosen), "Start the new cluster with these settings"])
   }
 
   /// What Enter does there, and the line that does the same.

@@ -33,7 +33,8 @@ import Testing
           "seed ", "latency ", "primaries ", "idle ", "spare ", "outstanding ", "order ",
           "vote-wait ",
         ]
-        + ["clock ", "skew ", "timer-spread ", "scheme ", "pace ", "Start the new cluster"]
+        + ["clock ", "skew ", "timer-spread ", "scheme ", "auth ", "requests ", "key-refresh "]
+        + ["tentative ", "reads ", "replies ", "digest-replies ", "pace ", "Start the new cluster"]
       driver.press(.pageUp, times: 3)
       for word in words {
         let picture = driver.picture(columns, rows)
@@ -135,6 +136,24 @@ import Testing
     driver.press(.escape)
     driver.goToRow("Start the new cluster")
     #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
+  }
+
+  @Test func `MACs and the optimisations are chosen like any other setting`() throws {
+    var driver = try ScreenDriver.starting()
+    driver.goToRow("requests")
+    driver.press(.enter, .up)
+    #expect(driver.flat(80, 24).contains("(add auth=macs)"))
+    driver.press(.escape)
+    for setting in ["auth", "reads"] {
+      driver.goToRow(setting)
+      driver.press(.enter, .down, .enter)
+    }
+    #expect(driver.shows("replies        quorum") && driver.shows("key-refresh    10s"))
+    driver.goToRow("Start the new cluster")
+    #expect(driver.picture(80, 24).text.contains("auth=macs reads=fast"))
+    var wanted = driver.model.world.configuration
+    (wanted.settings.usesMACs, wanted.settings.hasFastReads) = (true, true)
+    #expect(driver.press(.enter) == .begin(wanted))
   }
 
   @Test func `the pace is changed at once`() throws {
@@ -245,7 +264,7 @@ extension ScreenDriver {
   fileprivate mutating func goToRow(_ word: String) {
     press(.character("S"))
     press(.pageUp, times: 3)
-    for _ in 0..<30 where !picture(160, 45).text.contains("►\(word) ") { press(.down) }
+    for _ in 0..<40 where !picture(160, 45).text.contains("►\(word) ") { press(.down) }
   }
 
   /// The screen without frames and line breaks.

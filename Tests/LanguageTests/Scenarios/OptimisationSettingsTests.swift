@@ -1,0 +1,70 @@
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@Suite struct `The settings for MACs and the optimisations` {
+  private static let all =
+    "auth=macs requests=signed key-refresh=3s tentative=on reads=fast replies=quorum digest-replies=on"
+
+  private func cluster(_ lines: String...) throws -> Configuration {
+    try lines.reduce(Configuration()) { try Configuration(parsing: $1, base: $0) }
+  }
+
+  @Test(arguments: [all, "auth=macs", "auth=macs key-refresh=off", "reads=fast", "replies=quorum"])
+  func `are printed as they were written`(line: String) throws {
+    let configuration = try cluster(line)
+    #expect(configuration.text == Configuration().text + " " + line)
+    #expect(try cluster(configuration.text) == configuration)
+    #expect(try cluster(line.split(separator: " ").reversed().joined(separator: " ")) == configuration)
+  }
+
+  @Test func `are not printed at their defaults`() throws {
+    let defaults = "auth=signatures tentative=off reads=ordered replies=weak digest-replies=off"
+    #expect(try cluster(Self.all, defaults) == Configuration())
+    #expect(try cluster("auth=macs requests=macs key-refresh=10s") == cluster("auth=macs"))
+  }
+
+  @Test func `are dropped with the protocol`() throws {
+    #expect(try cluster(Self.all, "protocol=vr") == cluster("protocol=vr"))
+    #expect(try cluster(Self.all).playing(.paxos) == Configuration().playing(.paxos))
+  }
+
+  @Test(arguments: [
+    ("seed=2 requests=signed", 14, "(add auth=macs)"),
+    ("key-refresh=off", 7, "(add auth=macs)"),
+    ("reads=fast replies=weak", 18, "a fast read could miss a write"),
+    ("auth=macs protocol=vr", 7, "MACs are implemented only for PBFT"),
+    ("protocol=paxos reads=fast", 22, "implemented only for PBFT"),
+    ("outstanding=2 reads=fast", 21, "outstanding"),
+    ("auth=macs key-refresh=100ms", 17, "latency"),
+    ("compat=07f9d94 tentative=on", 22, "compat=off"),
+    ("auth=mac", 12, "did you mean \"macs\""),
+  ])
+  func `are refused with the reason`(line: String, column: Int, reason: String) throws {
+    let error = try #require(throws: LanguageError.self) { try Scenario(parsing: "world \(line)") }
+    #expect(error.column == column && error.message.contains(reason), "\(error)")
+  }
+
+  @Test func `survive in a session, with the new message types and the timer`() throws {
+    let scenario = try Scenario(
+      parsing: """
+        world \(Self.all) scheme=ideal
+        delay VIEW-CHANGE-ACK *>R1 10ms
+        cut DECIDED R1>R2
+        request alice put x 1
+        run until alice/1 accepted
+        request alice get x
+        fire R1 key-refresh
+        run 1s
+        expect sent READ alice>* = 4 and R1 sent NEW-KEY and alice/2 accepted 1
+        """)
+    var player = ScenarioPlayer(scenario)
+    try player.play()
+    #expect(player.passed)
+    let text = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
+    let loaded = try SessionReader.read(text)
+    #expect(loaded.report.lines == [] && loaded.history.world == player.history.world)
+  }
+}
