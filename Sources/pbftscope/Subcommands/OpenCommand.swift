@@ -29,7 +29,7 @@ struct OpenCommand: ParsableCommand {
 
   @Option(
     help:
-      "Cluster settings, such as \"n=7 K=5 L=10 seed=3\": the replica count, checkpoint interval, distance between the watermarks and random seed."
+      "Cluster settings, such as \"n=7 K=5 L=10 seed=3\": the replica count, checkpoint interval, distance between the watermarks and random seed. Add auth=macs, tentative=on or reads=fast for the optimisations of section 5."
   )
   var world: String?
 
