@@ -9,6 +9,8 @@ package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
   package var digests: DigestList
   package var cluster: Cluster
+  /// The settings that change the wording, such as MACs; `cluster` has the current size.
+  package var settings: Settings = Settings()
   /// What the replicas go by that it speaks of.
   package var `protocol` = ReplicationProtocol.pbft
   /// Those of earlier epochs: what was decided then is told with their numbers.
@@ -27,6 +29,7 @@ package struct EventFormatter: Hashable, Sendable {
     self.init(digests: world.letters, cluster: world.cluster, rounds: rounds)
     earlier = world.earlierClusters
     `protocol` = world.settings.protocol
+    settings = world.configuration.settings
   }
 
   /// From now on others decide.
@@ -61,7 +64,7 @@ package struct EventFormatter: Hashable, Sendable {
 
   /// A reference such as `section 4.2`; sources other than the PBFT paper keep their own name.
   static func citation(_ section: String) -> String {
-    section.first?.isNumber == true ? "section \(section)" : section
+    RuleCatalogue.section(section)
   }
 
   /// Joins clauses as separate sentences, without a final full stop.

@@ -22,7 +22,9 @@ extension EventFormatter {
         finding
         ?? step.lazy.filter { place == nil || $0.kind.place == place }
         .compactMap { self.ruleResult(of: $0.kind) }.first { $0.rule == rule }
-      let (section, sentence) = (rule.section(in: `protocol`), rule.sentence(in: `protocol`))
+      let section: String = rule.section(in: `protocol`)
+      let sentence: String =
+        settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
       lines.append("rule \(rule.name) (\(Self.citation(section))): \(cluster.counted(sentence))")
       // What was found of it there, unless that has just been said.
       if let reason = told.map(reason), !lines[0].contains(reason) {
@@ -53,10 +55,18 @@ extension EventFormatter {
   /// The rule behind an event that carries no rule result of its own.
   private func rule(behind kind: TraceEvent.Kind, among step: [TraceEvent]) -> Rule? {
     switch kind {
+    case .send(_, .reply(let reply), _, _, _) where reply.kind != .committed:
+      reply.kind == .read ? .readCommitted : .tentativePrepared
     case .send(_, let message, _, _, _): sending(message.kind, among: step)
     case .observed(_, .executed(_, _, _, _, let skipped)): skipped ? .exactlyOnce : .executeInOrder
     case .observed(_, .executedBatch): .executeInOrder
-    case .observed(_, .accepted): Rule.firstReply.isOf(`protocol`) ? .firstReply : .replyQuorum
+    case .observed(_, .executedTentatively): .tentativePrepared
+    case .observed(_, .rolledBack): .rollBack
+    case .observed(_, .answeredRead): .readCommitted
+    case .observed(_, .accepted):
+      Rule.firstReply.isOf(`protocol`)
+        ? .firstReply
+        : held([.readQuorum, .tentativeQuorum, .writeQuorum], among: step) ?? .replyQuorum
     case .observed(_, .stable): .stableCheckpoint
     case .observed(_, .transferred): .dataDigest
     case .observed(_, .epoch): held([.stableHandOver, .epochProof], among: step) ?? .epochProof
@@ -79,13 +89,13 @@ extension EventFormatter {
     case .resend: .resend
     case .retry: .rebroadcast
     case .idle: .idleNull
-    default: fatalError()  // FILL(text)
+    case .keyRefresh: .keyCurrent
     }
   }
 
   private func sending(_ kind: Message.Kind, among step: [TraceEvent]) -> Rule? {
     switch kind {
-    case .request: held([.rebroadcast, .relayRequest], among: step)
+    case .request: held([.rebroadcast, .relayRequest, .digestReply], among: step)
     case .prePrepare: .assignNumber
     case .prepare where kind.role(in: `protocol`) == .propose: .requestAtPrimary
     case .prepare where kind.role(in: `protocol`) == .elect: .ballotOwner
@@ -96,7 +106,7 @@ extension EventFormatter {
     case .viewChange: held([.join, .resend, .timeout], among: step) ?? .timeout
     case .newView: .newViewQuorum
     case .status: .resend
-    case .fetch: .stateTransfer
+    case .fetch: held([.bodyHeld], among: step) ?? .stateTransfer
     case .data: .dataHeld
     case .epoch: held([.stableHandOver], among: step) ?? .statusHelps
     case .prepareOk: .logInOrder
@@ -110,7 +120,10 @@ extension EventFormatter {
     case .accepted: .promiseKept
     case .nack: .nackTells
     case .catchUp, .learn: .commitOwnBallot
-    default: fatalError()  // FILL(text)
+    case .read: held([.digestReply], among: step) ?? .readQuorum
+    case .viewChangeAck: .viewChangeAck
+    case .newKey: .keyCurrent
+    case .decided: .decisionVouched
     }
   }
 

@@ -17,7 +17,9 @@ extension EventFormatter {
     case .accepted: "accept"
     case .requested: "request"
     case .epoch: "epoch"
-    default: fatalError()  // FILL(text)
+    case .executedTentatively: "tentative"
+    case .rolledBack: "rollback"
+    case .answeredRead: "read"
     }
   }
 
@@ -54,7 +56,13 @@ extension EventFormatter {
         "\(members.epoch) \(members.since)",
         members.leaders.map(\.description).joined(separator: " "),
       ]
-    default: fatalError()  // FILL(text)
+    case .executedTentatively(let execution), .rolledBack(let execution):
+      ["\(execution.view) \(execution.sequence) \(name(of: execution.batch.digest))"]
+        + execution.outcomes.compactMap { outcome in
+          outcome.result.map { "\(outcome.request) = \(written($0))" }
+        }
+    case .answeredRead(let request, let result, let n):
+      ["after \(n)", "\(request) \(request.operation.text)", "= \(written(result))"]
     }
   }
 
@@ -78,6 +86,11 @@ extension EventFormatter {
     case .phase(let phase, let view, let n, let digest, let finding):
       let place = "\(owner) has \(phase.word) \(name(of: digest)) at \(n.label) in \(label(view))"
       return "\(place): \(reason(for: phase, finding))"
+    case .executed(let n, _, let request, let result, false) where settings.executesTentatively:
+      // The request may have run already, when it prepared.
+      return
+        "\(owner)'s execution of \(request) at \(n.label) is final: \(request.operation.text) "
+        + "returns \(quoted(result))"
     case .executed(let n, _, let request, let result, let skipped):
       return skipped
         ? "\(owner) skips \(request) at \(n.label), because it was already executed"
@@ -105,8 +118,29 @@ extension EventFormatter {
         + "the requests after \(members.since.label)"
     case .requested(let request):
       return "\(owner) requests \(request.operation.text) as \(request)"
-    default: fatalError()  // FILL(text)
+    case .executedTentatively(let execution):
+      return "\(owner) tentatively executes \(subject(of: execution))\(results(of: execution))"
+    case .rolledBack(let execution):
+      return "\(owner) rolls back its tentative execution of \(subject(of: execution))"
+    case .answeredRead(let request, let result, let n):
+      let state: String = n == .zero ? "its initial state" : "its state after \(n.label)"
+      return
+        "\(owner) answers \(request) from \(state): \(request.operation.text) returns "
+        + quoted(result)
     }
+  }
+
+  /// `A at seq 1`.
+  private func subject(of execution: TentativeExecution) -> String {
+    "\(name(of: execution.batch.digest)) at \(execution.sequence.label)"
+  }
+
+  /// `: get x returns "1"`; empty if no request of the batch ran.
+  private func results(of execution: TentativeExecution) -> String {
+    let results: [String] = execution.outcomes.filter { !$0.isSkipped }.compactMap { outcome in
+      outcome.result.map { "\(outcome.request.operation.text) returns \(quoted($0))" }
+    }
+    return results.isEmpty ? "" : ": " + results.joined(separator: ", ")
   }
 
   /// The tally of a phase, without naming the phase once more.

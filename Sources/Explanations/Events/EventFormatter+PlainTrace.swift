@@ -97,7 +97,7 @@ extension EventFormatter {
   func traceLabel(_ message: Message) -> String {
     switch message {
     // These quote an operation or a result, and have no sequence number.
-    case .request, .reply: short(message)
+    case .request, .reply, .read: short(message)
     default:
       short(message).replacing("seq ", with: "n").replacing(" last normal ", with: " normal ")
     }

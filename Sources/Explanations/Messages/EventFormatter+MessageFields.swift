@@ -20,6 +20,10 @@ extension EventFormatter {
     case .fetch: "a replica asks for requests or a state that it knows only by digest"
     case .data: "the answer to a FETCH"
     case .epoch: "announces a new membership, with proof signed by the previous members"
+    case .read: "a client asks every replica to answer a read without ordering it (section 5.1)"
+    case .viewChangeAck: "a replica confirms that it holds another one's VIEW-CHANGE (2002 paper)"
+    case .newKey: "a replica announces new keys for the MACs that others send to it (2002 paper)"
+    case .decided: "a replica reports an executed batch to a replica that lags"
     default: kind.rawValue
     }
   }
@@ -31,6 +35,7 @@ extension EventFormatter {
     if case .benign(let message) = message {
       return field.name == "type" ? purpose(of: message.content) : nil
     }
+    if let meaning = optimisedMeaning(of: field, in: message) { return meaning }
     return switch field.name {
     case "type": purpose(of: message.kind)
     case "v view": message.view.map { meaning(of: $0, in: message.kind, under: settings) }
@@ -58,7 +63,7 @@ extension EventFormatter {
   ) -> String {
     let primary = settings.primary(of: view)
     return switch kind {
-    case .viewChange: "the requested view; its primary would be \(primary)"
+    case .viewChange, .viewChangeAck: "the requested view; its primary would be \(primary)"
     case .newView: "the new view; its primary is \(primary)"
     default: "the primary of this view is \(primary)"
     }

@@ -25,9 +25,10 @@ extension EventFormatter {
     case .prepare(let m): return "\(kind) \(m.view) \(m.sequence.label) \(name(of: m.digest))"
     case .commit(let m): return "\(kind) \(m.view) \(m.sequence.label) \(name(of: m.digest))"
     case .reply(let m):
-      return "\(kind) \(short(m.view)) \(m.client)/\(m.timestamp.number) \(written(m.result))"
+      return "\(kind) \(short(m.view)) \(m.client)/\(m.timestamp.number) \(outcome(of: m))"
     case .checkpoint(let m): return "\(kind) \(m.sequence.label) \(name(of: m.digest))"
     case .viewChange(let m):
+      if let claims = m.claims { return "\(kind) \(m.view) \(short(claims))" }
       let proofs = m.prepared.map { "\($0.sequence.label) \($0.view) \(name(of: $0.digest))" }
       return "\(kind) \(m.view) C \(m.stable.sequence.label) P {\(proofs.joined(separator: ", "))}"
     case .newView(let m):
@@ -41,7 +42,12 @@ extension EventFormatter {
       let members = m.proofs.last.map { " {\(names($0.members.leaders))}" } ?? ""
       return "\(kind) \(m.number)\(members)"
     case .benign(let m): return short(m)
-    default: fatalError()  // FILL(text)
+    case .read(let m):
+      return "\(kind) \(m.request) \(m.request.operation.text)"
+        + (m.wantsFullReplies ? " (full replies)" : "")
+    case .viewChangeAck(let m): return "\(kind) \(m.view) for \(m.subject)"
+    case .newKey(let m): return "\(kind) \(m.counter)"
+    case .decided(let m): return "\(kind) \(m.sequence.label) \(name(of: m.digest))"
     }
   }
 
@@ -62,11 +68,12 @@ extension EventFormatter {
       message.signedBy.map(\.description) ?? "nobody"
     let honest = message.isOfAuthor ? "" : ", but the message names \(message.author) as its sender"
     // Replicas that trust one another believe the name.
-    let signature =
-      !`protocol`.signsMessages && message.isOfAuthor
-      ? [] : [MessageField("signed by", signer + honest)]
+    let isImplicit: Bool = !`protocol`.signsMessages && message.isOfAuthor
+    let proof: MessageField =
+      message.authenticator.isEmpty
+      ? MessageField("signed by", signer + honest) : authenticationField(of: message)
     return [MessageField("type", message.kind.rawValue)] + content(message)
-      + [MessageField("sender", message.author.description)] + signature
+      + [MessageField("sender", message.author.description)] + (isImplicit ? [] : [proof])
   }
 
   private func content(_ message: Message) -> [MessageField] {
@@ -85,8 +92,8 @@ extension EventFormatter {
       [
         MessageField("v view", "\(m.view.name)"),
         MessageField("t timestamp", "\(m.timestamp.number)"),
-        MessageField("c client", "\(m.client)"), MessageField("r result", m.result),
-      ]
+        MessageField("c client", "\(m.client)"),
+      ] + resultFields(of: m)
     case .checkpoint(let m):
       [MessageField("n sequence", "\(m.sequence.number)"), field("d state digest", m.digest)]
     case .viewChange(let m): viewChange(m)
@@ -97,7 +104,21 @@ extension EventFormatter {
       [MessageField("answers", short(m.item)), field("d requested", m.item.digest)] + data(m)
     case .epoch(let m): [MessageField("e epoch", "\(m.number)")] + m.proofs.flatMap(epoch)
     case .benign(let m): fields(m)
-    default: fatalError()  // FILL(text)
+    case .read(let m):
+      content(.request(m.request))
+        + (m.wantsFullReplies
+          ? [MessageField("asks for", "the full result from every replica")] : [])
+    case .viewChangeAck(let m):
+      [
+        MessageField("v view", m.view.name), MessageField("j author", "\(m.subject)"),
+        field("d digest", m.digest),
+      ]
+    case .newKey(let m): [MessageField("t counter", "\(m.counter)")]
+    case .decided(let m):
+      [
+        MessageField("n sequence", "\(m.sequence.number)"), field("d digest", m.digest),
+        MessageField("m requests", requests(m.batch)),
+      ]
     }
   }
 
@@ -145,10 +166,13 @@ extension EventFormatter {
 
   /// The name of a digest and all of its digits, in groups of sixteen.
   func field(_ label: String, _ digest: Digest) -> MessageField {
-    let (name, digits) = (name(of: digest), digest.description)
-    let groups = stride(from: 0, to: digits.count, by: 16).map {
-      String(digits.dropFirst($0).prefix(16))
-    }
-    return MessageField(label, "\(name) = \(groups.joined(separator: " "))", brief: name)
+    let name: String = name(of: digest)
+    return MessageField(label, "\(name) = \(Self.grouped(digest.description))", brief: name)
+  }
+
+  /// Digits in groups of sixteen.
+  static func grouped(_ digits: String) -> String {
+    stride(from: 0, to: digits.count, by: 16).map { digits.dropFirst($0).prefix(16) }
+      .joined(separator: " ")
   }
 }

@@ -3,12 +3,10 @@ internal import PBFT
 
 extension EventFormatter {
   func viewChange(_ message: ViewChange) -> [MessageField] {
-    guard case .proofs(let stable, _) = message.evidence else {
-      return [
-        MessageField("v view", "\(message.view.name)"),
-        MessageField("C P", "claims without certificates"),
-      ]
+    if let claims = message.claims {
+      return [MessageField("v view", message.view.name)] + self.fields(of: claims)
     }
+    let stable: StableProof = message.stable
     let signers = stable.checkpoints.map(\.replica.description).joined(separator: " ")
     var fields = [
       MessageField("v view", "\(message.view.name)"),
@@ -35,7 +33,8 @@ extension EventFormatter {
     var fields = [MessageField("v view", "\(message.view.name)")]
     for change in message.viewChanges {
       let isFor = change.view == message.view ? "" : ", but for \(label(change.view))"
-      let honest = change.isOfAuthor ? "" : ", not signed by \(change.replica)"
+      let verb: String = change.isSigned ? "signed" : "authenticated"
+      let honest = change.isOfAuthor ? "" : ", not \(verb) by \(change.replica)"
       fields.append(
         MessageField("V \(change.replica)", "\(change.replica)'s VIEW-CHANGE\(isFor)\(honest)"))
       fields += viewChange(change).dropFirst().map { MessageField("  " + $0.name, $0.value) }
@@ -52,6 +51,9 @@ extension EventFormatter {
   /// What in *V* makes this the digest to propose again: the proof of the highest view, or that there is none
   /// (§4.4).
   private func ground(of prePrepare: PrePrepare, in message: NewView) -> String {
+    if message.viewChanges.contains(where: { $0.claims != nil }) {
+      return claimedGround(of: prePrepare, in: message)
+    }
     let proofs = message.viewChanges.flatMap { change in
       change.prepared.filter { $0.sequence == prePrepare.sequence }.map { (change.replica, $0) }
     }

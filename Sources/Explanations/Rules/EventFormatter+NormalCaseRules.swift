@@ -16,6 +16,9 @@ extension EventFormatter {
           "the PRE-PREPARE gives digest \(facts.digest(.offered)), but its requests have digest "
           + "\(facts.digest(.held))"
       )
+    case .requestsAuthentic where settings.requestsUseMACs:
+      return VerdictSentences(
+        refused: "a request in the message has no valid MAC from \(facts.client) for the receiver")
     case .requestsAuthentic:
       return VerdictSentences(refused: "a request in the message is not signed by \(facts.client)")
     case .onePrePrepare:
@@ -138,6 +141,7 @@ extension EventFormatter {
         accepted:
           "\(facts.tally(.vouching, "replicas")) report the checkpoint at \(facts.n), so the "
           + "replica fetches that state\(behind)",
+        kept: "the replica lacks the state at \(facts.n), so the READ waits until it is fetched",
         refused:
           "\(facts.n) is not above \(facts.high), so the replica can catch up without a state "
           + "transfer"

@@ -8,6 +8,8 @@ extension EventFormatter {
     var kept: String?
     /// Why it turns something away, or does not hold yet.
     var refused: String?
+    /// Why it does not hold yet, where that differs from a rejection.
+    var notYet: String?
   }
 
   /// A rule result as one sentence, with its values and, if something does not count, the section
@@ -27,7 +29,8 @@ extension EventFormatter {
     case .accepted: return forms.accepted ?? "the rule \(rule.name) is satisfied"
     case .kept: return forms.kept ?? "the rule \(rule.name) buffers the message"
     case .refused: return forms.refused ?? "the rule \(rule.name) is not satisfied"
-    case .notYet: return forms.refused ?? "the rule \(rule.name) is not satisfied yet"
+    case .notYet:
+      return forms.notYet ?? forms.refused ?? "the rule \(rule.name) is not satisfied yet"
     case .nothingNew: return redundancyReason(rule, facts)
     }
   }
@@ -77,12 +80,25 @@ extension EventFormatter {
       .majorityPromises, .highestBallotValue, .noOpFills, .oneValuePerBallot, .acceptedByMajority,
       .commitOwnBallot, .stepDown, .nackTells, .duelBackOff:
       return paxos(rule, facts)
-    default: fatalError()  // FILL(text)
+    case .ownWords, .keyCurrent, .requestVouched, .viewChangeAck, .decisionVouched:
+      return authentication(rule, facts)
+    case .prePreparedSet, .claimsInWindow, .checkpointChoice, .noConflict, .vouchedPrepared,
+      .bodyHeld, .nullBelow, .preparedNullKept:
+      return claims(rule, facts)
+    case .tentativePrepared, .tentativeQuorum, .tentativeSameView, .rollBack, .digestReply,
+      .writeQuorum:
+      return tentativeExecution(rule, facts)
+    case .onlyReads, .readCommitted, .readAfterRollBack, .noReadsAtChange, .readQuorum:
+      return reading(rule, facts)
     }
   }
 
   private func identity(_ rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
+    case .authentic where settings.usesMACs:
+      return VerdictSentences(
+        accepted: "the named sender authenticated the message",
+        refused: "the receiver finds no valid MAC or signature from the named sender")
     case .authentic:
       return VerdictSentences(
         accepted: "the named sender signed the message",
@@ -253,6 +269,11 @@ extension EventFormatter {
       "the epoch of \(facts.view) has ended, and the sequence number is already decided"
     case .epochProof: "the receiver has already reached \(facts.view)"
     case .timerCurrent: "the timer was stopped or restarted, so its expiry has no effect"
+    case .keyCurrent: "the receiver already has this key or a later one from \(facts.replica)"
+    case .viewChangeAck:
+      "the receiver already has this acknowledgement, or no longer waits for \(facts.view)"
+    case .decisionVouched: "the receiver has already executed \(facts.n) or counted this sender"
+    case .readQuorum: "answers to a READ and replies to an ordered request do not count together"
     default: crashTolerantRedundancyReason(rule, facts)
     }
   }

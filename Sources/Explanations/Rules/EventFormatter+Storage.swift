@@ -20,7 +20,7 @@ extension EventFormatter {
     case .stable: return "the stable checkpoint at \(n)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return contents(of: record)
-    default: fatalError()  // FILL(text)
+    case .decided: return "the decision for \(digest) at \(n)"
     }
   }
 
@@ -55,7 +55,7 @@ extension EventFormatter {
     case .stable: return "the stable checkpoint \(n)"
     case .epoch(let proof): return "the proof of epoch \(proof.members.epoch)"
     case .benign(let record): return short(record)
-    default: fatalError()  // FILL(text)
+    case .decided: return "decided \(n) \(digest)"
     }
   }
 

@@ -117,6 +117,11 @@ extension EventFormatter {
         accepted: "the NEW-VIEW's PRE-PREPAREs (O) follow from its VIEW-CHANGEs (V)\(span(facts))",
         refused:
           "the NEW-VIEW's PRE-PREPAREs (O) do not follow from its VIEW-CHANGEs (V)\(span(facts))")
+    case .proofsInViewChange where settings.usesMACs:
+      let count: String = pluralised(facts[.have] ?? 1, "sequence number")
+      return VerdictSentences(
+        accepted: "the VIEW-CHANGE lists in P \(count) at which the replica has prepared",
+        refused: "P is empty, because nothing has prepared above the stable checkpoint")
     case .proofsInViewChange:
       let have: Int = facts[.have] ?? 1
       let count: String =

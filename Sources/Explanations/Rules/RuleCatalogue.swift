@@ -19,6 +19,7 @@ package enum RuleCatalogue {
       rule.sentence(in: known), "", rule.protects.sentence,
     ]
     if let belt = rule.belt { lines.append("The reason is that \(belt).") }
+    if let settings = rule.enablingSettings { lines.append("It is used only with \(settings).") }
     if let kinds = kinds(passing: rule) { lines.append("It applies to \(kinds).") }
     lines.append(
       rule.cannotBeOff(in: known).map { "It cannot be disabled because \($0)." }
@@ -28,13 +29,13 @@ package enum RuleCatalogue {
 
   /// `PRE-PREPAREs and PREPAREs`: the messages that go through this rule.
   package static func kinds(passing rule: Rule) -> String? {
-    let all = Message.Kind.all(in: .pbft)
+    let all = Message.Kind.all(in: .pbft) + Message.Kind.optional
     let kinds = all.filter { Rule.path(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
     // A client's requests name no replica.
-    let others = all.filter { $0 != .request }
+    let others = all.filter { $0 != .request && $0 != .read }
     if kinds == all { return "all messages" }
-    if kinds == others { return "all messages except REQUESTs" }
+    if kinds == others { return "all messages except REQUESTs and READs" }
     return EventFormatter.list(kinds.map { plural($0.rawValue) })
   }
 
@@ -44,13 +45,18 @@ package enum RuleCatalogue {
     case "STATUS": "STATUS messages"
     case "FETCH": "FETCH messages"
     case "DATA": "DATA messages"
+    case "DECIDED": "DECIDED messages"
     default: kind + "s"
     }
   }
 
   /// `section 4.2`; what is not of the paper goes by its name.
   package static func section(_ section: String) -> String {
-    section.first?.isNumber == true ? "section \(section)" : section
+    isNumbered(section) ? "section \(section)" : section
+  }
+
+  private static func isNumbered(_ section: String) -> Bool {
+    section.first?.isNumber == true && section != Rule.journalVersion
   }
 
   /// A section with the title of its paper written out, for an entry that is read on its own.
@@ -58,6 +64,7 @@ package enum RuleCatalogue {
     let number: Substring = name.dropFirst(4)
     if name.hasPrefix("VRR ") { return "Viewstamped Replication Revisited, section \(number)" }
     if name.hasPrefix("PMS ") { return "Paxos Made Simple, section \(number)" }
-    return name.first?.isNumber == true ? section(name) : "\(name), not in the paper"
+    if name == Rule.journalVersion { return "the journal version of the paper, TOCS 2002" }
+    return isNumbered(name) ? section(name) : "\(name), not in the paper"
   }
 }

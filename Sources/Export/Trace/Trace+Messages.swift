@@ -24,7 +24,7 @@ extension Message {
       ("type", .string(kind.rawValue)), ("author", .name(author)),
       ("signedBy", signedBy.map { .name($0) } ?? .null),
     ]
-    return first + ownFields
+    return first + macFields() + ownFields
   }
 
   private var ownFields: [(String, JSON)] {
@@ -44,7 +44,7 @@ extension Message {
       return [
         ("view", .view(reply.view)), ("client", .name(reply.client)),
         ("timestamp", .number(reply.timestamp.number)), ("result", .string(reply.result)),
-      ]
+      ] + reply.optimisationFields
     case .viewChange(let viewChange): return viewChange.fields
     case .newView(let newView):
       return [
@@ -61,7 +61,18 @@ extension Message {
         ("proofs", .array(epoch.proofs.map { .object($0.fields) })),
       ]
     case .benign(let message): return message.fields
-    default: fatalError()  // FILL(text)
+    case .read(let read):
+      return read.request.fields + [("fullReplies", .bool(read.wantsFullReplies))]
+    case .viewChangeAck(let ack):
+      return [
+        ("view", .view(ack.view)), ("subject", .name(ack.subject)), ("digest", .digest(ack.digest)),
+      ]
+    case .newKey(let newKey): return [("counter", .number(newKey.counter))]
+    case .decided(let decided):
+      return [
+        ("epoch", .number(decided.epoch)), ("sequence", .number(decided.sequence.number)),
+        ("digest", .digest(decided.digest)),
+      ] + decided.batch.fields
     }
   }
 
@@ -81,7 +92,7 @@ extension Request {
       ("client", .name(client)), ("timestamp", .number(timestamp.number)),
       ("operation", .string(operation.description)), ("requestDigest", .digest(digest)),
       ("requestSignedBy", .signer(signature)),
-    ]
+    ] + Message.request(self).macFields(named: ("requestMacs", "requestBadMacs"))
   }
 }
 
@@ -131,9 +142,12 @@ extension EpochProof {
 }
 
 extension ViewChange {
-  /// h, C and P written out.
+  /// h, C and P written out; with MACs, its claims and the digest by which acknowledgements name it.
   fileprivate var fields: [(String, JSON)] {
-    [
+    if let claims {
+      return [("view", .view(view)), ("digest", .digest(digest)), ("claims", claims.json)]
+    }
+    return [
       ("view", .view(view)), ("stable", .number(stable.sequence.number)),
       ("stableDigest", .digest(stable.digest)),
       (
@@ -147,7 +161,8 @@ extension ViewChange {
 
   /// As a member of V it also tells whose it is.
   fileprivate var memberFields: [(String, JSON)] {
-    [("author", .name(replica)), ("signedBy", .signer(signature))] + fields
+    [("author", .name(replica)), ("signedBy", .signer(signature))]
+      + Message.viewChange(self).macFields() + fields
   }
 }
 

@@ -43,7 +43,11 @@ extension Trace {
       )
     case .requested(let request): return ("request", request.fields)
     case .epoch(let members): return ("epoch", [("at", .name(owner))] + members.fields)
-    default: fatalError()  // FILL(text)
+    case .executedTentatively(let execution): return ("tentative", [replica] + execution.fields)
+    case .rolledBack(let execution): return ("rollback", [replica] + execution.fields)
+    case .answeredRead(let request, let result, let n):
+      let outcome: [(String, JSON)] = [("result", .string(result)), ("after", .number(n.number))]
+      return ("read", [replica] + request.fields + outcome)
     }
   }
 

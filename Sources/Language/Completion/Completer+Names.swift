@@ -27,6 +27,7 @@ extension Completer {
       Completion(TimerName.resend.word, "on expiry, the replica asks again for missing messages"),
       Completion(TimerName.retry.word, "on expiry, the client sends its request to all replicas"),
       Completion(TimerName.idle.word, "on expiry, the primary proposes the null request"),
+      Completion(TimerName.keyRefresh.word, "with MACs: on expiry, the replica sends a NEW-KEY"),
     ]
   }
 
@@ -54,7 +55,7 @@ extension Completer {
 
   var kinds: [Completion] {
     let known = context.vocabulary.protocol
-    return Message.Kind.all(in: known).map {
+    return (Message.Kind.all(in: known) + context.optionalKinds).map {
       Completion($0.rawValue, Self.explanation(of: $0, in: known.terms))
     }
   }
@@ -85,7 +86,10 @@ extension Completer {
     case .accept: "the leader proposes a request for a sequence number"
     case .accepted: "the sender has accepted the proposal"
     case .nack: "the sender has promised a higher ballot"
-    default: fatalError()  // FILL(text)
+    case .read: "a read-only request, sent to every replica"
+    case .viewChangeAck: "the sender holds another replica's VIEW-CHANGE"
+    case .newKey: "the sender has new keys for MACs"
+    case .decided: "the sender has executed a batch at a sequence number"
     }
   }
 

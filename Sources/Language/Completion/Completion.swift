@@ -1,3 +1,4 @@
+package import PBFT
 package import Simulation
 
 /// A word that could stand where the line ends, and what it means.
@@ -37,11 +38,13 @@ package struct CompletionContext: Hashable, Sendable {
   package var branches: [String]
   /// The pages that can be opened by their names, each with its title.
   package var pages: [Completion]
+  /// The message types that the cluster's settings add to those of its protocol.
+  package var optionalKinds: [Message.Kind]
 
   package init(
     vocabulary: Vocabulary = Vocabulary(), messages: [InFlight] = [],
     requests: [RequestName] = [], digestCount: Int = 0, branches: [String] = [],
-    pages: [Completion] = []
+    pages: [Completion] = [], optionalKinds: [Message.Kind] = []
   ) {
     self.vocabulary = vocabulary
     self.messages = messages
@@ -49,6 +52,7 @@ package struct CompletionContext: Hashable, Sendable {
     self.digestCount = digestCount
     self.branches = branches
     self.pages = pages
+    self.optionalKinds = optionalKinds
   }
 }
 

@@ -1,5 +1,8 @@
 /// What the catalogue says of each rule: a switch for each question, which a new rule has to answer.
 extension Rule {
+  /// The source of the rules that come from the journal version of the paper (TOCS 2002).
+  package static let journalVersion: String = "2002 paper"
+
   /// The section of the OSDI '99 paper that it is from, or the name of what adds to it.
   public var section: String {
     switch self {
@@ -36,7 +39,7 @@ extension Rule {
     case .ownWords: "5.2"
     case .keyCurrent, .requestVouched, .prePreparedSet, .claimsInWindow, .viewChangeAck,
       .checkpointChoice, .noConflict, .vouchedPrepared, .bodyHeld, .nullBelow:
-      "TOCS"
+      Self.journalVersion
     case .preparedNullKept, .decisionVouched, .tentativeSameView, .readAfterRollBack, .writeQuorum:
       "extension"
     case .tentativePrepared, .tentativeQuorum, .rollBack, .digestReply, .onlyReads, .readCommitted,
@@ -181,10 +184,10 @@ extension Rule {
     case .clientWindow: "Outstanding request limit"
     case .clockNear: "Check the primary's clock"
     case .clockOnce: "Check the clock only once"
-    case .ownWords: "MACs convince only their receiver"
+    case .ownWords: "MACs only from their author"
     case .keyCurrent: "Current key"
     case .requestVouched: "f + 1 vouch for a request"
-    case .prePreparedSet: "Report every pre-prepared digest"
+    case .prePreparedSet: "Report pre-prepared requests"
     case .claimsInWindow: "Well-formed claims"
     case .viewChangeAck: "Acknowledged VIEW-CHANGEs"
     case .checkpointChoice: "Choose a checkpoint"
@@ -196,12 +199,12 @@ extension Rule {
     case .decisionVouched: "Decision forwarding"
     case .tentativePrepared: "Tentative once prepared"
     case .tentativeQuorum: "2f + 1 tentative replies"
-    case .tentativeSameView: "Tentative replies of one view"
+    case .tentativeSameView: "Tentative replies from one view"
     case .rollBack: "Roll back"
     case .digestReply: "Check the full result"
     case .onlyReads: "Reads change nothing"
     case .readCommitted: "Read committed state"
-    case .readAfterRollBack: "No reads after a rollback"
+    case .readAfterRollBack: "Reads wait after a rollback"
     case .readQuorum: "2f + 1 answers to a read"
     case .writeQuorum: "2f + 1 replies to every request"
     case .noReadsAtChange: "No reads between epochs"

@@ -178,47 +178,51 @@ extension Rule {
     case .repliesOfEpoch:
       "A client counts replies together only if they come from the same epoch and from members of that epoch."
     case .ownWords:
-      "A message with MACs counts only if it comes from its author, or if f + 1 replicas confirm that it did."
+      "A MAC proves nothing to a third party, so a message with MACs counts only if it comes from its author. Requests may be relayed, and a VIEW-CHANGE inside a NEW-VIEW counts if f + 1 replicas confirm it."
     case .keyCurrent:
-      "A replica rejects a MAC that was made with a key from before its last NEW-KEY."
+      "A replica rejects a MAC that was made with a key from before its last NEW-KEY, because an attacker may have learnt that key."
     case .requestVouched:
-      "A backup accepts a request whose MAC is invalid there once the primary and f other backups vouch for it."
+      "A backup that cannot verify a request's MAC accepts the request once the primary has proposed it and f other backups have sent PREPAREs, because at least one of those replicas is correct."
     case .prePreparedSet:
-      "A VIEW-CHANGE lists in Q, for each sequence number and digest, the last view in which it was pre-prepared."
+      "A VIEW-CHANGE lists in Q, for each sequence number, every digest that the sender has pre-prepared there, with the latest view in which it did so."
     case .claimsInWindow:
       "The claims in a VIEW-CHANGE must be from earlier views and lie between its sender's watermarks."
     case .viewChangeAck:
       "The new primary uses a VIEW-CHANGE only if 2f - 1 other replicas acknowledge that they hold the same one."
     case .checkpointChoice:
-      "A new view starts from the highest checkpoint that f + 1 replicas claim and that 2f + 1 have not passed."
+      "A new view starts from the highest checkpoint that f + 1 replicas claim to hold, provided that 2f + 1 replicas have no later stable checkpoint."
     case .noConflict:
-      "A new view re-proposes a batch only if 2f + 1 replicas prepared nothing later, and nothing else in the same view."
+      "A new view re-proposes a batch only if 2f + 1 replicas report that they prepared nothing at that sequence number in a later view, and no other batch in the same view (condition A1)."
     case .vouchedPrepared:
-      "A claim to have prepared a batch is believed only if f + 1 replicas pre-prepared it in that view or later."
-    case .bodyHeld: "The new primary re-proposes a batch only once it holds the batch's requests."
+      "A claim to have prepared a batch is believed only if f + 1 replicas pre-prepared the batch in that view or later, because at least one of those replicas is correct (condition A2)."
+    case .bodyHeld:
+      "The new primary re-proposes a batch only once it holds the batch's requests (condition A3)."
     case .nullBelow:
-      "A new view fills a sequence number with null only if 2f + 1 replicas that have not discarded it prepared nothing there."
+      "A new view fills a sequence number with the null request only if 2f + 1 replicas whose stable checkpoint is below it prepared nothing there (condition B)."
     case .preparedNullKept:
-      "A null request that has prepared stays in the new view like any other, even at the end of the log."
+      "A null request that has prepared is re-proposed like any other request, even at the end of the log, because it may have committed."
     case .decisionVouched:
-      "A replica executes a batch that f + 1 replicas report to have executed at that sequence number."
+      "A replica executes a batch that f + 1 replicas report in DECIDED messages to have executed at that sequence number, because at least one of those replicas is correct."
     case .tentativePrepared:
       "A replica executes a request tentatively only if it has prepared and all lower sequence numbers have committed."
-    case .tentativeQuorum: "A client needs 2f + 1 equal replies if some of them are tentative."
+    case .tentativeQuorum:
+      "A client needs 2f + 1 matching replies if some of them are tentative. The request has then prepared at f + 1 correct replicas, so it survives a view change."
     case .tentativeSameView:
-      "A client counts tentative replies together only if they are from the same view."
-    case .rollBack: "A replica undoes a tentative execution when it leaves its view."
+      "A client counts tentative replies together only if they are from the same view, because two views may have given the request different sequence numbers."
+    case .rollBack:
+      "A replica undoes a tentative execution when it leaves its view, because the new view may order another request at that sequence number."
     case .digestReply:
       "A client accepts the one full result only if it matches the other replicas' digests. Otherwise it asks all replicas for the result."
-    case .onlyReads: "A replica rejects a READ whose operation would change the state."
+    case .onlyReads:
+      "A replica rejects a READ whose operation would change the state. The service decides this, not the client."
     case .readCommitted:
       "A replica answers a READ only when everything that it has executed has committed."
     case .readAfterRollBack:
       "A replica answers no READ during a view change, nor after a rollback until it has executed that sequence number again."
     case .readQuorum:
-      "A client needs 2f + 1 equal answers to a READ. Otherwise it sends the request again to be ordered."
+      "A client needs 2f + 1 matching answers to a READ. If they do not arrive in time, it resends the request to be ordered."
     case .writeQuorum:
-      "With fast reads or replies=quorum, a client needs 2f + 1 equal replies to every request."
+      "A client needs 2f + 1 matching replies to every request, so that the quorum of a later read includes a correct replica that executed the request."
     case .noReadsAtChange:
       "A replica that has executed the last sequence number of its epoch answers no READ until the next epoch starts."
     default: crashTolerantEntry.sentence

@@ -117,6 +117,7 @@ extension Cluster {
   public func counted(_ sentence: String) -> String {
     guard replicaCount > leastCount, liarsTolerated == faultsTolerated else { return sentence }
     return sentence.replacing("2f + 1", with: "\(quorum) of \(replicaCount)")
+      .replacing("2f - 1", with: "\(quorum - 2)")
       .replacing("2f ", with: "\(prepares) of \(replicaCount - 1) ")
   }
 }

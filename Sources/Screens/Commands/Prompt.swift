@@ -74,7 +74,8 @@ extension Model {
       },
       requests: world.clients.compactMap { $0.outstanding.map { RequestName($0) } },
       digestCount: world.letters.count, branches: history.branches.map(\.name),
-      pages: demos.map { Completion($0.name, $0.title) })
+      pages: demos.map { Completion($0.name, $0.title) },
+      optionalKinds: Message.Kind.all(under: world.settings).filter(Message.Kind.optional.contains))
     return completions(for: prompt.text, in: context)
   }
 

@@ -34,6 +34,7 @@ extension RuleCatalogue {
     | Source | Meaning |
     |---|---|
     | section 4.2 | That section of *Practical Byzantine Fault Tolerance* (Castro and Liskov, OSDI '99) |
+    | 2002 paper | The journal version, *Practical Byzantine Fault Tolerance and Proactive Recovery* (Castro and Liskov, TOCS 2002) |
     | VRR 4.1 | That section of *Viewstamped Replication Revisited* (Liskov and Cowling, 2012) |
     | PMS 2.2 | That section of *Paxos Made Simple* (Lamport, 2001) |
     | extension | A rule that PBFTScope adds to the paper |
@@ -74,6 +75,7 @@ extension RuleCatalogue {
 
   private static func examples(of rule: Rule, _ examples: CatalogueExamples) -> [String] {
     var lines: [String] = []
+    if let settings = rule.enablingSettings { lines.append("- Used only with \(settings).") }
     if let kinds = kinds(passing: rule) { lines.append("- Applies to \(kinds).") }
     for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
       guard let told = examples[rule, verdict] else { continue }

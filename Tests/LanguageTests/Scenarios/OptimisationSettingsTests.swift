@@ -17,7 +17,8 @@ import Testing
     let configuration = try cluster(line)
     #expect(configuration.text == Configuration().text + " " + line)
     #expect(try cluster(configuration.text) == configuration)
-    #expect(try cluster(line.split(separator: " ").reversed().joined(separator: " ")) == configuration)
+    #expect(
+      try cluster(line.split(separator: " ").reversed().joined(separator: " ")) == configuration)
   }
 
   @Test func `are not printed at their defaults`() throws {

@@ -69,9 +69,8 @@ extension Scene {
         Span(judgement.head), Span(rule.name, Style(.plain, .bold)), Span(": \(judgement.reason)"),
       ], after: [mark(judgement.ruleResult), Span(" ")])
     let known = settings.protocol
-    let sentence = cluster.counted(rule.sentence(in: known))
-    let source: String = rule.section(in: known)
-    let section: String = source.first?.isNumber == true ? "section \(source)" : source
+    let sentence = cluster.counted(rule.sentence(under: settings))
+    let section: String = RuleCatalogue.section(rule.section(in: known))
     part.add([
       Span("Rule (\(section)): \(sentence) ", .quiet),
       Span(rule.protects.sentence, .quiet),

@@ -53,7 +53,7 @@ extension Scene {
           Span("".left(columns.count - told.columns)),
           Span(told, (count > 0 ? style : .quiet).changed(if: isNew)),
         ]
-      } + [Span(columns.title > 0 ? "  " + rule.title : "", style)]
+      } + [Span(columns.title > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
   /// Whether it has accepted something more, and held something more back.
@@ -70,10 +70,11 @@ extension Scene {
   private func ruleDetail(_ rule: Rule) -> [[Span]] {
     var lines = [
       [
-        Span(rule.title, Style(.plain, .bold)),
+        Span(rule.title(under: settings), Style(.plain, .bold)),
         Span("  \(rule.section(in: settings.protocol)), \(rule.protects.phrase)", .label),
+        Span(rule.enablingSettings.map { "; only with \($0)" } ?? "", .label),
       ],
-      [Span(cluster.counted(rule.sentence(in: settings.protocol)))],
+      [Span(cluster.counted(rule.sentence(under: settings)))],
     ]
     if let reason = rule.cannotBeOff(in: settings.protocol) {
       lines.append([Span("This rule cannot be disabled because \(reason)", .quiet)])

@@ -75,7 +75,7 @@ extension Model {
     return rules.map { rule in
       let off = world.settings.rulesOff.contains(rule) ? "OFF, " : ""
       return
-        "\(rule.name.left(width))  \(off)\(counted(rule)): \(cluster.counted(rule.sentence(in: settings.protocol)))"
+        "\(rule.name.left(width))  \(off)\(counted(rule)): \(cluster.counted(rule.sentence(under: settings)))"
     }
   }
 

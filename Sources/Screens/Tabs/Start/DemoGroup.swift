@@ -7,7 +7,7 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   /// Scenarios without a `topic` line, such as a user's own files.
   case other
   case normalCase, quorums, viewChanges, timeouts, byzantine, checkpoints, recovery
-  case reconfiguration, otherProtocols
+  case macs, optimisations, reconfiguration, otherProtocols
 
   /// The lessons for one lecture: normal case, crash, slow link, equivocation and checkpoints.
   private static let firstLessons: [String] = [
@@ -25,6 +25,8 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
     case .byzantine: "Byzantine replicas and clients"
     case .checkpoints: "Checkpoints and state transfer"
     case .recovery: "Restarts and stable storage"
+    case .macs: "MACs instead of signatures"
+    case .optimisations: "Tentative execution, reads and digest replies"
     case .reconfiguration: "Reconfiguration"
     case .otherProtocols: "Viewstamped Replication and Multi-Paxos"
     }
@@ -51,8 +53,9 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   private init(_ topic: CourseTopic) {
     switch topic {
     case .messages, .prepares, .tallies, .conditions, .twoPhases, .noCommit, .replies,
-      .retransmission, .nondeterminism, .tentative:
+      .retransmission, .nondeterminism:
       self = .normalCase
+    case .tentative: self = .optimisations
     case .tolerance, .intersection: self = .quorums
     case .leader, .viewChange, .newView, .nullRequests, .highestView, .onceOnly: self = .viewChanges
     case .joining, .asynchrony: self = .timeouts
@@ -89,6 +92,13 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
       .oldVotesVoid, .fillToCheckpoint, .pendingWaits, .stableHandOver, .sameEpoch, .epochProof,
       .stayUntilTakenOver, .oldKeysErased, .repliesOfEpoch:
       self = .reconfiguration
+    case .ownWords, .keyCurrent, .requestVouched, .prePreparedSet, .claimsInWindow, .viewChangeAck,
+      .checkpointChoice, .noConflict, .vouchedPrepared, .bodyHeld, .nullBelow, .preparedNullKept:
+      self = .macs
+    case .decisionVouched, .tentativePrepared, .tentativeQuorum, .tentativeSameView, .rollBack,
+      .digestReply, .onlyReads, .readCommitted, .readAfterRollBack, .readQuorum, .writeQuorum,
+      .noReadsAtChange:
+      self = .optimisations
     default: self = rule.isOf(.pbft) ? .normalCase : .otherProtocols
     }
   }

@@ -54,11 +54,13 @@ enum StartRow: Hashable {
 
 extension Model {
   /// The settings that the page offers; the rules have a page of their own.
-  private static let settings: [Setting] = [
-    .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clientTimeout, .clients, .seed,
-    .latency, .primaries, .idle, .spare, .outstanding, .order, .voteWait, .clock, .skew,
-    .timerSpread, .scheme,
-  ] + Setting.optimisations
+  private static let settings: [Setting] =
+    [
+      .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clientTimeout, .clients,
+      .seed,
+      .latency, .primaries, .idle, .spare, .outstanding, .order, .voteWait, .clock, .skew,
+      .timerSpread, .scheme,
+    ] + Setting.optimisations
 
   /// The chapters of the page, each with its rows.
   var startChapters: [(title: String, rows: [StartRow])] {

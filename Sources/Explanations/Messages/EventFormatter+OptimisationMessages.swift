@@ -1,0 +1,123 @@
+internal import Language
+internal import PBFT
+
+/// The labels and fields of the messages that MACs and the optimisations of section 5 add or change.
+extension EventFormatter {
+  /// What a reply says: `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
+  func outcome(of reply: Reply) -> String {
+    let result: String = reply.isDigest ? "digest \(reply.result.prefix(4))" : written(reply.result)
+    return switch reply.kind {
+    case .committed: result
+    case .tentative: "\(result) (tentative)"
+    case .read: "\(result) (read, version \(reply.version.number))"
+    }
+  }
+
+  /// The result of a reply or its digest, and how the result came about unless it has committed.
+  func resultFields(of reply: Reply) -> [MessageField] {
+    let result: MessageField =
+      reply.isDigest
+      ? MessageField(
+        "D(r) digest", Self.grouped(reply.result), brief: String(reply.result.prefix(4)))
+      : MessageField("r result", reply.result)
+    return switch reply.kind {
+    case .committed: [result]
+    case .tentative: [result, MessageField("execution", "tentative")]
+    case .read:
+      [
+        result, MessageField("execution", "read-only"),
+        MessageField("version", "\(reply.version.number)"),
+      ]
+    }
+  }
+
+  /// `C {seq 0} P {seq 1 v0 A} Q {seq 1 v0 A}`.
+  func short(_ claims: Claims) -> String {
+    func list(_ entries: [Claims.Entry]) -> String {
+      entries.map { "\($0.sequence.label) \($0.view) \(name(of: $0.digest))" }
+        .joined(separator: ", ")
+    }
+    let checkpoints: String = claims.checkpoints.map(\.sequence.label).joined(separator: ", ")
+    return "C {\(checkpoints)} P {\(list(claims.prepared))} Q {\(list(claims.prePrepared))}"
+  }
+
+  /// *h*, *C*, *P* and *Q*, one field each.
+  func fields(of claims: Claims) -> [MessageField] {
+    func field(_ label: String, _ entries: [Claims.Entry], hasViews: Bool = true) -> MessageField {
+      let items: [String] = entries.map { entry in
+        "\(name(of: entry.digest)) at \(entry.sequence.label)"
+          + (hasViews ? " in \(self.label(entry.view))" : "")
+      }
+      return MessageField(label, items.isEmpty ? "nothing" : items.joined(separator: ", "))
+    }
+    return [
+      MessageField("h low watermark", "\(claims.low.number)"),
+      field("C checkpoints", claims.checkpoints, hasViews: false),
+      field("P prepared", claims.prepared), field("Q pre-prepared", claims.prePrepared),
+    ]
+  }
+
+  /// The claims in *V* on which a proposal of *O* rests.
+  func claimedGround(of proposal: PrePrepare, in message: NewView) -> String {
+    func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
+      message.viewChanges.filter { viewChange in
+        (viewChange.claims?[keyPath: set] ?? []).contains {
+          $0.sequence == proposal.sequence && $0.digest == proposal.digest
+        }
+      }.map(\.replica).sorted()
+    }
+    let (prepared, prePrepared): ([ReplicaID], [ReplicaID]) = (
+      claimants(\.prepared), claimants(\.prePrepared)
+    )
+    guard !prepared.isEmpty else {
+      return proposal.digest == Batch.null.digest
+        ? "the null request fills \(proposal.sequence.label)"
+        : "no replica in V claims to have prepared this request"
+    }
+    let vouchers: String = prePrepared.isEmpty ? "nobody" : Self.list(prePrepared)
+    return "claimed as prepared by \(Self.list(prepared)), and as pre-prepared by \(vouchers)"
+  }
+
+  /// Whose keys made the MACs of a message, and the replicas at which they are invalid.
+  func authenticationField(of message: Message) -> MessageField {
+    let maker: String = message.signedBy.map(\.description) ?? "nobody"
+    let failing: [ReplicaID] = message.authenticator.receivers.filter {
+      !message.isAuthentic(for: $0)
+    }
+    let note: String =
+      !message.isOfAuthor
+      ? ", but the message names \(message.author) as its sender"
+      : failing.isEmpty ? "" : ", with invalid MACs for \(Self.list(failing))"
+    return MessageField("authenticated by", maker + note)
+  }
+
+  /// What a field means where MACs or an optimisation add it or change its meaning; otherwise nil.
+  func optimisedMeaning(of field: MessageField, in message: Message) -> String? {
+    switch (message, field.name) {
+    case (.viewChange(let viewChange), _) where viewChange.claims != nil:
+      Self.claimMeanings[field.name]
+    case (.prePrepare(let proposal, _), "m requests") where !proposal.isSigned:
+      "not covered by the MACs; their digest must equal d"
+    case (.reply(let reply), "execution"):
+      reply.kind == .read
+        ? "the answer to a READ, which has no sequence number"
+        : "the request has not committed at the sender, so it may be rolled back"
+    case (.reply, "D(r) digest"): "the digest of the result, which another replica sends in full"
+    case (.reply, "version"):
+      "the sequence number of the key's last write or the last checkpoint; answers must agree on it"
+    case (.viewChangeAck, "j author"): "the replica whose VIEW-CHANGE the sender holds"
+    case (.viewChangeAck, "d digest"): "the digest of that VIEW-CHANGE"
+    case (.newKey, "t counter"): "rises with each NEW-KEY, so that an old one cannot be replayed"
+    case (.decided, "d digest"): "the digest of the requests m"
+    case (.decided, "m requests"): "the batch that the sender executed"
+    default: nil
+    }
+  }
+
+  private static let claimMeanings: [String: String] = [
+    "type": "a replica requests a new view and reports its log, without proofs (2002 paper)",
+    "C checkpoints": "the digest of each checkpoint that the sender holds",
+    "P prepared": "the batch that last prepared at each sequence number",
+    "Q pre-prepared": "each batch that the sender proposed or voted for, with the latest view",
+  ]
+}

@@ -1,0 +1,65 @@
+internal import PBFT
+
+// The fields that MACs and the optimisations of section 5 add; each is absent while its setting is off.
+
+extension Message {
+  /// The key number of each receiver's MAC, and the receivers at which it is invalid; empty if the message is signed.
+  func macFields(
+    named names: (all: String, invalid: String) = ("macs", "badMacs")
+  ) -> [(String, JSON)] {
+    guard !authenticator.isEmpty else { return [] }
+    var entries: [(receiver: String, key: Int, isValid: Bool)] = authenticator.receivers.map {
+      ($0.description, authenticator.keyNumber(for: $0) ?? 0, isAuthentic(for: $0))
+    }
+    if case .reply(let reply) = self { entries = [(reply.client.description, 0, isOfAuthor)] }
+    let invalid: [JSON] = entries.filter { !$0.isValid }.map { .string($0.receiver) }
+    return [(names.all, .object(entries.map { ($0.receiver, .number($0.key)) }))]
+      + (invalid.isEmpty ? [] : [(names.invalid, .array(invalid))])
+  }
+}
+
+extension Reply {
+  /// How it differs from a full reply to a committed request.
+  var optimisationFields: [(String, JSON)] {
+    let digest: [(String, JSON)] = isDigest ? [("isDigest", .bool(true))] : []
+    return switch kind {
+    case .committed: digest
+    case .tentative: digest + [("tentative", .bool(true))]
+    case .read: digest + [("read", .bool(true)), ("version", .number(version.number))]
+    }
+  }
+}
+
+extension Claims {
+  var json: JSON {
+    func list(_ entries: [Entry], hasViews: Bool = true) -> JSON {
+      .array(
+        entries.map { entry in
+          .object(
+            [("sequence", .number(entry.sequence.number)), ("digest", .digest(entry.digest))]
+              + (hasViews ? [("view", .view(entry.view))] : []))
+        })
+    }
+    return .object([
+      ("h", .number(low.number)), ("C", list(checkpoints, hasViews: false)), ("P", list(prepared)),
+      ("Q", list(prePrepared)),
+    ])
+  }
+}
+
+extension TentativeExecution {
+  /// The batch, and each of its requests with its result.
+  var fields: [(String, JSON)] {
+    let requests: [JSON] = outcomes.map { outcome in
+      .object(
+        outcome.request.fields + [
+          ("result", outcome.result.map(JSON.string) ?? .null),
+          ("skipped", .bool(outcome.isSkipped)),
+        ])
+    }
+    return [
+      ("view", .view(view)), ("sequence", .number(sequence.number)),
+      ("digest", .digest(batch.digest)), ("requests", .array(requests)),
+    ]
+  }
+}
