@@ -7,6 +7,8 @@ extension Condition {
     let scope = Scope.replica(replica)
     return switch self {
     case .phase(let phase, let n, let digest, _): .phase(phase, n, digest, scope)
+    case .tentative(let n, let digest, _): .tentative(n, digest, scope)
+    case .rolledBack(let n, let digest, _): .rolledBack(n, digest, scope)
     case .executed(let n, let digest, _): .executed(n, digest, scope)
     case .view(let view, _): .view(view, scope)
     case .changing(let view, _): .changing(view, scope)

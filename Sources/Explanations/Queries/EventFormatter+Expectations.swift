@@ -18,6 +18,12 @@ extension EventFormatter {
       return cell(milestone, n, scope, condition, name, in: world)
     case .executed(let n, let name, let scope):
       return cell(.executed, n, scope, condition, name, in: world)
+    case .tentative(let n, _, let scope), .rolledBack(let n, _, let scope):
+      guard world.settings.executesTentatively else {
+        return ["replicas execute tentatively only in a cluster with `tentative=on`"]
+      }
+      guard n > .zero, let replica = failing(condition, scope, in: world) else { return [] }
+      return ["at \(replica): " + sentence(world.progress(of: n, at: replica))]
     case .accepted(let name, _): return answer(.client(name.client), in: world)
     case .view(let view, let scope), .changing(let view, let scope):
       guard let replica = failing(condition, scope, in: world),

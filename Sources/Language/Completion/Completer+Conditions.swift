@@ -79,6 +79,8 @@ extension Completer {
       Completion("P", "its last VIEW-CHANGE has a certificate for this seq: P 1"),
       Completion("V", "its NEW-VIEW has this replica's VIEW-CHANGE: V R2"),
       Completion("O", "its NEW-VIEW has a PRE-PREPARE for this seq: O 1"),
+      Completion("tentative", "has ever executed this seq tentatively: tentative 1"),
+      Completion("rolled-back", "has ever rolled back this seq: rolled-back 1"),
     ]
   }
 
@@ -107,7 +109,7 @@ extension Completer {
     case "violated", "idle", "crashed", "faulty": return more
     case "time": return count == 1 ? durations : more
     case "holds": return count < 3 ? [] : scope + more
-    case "executed", "prepared", "pre-prepared", "committed":
+    case "executed", "prepared", "pre-prepared", "committed", "tentative", "rolled-back":
       if count == 1 { return [Completion("1", "a sequence number")] }
       return (count == 2 ? digests : []) + scope + more
     case "view", "changing", "stable":

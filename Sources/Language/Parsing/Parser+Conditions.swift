@@ -5,7 +5,7 @@ internal import Simulation
 private let predicateWords =
   [
     "pre-prepared", "prepared", "committed", "logged", "chosen", "executed", "view", "changing",
-    "stable", "holds", "accepted", "refused", "nothing", "sent", "disk",
+    "stable", "holds", "accepted", "refused", "nothing", "sent", "disk", "tentative", "rolled-back",
   ] + ViewChangeSet.allCases.map(\.rawValue)
 
 /// The words that may follow a replica's name.
@@ -141,6 +141,9 @@ extension Parser {
       return try contents(of: set, replica)
     }
     switch word {
+    case "tentative": return .tentative(try sequence(), try digestIfAny(), try scope(replica))
+    case "rolled" where take("back"), "rolled-back":
+      return .rolledBack(try sequence(), try digestIfAny(), try scope(replica))
     case "refused": return .refused(try rule(), try scope(replica))
     case "not" where take("yet"): return .notYet(try rule(), try scope(replica))
     case "nothing":

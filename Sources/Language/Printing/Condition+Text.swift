@@ -34,6 +34,10 @@ extension Condition {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
       scope.around(word + "\(phase.word) \(n.number)\(Self.suffix(digest?.text))")
+    case .tentative(let n, let digest, let scope):
+      scope.around("tentative \(n.number)\(Self.suffix(digest?.text))")
+    case .rolledBack(let n, let digest, let scope):
+      scope.around("rolled-back \(n.number)\(Self.suffix(digest?.text))")
     case .executed(let n, let digest, let scope):
       scope.around("executed \(n.number)\(Self.suffix(digest?.text))")
     case .view(let view, let scope): scope.around(word + "view \(view.name)")

@@ -67,6 +67,7 @@ extension Condition {
   fileprivate var needsMemory: Bool {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true
+    case .tentative, .rolledBack: true
     case .executed(_, nil, _), .view, .changing, .stable, .value, .crashed, .faulty, .refused,
       .notYet, .nothingNew, .acceptedRule, .measure, .contains(_, _, nil, _), .timer, .violated,
       .idle, .time:

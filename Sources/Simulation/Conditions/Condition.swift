@@ -16,6 +16,10 @@ public enum Scope: Hashable, Sendable {
 public indirect enum Condition: Hashable, Sendable {
   /// `R2 prepared 1`, `pre-prepared`, `committed`: ever, n = 1, in any view; with a digest, `R2 prepared 1 a`.
   case phase(Phase, SequenceNumber, DigestName?, Scope)
+  /// `R1 tentative 1`, `R1 tentative 1 A`: it has ever executed this sequence number tentatively (§5.1).
+  case tentative(SequenceNumber, DigestName?, Scope)
+  /// `R1 rolled-back 1`, `R1 rolled-back 1 A`: it has ever undone such an execution (§5.1).
+  case rolledBack(SequenceNumber, DigestName?, Scope)
   /// `executed 3 at all correct`: last executed >= 3; with a digest, `R1 executed 1 alice/1`: what was
   /// executed at exactly that number.
   case executed(SequenceNumber, DigestName?, Scope)

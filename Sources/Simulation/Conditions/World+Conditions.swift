@@ -16,6 +16,10 @@ extension World {
     switch condition {
     case .phase(let phase, let n, let name, let scope):
       return isTrue(scope) { hasReached(phase, n, name, $0) }
+    case .tentative(let n, let name, let scope):
+      return isTrue(scope) { hasTentativeEntry(n, name, isRollback: false, at: $0) }
+    case .rolledBack(let n, let name, let scope):
+      return isTrue(scope) { hasTentativeEntry(n, name, isRollback: true, at: $0) }
     case .executed(let n, let name, let scope):
       return isTrue(scope) { hasExecuted(n, name, $0) }
     case .view(let view, let scope):
@@ -71,7 +75,8 @@ extension World {
     case .phase(_, _, _, let scope), .executed(_, _, let scope), .view(_, let scope),
       .changing(_, let scope), .stable(_, let scope), .value(_, _, let scope),
       .refused(_, let scope), .notYet(_, let scope), .nothingNew(_, let scope),
-      .acceptedRule(_, let scope), .measure(_, _, _, let scope):
+      .acceptedRule(_, let scope), .measure(_, _, _, let scope), .tentative(_, _, let scope),
+      .rolledBack(_, _, let scope):
       if case .replica(let replica) = scope { try check(.replica(replica)) }
     case .contains(_, let entry, _, let scope):
       if case .replica(let replica) = scope { try check(.replica(replica)) }

@@ -36,6 +36,8 @@ extension World {
         return
       }
       runRecord.refusedRules[replica.index].insert(finding.rule)
+    case .executedTentatively(let execution): remember(execution, isRollback: false, at: owner)
+    case .rolledBack(let execution): remember(execution, isRollback: true, at: owner)
     case .requested(let request):
       if records.contains(.memory) { runRecord.requests[request.client.index].append(request) }
     case .accepted(let timestamp, let result, _):

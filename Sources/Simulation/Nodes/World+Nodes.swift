@@ -113,7 +113,7 @@ extension Condition {
     case .measure(let measure, _, _, _):
       !world.supports(measure == .stable ? .checkpoints : .inspection)
     case .stable: !world.supports(.checkpoints)
-    case .contains, .disk: !world.supports(.certificates)
+    case .contains, .disk, .tentative, .rolledBack: !world.supports(.certificates)
     default: false
     }
   }

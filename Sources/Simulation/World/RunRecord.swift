@@ -21,6 +21,8 @@ struct RunRecord: Equatable, Sendable {
   var sent = SentMessageLog()
   /// The last VIEW-CHANGE of each replica's honest code.
   var lastViewChanges: [ViewChange?]
+  /// Who has executed each sequence number tentatively, and who has rolled it back.
+  var tentativeRecords: SequenceTable<TentativeRecord> = SequenceTable()
 
   init(_ configuration: Configuration, observing records: World.Records) {
     let settings = configuration.settings

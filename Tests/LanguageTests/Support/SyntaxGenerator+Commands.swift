@@ -180,7 +180,9 @@ extension SyntaxGenerator {
       .phase(
         pick(Phase.allCases), sequence(), maybe { $0.digest() },
         scope())
-    case 1: .executed(sequence(), maybe { $0.digest() }, scope())
+    case 1:
+      pick([Condition.executed, Condition.tentative, Condition.rolledBack])(
+        sequence(), maybe { $0.digest() }, scope())
     case 2: .view(view(), scope())
     case 3: .changing(view(), scope())
     case 4: .stable(sequence(), scope())

@@ -1,0 +1,38 @@
+internal import PBFT
+
+/// The tentative executions of one sequence number and their rollbacks, kept for conditions (§5.1).
+struct TentativeRecord: SequenceRecord {
+  /// What a replica did with a batch.
+  struct Entry: Equatable, Sendable {
+    let replica: ReplicaID
+    let digest: Digest
+    let isRollback: Bool
+  }
+
+  var entries: [Entry] = []
+
+  mutating func clear() { entries.removeAll(keepingCapacity: true) }
+}
+
+extension World {
+  /// Records a tentative execution or its rollback.
+  @inline(never)
+  mutating func remember(_ execution: TentativeExecution, isRollback: Bool, at owner: Principal) {
+    guard case .replica(let replica) = owner, records.contains(.memory), !actsAsTwin,
+      let place = runRecord.tentativeRecords.place(of: execution.sequence.number)
+    else { return }
+    runRecord.tentativeRecords[place].entries.append(
+      TentativeRecord.Entry(
+        replica: replica, digest: execution.batch.digest, isRollback: isRollback))
+  }
+
+  /// Whether a replica has ever executed a sequence number tentatively, or rolled it back.
+  func hasTentativeEntry(
+    _ n: SequenceNumber, _ name: DigestName?, isRollback: Bool, at replica: ReplicaID
+  ) -> Bool {
+    let wanted: Digest?? = name.map { digest(of: $0) }
+    return runRecord.tentativeRecords.record(of: n.number)?.entries.contains {
+      $0.replica == replica && $0.isRollback == isRollback && (wanted == nil || wanted == $0.digest)
+    } ?? false
+  }
+}
