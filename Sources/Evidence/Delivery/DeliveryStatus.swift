@@ -78,6 +78,16 @@ extension RuleResult {
     return have > need
   }
 
+  /// Whether the receiver has buffered the message and will give a second verdict on it.
+  package var isDeferred: Bool {
+    verdict == .kept
+      && [
+        .higherViewKept, .ownWords, .requestVouched, .readCommitted, .readAfterRollBack,
+        .noReadsAtChange,
+      ]
+      .contains(rule)
+  }
+
   /// The delivery status that corresponds to this rule result.
   package var mark: DeliveryStatus.Category {
     switch verdict {

@@ -104,6 +104,7 @@ extension History {
   ) -> Bool {
     let copies = follower.sending.copies
     if follower.waits, marks(in: steps, along: line).contains(.viewChange) { return true }
+    if copies.contains(where: \.awaitsSecondVerdict) { return true }
     let pending = copies.filter(\.status.isPending)
     if !pending.isEmpty {
       let last = steps.upperBound
@@ -197,10 +198,11 @@ private struct DeliveryTracker {
       } else if let copy = kind.copy, let place = places[copy.id] {
         sending.copies[place].traceEvents.append(traceEvent)
         if let view = sending.copies[place].viewToWaitFor { views.append((place, view)) }
-      } else if !views.isEmpty,
-        case .observed(.replica(let replica), .judgedLater(let message, _)) = kind
-      {
-        for (place, _) in views {
+      } else if case .observed(.replica(let replica), .judgedLater(let message, _)) = kind {
+        let buffered: [Int] = sending.copies.indices.filter {
+          sending.copies[$0].awaitsSecondVerdict
+        }
+        for place in views.map(\.place) + buffered {
           let copy = sending.copies[place]
           let isTwin = if case .ofTwin = traceEvent.kind { true } else { false }
           if copy.to == .replica(replica), copy.message == message, copy.judgedLater == nil,

@@ -84,6 +84,12 @@ public struct SentCopy: Hashable, Sendable {
     return message.view
   }
 
+  /// Whether it is buffered within its view, as a waiting READ or an unverified PRE-PREPARE is.
+  var awaitsSecondVerdict: Bool {
+    guard case .judged(let result) = status else { return false }
+    return result.isDeferred && result.rule != .higherViewKept && judgedLater == nil
+  }
+
   /// Whether the second of two copies of its recipient got it.
   var wentToTwin: Bool {
     traceEvents.contains { if case .ofTwin(.receive) = $0.kind { true } else { false } }

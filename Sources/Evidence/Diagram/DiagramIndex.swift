@@ -24,8 +24,13 @@ package struct DiagramIndex: Sendable {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
       // A repeat matters only if the first copy did not get through.
-      if record.isRepeat, state.fate.mark != .counts || state.message.kind == .request { continue }
       var subject: Subject = record.subject
+      if state.message.kind == .decided {
+        // It is always sent in answer to a STATUS, and has no diagram of its own.
+        if owners[subject] == nil || state.fate.mark == .late { continue }
+      } else if record.isRepeat, state.fate.mark != .counts || state.message.kind == .request {
+        continue
+      }
       if case .sequence(let n, _) = subject {
         var batch: Batch? = state.message.proposedBatch
         if let batch { batches[batch.digest] = batch }
@@ -76,10 +81,12 @@ package struct DiagramIndex: Sendable {
         id: record.id, message: state.message, from: record.from, to: record.to, sent: record.sent,
         arrival: state.arrival, fate: state.fate)
     }
-    var columns: [Message.Kind] = subject.columns(in: world.settings.protocol)
+    var columns: [Message.Kind] = subject.columns(for: arrows.map(\.message), under: world.settings)
     var digests: [Digest] = []
     for message in arrows.map(\.message) {
-      if !columns.contains(message.kind) { columns.append(message.kind) }
+      if !columns.contains(message.kind), message.replyKind != .tentative {
+        columns.append(message.kind)
+      }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
     let clients: [Principal] = world.clients.map { Principal.client($0.id) }.filter { client in
@@ -92,17 +99,26 @@ package struct DiagramIndex: Sendable {
     let end: Instant = arrows.reduce(usualEnd) { max($0, $1.arrival ?? $1.sent + latency) }
     return MessageDiagram(
       subject: subject, nodes: clients + world.machines.map(Principal.replica), columns: columns,
-      arrows: arrows, digests: digests, times: start...end, usualLatency: latency)
+      arrows: arrows, digests: digests, times: start...end, usualLatency: latency,
+      repliesDuringCommit: world.settings.executesTentatively
+        && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
+          || arrows.contains { $0.message.replyKind == .tentative })
+    )
   }
 }
 
 extension Message {
-  /// The digest of the request that it proposes or votes for.
+  /// The digest of the request that it proposes, votes for or reports as decided.
   package var requestDigest: Digest? {
     switch self {
-    case .prePrepare, .prepare, .commit, .benign: digest
+    case .prePrepare, .prepare, .commit, .benign, .decided: digest
     default: nil
     }
+  }
+
+  /// The kind of a REPLY; nil for any other message.
+  package var replyKind: Reply.Kind? {
+    if case .reply(let reply) = self { reply.kind } else { nil }
   }
 
   fileprivate var proposedBatch: Batch? {

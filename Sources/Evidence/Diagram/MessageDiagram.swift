@@ -6,7 +6,7 @@ package import PBFT
 package struct MessageDiagram: Hashable, Sendable {
   /// What one diagram shows.
   package enum Subject: Hashable, Sendable {
-    /// A request that has not been proposed yet.
+    /// A request that has not been proposed yet, or a READ.
     case request(ClientID, Timestamp)
     /// The agreement on a sequence number in one view, with its requests, replies and checkpoint.
     case sequence(SequenceNumber, View)
@@ -51,11 +51,26 @@ package struct MessageDiagram: Hashable, Sendable {
   package let times: ClosedRange<Instant>
   /// The length on the time axis of an arrow that does not arrive.
   let usualLatency: Duration
+  /// Whether tentative replies share the column of the COMMITs, since both leave after the prepare phase (§5.1).
+  package let repliesDuringCommit: Bool
+
+  /// Whether it shows a READ that has not been sent for ordering.
+  package var isRead: Bool { columns == [.read, .reply] }
+
+  /// The index of a message's column.
+  package func column(of message: Message) -> Int? {
+    switch message.replyKind {
+    case .read: columns.firstIndex(of: .reply)
+    case .tentative: columns.firstIndex(of: .commit)
+    case .committed: columns.lastIndex(of: .reply)
+    case nil: columns.firstIndex(of: message.kind)
+    }
+  }
 
   /// Where the whole arrow starts and ends.
   package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
     guard axis == .time else {
-      return span(ofColumn: columns.firstIndex(of: arrow.message.kind) ?? 0)
+      return span(ofColumn: column(of: arrow.message) ?? 0)
     }
     return position(of: arrow.sent)...position(of: arrow.arrival ?? arrow.sent + usualLatency)
   }
@@ -80,6 +95,9 @@ extension MessageDiagram.Subject {
     switch (message, message.kind.role(in: known), message.view, message.sequence) {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
     case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
+    case (.read(let read), _, _, _): self = .request(read.request.client, read.request.timestamp)
+    // A DECIDED names no view, so it joins the latest diagram of its sequence number, as a CHECKPOINT does.
+    case (.decided(let decided), _, _, _): self = .checkpoint(decided.sequence)
     case (.checkpoint, _, _, let n?): self = .checkpoint(n)
     case (_, .move, _, _): return nil
     case (_, .elect, let view?, _): self = .viewChange(view)
@@ -88,12 +106,20 @@ extension MessageDiagram.Subject {
     }
   }
 
-  /// The columns that are there before any message is.
-  func columns(in known: ReplicationProtocol) -> [Message.Kind] {
+  /// The columns of the path that these messages have started on, including those that are still empty.
+  func columns(for messages: [Message], under settings: Settings) -> [Message.Kind] {
     switch self {
-    case .checkpoint: [.checkpoint]
-    case .viewChange: known.viewChangeKinds
-    case .request, .sequence: known.normalCaseKinds
+    case .checkpoint: return [.checkpoint]
+    case .viewChange:
+      return settings.usesMACs
+        ? [.viewChange, .viewChangeAck, .newView] : settings.protocol.viewChangeKinds
+    case .request, .sequence:
+      var ordered: [Message.Kind] = settings.protocol.normalCaseKinds
+      if settings.executesTentatively, !messages.contains(where: { $0.replyKind == .committed }) {
+        ordered.removeLast()
+      }
+      let reads: Int = messages.count { $0.kind == .read || $0.replyKind == .read }
+      return reads == 0 ? ordered : [.read, .reply] + (reads == messages.count ? [] : ordered)
     }
   }
 }

@@ -35,6 +35,7 @@ package struct MessageLog: Sendable {
   /// The steps that `records` covers.
   private var covered: Range<Int> = 1..<1
   private(set) var step: Int = 0
+  private var ledger: CostLedger = CostLedger()
 
   package init() {}
 
@@ -50,9 +51,10 @@ package struct MessageLog: Sendable {
       history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
     let first: Int = max(step / window - 1, 0) * window + 1
     if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
-      (records, covered) = ([], first..<first)
+      (records, covered, ledger) = ([], first..<first, CostLedger())
     } else if first > covered.lowerBound {
       records.removeFirst(records.partitionPoint { $0.step >= first })
+      ledger.forget(before: first)
     }
     if covered.upperBound <= step {
       let known: ReplicationProtocol = history.world.settings.protocol
@@ -61,7 +63,13 @@ package struct MessageLog: Sendable {
     covered = first..<max(covered.upperBound, step + 1)
   }
 
+  /// What a request has cost so far; nil if it began before the steps that the log covers.
+  package func cost(of request: RequestName) -> RequestCost? {
+    ledger.start(of: request) == nil ? nil : ledger.cost(of: request, upTo: step)
+  }
+
   private mutating func add(_ event: [TraceEvent], _ known: ReplicationProtocol) {
+    if known.hasCertificates { ledger.add(event) }
     let isRepeat: Bool =
       switch event.first?.kind.ofEither {
       case .timerFired(_, .resend), .receive(_, .status, _, _, _): true

@@ -15,6 +15,7 @@ public struct QuorumTable: Hashable, Sendable {
   public let prepares: QuorumBlock
   public let commits: QuorumBlock
   public let checkpoints: QuorumBlock
+  /// The replies to the requests of the sequence number, then those to each client's latest READ.
   public let replies: [ReplyRow]
   /// Every digest that is seen for the number, in the order of their letters; what has none comes last.
   public let digests: [Digest]
@@ -84,7 +85,8 @@ public struct QuorumTable: Hashable, Sendable {
     let requests = accepted.flatMap { digest in
       known.first { $0.digest == digest }?.requests ?? []
     }
-    replies = requests.map { RequestName($0) }.uniqued().map(maker.replies)
+    let reads: [RequestName] = world.clients.compactMap(\.latestRead)
+    replies = (requests.map { RequestName($0) } + reads).uniqued().map(maker.replies)
   }
 
   /// The same from only those stray votes and replies that concern the sequence number.
@@ -96,10 +98,11 @@ public struct QuorumTable: Hashable, Sendable {
     let requests: [Request] = copies.flatMap {
       QuorumTableBuilder(sequence, world, votes, toTwin: $0).batches
     }.flatMap(\.requests)
+    let names: [RequestName] =
+      requests.map { RequestName($0) } + world.clients.compactMap(\.latestRead)
     self.init(
       sequence, in: world,
-      strays: votes
-        + memory.strays(about: requests.map { .replies(RequestName($0)) }, upTo: world.step))
+      strays: votes + memory.strays(about: names.map { .replies($0) }, upTo: world.step))
   }
 
   /// The number that one would look at first: the lowest that a correct replica has not executed and that something is

@@ -11,12 +11,13 @@ extension QuorumTableBuilder {
         isAccepted: false)
     }
     let client = world.clients[name.client.index]
+    let isRead: Bool = client.latestRead == name
     func fits(_ message: Message, _ replica: ReplicaID) -> Bool {
       guard case .reply(let reply) = message else { return false }
       return reply.client == name.client && reply.timestamp == name.timestamp
-        && reply.replica == replica
+        && reply.replica == replica && (reply.kind == .read) == isRead
     }
-    var results: [String?] = []
+    var sent: [Reply?] = []
     var lamps: [VoteStatus] = []
     for replica in world.pbftReplicas {
       var voteStatus = VoteStatus(.reply, from: replica.id, isOwn: false, .absent(isSent: false))
@@ -29,25 +30,48 @@ extension QuorumTableBuilder {
         voteStatus.view = best.message.view
       } else if let copy {
         voteStatus.take(copy)
-      } else if let entry = replica.state.replies[client.id], entry.timestamp >= name.timestamp {
+      } else if !isRead, let entry = replica.state.replies[client.id],
+        entry.timestamp >= name.timestamp
+      {
         voteStatus.state = .absent(isSent: true)
       }
       if case .reply(let reply)? = best?.message ?? copy?.message {
-        results.append(reply.result)
+        sent.append(reply)
       } else {
-        results.append(nil)
+        sent.append(nil)
       }
       lamps.append(voteStatus)
     }
-    // The result that most have given is the one that the others are measured by.
     let taken = lamps.indices.filter { lamps[$0].state.isCounted }
+    let isAccepted = client.accepted.map { $0.timestamp >= name.timestamp } ?? false
+    let full: [Reply] = sent.compactMap { $0 }.filter { !$0.isDigest }
+    let results: [String?] = sent.map { reply in
+      reply.flatMap { full.first(where: $0.hasSameResult)?.result }
+    }
+    if world.settings.hasOptimisations {
+      let count: ReplyCount = ReplyCount(taken.compactMap { sent[$0] }, at: client, isRead: isRead)
+      for index in taken where !count.replies.contains(where: { $0 == sent[index] }) {
+        lamps[index].state = .otherDigest
+      }
+      return ReplyRow(
+        request: name, statuses: lamps, results: results,
+        tally: QuorumTally(have: count.replies.count, need: count.need), isAccepted: isAccepted,
+        isRead: isRead, replies: sent, count: count)
+    }
+    // The result that most have given is the one that the others are measured by.
     func count(_ result: String?) -> Int { taken.count { results[$0] == result } }
     let best = taken.map { count(results[$0]) }.max() ?? 0
     let winner = taken.first { count(results[$0]) == best }.flatMap { results[$0] }
     for index in taken where results[index] != winner { lamps[index].state = .otherDigest }
-    let isAccepted = client.accepted.map { $0.timestamp >= name.timestamp } ?? false
     return ReplyRow(
       request: name, statuses: lamps, results: results, tally: QuorumTally(have: best, need: need),
-      isAccepted: isAccepted)
+      isAccepted: isAccepted, replies: sent)
+  }
+}
+
+extension Client {
+  /// Its latest request, if that went out as a READ and has not been sent for ordering (§5.1).
+  var latestRead: RequestName? {
+    isReading || replies.contains { $0.kind == .read } ? RequestName(id, lastTimestamp) : nil
   }
 }

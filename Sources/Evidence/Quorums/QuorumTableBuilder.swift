@@ -211,6 +211,12 @@ struct QuorumTableBuilder {
       voteStatus.isSpare = !counted.isEmpty && isSpare(kind, of: sender, in: own, accepted)
       return voteStatus
     }
+    if kind == .prePrepare, let held = own.unverifiedProposal(at: sequence)?.prePrepare,
+      held.replica == sender
+    {
+      (voteStatus.digest, voteStatus.view, voteStatus.state) = (held.digest, held.view, .early)
+      return voteStatus
+    }
     let later = own.future.last {
       $0.kind == kind.message && $0.author == .replica(sender) && $0.sequence == sequence
     }
@@ -287,6 +293,7 @@ struct QuorumTableBuilder {
     var found: [Batch] = []
     for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas) {
       if let slot = replica.log[sequence] { found += slot.batches }
+      if let held = replica.unverifiedProposal(at: sequence) { found.append(held.batch) }
     }
     for message in inFlight.map(\.message) + strays.map(\.message) {
       if case .prePrepare(_, let batch?) = message { found.append(batch) }

@@ -35,7 +35,7 @@ public struct VoteStatus: Hashable, Sendable {
     /// It is held and does not count: it is for another digest than that of the accepted PRE-PREPARE, or than that of
     /// the recipient's own state.
     case otherDigest
-    /// It is held, and what it could count for is not there yet.
+    /// It is held, and what it could count for is not there yet; or it is a PRE-PREPARE that waits for vouchers.
     case early
     /// It is held until its view is entered.
     case later
@@ -134,8 +134,14 @@ public struct ReplyRow: Hashable, Sendable {
   public let request: RequestName
   /// The status of each replica's reply.
   public let statuses: [VoteStatus]
-  /// What each has answered, where that is known.
+  /// What each has answered, where that is known; nil for a digest that matches no full result.
   public let results: [String?]
   public let tally: QuorumTally
   public let isAccepted: Bool
+  /// Whether these are the answers to a READ, which has no sequence number (§5.1).
+  package var isRead: Bool = false
+  /// The reply of each replica, where that is known.
+  package var replies: [Reply?] = []
+  /// Which replies count, and by which rule; nil unless the cluster uses an optimisation of section 5.
+  package var count: ReplyCount?
 }

@@ -19,6 +19,14 @@ package struct SequenceProgress: Hashable, Sendable {
     case discarded
     /// A faulty primary has logged its proposal and sent it to nobody.
     case withheld
+    /// It has executed the request before the COMMITs arrived (§5.1).
+    case tentative
+    /// It has undone its tentative execution of this view (§5.1).
+    case rolledBack(View)
+    /// It holds a PRE-PREPARE with a request whose MAC is invalid here; the votes are the PREPAREs that vouch for it.
+    case unverified
+    /// It executed the request because f + 1 replicas sent DECIDED.
+    case forwarded
   }
 
   package let sequence: SequenceNumber
@@ -67,7 +75,32 @@ extension World {
     }
     // A replica accepts no votes while it changes view (§4.4).
     if !own.isActive { progress.votes = nil }
+    if own.settings.hasOptimisations { addOptimisations(to: &progress, at: own) }
     return progress
+  }
+
+  /// Adds what only MACs and the optimisations of section 5 bring about.
+  private func addOptimisations(to progress: inout SequenceProgress, at own: Replica) {
+    let n: SequenceNumber = progress.sequence
+    guard n > own.lastExecuted else {
+      if own.wasForwarded(n) { progress.remark = .forwarded }
+      return
+    }
+    if let tentative = own.tentative, tentative.sequence == n {
+      (progress.digest, progress.remark) = (tentative.batch.digest, .tentative)
+    } else if let undone = own.rollback(of: n) {
+      (progress.digest, progress.remark) = (undone.batch.digest, .rolledBack(undone.view))
+    } else if let held = own.unverifiedProposal(at: n) {
+      (progress.digest, progress.remark) = (held.batch.digest, .unverified)
+      progress.votes = VoteCount(
+        .prepare, have: own.vouchers(for: held.batch, at: n) - 1, need: own.settings.needs.weak - 1)
+    }
+    let reports: [Digest] = own.decisions.filter { $0.sequence == n }.map(\.digest)
+    if progress.votes == nil, progress.phase != .committed,
+      let most = reports.map({ digest in reports.count { $0 == digest } }).max()
+    {
+      progress.votes = VoteCount(.decided, have: most, need: own.settings.needs.weak)
+    }
   }
 
   private func loggedProgress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
@@ -94,4 +127,27 @@ extension World {
     let proposals: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
     return copiesSent(like: LinkPattern(from: .replica(id), to: nil, only: proposals)) == 0
   }
+}
+
+extension Replica {
+  /// The PRE-PREPARE that it holds for a sequence number until other backups vouch for its requests.
+  package func unverifiedProposal(at n: SequenceNumber) -> UnverifiedProposal? {
+    unverifiedProposals.first { $0.prePrepare.sequence == n }
+  }
+
+  /// Whether it has received this READ and cannot answer it yet (§5.1).
+  package func isHolding(read name: RequestName) -> Bool {
+    pendingReads.contains { RequestName($0.request) == name }
+  }
+
+  /// The sequence numbers above h that it executed because of DECIDED messages.
+  package var forwardedSequences: [SequenceNumber] {
+    guard settings.forwardsDecisions else { return [] }
+    let first: Int = max(low.number, lastExecuted.number - settings.logSize) + 1
+    return stride(from: first, through: lastExecuted.number, by: 1).map(SequenceNumber.init)
+      .filter(wasForwarded)
+  }
+
+  /// The number of the key under which it accepts MACs from other replicas.
+  package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

@@ -31,8 +31,12 @@ extension World {
     return VoteCount(.doViewChange, have: own.offers.count, need: settings.needs.newView)
   }
 
-  /// The largest number of matching replies that a client holds for its request (§4.1).
+  /// The largest number of matching replies that a client holds for its request (§4.1, §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
+    if settings.hasOptimisations {
+      let count: ReplyCount = ReplyCount(client.replies, at: client, isRead: client.isReading)
+      return VoteCount(.reply, have: count.replies.count, need: count.need)
+    }
     let matching: [Int] = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }

@@ -36,6 +36,14 @@ extension World {
       }
   }
 
+  /// The request that each client is waiting for, or else its last one.
+  package var latestRequests: [RequestName] {
+    clients.compactMap { client in
+      client.outstanding.map { RequestName($0) }
+        ?? client.accepted.map { RequestName(client.id, $0.timestamp) }
+    }
+  }
+
   /// The digest under which a request has been proposed; nil if no proposal of it is known.
   package func proposal(of request: Request) -> Digest? {
     let alone: Digest = Batch([request]).digest

@@ -53,12 +53,23 @@ extension DeliveryFormatter {
     let author = copy.message.author
     guard author != sending.from, copy.message.isOfAuthor else { return nil }
     if isUnsigned { return "\(sending.from) relays the message." }
+    guard !hasMACs else {
+      return copy.message.kind == .request
+        ? "\(sending.from) relays the request with \(author)'s original authenticator."
+        : "\(sending.from) relays the message, but under rule own-words a MAC counts only when "
+          + "\(author) itself delivers it."
+    }
     return "\(sending.from) relays the message with \(author)'s original signature."
   }
 
   /// How messages are signed in this world.
   package var scheme: String {
     if isUnsigned { return "" }
+    if hasMACs {
+      return world.configuration.scheme == .ed25519
+        ? "(HMAC-SHA-512-256, with a key for each sender and receiver)"
+        : "(Simulated MACs, which only the owners of a key can produce.)"
+    }
     return switch check == nil ? Scheme.ideal : .ed25519 {
     case .ed25519: "(Ed25519, over the canonical encoding of all fields)"
     case .ideal: "(Simulated signature, which only the key's owner can produce.)"
@@ -84,7 +95,7 @@ extension DeliveryFormatter {
   }
 
   /// In groups of eight bytes, so that a line can break between them.
-  private static func hexadecimal(_ bytes: [UInt8]) -> String {
+  static func hexadecimal(_ bytes: [UInt8]) -> String {
     bytes.enumerated().map { index, byte in
       (index > 0 && index % 8 == 0 ? " " : "") + (byte < 16 ? "0" : "") + String(byte, radix: 16)
     }.joined()
@@ -92,6 +103,7 @@ extension DeliveryFormatter {
 
   /// The signatures of the messages that it carries; nil where it carries none.
   package var carriedSignatures: SignatureText? {
+    if world.settings.usesMACs, copy.message.kind == .newView { return embeddedViewChanges }
     let carried = Self.carried(by: copy.message)
     guard !carried.isEmpty else { return nil }
     let wrong = carried.filter { !$0.isOfAuthor }.map(\.name)
@@ -114,13 +126,21 @@ extension DeliveryFormatter {
 
   private static func carried(by message: Message) -> [Carried] {
     switch message {
-    case .prePrepare(_, let batch?): batch.requests.map { ("REQUEST \($0)", $0.isOfAuthor) }
-    case .viewChange(let change): carried(change)
+    case .prePrepare(_, let batch?): carried(batch)
+    case .decided(let decided): carried(decided.batch)
+    case .viewChange(let change) where change.claims == nil: carried(change)
     case .newView(let newView):
       newView.viewChanges.map { ("VIEW-CHANGE from \($0.replica)", $0.isOfAuthor) }
         + newView.viewChanges.flatMap { carried($0) }
         + newView.prePrepares.map { ("PRE-PREPARE for \($0.sequence.label)", $0.isOfAuthor) }
     default: []
+    }
+  }
+
+  /// The signed requests; those with MACs have a verdict for each receiver instead.
+  private static func carried(_ batch: Batch) -> [Carried] {
+    batch.requests.filter(\.signature.authenticator.isEmpty).map {
+      ("REQUEST \($0)", $0.isOfAuthor)
     }
   }
 

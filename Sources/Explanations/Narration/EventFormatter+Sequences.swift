@@ -11,6 +11,9 @@ extension EventFormatter {
     case .withheld: "not sent"
     case .fetching: "digest only"
     case .preparedIn: "was prepared"
+    case .tentative: "tentative"
+    case .rolledBack: "rolled back"
+    case .unverified: "unverified"
     default: progress.phase?.word ?? "no proposal"
     }
   }
@@ -23,7 +26,10 @@ extension EventFormatter {
     case .discarded: "checkpointed"
     case .waitsFor(let n): "after seq \(n.number)"
     case .replacedBy(let digest): "now holds \(name(of: digest))"
-    case .withheld, nil: nil
+    case .rolledBack(let view): "from view \(view.name)"
+    case .unverified: "invalid MAC"
+    case .forwarded: "via DECIDED"
+    case .withheld, .tentative, nil: nil
     }
   }
 
@@ -40,5 +46,7 @@ extension EventFormatter {
 }
 
 extension Message.Kind {
-  package var plural: String { self == .reply ? "replies" : rawValue + "s" }
+  package var plural: String {
+    self == .reply ? "replies" : self == .decided ? rawValue : rawValue + "s"
+  }
 }

@@ -17,6 +17,16 @@ extension QuorumFormatter {
     let column = table.columns[place]
     let accepted = column.accepted.map(letter) ?? "nothing"
     func need(_ step: VoteRequirement.Step) -> VoteRequirement { world.settings(at: n).need(step) }
+    let progress: SequenceProgress? = world.holder(of: column).map { world.progress(of: n, at: $0) }
+    let tentative: String =
+      switch progress?.remark {
+      case .tentative: "has executed \(n.label) tentatively and "
+      case .rolledBack: "has rolled back \(n.label) and "
+      default: ""
+      }
+    let executed: String =
+      "has executed \(n.label)"
+      + (progress?.remark == .forwarded ? " after f + 1 matching DECIDED messages" : "")
     switch world.missingRequirement(of: n, in: column) {
     case .noMember(let members):
       return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
@@ -30,13 +40,18 @@ extension QuorumFormatter {
         + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
     case .executedOther(let other):
       return "executed \(letter(other)) at \(n.label), although it has now accepted \(accepted)"
-    case .nothing: return "has executed \(n.label)"
+    case .nothing: return executed
     case .checkpoints:
-      return "has executed \(n.label) and has \(column.checkpoints.have) of \(need(.stable).now) "
+      return "\(executed) and has \(column.checkpoints.have) of \(need(.stable).now) "
         + "CHECKPOINTs for \(table.checkpoint.label)"
         + reasons(table.checkpoints, place)
     case .proposal:
-      return "needs the view \(column.view.name) PRE-PREPARE" + reasons(table.proposals, place)
+      if progress?.remark == .unverified, let votes = progress?.votes {
+        return "cannot verify the client's MAC in the PRE-PREPARE, and has \(votes.have) of "
+          + "\(votes.need) PREPAREs (f) that would vouch for the request"
+      }
+      return tentative + "needs the view \(column.view.name) PRE-PREPARE"
+        + reasons(table.proposals, place)
     case .requests:
       return "has only the digest of \(accepted) and is fetching the request"
     case .votes(let kind):
@@ -50,7 +65,8 @@ extension QuorumFormatter {
       let quorum: VoteRequirement = need(kind == .prepare ? .prepares : .quorum)
       let total: String = quorum.isOfPaper ? "" : " (the quorum is \(quorum.threshold))"
       let count: Int = tally.need - tally.have
-      return "needs \(count) more \(kind.message.rawValue)\(count == 1 ? "" : "s") for \(accepted)"
+      return tentative
+        + "needs \(count) more \(kind.message.rawValue)\(count == 1 ? "" : "s") for \(accepted)"
         + "\(total)\(reasons(table.block(kind), place))\(leaving)"
     case .newView(let view):
       return "has committed \(accepted) and is waiting for the NEW-VIEW for view \(view.name)"

@@ -39,10 +39,15 @@ package struct QuorumFormatter: Sendable {
         voteStatus.kind == .checkpoint
         ? "its own state differs" : "it accepted " + (own.accepted.map(letter) ?? "nothing")
       return "\(id) stores \(vote) but does not count it, because \(held)\(also)"
+    case .early where voteStatus.kind == .prePrepare:
+      return
+        "\(id) buffers \(vote) until other backups vouch for a request whose MAC is invalid here"
     case .early:
       let why =
         voteStatus.kind == .checkpoint
-        ? "it has executed \(n.label) itself (section 4.3)" : "the PRE-PREPARE arrives"
+        ? "it has executed \(n.label) itself (section 4.3)"
+        : world.holder(of: own)?.unverifiedProposal(at: n) == nil
+          ? "the PRE-PREPARE arrives" : "it accepts the PRE-PREPARE"
       return "\(id) buffers \(vote) until \(why)\(also)"
     case .later:
       return "\(id) buffers \(vote) until it enters view \((voteStatus.view ?? own.view).name)"
@@ -96,7 +101,11 @@ package struct QuorumFormatter: Sendable {
   package func sentence(_ voteStatus: VoteStatus, replyTo request: RequestName) -> String {
     let row = table.replies.first { $0.request == request }
     let result = row?.results[voteStatus.sender.index].map { " \"\($0)\"" } ?? ""
-    let reply = "REPLY\(result) from \(voteStatus.sender) for \(request)"
+    let own: Reply? = row?.replies[voteStatus.sender.index]
+    let name: String =
+      (own?.kind == .tentative ? "tentative " : "") + (own?.isDigest == true ? "digest " : "")
+    let reply = "\(name)REPLY\(result) from \(voteStatus.sender) for \(request)"
+    if let row, let sentence = sentence(voteStatus, in: row, named: reply) { return sentence }
     switch voteStatus.state {
     case .counts:
       let need = world.settings.needs.replies

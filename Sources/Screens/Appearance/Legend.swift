@@ -52,7 +52,7 @@ extension Scene {
   }
 
   private var kindLetters: [(mark: Span, meaning: String)] {
-    let said: [Message.Kind: String] = [
+    var said: [Message.Kind: String] = [
       .request: "a client requests an operation",
       .prePrepare: "the primary assigns a sequence number to a request",
       .prepare: "a backup accepts the primary's assignment in this view",
@@ -67,8 +67,24 @@ extension Scene {
       .fetch: "a replica asks for a request or state that it knows only by its digest",
       .data: "the answer to a FETCH",
       .epoch: "the new membership after a reconfiguration, with proof",
+      .read: "a client asks every replica to answer a read-only request without ordering it",
+      .viewChangeAck: "a replica tells the new primary that it holds another replica's VIEW-CHANGE",
+      .newKey: "a replica announces new keys for the MACs that it receives",
+      .decided:
+        "a replica tells a lagging one what it has executed; f + 1 matching ones are enough",
     ]
-    return Message.Kind.allCases.map { kind in
+    if settings.needsReplyQuorum {
+      said[.reply] = "the result for the client, which needs 2f + 1 matching replies"
+    } else if settings.executesTentatively {
+      said[.reply]? += ", or 2f + 1 if some are tentative"
+    }
+    if settings.usesMACs {
+      said[.viewChange] =
+        "a replica requests the next view and lists what it prepared and pre-prepared"
+      said[.newView] =
+        "the new primary starts its view from the VIEW-CHANGEs and re-proposes requests"
+    }
+    return Message.Kind.listed(under: settings).map { kind in
       (
         Span(kind.short, Style(Role(kind), .bold)),
         "\(kind.rawValue): \(cluster.counted(said[kind] ?? ""))"

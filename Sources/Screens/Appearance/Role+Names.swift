@@ -41,17 +41,16 @@ extension Role {
   /// The colour of a kind of message.
   init(_ kind: Message.Kind) {
     switch kind {
-    case .request, .reply: self = .client
+    case .request, .reply, .read: self = .client
     case .prePrepare, .accept: self = .prePrepare
     case .prepare, .prepareOk, .accepted: self = .prepare
     case .commit: self = .commit
     case .viewChange, .newView, .epoch, .startViewChange, .doViewChange, .startView, .promise,
-      .nack:
+      .nack, .viewChangeAck:
       self = .viewChange
     case .checkpoint, .status, .fetch, .data, .getState, .newState, .recovery, .recoveryResponse,
-      .catchUp, .learn:
+      .catchUp, .learn, .newKey, .decided:
       self = .upkeep
-    default: fatalError()  // FILL(screens)
     }
   }
 }

@@ -47,7 +47,7 @@ extension Scene {
   func colouring(_ message: Message, in span: Span) -> [Span] {
     let (digests, separator): ([Digest], Character) =
       switch message {
-      case .viewChange(let change): (change.prepared.map(\.digest), "{")
+      case .viewChange(let change): (change.preparedDigests.map(\.digest), "{")
       case .newView(let newView): (newView.prePrepares.map(\.digest), "{")
       default: (message.requestDigest.map { [$0] } ?? [], " ")
       }

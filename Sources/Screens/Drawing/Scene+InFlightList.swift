@@ -104,7 +104,7 @@ extension Scene {
     return [
       Span("#\(envelope.id)", .quiet),
       Span(" \(envelope.link.ends.from)\(arrow)\(envelope.link.ends.to) "),
-      Span(message.kind.rawValue, style),
+      Span(message.kind.rawValue + message.qualifier, style),
       Span(
         message.requestDigest.map { " " + letter($0) } ?? "", Style(role(of: message.requestDigest))
       ), Span(" "), Span(due, .quiet),

@@ -34,6 +34,8 @@ extension Scene {
     let word: String = formatter.phaseWord(progress)
     return switch (progress.phase, progress.remark) {
     case (_, .withheld), (_, .replacedBy): Span(word, .fault)
+    case (_, .rolledBack), (_, .unverified): Span(word, Style(.notice, .bold))
+    case (_, .tentative): Span(word, Style(.client, .bold))
     case (.executed, _): Span("\(word) \(text(glyphs.done))", .done)
     case (.committed, _), (.chosen, _): Span(word, Style(.commit, .bold))
     case (.prepared, _): Span(word, Style(.prepare, .bold))
@@ -119,8 +121,15 @@ extension Scene {
     guard !world.isCrashed(id) else { return Span("") }
     if let own = equivocatorPhase(n, at: id, width: width) { return own }
     return world.viewChangeVotes(at: id).map { voteLabel($0, width: width) }
-      ?? detailLabel(world.progress(of: n, at: id), width: width) ?? checkpointLabel(
-        id, width: width) ?? Span("")
+      ?? detailLabel(world.progress(of: n, at: id), width: width) ?? readLabel(id, width: width)
+      ?? checkpointLabel(id, width: width) ?? Span("")
+  }
+
+  /// How many READs the replica cannot answer yet (§5.1); nil if there are none.
+  func readLabel(_ id: ReplicaID, width: Int) -> Span? {
+    guard let count = world.pbft(id)?.pendingReads.count, count > 0 else { return nil }
+    let reads: String = pluralised(count, "read")
+    return Span(fitting(width, ["\(reads) waiting", reads, "read"]), Style(.notice))
   }
 
   /// The view-change timer as a bar that drains (§4.4); empty if it is not set.

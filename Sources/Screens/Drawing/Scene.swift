@@ -62,15 +62,17 @@ struct Scene {
       guard let n = message.sequence else { return formatter.short(message.view) }
       return "\(n.number)" + (message.digest.map(sign) ?? "")
     case .reply(let reply): return "\(reply.client)/\(reply.timestamp.number)"
-    case .prePrepare, .prepare, .commit:
+    case .prePrepare, .prepare, .commit, .decided:
       let number: String = message.sequence.map { "\($0.number)" } ?? ""
       return number + (message.digest.map(sign) ?? "")
-    case .viewChange(let change): return "\(change.view) P=\(change.prepared.count)"
+    case .viewChange(let change): return "\(change.view) P=\(change.preparedDigests.count)"
     case .newView(let newView): return "\(newView.view) O=\(newView.prePrepares.count)"
     case .checkpoint, .fetch, .data: return message.sequence.map { "\($0.number)" } ?? ""
     case .status(let status): return status.view.description
     case .epoch(let epoch): return "\(epoch.number)"
-    default: fatalError()  // FILL(screens)
+    case .read(let read): return read.request.description
+    case .viewChangeAck(let ack): return "\(ack.view) \(ack.subject)"
+    case .newKey(let newKey): return "\(newKey.counter % Authenticator.keyCount)"
     }
   }
 

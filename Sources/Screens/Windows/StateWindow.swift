@@ -91,24 +91,28 @@ extension Scene {
       line("guarantee", formatter.sentence(world.guarantee)),
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
-    return [StateSection(nil, numbers + twinLines(world))] + serviceSections(replica.state) + [
-      StateSection(
-        "Pending requests",
-        replica.waiting.map { line("\($0.request)", $0.request.operation.text) }, none: "none"),
-      StateSection("Disk", diskLines(world)),
-      StateSection("Messages per request", spendingLines(world)),
-    ]
+    return [StateSection(nil, numbers + optimisationLines(replica) + twinLines(world))]
+      + serviceSections(replica.state) + [
+        StateSection(
+          "Pending requests",
+          replica.waiting.map { line("\($0.request)", $0.request.operation.text) }, none: "none"),
+        StateSection("Disk", diskLines(world)),
+        StateSection("Messages per request", spendingLines(world)),
+      ]
   }
 
   /// The messages spent on the clients' last requests, and on one request without a fault.
   private func spendingLines(_ world: World) -> [[Span]] {
-    let requests = world.clients.compactMap { client in
-      let answered = client.accepted.map { RequestName(client.id, $0.timestamp) }
-      return client.outstanding.map { RequestName($0) } ?? answered
-    }
-    let spending = model.quorums.spending
-    return requests.map { line("\($0)", costLabel(spending.cost(of: $0, upTo: world.step))) }
-      + [line("normal case", costLabel(Cost(ofOneRequestIn: cluster)))]
+    world.latestRequests.flatMap { request -> [[Span]] in
+      let cost: RequestCost = model.quorums.spending.fullCost(of: request, upTo: world.step)
+      let details: [String] = cost.isAccepted ? [cost.delayText] + cost.operationTexts : []
+      return [line("\(request)", costLabel(cost.messages))] + details.map { line("", $0) }
+    } + [line("normal case", costLabel(Cost(ofOneRequestIn: cluster)))]
+  }
+
+  /// What a replica holds under MACs and the optimisations of section 5.
+  private func optimisationLines(_ replica: Replica) -> [[Span]] {
+    optimisationFacts(replica).map { line($0.name, $0.value) }
   }
 
   /// The second of two copies, in short.

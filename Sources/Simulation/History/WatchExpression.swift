@@ -59,6 +59,10 @@ extension World {
     case .executed: return .number(replica.lastExecuted.number)
     case .status: return .status(status(of: replica))
     case .phase(let n):
+      if let own = pbft(replica.id) {
+        if own.tentative?.sequence == n { return .text("tentative") }
+        if own.rollback(of: n) != nil { return .text("rolled-back") }
+      }
       return .milestone(
         Milestone.all(in: settings.protocol).last { hasReached($0, n, at: replica.id) })
     case .value(let key): return .text(replica.state.store[key])

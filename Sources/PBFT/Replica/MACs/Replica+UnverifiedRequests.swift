@@ -33,7 +33,7 @@ extension Replica {
   }
 
   /// The primary and the backups that have sent a PREPARE for this batch: of f + 1, one is correct.
-  private func vouchers(for batch: Batch, at n: SequenceNumber) -> Int {
+  package func vouchers(for batch: Batch, at n: SequenceNumber) -> Int {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }
 

@@ -71,7 +71,7 @@ extension Replica {
   }
 
   /// Whether it executed a sequence number on the word of others, so that it needs no votes for it.
-  func wasForwarded(_ n: SequenceNumber) -> Bool {
+  package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions
       && optimisations.executed.contains { $0.sequence == n && $0.wasForwarded }
   }

@@ -173,7 +173,8 @@ extension Scene {
     return (world.proposal(of: request).map { [badge($0), " "] } ?? [])
       + [
         Span(isLong ? "\(request.operation.text), " : "", Style(.client)),
-        voteLabel(world.replyVotes(at: client), width: .max),
+        voteLabel(
+          world.replyVotes(at: client), width: .max, name: client.isReading ? "read replies" : nil),
         Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .quiet),
       ]
   }

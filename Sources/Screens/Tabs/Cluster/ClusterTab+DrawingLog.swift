@@ -73,6 +73,7 @@ extension Scene {
     var message: Message?
     var peer: Principal?
     var word = ""
+    var shorterWords: [String] = []
     var style = Style.plain
     var ruleResult: RuleResult?
     /// The second of two copies did it.
@@ -97,7 +98,8 @@ extension Scene {
       return stamp + [Span(fitting(room, fold.texts), .quiet)]
     }
     guard let message = entry.message else {
-      let words: String = entry.word + (entry.isTwin ? "'" : "")
+      let words: String =
+        fitting(room, [entry.word] + entry.shorterWords) + (entry.isTwin ? "'" : "")
       return stamp + [Span(words, entry.isNew ? entry.style.bold : .quiet)]
     }
     let style: Style =
@@ -111,6 +113,7 @@ extension Scene {
     let name: String = message.kind.rawValue + (entry.isTwin ? "'" : "")
     let request: String = message.requestDigest.map { " " + letter($0) } ?? ""
     var subjects: [String] = [request]
+    if !message.qualifier.isEmpty { subjects = [message.qualifier, ""] }
     if message.kind.role(in: settings.protocol) == .elect, let view = message.view {
       subjects = [" \(formatter.terms.view) \(view.name)", " " + formatter.short(view)]
     } else if let n = message.sequence {
@@ -199,6 +202,20 @@ extension Scene {
       return word(
         "\(skipped ? "skipped" : "executed") \(model.isZoomed ? "\(request) at " : "")seq \(n.number)",
         Style(.done, .bold))
+    case .observed(node, .executedTentatively(let execution)):
+      let n: String = execution.sequence.label
+      return Entry(
+        time: time, word: "executed \(n) tentatively",
+        shorterWords: ["\(n) tentative", "tentative"],
+        style: Style(.client))
+    case .observed(node, .rolledBack(let execution)):
+      return Entry(
+        time: time, word: "rolled back \(execution.sequence.label)", shorterWords: ["rolled back"],
+        style: Style(.notice))
+    case .observed(node, .answeredRead(let request, _, let n)):
+      return Entry(
+        time: time, word: "answered read \(request) after \(n.label)",
+        shorterWords: ["answered \(request)", "answered read"], style: Style(.done))
     case .observed(node, .stable(let proof, _, _)):
       return word("seq \(proof.sequence.number) stable", Style(.upkeep))
     case .observed(node, .transferred(let n, _)):

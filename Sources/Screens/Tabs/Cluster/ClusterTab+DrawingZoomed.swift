@@ -78,7 +78,13 @@ extension Scene {
   }
 
   private func numbersInUse(_ id: ReplicaID) -> [SequenceNumber] {
-    world.pbft(id).map { world.slotsInUse(at: $0).map(\.sequence) }
+    world.pbft(id).map { own in
+      // These may have no message in the log.
+      let others: [SequenceNumber] =
+        own.unverifiedProposals.map(\.prePrepare.sequence) + own.decisions.map(\.sequence)
+        + own.forwardedSequences + [own.rolledBack?.sequence].compactMap { $0 }
+      return (world.slotsInUse(at: own).map(\.sequence) + others).uniqued().sorted()
+    }
       ?? world.nodeSummary(of: id, last: model.size.rows)?.numbers.map(\.sequence) ?? []
   }
 
@@ -102,6 +108,9 @@ extension Scene {
       line("state", entries, isNew: hasChanged { $0.state(of: id).store }),
     ]
       + (waiting.map { [line("waiting", $0, isNew: hasChanged(pending))] } ?? [])
+      + (world.pbft(id).map(optimisationFacts) ?? []).map {
+        [Span(($0.name + " ").left(9), .label), Span($0.value)]
+      }
   }
 
   /// Every sequence number with its request, its phase and its tallies.
@@ -217,7 +226,7 @@ extension Scene {
         Span($0.message.requestDigest.map(letter) ?? "", Style(role(of: $0.message.requestDigest)))
       },
       column("content", spare: 4) { Span(content($0.message)) },
-      column("signer", spare: 5) { Span(signer($0)) },
+      column(settings.usesMACs ? "author" : "signer", spare: 5) { Span(signer($0)) },
       column("sent", spare: 2) { Span(time($0.sent), .quiet) },
       column("arrives") { envelope in
         Span(
@@ -230,7 +239,7 @@ extension Scene {
   /// The number that a message is about, if it is about one.
   private func number(of message: Message) -> String {
     switch message {
-    case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data:
+    case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data, .decided:
       message.sequence.map { "\($0.number)" } ?? ""
     default: ""
     }
@@ -240,8 +249,13 @@ extension Scene {
   private func content(_ message: Message) -> String {
     switch message {
     case .request(let request): "\(request) \(request.operation.text)"
-    case .reply(let reply): "\(reply.client)/\(reply.timestamp.number) \(reply.result)"
-    case .viewChange(let change): "\(change.prepared.count) prepared"
+    case .read(let read): "\(read.request) \(read.request.operation.text)"
+    case .reply(let reply):
+      "\(reply.client)/\(reply.timestamp.number)\(reply.isDigest ? "" : " " + reply.result)"
+        + message.qualifier
+    case .viewChange(let change): "\(change.preparedDigests.count) prepared"
+    case .viewChangeAck(let ack): "for \(ack.subject)"
+    case .newKey(let newKey): "key \(newKey.counter % Authenticator.keyCount)"
     case .newView(let newView): "\(newView.prePrepares.count) re-proposed"
     default: ""
     }

@@ -124,6 +124,9 @@ extension Scene {
       }
       return "\(id): \(words.joined(separator: ", "))"
     } + phaseLines
+      + world.pbftReplicas.flatMap { replica in
+        replica.pendingReads.map { "at \(replica.id): read \($0.request) is waiting" }
+      }
   }
 
   /// The phase of the sequence number under discussion at each replica.
@@ -198,6 +201,6 @@ extension Scene {
           ),
           (mark(glyphs.delivery.late), "not needed (shown when zoomed)"),
         ]),
-    ]
+    ] + optimisationLegend
   }
 }

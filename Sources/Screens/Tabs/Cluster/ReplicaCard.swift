@@ -138,7 +138,7 @@ extension Scene {
     return lines + [[Span("".left(min(start?.columns ?? 0, width - detail.columns))), detail]]
   }
 
-  /// A view change, a checkpoint, and the progress of a second copy.
+  /// A view change, waiting reads, a checkpoint, and the progress of a second copy.
   func otherQuorums(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChange: Span? = world.viewChangeVotes(at: id).map {
@@ -154,7 +154,8 @@ extension Scene {
       ]
       return Span(fitting(width, texts.map { "\(id)' \($0)" }), .fault)
     }
-    return [viewChange, checkpointLabel(id, width: width), twin].compactMap { $0 }
+    return [viewChange, readLabel(id, width: width), checkpointLabel(id, width: width), twin]
+      .compactMap { $0 }
   }
 
   func statusLines(_ id: ReplicaID, width: Int) -> [[Span]] {

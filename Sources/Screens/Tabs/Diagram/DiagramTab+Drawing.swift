@@ -63,8 +63,37 @@ extension Scene {
     ) { buffer in
       let diagram: MessageDiagram = model.shownDiagram
       drawDiagram(&buffer, diagram, places(diagram))
-      put(&buffer, [diagramCaption(diagram, places(diagram), width: caption.columns)], in: caption)
+      // The cost stands below the last line if a row is free there, and else in the caption.
+      let plot: Region = places(diagram).plot
+      let lastLine: Int = places(diagram).nodes.compactMap(places(diagram).y).max() ?? plot.y
+      let costs: [String] = model.tab == .diagram ? costSummaries(diagram) : []
+      let hasRow: Bool = lastLine < plot.endY - 1
+      if hasRow, !costs.isEmpty {
+        put(&buffer, [[Span(fitting(plot.columns, costs), .label)]], in: plot.row(plot.rows - 1))
+      }
+      var line: [Span] = diagramCaption(diagram, places(diagram), width: caption.columns)
+      if !hasRow {
+        let texts: [String] = costs.map { "   " + $0 } + [""]
+        line.append(Span(fitting(caption.columns - line.columns, texts), .label))
+      }
+      put(&buffer, [line], in: caption)
     }
+  }
+
+  /// The cost of the diagram's first request once its client has accepted a result, the longest wording first.
+  private func costSummaries(_ diagram: MessageDiagram) -> [String] {
+    let requests: [RequestName] = diagram.arrows.compactMap {
+      if case .reply(let reply) = $0.message {
+        RequestName(reply.client, reply.timestamp)
+      } else {
+        nil
+      }
+    }.uniqued()
+    guard let request = requests.first else { return [] }
+    var log: MessageLog = model.diagram.log
+    log.follow(model.history)
+    guard let cost = log.cost(of: request), cost.isAccepted else { return [] }
+    return cost.summaries.map { requests.count > 1 ? "\(request): \($0)" : $0 }
   }
 
   func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
@@ -124,7 +153,9 @@ extension Scene {
       return (
         (span.lowerBound + span.upperBound) / 2,
         Span(
-          kind.rawValue.lowercased(), Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
+          kind == .commit && diagram.repliesDuringCommit
+            ? "commit & reply" : kind.rawValue.lowercased(),
+          Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
       )
     }
     if model.diagram.axis == .time {
@@ -139,7 +170,7 @@ extension Scene {
         )
       }
     } else if let last = diagram.arrows.last,
-      let index = diagram.columns.firstIndex(of: last.message.kind),
+      let index = diagram.column(of: last.message),
       headings.reduce(0, { $0 + $1.span.columns + 1 }) > places.plot.columns
     {
       // Some of the headings would look like all of them, so only the latest phase is named.
@@ -158,11 +189,22 @@ extension Scene {
   private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramLayout, width: Int)
     -> [Span]
   {
-    var items: [[Span]] = [[Span(title(diagram.subject), .plain.bold)]]
+    var items: [[Span]] = [[Span(title(diagram), .plain.bold)]]
     if diagram.digests.count > 1 {
       items.append([
         Span("conflict: ", .fault), badge(diagram.digests[0]), " against ",
         badge(diagram.digests[1]), " (dashed)",
+      ])
+    }
+    let replies: [Reply] = diagram.arrows.compactMap {
+      if case .reply(let reply) = $0.message { reply } else { nil }
+    }
+    if replies.contains(where: { $0.kind == .tentative }) {
+      items.append([Span("tentative replies", Style(.client))])
+    }
+    if replies.contains(where: \.isDigest) {
+      items.append([
+        Span(Self.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .quiet),
       ])
     }
     for (mark, word) in Self.markedFates
@@ -183,11 +225,19 @@ extension Scene {
       ])
     }
     if model.diagram.axis == .time {
-      items.append(diagram.columns.map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
+      let kinds: [Message.Kind] = diagram.columns + (diagram.repliesDuringCommit ? [.reply] : [])
+      items.append(kinds.uniqued().map { Span($0.rawValue.lowercased() + " ", Style(Role($0))) })
     }
     return fitting(
       width, (1...items.count).reversed().map { Array(items.prefix($0).joined(separator: ["   "])) }
     )
+  }
+
+  private func title(_ diagram: MessageDiagram) -> String {
+    if diagram.isRead, case .request(let client, let timestamp) = diagram.subject {
+      return "Read-only request \(timestamp.number) of \(client)"
+    }
+    return title(diagram.subject) + (diagram.columns.first == .read ? ", after a failed read" : "")
   }
 
   func title(_ subject: MessageDiagram.Subject) -> String {
@@ -201,21 +251,32 @@ extension Scene {
 
   /// The diagram in words: a line for each column and sender.
   func lines(of diagram: MessageDiagram) -> [String] {
-    var lines: [String] = [title(diagram.subject)]
-    for kind in diagram.columns {
-      let arrows: [MessageDiagram.Arrow] = diagram.arrows.filter { $0.message.kind == kind }
+    var lines: [String] = [title(diagram)]
+    for (index, kind) in diagram.columns.enumerated() {
+      let arrows: [MessageDiagram.Arrow] = diagram.arrows.filter {
+        diagram.column(of: $0.message) == index
+      }
       if arrows.isEmpty { lines.append("\(kind.rawValue): none yet") }
-      for sender in diagram.nodes where arrows.contains(where: { $0.from == sender }) {
-        let ends: [String] = arrows.filter { $0.from == sender }.map { arrow in
-          let fate: String =
-            Self.markedFates.first { $0.mark == arrow.fate.mark }?.word
-            ?? (arrow.fate.hasArrived ? "arrived" : "in flight")
-          return (diagram.side(of: arrow).map { letter($0) + " " } ?? "") + "to \(arrow.to) \(fate)"
+      for kind in arrows.map(\.message.kind).uniqued() {
+        lines += diagram.nodes.compactMap { sender in
+          line(of: arrows.filter { $0.from == sender && $0.message.kind == kind }, in: diagram)
         }
-        lines.append("\(kind.rawValue) from \(sender): " + ends.joined(separator: ", "))
       }
     }
     return lines
+  }
+
+  /// The arrows of one kind from one sender; nil if there are none.
+  private func line(of arrows: [MessageDiagram.Arrow], in diagram: MessageDiagram) -> String? {
+    guard let first = arrows.first else { return nil }
+    let ends: [String] = arrows.map { arrow in
+      let fate: String =
+        Self.markedFates.first { $0.mark == arrow.fate.mark }?.word
+        ?? (arrow.fate.hasArrived ? "arrived" : "in flight")
+      let side: String = diagram.side(of: arrow).map { " " + letter($0) } ?? ""
+      return "\(side)\(arrow.message.qualifier) to \(arrow.to) \(fate)"
+    }
+    return "\(first.message.kind.rawValue) from \(first.from):" + ends.joined(separator: ",")
   }
 }
 
@@ -225,6 +286,9 @@ extension Scene {
   static let markedFates: [(mark: DeliveryStatus.Category, word: String)] = [
     (.lost, "lost"), (.refused, "rejected"), (.held, "held"),
   ]
+
+  /// Replaces the dot at the start of a digest reply.
+  static let digestReplyMark: String = "d"
 
   /// With many replicas, all-to-all arrows would fill their column.
   var showsOwnVotesOnly: Bool { machineCount > 5 && world.supports(.certificates) }
@@ -237,7 +301,11 @@ extension Scene {
     func isRival(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.side(of: arrow).map { $0 != diagram.digests[0] } ?? false
     }
-    for arrow in diagram.arrows.filter({ !isRival($0) }) + diagram.arrows.filter(isRival)
+    // Tentative replies lie over the COMMITs in their column.
+    func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
+      isRival(arrow) || arrow.message.replyKind == .tentative
+    }
+    for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop)
     where arrow.sent <= now {
       if let own, arrow.from != own, arrow.to != own,
         [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
@@ -263,6 +331,9 @@ extension Scene {
         segment, part: 0...extent, pattern, style: fate == .refused ? .fault : colour,
         isASCII: glyphs.isASCII)
       marks.append((1, segment.start, Span(text(glyphs.received), colour)))
+      if case .reply(let reply) = arrow.message, reply.isDigest {
+        marks.append((3, segment.start, Span(Self.digestReplyMark, colour.bold)))
+      }
       if fate == .lost || fate == .held || fate == .refused {
         // A rejection stands before the head, which accepted messages may share.
         marks.append(

@@ -12,7 +12,8 @@ package struct LadderFilter: Hashable, Sendable {
     /// Crashes, timers, views entered, answers accepted: all that is no message.
     case events
 
-    static let all = Message.Kind.allCases.map(Kind.message) + [.events]
+    static let all: [Kind] =
+      (Message.Kind.allCases + Message.Kind.optional).uniqued().map(Kind.message) + [.events]
 
     var name: String { if case .message(let kind) = self { kind.rawValue } else { "events" } }
     var short: String { if case .message(let kind) = self { kind.short } else { "events" } }
@@ -66,10 +67,15 @@ extension SequenceDiagramRow {
   /// Whether it is about a sequence number, or carries a proof about it.
   func concerns(_ n: SequenceNumber) -> Bool {
     switch message {
-    case .viewChange(let message): message.prepared.contains { $0.sequence == n }
+    case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }
     case .newView(let message): message.prePrepares.contains { $0.sequence == n }
     case let message?: message.sequence == n
-    case nil: false
+    case nil:
+      if case .event(.observed(_, .rolledBack(let undone))) = content {
+        undone.sequence == n
+      } else {
+        false
+      }
     }
   }
 }

@@ -53,7 +53,7 @@ extension Scene {
       let style: Style = if case .message(let kind) = kind { Style(Role(kind)) } else { .plain }
       let short = if case .message(let kind) = kind { kind.short } else { "" }
       return [
-        box(filter.kinds.contains(kind)), Span(kind.name.left(13), style),
+        box(filter.kinds.contains(kind)), Span(kind.name.left(settings.usesMACs ? 17 : 13), style),
         Span(short, Style(style.role, .bold)),
       ]
     case .place(let place):
@@ -89,7 +89,9 @@ extension Model {
   var ladderFilterLines: [LadderFilterLine] {
     let asked = world.clients.filter { $0.lastTimestamp.number > 0 }.map { Principal.client($0.id) }
     let replicas = cluster.replicas.map(Principal.replica)
-    return [.everything, .sequence, .view] + LadderFilter.Kind.all.map(LadderFilterLine.kind)
+    let kinds: [LadderFilter.Kind] =
+      Message.Kind.listed(under: world.settings).map(LadderFilter.Kind.message) + [.events]
+    return [.everything, .sequence, .view] + kinds.map(LadderFilterLine.kind)
       + (replicas + asked).map(LadderFilterLine.place)
   }
 

@@ -166,7 +166,7 @@ extension Scene {
     case .message(let message), .repeated(let message, _): style(message)
     case .folded: Style(Role(.status))
     case .event(.timerFired(_, let name)): name == .viewChange ? .fault : .quiet
-    case .event(.restart): Style(.notice)
+    case .event(.restart), .event(.observed(_, .rolledBack)): Style(.notice)
     case .event(.observed(_, .view)): Style(.viewChange, .bold)
     case .event(.observed(_, .accepted)): Style(.done)
     case .event(.fault(.restartEmpty)), .event(.fault(.heal)), .event(.fault(.honest)):
@@ -203,6 +203,9 @@ extension Scene {
         labels.append("\(message.kind.rawValue) \(view)\(n.number):\(letter(digest))")
       }
       labels.append("\(message.kind.short) \(view)\(subject(message))")
+    case .reply where !message.qualifier.isEmpty:
+      labels += ["REPLY \(subject(message))", "REPLY", "RE"].map { $0 + message.qualifier }
+      labels.append("REPLY \(subject(message))")
     default: labels.append("\(message.kind.rawValue) \(subject(message))")
     }
     return labels + [short]
@@ -227,6 +230,9 @@ extension Scene {
     case .observed(.client(let client), .accepted(let timestamp, let result, _)):
       let request = "\(client)/\(timestamp.number)"
       return ["\(request) accepted: \(result)", "\(request) accepted", request]
+    case .observed(_, .rolledBack(let undone)):
+      let what: String = "rolls back \(undone.sequence.label)"
+      return ["\(name) \(what) \(letter(undone.batch.digest))", what, "rolls back"]
     case .violation(let violation):
       return ["violated: \(formatter.sentence(violation))", "\(violation.invariant.name) violated"]
     default: return [""]

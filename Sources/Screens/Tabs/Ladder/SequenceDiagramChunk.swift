@@ -143,7 +143,8 @@ struct SequenceDiagramChunk: Sendable {
   private static func place(_ kind: TraceEvent.Kind) -> Where? {
     switch kind {
     case .crash(let replica), .restart(let replica), .fault(.restartEmpty(let replica)),
-      .observed(.replica(let replica), .view(_, _, _)):
+      .observed(.replica(let replica), .view(_, _, _)),
+      .observed(.replica(let replica), .rolledBack(_)):
       .at(.replica(replica))
     case .timerFired(let owner, _): .at(owner)
     case .observed(.client(let client), .accepted(_, _, _)): .at(.client(client))
@@ -197,7 +198,7 @@ struct SequenceDiagramChunk: Sendable {
     case .arrived(let finding, let isOvertaken, let isTwin):
       outcome.fate = finding.mark
       outcome.isOvertaken = outcome.isOvertaken || isOvertaken
-      outcome.isForLater = finding.rule == .higherViewKept && finding.verdict == .kept
+      outcome.isForLater = finding.isDeferred
       outcome.isTwin = isTwin
     }
     let isDecided = outcome.fate.isLast

@@ -61,7 +61,7 @@ struct DeliveryOutcome: Hashable, Sendable {
   var isAltered = false
   /// What it says since then.
   var message: Message?
-  /// It is kept for a view that its recipient has not entered yet.
+  /// Its recipient has buffered it and will give a second verdict.
   var isForLater = false
   /// The second of two copies of its recipient got it.
   var isTwin = false

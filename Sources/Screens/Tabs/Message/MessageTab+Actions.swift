@@ -197,7 +197,7 @@ extension Model {
         switch observation {
         case .phase, .executedBatch, .accepted, .stable, .transferred, .view, .epoch: true
         case .judged, .judgedLater, .held, .executed, .requested: false
-        default: fatalError()  // FILL(screens)
+        case .executedTentatively, .rolledBack, .answeredRead: true
         }
       default: false
       }

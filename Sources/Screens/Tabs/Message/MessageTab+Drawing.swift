@@ -187,10 +187,13 @@ struct CopyColumns {
   let fields: [String]
   let says: Int
   let fate: Int
+  /// The recipient's MAC; zero for a signed message.
+  let mac: Int
 
   var heading: String {
     "copy".left(number) + "to".left(to) + (sent > 0 ? "sent".left(sent) : "")
-      + (says > 0 ? "value".left(says) : "") + "status".left(fate) + "verdict"
+      + (says > 0 ? "value".left(says) : "") + "status".left(fate)
+      + (mac > 0 ? "MAC".left(mac) : "") + "verdict"
   }
 }
 
@@ -203,10 +206,24 @@ extension Scene {
     let sent = width >= 96 ? 9 : 0
     let fields = differingFields(sending)
     let says = (sending.copies.map { saysText($0, fields).columns }.max() ?? 0) + 2
-    let room = max(width - number - to - sent - fate - 20, 0)
+    let hasMACs: Bool = sending.copies.contains { !$0.message.authenticator.isEmpty }
+    let mac: Int =
+      hasMACs ? (sending.copies.map { macLabel($0, sending).columns }.max() ?? 0) + 2 : 0
+    let room = max(width - number - to - sent - fate - mac - 20, 0)
     return CopyColumns(
       number: max(number, 5), to: to, sent: sent, fields: fields,
-      says: fields.isEmpty ? 0 : min(says, max(room, 10)), fate: fate)
+      says: fields.isEmpty ? 0 : min(says, max(room, 10)), fate: fate, mac: mac)
+  }
+
+  /// `key 0 valid`: the MAC that the recipient of a copy checks.
+  private func macLabel(_ copy: SentCopy, _ sending: SentMessage) -> Span {
+    let delivery: DeliveryFormatter = DeliveryFormatter(
+      copy, of: sending, to: recipient(copy), in: world, formatter)
+    guard delivery.hasMACs, let own = delivery.ownMAC else { return Span("none", .fault) }
+    return Span(
+      own.status == .oldKey
+        ? "old key \(own.keyNumber)" : "key \(own.keyNumber) \(own.status.rawValue)",
+      own.status == .valid ? .plain : .fault)
   }
 
   /// The fields in which the copies differ, the most telling ones first.
@@ -266,6 +283,10 @@ extension Scene {
     }
     let fate = fateText(copy)
     spans += [Span(fate, .plain.changed(if: isNew)), Span("".left(columns.fate - fate.columns))]
+    if columns.mac > 0 {
+      let mac: Span = macLabel(copy, sending)
+      spans.append(Span(mac.text.left(columns.mac), mac.style))
+    }
     return spans + fitting(width - spans.columns, verdictSpans(copy, sending))
   }
 

@@ -26,7 +26,7 @@ extension Scene {
     let fate = [
       verdictPart(formatter, copy), consequencePart(copy), differencePart(copy, sending),
     ]
-    let content = [fieldPart(copy), signaturePart(formatter)]
+    let content = [fieldPart(copy), signaturePart(formatter, to: copy.to)]
     let way = [journeyPart(copy, sending), alterationPart(copy, sending)]
     let columns = places.told.count > 1 ? [fate + way, content] : [fate + content + way]
     return zip(places.told, columns).map { region, parts in
@@ -153,9 +153,12 @@ extension Scene {
       )
       return part
     }
+    let hasMACs: Bool = !copy.message.authenticator.isEmpty
+    let proof: String = hasMACs ? "MACs" : "signed messages"
     if world.isFaultySender(sending.from) {
+      let ability: String = hasMACs ? "make valid MACs for" : "sign"
       part.add([
-        enter, Span("alters this copy. \(sending.from) is faulty, so it can sign anything."),
+        enter, Span("alters this copy. \(sending.from) is faulty, so it can \(ability) anything."),
       ])
       return part
     }
@@ -163,14 +166,14 @@ extension Scene {
     switch sending.from {
     case .replica(let replica):
       part.add([
-        Span("\(replica) is correct, so its signed messages cannot be forged. "),
+        Span("\(replica) is correct, so its \(proof) cannot be forged. "),
         Span("\(replica.index) e ", Style(.key)), Span("makes \(replica) faulty, and "),
         Span(": misbehave \(replica) by-hand", Style(.key)),
         Span(" makes it faulty only in the messages you alter or forge."),
       ])
     case .client(let client):
       part.add([
-        Span("\(client) is correct, so its signed messages cannot be forged. "),
+        Span("\(client) is correct, so its \(proof) cannot be forged. "),
         Span(": misbehave \(client) mute", Style(.key)), Span(" makes \(client) faulty."),
       ])
     }
@@ -218,7 +221,9 @@ extension Scene {
   /// Every field by the paper's name, with its value and what it means.
   func fieldPart(_ copy: SentCopy) -> MessageDetailSection {
     var part = MessageDetailSection("fields")
-    let fields = formatter.fields(copy.message).filter { $0.name != "signed by" }
+    let fields = formatter.fields(copy.message).filter {
+      $0.name != "signed by" && $0.name != "authenticated by"
+    }
     let width = min((fields.map(\.name.columns).max() ?? 0) + 2, 18)
     for field in fields {
       let meaning = formatter.meaning(of: field, in: copy.message, under: settings)
@@ -231,20 +236,32 @@ extension Scene {
   }
 
   /// Whom it says it comes from, whose key has really signed it, and what follows.
-  func signaturePart(_ formatter: DeliveryFormatter) -> MessageDetailSection {
-    var part = MessageDetailSection("signature")
+  func signaturePart(_ formatter: DeliveryFormatter, to recipient: Principal)
+    -> MessageDetailSection
+  {
+    var part = MessageDetailSection(formatter.hasMACs ? "MACs" : "signature")
     func mark(_ isGood: Bool) -> [Span] {
       isGood
         ? [Span("\(text(glyphs.done)) ", .done)] : [Span("\(text(glyphs.refused)) ", .fault)]
     }
-    let own = formatter.signature
+    let authenticator: DeliveryFormatter.AuthenticatorText? =
+      formatter.hasMACs ? formatter.authenticator : nil
+    let own = authenticator?.heading ?? formatter.signature
     part.add(
       [
         Span(own.claim, own.isGood ? .plain : .fault), Span(own.rest),
         Span(formatter.scheme, .quiet),
       ],
       after: mark(own.isGood))
+    add(authenticator?.entries ?? [], for: recipient, to: &part)
     if let relay = formatter.relay { part.add(relay) }
+    for embedded in formatter.embeddedAuthenticators {
+      let heading: DeliveryFormatter.SignatureText = embedded.heading
+      part.add(
+        [Span(heading.claim, heading.isGood ? .plain : .fault), Span(heading.rest)],
+        after: mark(heading.isGood))
+      add(embedded.entries, for: recipient, to: &part)
+    }
     if let inside = formatter.carriedSignatures {
       part.add([Span(inside.claim, inside.isGood ? .plain : .fault)], after: mark(inside.isGood))
     }
@@ -252,5 +269,29 @@ extension Scene {
       part.add([Span(value)], after: [Span(label.left(12), .label)])
     }
     return part
+  }
+
+  /// A row for each MAC; only the recipient's own is shown in full.
+  private func add(
+    _ entries: [DeliveryFormatter.MACEntry], for recipient: Principal,
+    to part: inout MessageDetailSection
+  ) {
+    let width: Int = entries.map { $0.receiver.description.columns }.max() ?? 0
+    for entry in entries {
+      let isOwn: Bool = entry.receiver == recipient
+      let head: [Span] = [
+        Span("  " + "\(entry.receiver)".left(width + 2), isOwn ? .plain.bold : .plain),
+        Span("key \(entry.keyNumber)".left(7), .label),
+      ]
+      let status: Span = Span(entry.status.rawValue, entry.status == .valid ? .done : .fault)
+      guard !entry.tag.isEmpty else {
+        part.add([status], after: head)
+        continue
+      }
+      let tag: String = isOwn ? entry.tag : entry.tag.prefix(16) + text(glyphs.ellipsis)
+      part.add(
+        [Span(tag, isOwn ? .plain : .quiet)],
+        after: head + [Span(status.text.left(9), status.style)])
+    }
   }
 }

@@ -69,11 +69,21 @@ extension MessageTab {
 extension Model {
   /// Every field of a message, and its journey up to now.
   fileprivate func journeyLines(_ id: Int) -> [String] {
-    guard let copy = history.sentMessage(of: id)?.copy(id) else {
+    guard let sending = history.sentMessage(of: id), let copy = sending.copy(id) else {
       return ["#\(id) has not been sent yet"]
     }
     let formatter = plainFormatter
     var lines = formatter.fields(copy.message).map { "\($0.name): \($0.value)" }
+    let delivery: DeliveryFormatter = DeliveryFormatter(
+      copy, of: sending, to: Scene(plain).recipient(copy), in: world, formatter)
+    for text in (delivery.hasMACs ? [delivery.authenticator] : []) + delivery.embeddedAuthenticators
+    {
+      lines.append((text.heading.claim + text.heading.rest).trimmed)
+      lines += text.entries.map {
+        "  MAC for \($0.receiver): key \($0.keyNumber), \($0.status.rawValue)"
+          + ($0.tag.isEmpty ? "" : ", \($0.tag)")
+      }
+    }
     lines += copy.traceEvents.map { formatter.plain($0) }
     if let envelope = world.inFlight.first(where: { $0.id == id }) {
       lines.append("in flight from \(envelope.from) to \(envelope.to)")

@@ -196,9 +196,10 @@ extension Scene {
       // All in the form for which the longest has room.
       let labels = table.replies.map { row in
         let count = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
+        let kind: Message.Kind = row.isRead ? .read : .reply
         return [
-          "REPLY \(row.request) \(count)", "RE \(row.request) \(count)", "RE \(row.request)",
-          "RE \(count)",
+          "\(kind.rawValue) \(row.request) \(count)", "\(kind.short) \(row.request) \(count)",
+          "\(kind.short) \(row.request)", "\(kind.short) \(count)",
         ]
       }
       guard let place = table.replies.firstIndex(where: { $0.request == request }) else {

@@ -16,7 +16,9 @@ extension Scene {
       Span(" \(n.label) ", Style(.focus, .reverse)), Span("  \(view)", .label),
     ]
     if content.proposals.isEmpty {
-      let why = "discarded by every replica (section 4.3). The checkpoint proof:"
+      // CHECKPOINTs with MACs prove nothing to a third party.
+      let rest: String = settings.usesMACs ? "The stable checkpoint:" : "The checkpoint proof:"
+      let why = "discarded by every replica (section 4.3). \(rest)"
       return Array(([spans[0], Span("  \(why)", .label)]).wrapped(width: width).prefix(rows))
     }
     if table.digests.isEmpty { spans.append(Span("   no messages yet", .quiet)) }
@@ -94,7 +96,12 @@ extension Scene {
 
   /// What the focused replica lacks for the number, and why each of it.
   func lacks(_ content: QuorumsContent) -> [Span] {
-    [Span(quorumFormatter(content).lacks(model.replica, of: model.shownNumber))]
+    let formatter: QuorumFormatter = quorumFormatter(content)
+    let replies: String? = content.table.replies.last.flatMap(formatter.summary)
+    return [
+      Span(
+        formatter.lacks(model.replica, of: model.shownNumber) + (replies.map { ". " + $0 } ?? ""))
+    ]
   }
 }
 
@@ -133,7 +140,8 @@ extension Scene {
 
   /// `1+3+9+12+4 by phase`.
   private func sum(_ cost: Cost) -> String {
-    "\(cost.requests)+\(cost.prePrepares)+\(cost.prepares)+\(cost.commits)+\(cost.replies) by phase"
+    (cost.reads > 0 ? "\(cost.reads)+" : "")
+      + "\(cost.requests)+\(cost.prePrepares)+\(cost.prepares)+\(cost.commits)+\(cost.replies) by phase"
   }
 
   /// `29 (1 REQUEST, 3 PRE-PREPARE, 9 PREPARE, 12 COMMIT, 4 REPLY)`.
@@ -147,6 +155,9 @@ extension Scene {
       (cost.requests, .request), (cost.prePrepares, .prePrepare), (cost.prepares, .prepare),
       (cost.commits, .commit), (cost.replies, .reply),
     ]
-    return parts.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")
+    // A read that was never ordered has no other messages.
+    let shown: [(count: Int, kind: Message.Kind)] =
+      cost.reads == 0 ? parts : [(cost.reads, .read)] + parts.filter { $0.count > 0 }
+    return shown.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")
   }
 }

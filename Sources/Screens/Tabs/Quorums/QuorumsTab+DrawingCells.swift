@@ -55,6 +55,7 @@ extension Scene {
     case .counts where voteStatus.isOwn && voteStatus.kind != .prePrepare: return ["own"]
     case .counts: return voteStatus.isSpare ? ["not needed", "extra"] : []
     case .otherDigest: return voteStatus.isOwn ? ["own"] : []
+    case .early where voteStatus.kind == .prePrepare: return ["unverified"]
     case .early: return voteStatus.isOwn ? ["own"] : ["early"]
     case .later: return voteStatus.view.map { ["for \($0)", "\($0)"] } ?? []
     case .withoutRequests: return ["digest only", "digest"]
@@ -121,11 +122,21 @@ extension Scene {
     let voteStatus = row.statuses[index]
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
+    case .absent where world.pbft(voteStatus.sender)?.isHolding(read: row.request) == true:
+      return Span(fitting(width, ["\(mark) waiting", mark]), Style(.notice))
     case .absent: return Span(mark, .quiet)
     case .counts, .otherDigest:
-      let result = row.results[index].map { "\(mark) \"\($0)\"" } ?? mark
+      let reply: Reply? = row.replies[index]
+      let result: String =
+        reply?.isDigest == true
+        ? "\(mark) digest" : row.results[index].map { "\(mark) \"\($0)\"" } ?? mark
+      let tentative: [String] =
+        reply.flatMap { $0.kind == .tentative ? $0.view : nil }.map {
+          ["\(result) tentative \($0)", "\(result) tentative", "\(result) tent."]
+        } ?? []
       return Span(
-        fitting(width, [result, mark]), voteStatus.state.isCounted ? Style(.done) : Style(.fault))
+        fitting(width, tentative + [result, mark]),
+        voteStatus.state.isCounted ? Style(.done) : Style(.fault))
     default:
       // One that is late comes after enough others; a forged one is refused whenever it comes.
       let style: Style =

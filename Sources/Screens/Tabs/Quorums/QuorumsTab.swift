@@ -66,7 +66,11 @@ extension QuorumsTab {
   static let queries: [TabQuery] = [
     TabQuery(
       "quorums", as: "quorums 2", ofPBFT: true, "show each replica's votes for one sequence number"
-    ) { model, words in content(for: model.world).lines(model, words) }
+    ) { model, words in content(for: model.world).lines(model, words) },
+    TabQuery(
+      "cost", as: "cost [alice/1]",
+      "count the message delays, messages, signatures and MACs of a request"
+    ) { model, words in model.costLines(words) },
   ]
 }
 
@@ -111,6 +115,7 @@ extension Scene {
       .map(\.text).joined().split(separator: "   ")
     return title.map { $0.split(separator: " ").joined(separator: " ") }
       + world.pbftReplicas.flatMap { spoken($0, content) }
+      + content.table.replies.compactMap(quorumFormatter(content).summary)
       + ["message cost: \(spent(content)[0])"]
   }
 

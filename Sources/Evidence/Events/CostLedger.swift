@@ -1,0 +1,189 @@
+internal import PBFT
+internal import Simulation
+
+/// The events from which the cost of each request is counted.
+struct CostLedger: Sendable {
+  /// One event, reduced to what the count needs.
+  struct Entry: Sendable {
+    enum Action: Sendable {
+      /// The client starts the request.
+      case request
+      /// `identity` is equal for identical messages; it is nil if the sender is not the author.
+      case send(identity: Int32?, macCount: UInt8, reply: Reply.Kind?)
+      /// The network copies the message with this number.
+      case duplicate(of: Int32)
+      case receive(isSigned: Bool, isRejected: Bool)
+      /// A backup verifies the request inside a PRE-PREPARE.
+      case checkEmbedded(isSigned: Bool)
+      case accept
+    }
+
+    let step: Int32
+    /// The position within the step.
+    let place: Int32
+    /// The number of the message copy.
+    let id: Int32
+    let kind: Message.Kind
+    let node: Principal
+    let action: Action
+  }
+
+  /// The entries for a batch's digest, and those for a request by its name, in order.
+  private var ofDigests: [Digest: [Entry]] = [:]
+  private var ofRequests: [RequestName: [Entry]] = [:]
+  /// The batches that a request was seen in.
+  private var batches: [RequestName: [Batch]] = [:]
+  /// The steps at which a replica entered a view through a NEW-VIEW.
+  private var viewChanges: [Int] = []
+  /// The last step that was added.
+  private var latest: Int = 0
+
+  /// Adds the events of the next step.
+  mutating func add(_ events: [TraceEvent]) {
+    for (place, event) in events.enumerated() { add(event, at: Int32(place)) }
+    latest = events.first?.step ?? latest
+  }
+
+  private mutating func add(_ event: TraceEvent, at place: Int32) {
+    func entry(_ action: Entry.Action, _ node: Principal, _ kind: Message.Kind, id: Int = 0)
+      -> Entry
+    {
+      Entry(
+        step: Int32(clamping: event.step), place: place, id: Int32(truncatingIfNeeded: id),
+        kind: kind, node: node, action: action)
+    }
+    switch event.kind.ofEither {
+    case .send(let id, let message, let from, _, _):
+      let reply: Reply.Kind? = if case .reply(let reply) = message { reply.kind } else { nil }
+      let action: Entry.Action = .send(
+        identity: message.author == from ? message.identity : nil,
+        macCount: UInt8(message.macCount), reply: reply)
+      file(entry(action, from, message.kind, id: id), under: message)
+    case .duplicate(let id, let original, let message, let from, _, _):
+      let action: Entry.Action = .duplicate(of: Int32(truncatingIfNeeded: original))
+      file(entry(action, from, message.kind, id: id), under: message)
+    case .receive(let id, let message, _, let to, let result):
+      let action: Entry.Action = .receive(
+        isSigned: message.authenticator.isEmpty, isRejected: result.verdict == .refused)
+      file(entry(action, to, message.kind, id: id), under: message)
+      guard case .prePrepare(_, let batch?) = message,
+        result.verdict != .refused || [.requestsAuthentic, .onePrePrepare].contains(result.rule)
+      else { return }
+      for request in batch.requests {
+        let isSigned: Bool = request.signature.authenticator.isEmpty
+        ofRequests[RequestName(request), default: []].append(
+          entry(.checkEmbedded(isSigned: isSigned), to, .request))
+      }
+    case .observed(let client, .requested(let request)):
+      ofRequests[RequestName(request), default: []].append(entry(.request, client, .request))
+    case .observed(.client(let client), .accepted(let timestamp, _, _)):
+      ofRequests[RequestName(client, timestamp), default: []].append(
+        entry(.accept, .client(client), .reply))
+    case .observed(_, .view(_, _, .some)): viewChanges.append(event.step)
+    default: break
+    }
+  }
+
+  private mutating func file(_ entry: Entry, under message: Message) {
+    switch message {
+    case .request(let request): ofRequests[RequestName(request), default: []].append(entry)
+    case .read(let read): ofRequests[RequestName(read.request), default: []].append(entry)
+    case .reply(let reply):
+      ofRequests[RequestName(reply.client, reply.timestamp), default: []].append(entry)
+    case .prePrepare(let prePrepare, let batch):
+      ofDigests[prePrepare.digest, default: []].append(entry)
+      if let batch, case .send = entry.action { note(batch) }
+    case .prepare(let prepare): ofDigests[prepare.digest, default: []].append(entry)
+    case .commit(let commit): ofDigests[commit.digest, default: []].append(entry)
+    default: break
+    }
+  }
+
+  private mutating func note(_ batch: Batch) {
+    for request in batch.requests {
+      let name: RequestName = RequestName(request)
+      if batches[name]?.contains(where: { $0.digest == batch.digest }) != true {
+        batches[name, default: []].append(batch)
+      }
+    }
+  }
+
+  mutating func forget(after step: Int) {
+    guard latest > step else { return }
+    keep(0...step)
+    latest = step
+  }
+
+  mutating func forget(before step: Int) {
+    keep(step...Int.max)
+    batches = batches.filter { ofRequests[$0.key] != nil }
+  }
+
+  /// The order in which a table is walked makes no difference to what is left in it.
+  private mutating func keep(_ steps: ClosedRange<Int>) {
+    func cut(_ all: [Entry]) -> [Entry]? {
+      let kept: [Entry] = all.filter { steps.contains(Int($0.step)) }
+      return kept.isEmpty ? nil : kept
+    }
+    ofDigests = ofDigests.compactMapValues(cut)
+    ofRequests = ofRequests.compactMapValues(cut)
+    viewChanges = viewChanges.filter(steps.contains)
+  }
+
+  /// The step at which the client started a request; nil if the ledger does not hold that step.
+  func start(of request: RequestName) -> Int? {
+    ofRequests[request]?.first { if case .request = $0.action { true } else { false } }
+      .map { Int($0.step) }
+  }
+
+  func cost(of request: RequestName, upTo step: Int) -> RequestCost {
+    var cost: RequestCost = RequestCost()
+    var entries: [Entry] = (ofRequests[request] ?? []).filter { $0.step <= step }
+    for batch in batches[request] ?? [] {
+      let votes: [Entry] = (ofDigests[batch.digest] ?? []).filter { $0.step <= step }
+      if !votes.isEmpty { cost.messages.sharers = max(cost.messages.sharers, batch.requests.count) }
+      entries += votes
+    }
+    entries.sort { ($0.step, $0.place) < ($1.step, $1.place) }
+    var made: Set<Int32> = []
+    var chain: MessageChain = MessageChain()
+    for entry in entries {
+      chain.add(entry)
+      switch entry.action {
+      case .send(let identity, let macCount, _):
+        cost.messages.add(entry.kind)
+        guard let identity, made.insert(identity).inserted else { continue }
+        if macCount == 0 { cost.signatures.made += 1 } else { cost.macs.made += Int(macCount) }
+      case .receive(let isSigned, _), .checkEmbedded(let isSigned):
+        if isSigned { cost.signatures.checked += 1 } else { cost.macs.checked += 1 }
+      case .accept:
+        cost.isAccepted = true
+        // A READ needs no primary, so a view change is no part of its chain.
+        let hasChangedView: Bool =
+          cost.messages.requests > 0
+          && viewChanges.contains { entries[0].step <= $0 && $0 <= entry.step }
+        cost.messageDelays = hasChangedView ? nil : chain.length(at: entry.node)
+      case .request, .duplicate: break
+      }
+    }
+    return cost
+  }
+}
+
+extension Message {
+  /// A number that is equal for messages with the same authenticated bytes, signature and MACs.
+  ///
+  /// It comes from a fingerprint rather than a `Hasher`, so that it is the same in every process.
+  fileprivate var identity: Int32 {
+    var fingerprint: Fingerprint = Fingerprint()
+    if case .read(let read) = self {
+      fingerprint.combine(Message.request(read.request))
+    } else {
+      fingerprint.combine(self)
+    }
+    for receiver in authenticator.isEmpty ? [] : authenticator.receivers {
+      fingerprint.combine(receiver.index, authenticator.keyNumber(for: receiver) ?? 0)
+    }
+    return Int32(truncatingIfNeeded: fingerprint.bits)
+  }
+}

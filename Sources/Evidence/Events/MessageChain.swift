@@ -1,0 +1,54 @@
+internal import PBFT
+
+/// Counts message delays: each message of a request lies one delay after the messages that its sender waited for.
+///
+/// A message that merely arrived earlier adds nothing, so the count does not depend on the latencies.
+struct MessageChain {
+  /// The position of each message copy in the chain, from 1.
+  private var depths: [Int32: Int] = [:]
+  /// The depth of the first message of each kind that a node has received; of a client's replies, the greatest.
+  private var received: [Principal: [Message.Kind: Int]] = [:]
+  /// The last REQUEST or READ that arrived.
+  private var lastQuestion: (step: Int32, depth: Int)?
+
+  /// The number of delays up to the replies that a client holds.
+  func length(at client: Principal) -> Int? { received[client]?[.reply] }
+
+  mutating func add(_ entry: CostLedger.Entry) {
+    switch entry.action {
+    case .send(let identity, _, let reply):
+      depths[entry.id] = 1 + awaited(by: entry, isRelayed: identity == nil, reply)
+    case .duplicate(let original): depths[entry.id] = depths[original]
+    case .receive(_, isRejected: false):
+      guard let depth = depths[entry.id] else { return }
+      let known: Int? = received[entry.node]?[entry.kind]
+      received[entry.node, default: [:]][entry.kind] =
+        entry.kind == .reply ? max(known ?? 0, depth) : known ?? depth
+      if entry.kind == .request || entry.kind == .read { lastQuestion = (entry.step, depth) }
+    default: break
+    }
+  }
+
+  /// The depth of what the sender of a message waited for (§4.1, §4.2, §5.1).
+  private func awaited(by entry: CostLedger.Entry, isRelayed: Bool, _ reply: Reply.Kind?) -> Int {
+    let own: [Message.Kind: Int] = received[entry.node] ?? [:]
+    // A client that asks again has first waited for replies.
+    if case .client = entry.node { return own[.reply] ?? 0 }
+    // A relayed request, or a reply from the last-reply table, follows the message that has just arrived.
+    if entry.kind == .request || entry.kind == .reply, let lastQuestion,
+      lastQuestion.step == entry.step
+    {
+      return lastQuestion.depth
+    }
+    let earlier: [Message.Kind] =
+      switch (entry.kind, reply) {
+      case _ where isRelayed: [entry.kind]
+      case (.prepare, _): [.prePrepare, .request]
+      case (.commit, _), (.reply, .tentative): [.prepare, .prePrepare, .request]
+      case (.reply, .committed): [.commit, .prepare, .prePrepare, .request]
+      case (.reply, .read): [.read]
+      default: [.request]
+      }
+    return earlier.compactMap { own[$0] }.first ?? 0
+  }
+}

@@ -1,0 +1,27 @@
+package import PBFT
+
+/// The replies that bring a client closest to accepting a result, and the rule that it counts them by (§4.1, §5.1).
+package struct ReplyCount: Hashable, Sendable {
+  package let rule: Rule
+  package let replies: [Reply]
+  package let need: Int
+
+  /// Without replies, it names the rule that will apply if nothing goes wrong.
+  package init(_ held: [Reply], at client: Client, isRead: Bool) {
+    let groups: [Client.ReplyGroup] = held.map { client.group(of: $0, among: held) }
+    let most: Int? = groups.map(\.replies.count).max()
+    if let best = groups.first(where: \.isEnough)
+      ?? groups.first(where: { $0.replies.count == most })
+    {
+      (rule, replies, need) = (best.rule, best.replies, best.requirement.now)
+      return
+    }
+    let settings: Settings = client.settings
+    let expected: Rule =
+      if isRead { .readQuorum } else if settings.executesTentatively {
+        .tentativeQuorum
+      } else if settings.needsReplyQuorum { .writeQuorum } else { .replyQuorum }
+    let isWeak: Bool = expected == .replyQuorum || settings.rulesOff.contains(expected)
+    (rule, replies, need) = (expected, [], isWeak ? settings.needs.replies : settings.needs.quorum)
+  }
+}

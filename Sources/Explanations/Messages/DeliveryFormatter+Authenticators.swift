@@ -1,0 +1,131 @@
+internal import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// The MACs of a message, receiver by receiver (§5.2).
+extension DeliveryFormatter {
+  /// One entry of an authenticator.
+  package struct MACEntry: Hashable, Sendable {
+    package enum Status: String, Sendable {
+      case valid, invalid
+      /// The MAC is correct, but its receiver has replaced the key.
+      case oldKey = "old key"
+    }
+
+    package let receiver: Principal
+    package let keyNumber: Int
+    package let status: Status
+    /// The 32 bytes in hexadecimal; empty under the ideal scheme.
+    package let tag: String
+  }
+
+  /// An authenticator with a sentence that introduces it.
+  package struct AuthenticatorText: Sendable {
+    package let heading: SignatureText
+    package let entries: [MACEntry]
+  }
+
+  /// Whether the message has MACs instead of a signature.
+  package var hasMACs: Bool { !copy.message.authenticator.isEmpty }
+
+  /// The status of the MAC that the recipient of this copy checks; nil if it has none.
+  package var ownMAC: (keyNumber: Int, status: MACEntry.Status)? {
+    entries(of: copy.message, computesTags: false).first { $0.receiver == copy.to }
+      .map { ($0.keyNumber, $0.status) }
+  }
+
+  /// The message's own authenticator, and what it means for the recipient of this copy.
+  package var authenticator: AuthenticatorText {
+    let message: Message = copy.message
+    let entries: [MACEntry] = entries(of: message, computesTags: true)
+    let status: MACEntry.Status? = entries.first { $0.receiver == copy.to }?.status
+    let rule: Rule = status == .oldKey ? .keyCurrent : .authentic
+    let outcome: String =
+      world.rulesOff.contains(rule)
+      ? "Rule \(rule.name) would reject the message, but is disabled. "
+      : "Rule \(rule.name) rejects the message. "
+    let claim: String =
+      switch status {
+      case .valid: "The MAC for \(copy.to) shows that the message is from \(message.author). "
+      case .oldKey: "The MAC for \(copy.to) uses a key that \(copy.to) has replaced. "
+      case nil: "The authenticator has no MAC for \(copy.to). "
+      case .invalid:
+        message.signedBy.flatMap { $0 == message.author ? nil : $0 }.map {
+          "The message claims to come from \(message.author), but its MACs use \($0)'s keys. "
+        } ?? "The MAC for \(copy.to) is invalid. "
+      }
+    let rest: String =
+      status == .valid ? "It proves nothing to anybody else (section 5.2). " : outcome
+    return AuthenticatorText(
+      heading: SignatureText(isGood: status == .valid, claim: claim, rest: rest), entries: entries)
+  }
+
+  /// The clients' authenticators of the requests inside a PRE-PREPARE.
+  package var embeddedAuthenticators: [AuthenticatorText] {
+    guard case .prePrepare(_, let batch?) = copy.message else { return [] }
+    return batch.requests.filter { !$0.signature.authenticator.isEmpty }.map { request in
+      let entries: [MACEntry] = entries(of: .request(request), computesTags: true)
+      let isGood: Bool = entries.contains { $0.receiver == copy.to && $0.status == .valid }
+      let claim: String =
+        "The embedded REQUEST \(request) has \(isGood ? "a valid" : "no valid") MAC for \(copy.to). "
+      return AuthenticatorText(
+        heading: SignatureText(
+          isGood: isGood, claim: claim, rest: "The authenticator of \(request.client):"),
+        entries: entries)
+    }
+  }
+
+  /// Which VIEW-CHANGEs in a NEW-VIEW the recipient can verify by their MACs; nil for other messages.
+  var embeddedViewChanges: SignatureText? {
+    guard case .newView(let newView) = copy.message, case .replica(let id) = copy.to else {
+      return nil
+    }
+    // It knows its own, and the NEW-VIEW's MAC covers the primary's.
+    let others: [ViewChange] = newView.viewChanges.filter {
+      $0.replica != id && $0.replica != newView.replica
+    }
+    let doubtful: [ReplicaID] = others.filter { !$0.isAuthentic(for: id) }.map(\.replica)
+    let claim: String =
+      doubtful.isEmpty
+      ? "Each embedded VIEW-CHANGE of another backup has a valid MAC for \(id)."
+      : "The embedded VIEW-CHANGE of \(EventFormatter.list(doubtful)) has no valid MAC for \(id), "
+        + "which must hold that message itself or get VIEW-CHANGE-ACKs for it."
+    return SignatureText(isGood: doubtful.isEmpty, claim: claim, rest: "")
+  }
+
+  private func entries(of message: Message, computesTags: Bool) -> [MACEntry] {
+    if computesTags, world.configuration.scheme == .ed25519 {
+      return message.macChecks(in: KeyDirectory(seed: world.configuration.seed)).map {
+        entry(message, $0.receiver, $0.keyNumber, isValid: $0.isValid, tag: $0.tag)
+      }
+    }
+    if case .reply(let reply) = message {
+      return [entry(message, .client(reply.client), 0, isValid: reply.isOfAuthor)]
+    }
+    return message.authenticator.receivers.map { id in
+      let key: Int = message.authenticator.keyNumber(for: id) ?? 0
+      return entry(message, .replica(id), key, isValid: message.isAuthentic(for: id))
+    }
+  }
+
+  private func entry(
+    _ message: Message, _ receiver: Principal, _ key: Int, isValid: Bool, tag: [UInt8] = []
+  ) -> MACEntry {
+    MACEntry(
+      receiver: receiver, keyNumber: key,
+      status: !isValid ? .invalid : isOld(key, of: message, at: receiver) ? .oldKey : .valid,
+      tag: Self.hexadecimal(tag))
+  }
+
+  /// Whether the receiver had replaced a key when its copy arrived, or has by now if none has arrived.
+  private func isOld(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
+    // The keys of clients never change.
+    guard case .replica = message.author, case .replica(let id) = receiver else { return false }
+    let own: SentCopy? = receiver == copy.to ? copy : sending.copies.first { $0.to == receiver }
+    if case .judged(let result)? = own?.status {
+      return result.rule == .keyCurrent && result.verdict == .refused
+    }
+    return world.pbft(id).map { $0.currentKeyNumber != key } ?? false
+  }
+}

@@ -1,0 +1,33 @@
+package import Evidence
+internal import Language
+
+extension RequestCost {
+  /// `5 message delays`, or why there is no such number.
+  package var delayText: String {
+    messageDelays.map { pluralised($0, "message delay") }
+      ?? (isAccepted ? "delayed by a view change" : "not accepted yet")
+  }
+
+  /// `13 signatures made, 32 checked`, and the same for MACs; each only if any were used.
+  package var operationTexts: [String] {
+    usedOperations.map {
+      "\(pluralised($0.counts.made, $0.noun)) made, \($0.counts.checked) checked"
+    }
+  }
+
+  /// The whole cost in one line, the longest wording first.
+  package var summaries: [String] {
+    let count: String = pluralised(messages.total, "message")
+    let long: String = "\(delayText), \(count)"
+    let short: String = (messageDelays.map { "\($0) delays, " } ?? "") + count
+    let operations: String = operationTexts.map { ", " + $0 }.joined()
+    let made: String = usedOperations.map { ", " + pluralised($0.counts.made, $0.noun) }.joined()
+    return [long + operations, short + operations, long + made, short + made, short]
+  }
+
+  private var usedOperations: [(noun: String, counts: Operations)] {
+    [(noun: "signature", counts: signatures), (noun: "MAC", counts: macs)].filter {
+      $0.counts.made + $0.counts.checked > 0
+    }
+  }
+}

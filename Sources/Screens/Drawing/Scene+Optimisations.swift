@@ -1,0 +1,93 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// What the tabs show only under MACs and the optimisations of section 5.
+extension Scene {
+  /// A replica's tentative execution, rollback, waiting reads, unverified proposals and key.
+  func optimisationFacts(_ replica: Replica) -> [(name: String, value: String)] {
+    func text(_ execution: TentativeExecution) -> String {
+      let results: [String] = execution.outcomes.compactMap { outcome in
+        outcome.result.map { ", \(outcome.request) returned \"\($0)\"" }
+      }
+      return "\(execution.sequence.label) \(letter(execution.batch.digest)) in view "
+        + execution.view.name + results.joined()
+    }
+    var facts: [(name: String, value: String)] = []
+    if let tentative = replica.tentative { facts.append(("tentative", text(tentative))) }
+    if let undone = replica.rolledBack { facts.append(("rolled back", text(undone))) }
+    let obstacle: String = replica.readObstacle.map { " (rule \($0.rule.name))" } ?? ""
+    for request in replica.pendingReads.map(\.request) {
+      facts.append(("waiting read", "\(request) \(request.operation.text)\(obstacle)"))
+    }
+    for held in replica.unverifiedProposals {
+      let name: String = "\(held.prePrepare.sequence.label) \(letter(held.batch.digest))"
+      facts.append(("unverified", "\(name) has a request whose MAC is invalid here"))
+    }
+    if replica.settings.usesMACs {
+      facts.append(("MAC key", "accepts MACs under key \(replica.currentKeyNumber)"))
+    }
+    return facts
+  }
+
+  /// The legend of the words that these settings bring.
+  var optimisationLegend: [LegendChapter] {
+    let lines: [(isShown: Bool, word: String, meaning: String)] = [
+      (
+        settings.executesTentatively, "tentative",
+        "executed and answered after the prepare phase, before the COMMITs arrive (section 5.1)"
+      ),
+      (
+        settings.executesTentatively, "rolled back",
+        "the tentative execution was undone, usually because the replica left its view"
+      ),
+      (
+        settings.requestsUseMACs, "unverified",
+        "the client's MAC is invalid here, so the PRE-PREPARE waits for the PREPAREs of f backups"
+      ),
+      (
+        settings.forwardsDecisions, "via DECIDED",
+        "executed because f + 1 replicas reported that they had executed it"
+      ),
+      (
+        settings.hasFastReads, "read waiting",
+        "the replica answers a READ only once its state is committed and up to date"
+      ),
+      (
+        settings.usesDigestReplies, Self.digestReplyMark,
+        "in a diagram, a reply that holds only the digest of the result (section 5.1)"
+      ),
+      (settings.usesMACs, "old key", "a MAC under a key that its receiver has since replaced"),
+    ].filter { $0.0 }
+    guard !lines.isEmpty else { return [] }
+    return [
+      LegendChapter(
+        title: "MACs and optimisations", lines: lines.map { (word($0.word), $0.meaning) })
+    ]
+  }
+}
+
+extension Message.Kind {
+  /// The kinds of the paper, and those others that these settings use.
+  static func listed(under settings: Settings) -> [Message.Kind] {
+    allCases.filter { !optional.contains($0) } + all(under: settings).filter(optional.contains)
+  }
+}
+
+extension Message {
+  /// ` tentative` or ` digest` for such a reply, to follow the name of the message; else empty.
+  var qualifier: String {
+    guard case .reply(let reply) = self else { return "" }
+    return (reply.kind == .tentative ? " tentative" : "") + (reply.isDigest ? " digest" : "")
+  }
+}
+
+extension ViewChange {
+  /// The sequence numbers and digests in *P*, whether proved or claimed.
+  var preparedDigests: [(sequence: SequenceNumber, digest: Digest)] {
+    claims?.prepared.map { ($0.sequence, $0.digest) } ?? prepared.map { ($0.sequence, $0.digest) }
+  }
+}

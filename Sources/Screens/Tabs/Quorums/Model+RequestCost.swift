@@ -1,0 +1,33 @@
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// The plain-mode query for the cost of a request.
+extension Model {
+  /// The cost of the named request, or of each client's latest; nil if the words name no request.
+  mutating func costLines(_ words: [String]) -> [String]? {
+    guard world.supports(.certificates) else {
+      return ["the cost of a request is counted only in PBFT; `diagram` lists its messages"]
+    }
+    var requests: [RequestName] = world.latestRequests
+    if let word = words.first {
+      let parts: [Substring] = word.lowercased().split(separator: "/")
+      guard words.count == 1, parts.count == 2, let number = Int(parts[1]), number > 0,
+        let client = world.clients.first(where: { $0.id.description == parts[0] })
+      else { return nil }
+      guard number <= client.lastTimestamp.number else {
+        return ["\(client.id)/\(number) has not been sent yet"]
+      }
+      requests = [RequestName(client.id, Timestamp(number))]
+    }
+    guard !requests.isEmpty else { return ["no request has been sent yet"] }
+    quorums.spending.follow(history)
+    let scene: Scene = Scene(plain)
+    return requests.flatMap { request -> [String] in
+      let cost: RequestCost = quorums.spending.fullCost(of: request, upTo: world.step)
+      return ["\(request): \(cost.delayText)", "  messages: \(scene.costLabel(cost.messages))"]
+        + cost.operationTexts.map { "  " + $0 }
+    }
+  }
+}
