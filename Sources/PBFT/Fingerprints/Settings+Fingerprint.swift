@@ -32,10 +32,10 @@ extension Settings: Fingerprintable {
     if spare > 0 { fingerprint.combine(spare) }
     if outstanding > 1 { fingerprint.combine(outstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
-    if usesMACs { fingerprint.combine("macs", signsRequests, keyRefresh) }
     if hasOptimisations {
-      fingerprint.combine(executesTentatively, hasFastReads, usesDigestReplies)
-      fingerprint.combine(waitsForReplyQuorum || hasFastReads)
+      // Fast reads imply the reply quorum, whether or not it is set as well.
+      let inForce: Optimisations = optimisations.union(hasFastReads ? .replyQuorum : [])
+      fingerprint.combine("optimisations", Int(inForce.rawValue), usesMACs ? keyRefresh : nil)
     }
     if `protocol` != .pbft { fingerprint.combine(`protocol`.rawValue) }
   }

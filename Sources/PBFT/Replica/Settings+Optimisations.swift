@@ -1,13 +1,61 @@
-/// What follows from the settings for MACs and the optimisations of section 5.
+/// The settings for MACs and the optimisations of section 5.
 extension Settings {
+  /// One byte, because every event asks whether any of them is on.
+  struct Optimisations: OptionSet, Hashable, Sendable {
+    let rawValue: UInt8
+
+    static var macs: Self { Self(rawValue: 1) }
+    static var signedRequests: Self { Self(rawValue: 2) }
+    static var tentativeExecution: Self { Self(rawValue: 4) }
+    static var fastReads: Self { Self(rawValue: 8) }
+    static var replyQuorum: Self { Self(rawValue: 16) }
+    static var digestReplies: Self { Self(rawValue: 32) }
+
+    mutating func set(_ member: Self, to isOn: Bool) {
+      self = isOn ? union(member) : subtracting(member)
+    }
+  }
+
+  /// Whether messages carry MACs instead of signatures (§5.2, with the view change of TOCS 2002).
+  public var usesMACs: Bool {
+    @inline(__always) get { optimisations.contains(.macs) }
+    set { optimisations.set(.macs, to: newValue) }
+  }
+
+  /// Whether clients sign their requests although replicas use MACs.
+  public var signsRequests: Bool {
+    @inline(__always) get { optimisations.contains(.signedRequests) }
+    set { optimisations.set(.signedRequests, to: newValue) }
+  }
+
+  /// Whether a replica executes a request as soon as it has prepared (§5.1).
+  public var executesTentatively: Bool {
+    @inline(__always) get { optimisations.contains(.tentativeExecution) }
+    set { optimisations.set(.tentativeExecution, to: newValue) }
+  }
+
+  /// Whether replicas answer read-only requests without ordering them (§5.1).
+  public var hasFastReads: Bool {
+    @inline(__always) get { optimisations.contains(.fastReads) }
+    set { optimisations.set(.fastReads, to: newValue) }
+  }
+
+  /// Whether a client waits for 2f + 1 equal replies instead of f + 1; fast reads imply it.
+  public var waitsForReplyQuorum: Bool {
+    @inline(__always) get { optimisations.contains(.replyQuorum) }
+    set { optimisations.set(.replyQuorum, to: newValue) }
+  }
+
+  /// Whether one replica sends the result and the others its digest (§5.1).
+  public var usesDigestReplies: Bool {
+    @inline(__always) get { optimisations.contains(.digestReplies) }
+    set { optimisations.set(.digestReplies, to: newValue) }
+  }
+
   public static let defaultKeyRefresh: Duration = .seconds(10)
 
   /// Whether MACs or any optimisation of section 5 is on.
-  public var hasOptimisations: Bool {
-    @inline(__always) get {
-      usesMACs || executesTentatively || hasFastReads || waitsForReplyQuorum || usesDigestReplies
-    }
-  }
+  public var hasOptimisations: Bool { @inline(__always) get { !optimisations.isEmpty } }
 
   /// Whether a request has a MAC for each replica, so that it can be valid at only some of them.
   public var requestsUseMACs: Bool { usesMACs && !signsRequests }

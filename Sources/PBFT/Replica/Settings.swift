@@ -32,18 +32,8 @@ public struct Settings: Hashable, Sendable {
   public var keepsOrder = true
   /// How far the primary's clock in a proposal may be from a backup's own; nil where clocks are not agreed on.
   public var clockBound: Duration?
-  /// Whether messages carry MACs instead of signatures (§5.2, with the view change of TOCS 2002).
-  public var usesMACs: Bool = false
-  /// Whether clients sign their requests although replicas use MACs.
-  public var signsRequests: Bool = false
-  /// Whether a replica executes a request as soon as it has prepared (§5.1).
-  public var executesTentatively: Bool = false
-  /// Whether replicas answer read-only requests without ordering them (§5.1).
-  public var hasFastReads: Bool = false
-  /// Whether a client waits for 2f + 1 equal replies instead of f + 1; fast reads imply it.
-  public var waitsForReplyQuorum: Bool = false
-  /// Whether one replica sends the result and the others its digest (§5.1).
-  public var usesDigestReplies: Bool = false
+  /// Which of MACs and the optimisations of section 5 are on.
+  var optimisations: Optimisations = []
   /// How long a replica uses its MAC keys before it sends a NEW-KEY; nil if only after a restart.
   public var keyRefresh: Duration? = Settings.defaultKeyRefresh
   /// The earlier release whose timers and catching up apply, if any.

@@ -35,7 +35,7 @@ extension Signature: Fingerprintable {
   /// The verdict, which is all that is kept of it: whose key made it, if anybody's.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(verdict))
-    if !authenticator.isEmpty { fingerprint.combine(authenticator) }
+    if !entries.isEmpty { fingerprint.combine(entries) }
   }
 }
 

@@ -5,27 +5,27 @@ public struct Authenticator: Hashable, Sendable {
   /// Four bits for each replica: 0 for no entry, otherwise the key number plus one.
   ///
   /// Two halves keep the alignment of a ``Signature`` at four bytes.
-  private var halves: (low: UInt32, high: UInt32)
+  @usableFromInline var halves: (low: UInt32, high: UInt32)
 
   /// The number of keys that a pair of replicas uses in rotation.
   public static let keyCount: Int = 15
 
   /// No MACs: the message has a digital signature.
-  public static var none: Authenticator { Authenticator(bits: 0) }
+  @inlinable public static var none: Authenticator { Authenticator(bits: 0) }
 
   /// One MAC, for the client of a REPLY.
   ///
   /// No other authenticator has all bits set, because a replica has no entry for itself.
   static var forClient: Authenticator { Authenticator(bits: .max) }
 
-  private init(bits: UInt64) {
+  @inlinable init(bits: UInt64) {
     halves = (UInt32(truncatingIfNeeded: bits), UInt32(truncatingIfNeeded: bits >> 32))
   }
 
-  var bits: UInt64 { UInt64(halves.low) | UInt64(halves.high) << 32 }
+  @inlinable var bits: UInt64 { UInt64(halves.low) | UInt64(halves.high) << 32 }
 
   /// Whether the message is signed instead.
-  public var isEmpty: Bool { bits == 0 }
+  @inlinable public var isEmpty: Bool { bits == 0 }
 
   /// The replicas that have an entry, in order.
   public var receivers: [ReplicaID] {
@@ -59,7 +59,7 @@ public struct Authenticator: Hashable, Sendable {
     keyNumber(for: receiver).map { Self.none.using(key: $0, for: receiver) } ?? self
   }
 
-  public static func == (one: Self, other: Self) -> Bool { one.bits == other.bits }
+  @inlinable public static func == (one: Self, other: Self) -> Bool { one.bits == other.bits }
 
   public func hash(into hasher: inout Hasher) { hasher.combine(bits) }
 }

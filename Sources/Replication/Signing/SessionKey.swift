@@ -79,9 +79,11 @@ extension Authenticator {
       let name: SessionKeyName = SessionKeyName(sender: used, receiver: receiver, number: number)
       let expected: SessionKeyName = SessionKeyName(
         sender: claimed, receiver: receiver, number: number)
+      let key: SessionKey = SessionKey(name, from: masters.sender)
+      let isShared: Bool = name == expected && masters.sender == masters.receiver
       return MACCheck(
-        over: content, with: SessionKey(name, from: masters.sender), isSpoilt: isSpoilt(receiver),
-        expecting: expected, SessionKey(expected, from: masters.receiver))
+        over: content, with: key, isSpoilt: isSpoilt(receiver), expecting: expected,
+        isShared ? key : SessionKey(expected, from: masters.receiver))
     }
     if self == .forClient { return client.map { [check(.client($0), 0)] } ?? [] }
     return receivers.map { check(.replica($0), keyNumber(for: $0) ?? 0) }

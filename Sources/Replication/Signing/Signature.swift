@@ -21,10 +21,14 @@ public struct Signature: Hashable, Sendable {
   /// The MACs that take the place of a digital signature; empty if there is one.
   ///
   /// It does not count for equality: a message that is resent under a new key is the same message.
-  public internal(set) var authenticator: Authenticator = .none
+  @inlinable public var authenticator: Authenticator { entries }
+  @usableFromInline var entries: Authenticator
 
   /// A verdict that was stored without its authenticator.
-  package init(word: Int32) { self.word = word }
+  @inlinable package init(word: Int32) {
+    self.word = word
+    entries = .none
+  }
 
   /// What only a key can bring about, taken as given: for what has been signed already.
   ///
@@ -32,11 +36,13 @@ public struct Signature: Hashable, Sendable {
   /// those for whom its part is wrong.
   package init(signedBy owner: Principal?, exceptFor deaf: ReplicaSet = ReplicaSet(mask: 0)) {
     word = owner.map { Int32($0.word) | Int32(bitPattern: UInt32(deaf.mask) << 16) } ?? -1
+    entries = .none
   }
 
   /// Made with the owner's key of this epoch, for a message of an earlier one.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     word = Int32(owner.word) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
+    entries = .none
   }
 
   /// The key that made it, where that is of a later epoch than the message.
@@ -73,7 +79,7 @@ public struct Signature: Hashable, Sendable {
   @inline(__always)
   func with(_ authenticator: Authenticator) -> Signature {
     var signature: Signature = self
-    signature.authenticator = authenticator
+    signature.entries = authenticator
     return signature
   }
 

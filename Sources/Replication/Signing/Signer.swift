@@ -48,15 +48,30 @@ public struct Signer: Hashable, Sendable {
     as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
     _ content: () -> Encoder
   ) -> Signature {
-    let entries: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
-    if keys == nil, !isBroken, sender == owner, messageEpoch ?? epoch >= epoch {
-      return Signature(signedBy: sender, exceptFor: deaf).with(entries)
+    if authenticator.isEmpty, isValidIdeally(as: sender, in: messageEpoch) {
+      return Signature(signedBy: sender, exceptFor: deaf)
     }
-    return signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), entries, client, content)
-      .with(entries)
+    return authenticate(as: sender, in: messageEpoch, for: client, content)
+  }
+
+  /// Whether the ideal scheme is in use and accepts this sender and epoch.
+  @inline(__always)
+  private func isValidIdeally(as sender: Principal, in messageEpoch: Int?) -> Bool {
+    keys == nil && !isBroken && sender == owner && messageEpoch ?? epoch >= epoch
   }
 
   @inline(never)
+  private func authenticate(
+    as sender: Principal, in messageEpoch: Int?, for client: ClientID?, _ content: () -> Encoder
+  ) -> Signature {
+    let entries: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
+    let verdict: Signature =
+      isValidIdeally(as: sender, in: messageEpoch)
+      ? Signature(signedBy: sender, exceptFor: deaf)
+      : signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), entries, client, content)
+    return verdict.with(entries)
+  }
+
   private func signAndVerify(
     claiming claimed: KeyName, _ entries: Authenticator, _ client: ClientID?,
     _ content: () -> Encoder

@@ -88,6 +88,7 @@ extension Replica {
       &effects)
   }
 
+  @inline(__always)
   private mutating func execute(
     _ request: Request, _ n: SequenceNumber, index: Int, _ effects: inout [Effect]
   ) {
@@ -147,6 +148,7 @@ extension Replica {
   }
 
   /// Drops each waiting request that the last-reply table has overtaken.
+  @inline(__always)
   mutating func dropAnswered(_ client: ClientID) {
     guard let last = state.replies.lastTimestamp(of: client) else { return }
     if isOff(.requestNewest) || settings.outstanding > 1 {
