@@ -60,19 +60,54 @@ extension EventFormatter {
     case .clientAgrees:
       let client = violation.request?.client.description ?? "a client"
       let accepted = violation.accepted.map(written) ?? "a result"
-      let agreed =
-        violation.witnesses.isEmpty
-        ? "no correct replica has executed it"
-        : Self.list(violation.witnesses.map(executed))
-      return "\(violated): \(client) accepted \(accepted) for \(request), but \(agreed)"
+      return
+        "\(violated): \(client) accepted \(accepted) for \(request), but \(executions(against: violation))"
+    case .linearizable:
+      let client: String = violation.request?.client.description ?? "a client"
+      let accepted: String = violation.accepted.map(written) ?? "a result"
+      let operation: String = violation.operation.map { " (\($0))" } ?? ""
+      let earlier: String =
+        violation.predecessor.map {
+          ", sent after \($0.request) (\($0.operation)) had returned \(written($0.result))"
+        } ?? ""
+      return
+        "\(violated): \(client) accepted \(accepted) for \(request)\(operation)\(earlier); "
+        + "no order of the operations explains this"
     }
+  }
+
+  /// What correct replicas did with a request whose accepted result is wrong.
+  private func executions(against violation: Violation) -> String {
+    guard let first = violation.witnesses.first else { return "no correct replica has executed it" }
+    guard first.isTentative, first.result == violation.accepted else {
+      return Self.list(violation.witnesses.map(executed))
+    }
+    let places: [String] = Set(violation.witnesses.compactMap(\.sequence)).sorted().map(\.label)
+    return "it was executed only tentatively, at \(Self.list(places)), where "
+      + (places.count == 1 ? "another batch has committed" : "other batches have committed")
+  }
+
+  /// The results that `linearizable` has not checked, such as `x is no longer checked`; nil if there are none.
+  package func clause(_ backlog: LinearizabilityBacklog) -> String? {
+    var parts: [String] = []
+    if let key = backlog.abandonedKeys.first {
+      let count: Int = backlog.abandonedKeys.count
+      parts.append(
+        "\(count == 1 ? "key \(written(key)) is" : "\(count) keys are") no longer checked")
+    }
+    if backlog.deferredResults > 0 {
+      let count: Int = backlog.deferredResults
+      parts.append("\(count) \(count == 1 ? "result is" : "results are") not checked yet")
+    }
+    return parts.isEmpty ? nil : Self.list(parts)
   }
 
   /// `R1 executed it at seq 2 with result ab`.
   private func executed(_ witness: Violation.Witness) -> String {
     let place = witness.sequence.map { " at \($0.label)" } ?? ""
     let result = witness.result.map { " with result \(written($0))" } ?? ""
-    return "\(witness.replica) executed it\(place)\(result)"
+    return
+      "\(witness.replica) executed it\(witness.isTentative ? " tentatively" : "")\(place)\(result)"
   }
 
   /// The faults against f: `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 has crashed)`.
@@ -134,6 +169,7 @@ extension EventFormatter {
     case .heldOnce: "correct replicas have different requests at the same position"
     case .decidedMeansHeld: "a request was decided before a majority of correct replicas had it"
     case .decidedSurvives: "a later \(terms.view) lost a decided request"
+    case .linearizable: "no order of the operations explains the results that clients accepted"
     }
   }
 }

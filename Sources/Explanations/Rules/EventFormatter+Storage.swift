@@ -79,6 +79,9 @@ extension EventFormatter {
       return ""
     }
     let replica = then.replica
+    if violation.statement == .viewChange, let digest = then.digest {
+      return "\(replica) omits \(name(of: digest)) from Q, although it pre-prepared it before"
+    }
     if let kind = violation.statement {
       let then = then.digest.map(name(of:)) ?? then.result.map(written) ?? "nothing"
       let now = now.digest.map(name(of:)) ?? now.result.map(written) ?? "nothing"

@@ -316,6 +316,19 @@ extension Violation {
       fields.append(("timestamp", .number(request.timestamp.number)))
     }
     if let accepted { fields.append(("accepted", .string(accepted))) }
+    if let operation { fields.append(("operation", .string(operation.description))) }
+    if let predecessor {
+      fields.append(
+        (
+          "after",
+          .object([
+            ("client", .name(predecessor.request.client)),
+            ("timestamp", .number(predecessor.request.timestamp.number)),
+            ("operation", .string(predecessor.operation.description)),
+            ("accepted", .string(predecessor.result)),
+          ])
+        ))
+    }
     if let window {
       fields.append(("h", .number(window.low.number)))
       fields.append(("H", .number(window.high.number)))
@@ -329,6 +342,7 @@ extension Violation.Witness {
     var fields: [(String, JSON)] = [("replica", .name(replica)), ("digest", .digest(digest))]
     if let result { fields.append(("result", .string(result))) }
     if let sequence { fields.append(("sequence", .number(sequence.number))) }
+    if isTentative { fields.append(("tentative", .bool(true))) }
     return .object(fields)
   }
 }

@@ -39,6 +39,11 @@ extension Scene {
       )
     }
     let isViolated = world.violations.contains { $0.invariant == invariant }
+    if !isViolated, invariant == .linearizable,
+      let unchecked = world.linearizabilityBacklog.flatMap({ formatter.clause($0) })
+    {
+      return ("holds, but \(unchecked)", false)
+    }
     return (isViolated ? "violated" : "holds", isViolated)
   }
 

@@ -22,6 +22,16 @@ struct ClientRequestLog: Sendable {
   private(set) var isIrregular = false
   /// Requests up to this timestamp may have been forgotten.
   private(set) var forgotten = Timestamp(0)
+  /// Whether requests with equal digests are the same, whatever their authenticators.
+  private let comparesDigests: Bool
+
+  init(comparesDigests: Bool = false) { self.comparesDigests = comparesDigests }
+
+  /// Whether these are copies of one request.
+  @inline(__always)
+  func areSame(_ one: Request, _ other: Request) -> Bool {
+    comparesDigests ? one.digest == other.digest : one == other
+  }
 
   /// The client sends a request.
   mutating func asked(_ request: Request) {
@@ -55,7 +65,7 @@ struct ClientRequestLog: Sendable {
     var free: Int?
     var isAsked = false
     let known = places.first(Self.key(request.timestamp)) { place in
-      guard entries[place].request == request else { return false }
+      guard areSame(entries[place].request, request) else { return false }
       isAsked = isAsked || entries[place].isAsked
       if free == nil, entries[place].sequence == .zero { free = place }
       return entries[place].sequence == sequence && entries[place].index == index

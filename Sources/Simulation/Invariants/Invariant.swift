@@ -34,6 +34,8 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   case decidedMeansHeld
   /// What was decided is in every later view, and proposed in every higher ballot, at its number.
   case decidedSurvives
+  /// The results that correct clients accept fit one order of their operations that respects real time.
+  case linearizable
 
   /// The word of the language.
   public var name: String {
@@ -53,13 +55,15 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case .heldOnce: "held-once"
     case .decidedMeansHeld: "decided-means-held"
     case .decidedSurvives: "decided-survives"
+    case .linearizable: "linearizable"
     }
   }
 
   /// Whether every replicated service owes it, whatever its protocol.
   public var isOfService: Bool {
     switch self {
-    case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .clientAgrees:
+    case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .clientAgrees,
+      .linearizable:
       true
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .stableHeld, .withinWindow,
       .restartConsistent, .heldOnce, .decidedMeansHeld, .decidedSurvives:
@@ -78,7 +82,16 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
       `protocol`?.hasCertificates == true
     // Their counterparts where only the leader counts votes.
     case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
+    // Only PBFT has the settings under which it is checked.
+    case .linearizable: `protocol` == .pbft
     }
+  }
+
+  /// Whether the invariant is checked under the optional features of these settings.
+  ///
+  /// Only ``linearizable`` depends on them. Without them it follows from ``agreement`` and ``clientAgrees``.
+  public func isChecked(under settings: Settings) -> Bool {
+    self != .linearizable || settings.hasOptimisations
   }
 
   /// A few words.
@@ -103,7 +116,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case .committedSurvives:
       (
         "Commits survive view changes", "4.4",
-        "Every later NEW-VIEW re-proposes a committed request at the same sequence number, unless it includes a checkpoint, signed by 2f + 1 replicas, that covers the request."
+        "Every later NEW-VIEW re-proposes a committed request at the same sequence number, unless it starts from a valid checkpoint that covers the request."
       )
     case .agreement:
       (
@@ -161,6 +174,11 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
       (
         "Decisions survive leader changes", "VRR 4.2",
         "A decided operation keeps its sequence number in every later view or higher ballot."
+      )
+    case .linearizable:
+      (
+        "Linearizability", "3",
+        "The results that correct clients accept are those of a single server that executes each operation at some instant between its request and its acceptance."
       )
     }
   }

@@ -17,6 +17,25 @@ extension InvariantChecker {
     return members.isQuorum(signers)
   }
 
+  /// The latest checkpoint up to the chosen one that a VIEW-CHANGE claims and a correct replica has taken.
+  ///
+  /// Claims prove nothing, so an invented checkpoint must not excuse a NEW-VIEW from carrying over what lies below it.
+  func claimedCheckpoint(in newView: NewView, upTo chosen: SequenceNumber) -> SequenceNumber {
+    let records: SequenceTable<ServiceRecord> = service.executionRecords
+    var latest: SequenceNumber = history.members(of: newView.view).since
+    for entry in newView.viewChanges.flatMap({ $0.claims?.checkpoints ?? [] })
+    where entry.sequence > latest && entry.sequence <= chosen {
+      let taken: [ServiceRecord.Report] =
+        records.record(of: entry.sequence.number)?.checkpoints ?? []
+      if entry.sequence.number <= records.forgotten
+        || taken.contains(where: { $0.digest == entry.digest })
+      {
+        latest = entry.sequence
+      }
+    }
+    return latest
+  }
+
   /// A replica calls a checkpoint stable: f + 1 correct ones must have taken it, with this digest, or nobody may
   /// be left to fetch the state from (§4.3).
   mutating func stable(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {

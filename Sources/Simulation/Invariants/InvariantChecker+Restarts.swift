@@ -18,6 +18,10 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var votes: [SentVote] = []
   /// What it has prepared, by its COMMITs and certificates, in its window.
   private(set) var prepared: [SentVote] = []
+  /// With MACs, its set Q: what it has pre-prepared in its window.
+  private(set) var prePrepared: [Claims.Entry] = []
+  /// How many digests Q holds for one sequence number before a later one may replace an earlier one.
+  private var digestsPerSequence: Int = 0
   /// The last NEW-VIEW that it has sent.
   private(set) var newView: NewView?
   /// Its CHECKPOINTs, from the last stable one on.
@@ -41,6 +45,11 @@ struct PreCrashStatements: Equatable, Sendable {
     }
     // Without these rules it contradicts itself in one life already: that is no matter of restarts.
     let rulesOff = replica.settings.rulesOff
+    if replica.settings.usesMACs {
+      prePrepared.removeAll { $0.sequence <= replica.low }
+      prePrepared += replica.claims.prePrepared.filter { !prePrepared.contains($0) }
+      digestsPerSequence = rulesOff.contains(.prePreparedSet) ? 1 : replica.settings.needs.weak + 1
+    }
     for slot in replica.log.slots {
       let own = Self.votes(of: replica.id, in: slot)
       if !rulesOff.contains(.onePrePrepare) { votes += own }
@@ -96,8 +105,8 @@ struct PreCrashStatements: Equatable, Sendable {
         [.init(replica, then.digest), .init(replica, own.digest)], statement: .checkpoint)
     case .reply(let own):
       // Replicas are deterministic: a request has one result (§3).
-      guard let then = replies[own.client], then.timestamp == own.timestamp,
-        then.result != own.result
+      guard own.kind == .committed, let then = replies[own.client], then.timestamp == own.timestamp,
+        (own.isDigest ? Reply.digest(of: then.result) : then.result) != own.result
       else { return nil }
       return Violation(
         .restartConsistent, .zero, own.view,
@@ -123,17 +132,35 @@ struct PreCrashStatements: Equatable, Sendable {
       Violation(.restartConsistent, n, view, [.init(own.replica, then), .init(own.replica, now)])
     }
     // Views never go back.
-    if own.view < view { return contradicted(view, own.stable.sequence, nil, nil) }
+    if own.view < view { return contradicted(view, own.low, nil, nil) }
     // P holds everything that it sent a COMMIT for, above its stable checkpoint (§4.4).
     // What belongs to an earlier epoch is decided, or void.
+    let reported: [Claims.Entry] =
+      own.claims?.prepared ?? own.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
     for vote in prepared
-    where vote.sequence > own.stable.sequence && vote.view < own.view
+    where vote.sequence > own.low && vote.view < own.view
       && vote.view.epoch == own.view.epoch
     {
-      let proof = own.prepared.first { $0.sequence == vote.sequence }
+      let proof = reported.first { $0.sequence == vote.sequence }
       if proof == nil || proof.map({ $0.view < vote.view }) == true {
         return contradicted(vote.view, vote.sequence, vote.digest, proof?.digest)
       }
+    }
+    return omissionFromQ(in: own)
+  }
+
+  /// Q must hold every digest that it has pre-prepared, unless later ones have filled the set (TOCS 2002).
+  private func omissionFromQ(in own: ViewChange) -> Violation? {
+    guard let claims = own.claims else { return nil }
+    for then in prePrepared
+    where then.sequence > own.low && then.view < own.view && then.view.epoch == own.view.epoch {
+      let now: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == then.sequence }
+      guard now.count < digestsPerSequence,
+        !now.contains(where: { $0.digest == then.digest && $0.view >= then.view })
+      else { continue }
+      return Violation(
+        .restartConsistent, then.sequence, then.view,
+        [.init(own.replica, then.digest), .init(own.replica, nil)], statement: .viewChange)
     }
     return nil
   }

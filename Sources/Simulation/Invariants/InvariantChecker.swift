@@ -9,6 +9,8 @@ struct InvariantChecker: Equatable, Sendable {
   private(set) var history: MemberHistory
   /// What every protocol owes.
   var service: ServiceInvariantChecker
+  /// What clients have sent and accepted; nil if ``Invariant/linearizable`` is not checked.
+  var linearizability: LinearizabilityChecker?
   /// The phases that were reached.
   var phaseRecords: SequenceTable<VoteRecord>
   /// *h* of each replica, by the proofs that it has shown.
@@ -23,7 +25,7 @@ struct InvariantChecker: Equatable, Sendable {
   /// What a NEW-VIEW carries over into its view, read from the message itself.
   private struct NewViewContents: Equatable {
     let view: View
-    /// The latest checkpoint in V that 2f + 1 replicas have signed.
+    /// The latest checkpoint in V that 2f + 1 replicas have signed, or with MACs the one chosen from the claims.
     let minS: SequenceNumber
     let proposals: [PrePrepare]
 
@@ -37,9 +39,10 @@ struct InvariantChecker: Equatable, Sendable {
     self.settings = settings
     history = MemberHistory(settings)
     lows = Array(repeating: .zero, count: settings.machineCount)
-    service = ServiceInvariantChecker(
-      machines: settings.machineCount, clients: clients, forgetful: forgetful,
-      needsSignatures: settings.protocol.signsMessages)
+    service = ServiceInvariantChecker(settings: settings, clients: clients, forgetful: forgetful)
+    if Invariant.linearizable.isChecked(under: settings) {
+      linearizability = LinearizabilityChecker(settings)
+    }
     phaseRecords = SequenceTable(forgetful: forgetful)
   }
 
@@ -122,9 +125,16 @@ struct InvariantChecker: Equatable, Sendable {
   }
 
   /// A correct replica entered a view with this NEW-VIEW.
-  mutating func entered(_ newView: NewView, _ replica: ReplicaID) -> [Violation] {
+  ///
+  /// With MACs, `chosen` is the checkpoint that it has chosen from the claims.
+  mutating func entered(
+    _ newView: NewView, _ replica: ReplicaID, chosen: SequenceNumber = .zero
+  ) -> [Violation] {
     guard !isFaulty(replica) else { return [] }
-    let minS = newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
+    let minS: SequenceNumber =
+      settings.usesMACs
+      ? claimedCheckpoint(in: newView, upTo: chosen)
+      : newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
     let new = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if entered.contains(new) { return [] }
     entered.append(new)

@@ -15,14 +15,22 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   private(set) var faultyClients: UInt64 = 0
   private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
+  /// Tentative results and answers to reads; nil if the settings allow neither.
+  var uncommitted: UncommittedResults?
 
-  /// Whether a request counts only with its client's signature: crash-tolerant protocols trust its name.
+  /// Whether a request counts only with its client's signature.
+  ///
+  /// Crash-tolerant protocols trust its name. With MACs, a request that others vouch for may have any authenticator.
   let needsSignatures: Bool
 
-  init(machines: Int, clients: Int, forgetful: Bool, needsSignatures: Bool = true) {
-    self.machines = machines
-    self.needsSignatures = needsSignatures
-    requestLogs = Array(repeating: ClientRequestLog(), count: clients)
+  init(settings: Settings, clients: Int, forgetful: Bool) {
+    machines = settings.machineCount
+    needsSignatures = settings.protocol.signsMessages && !settings.requestsUseMACs
+    requestLogs = Array(
+      repeating: ClientRequestLog(comparesDigests: settings.requestsUseMACs), count: clients)
+    if settings.executesTentatively || settings.hasFastReads {
+      uncommitted = UncommittedResults(clients: clients)
+    }
     executionRecords = SequenceTable(forgetful: forgetful)
     faultIntervals = FaultIntervals(replicas: machines)
   }
@@ -72,7 +80,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     let bit = UInt16(1) << UInt16(replica.index)
     guard let place = executionRecords.place(of: n.number) else { return [] }
     let others = executionRecords[place].execute(digest, by: bit)
-    guard faulty & bit == 0, !others.isEmpty else { return [] }
+    guard faulty & bit == 0, !others.isEmpty || awaitsCommits else { return [] }
     var found: [Violation] = []
     for other in others {
       if let witness = replicas(other.replicas & ~faulty).first {
@@ -82,7 +90,13 @@ struct ServiceInvariantChecker: Equatable, Sendable {
           &found)
       }
     }
+    checkAcceptedResults(&found)
     return found
+  }
+
+  /// Whether a client has accepted a result that has not committed yet.
+  private var awaitsCommits: Bool {
+    @inline(__always) get { uncommitted?.accepted.isEmpty == false }
   }
 
   /// A replica took a checkpoint: equal at all correct ones (§4.3).
@@ -133,6 +147,7 @@ extension ServiceInvariantChecker {
   /// A client sends a request.
   mutating func requested(_ request: Request) {
     requestLogs[request.client.index].asked(request)
+    uncommitted?.requested(request)
   }
 
   /// A replica executed a request, which it had not skipped.
@@ -147,8 +162,12 @@ extension ServiceInvariantChecker {
       if isCorrect { report(invented(n, request, replica, result), &found) }
       return found
     }
+    if isCorrect, awaitsCommits {
+      checkAcceptedResult(
+        of: request, against: .init(replica, request.digest, result: result, at: n), &found)
+    }
     guard let place = requestLogs[client].executed(request, n, index, result, bit), isCorrect else {
-      return []
+      return found
     }
     // What a faulty client has signed it may have asked for, by whatever way.
     if !requestLogs[client].entries[place].isAsked,
@@ -179,7 +198,8 @@ extension ServiceInvariantChecker {
     _ client: Int, _ place: Int, _ other: Int, _ replica: ReplicaID, _ found: inout [Violation]
   ) {
     guard requestLogs[client].entries[other].sequence > .zero,
-      requestLogs[client].entries[other].request == requestLogs[client].entries[place].request
+      requestLogs[client].areSame(
+        requestLogs[client].entries[other].request, requestLogs[client].entries[place].request)
     else { return }
     let (own, held) = (requestLogs[client].entries[place], requestLogs[client].entries[other])
     let bit = UInt16(1) << UInt16(replica.index)
@@ -211,10 +231,13 @@ extension ServiceInvariantChecker {
   }
 
   /// A client accepted a result: a correct replica must have executed the request with it (§4.1).
+  ///
+  /// The execution may be tentative, or the answer to a read (§5.1).
   mutating func accepted(
     _ timestamp: Timestamp, _ result: String, _ client: ClientID
   ) -> [Violation] {
     let place = client.index
+    let entry: UncommittedResults.Entry? = uncommitted?.remove(RequestName(client, timestamp))
     guard !isFaulty(client), timestamp > requestLogs[place].forgotten else { return [] }
     var said: [Violation.Witness] = []
     for index in requestLogs[place].places(of: timestamp) {
@@ -224,6 +247,10 @@ extension ServiceInvariantChecker {
       if entry.result == result { return [] }
       guard let replica = replicas(holders).first else { continue }
       said.append(.init(replica, entry.request.digest, result: entry.result, at: entry.sequence))
+    }
+    if let entry {
+      guard let witnesses = contradiction(of: result, entry, committed: said) else { return [] }
+      said = witnesses
     }
     var found: [Violation] = []
     report(

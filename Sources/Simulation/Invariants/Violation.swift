@@ -18,12 +18,16 @@ public struct Violation: Hashable, Sendable {
   public let window: Window?
   /// The kind of message that a restarted replica sent twice, where it is no vote.
   public let statement: Message.Kind?
+  /// The operation whose accepted result is not linearizable.
+  public private(set) var operation: Operation?
+  /// The last operation on the same key that a client had accepted before ``operation`` was sent.
+  public private(set) var predecessor: Call?
 
   /// Whether it concerns executions, results or checkpoints, which carry no view of their own.
   var takesViewOfDetection: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
-      .clientAgrees:
+      .clientAgrees, .linearizable:
       true
     default: statement == .checkpoint
     }
@@ -36,6 +40,8 @@ public struct Violation: Hashable, Sendable {
     public let result: String?
     /// Where it was executed there.
     public let sequence: SequenceNumber?
+    /// Whether that execution was tentative (section 5.1).
+    public private(set) var isTentative: Bool = false
 
     public init(
       _ replica: ReplicaID, _ digest: Digest?, result: String? = nil,
@@ -46,6 +52,20 @@ public struct Violation: Hashable, Sendable {
       self.result = result
       self.sequence = sequence
     }
+
+    init(
+      tentative replica: ReplicaID, _ digest: Digest, result: String, at sequence: SequenceNumber
+    ) {
+      self.init(replica, digest, result: result, at: sequence)
+      isTentative = true
+    }
+  }
+
+  /// An operation and the result that its client accepted.
+  public struct Call: Hashable, Sendable {
+    public let request: RequestName
+    public let operation: Operation
+    public let result: String
   }
 
   /// *h* and *H* of a replica.
@@ -72,5 +92,12 @@ public struct Violation: Hashable, Sendable {
     self.accepted = accepted
     self.window = window
     self.statement = statement
+  }
+
+  /// A violation of ``Invariant/linearizable``, which has no witnesses because only clients observe it.
+  init(unexplained call: Call, after predecessor: Call?) {
+    self.init(.linearizable, .zero, View(0), [], request: call.request, accepted: call.result)
+    operation = call.operation
+    self.predecessor = predecessor
   }
 }

@@ -55,11 +55,31 @@ extension World {
     _ observation: PBFT.Observation, of client: ClientID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
-    case .requested(let request): invariantChecker.service.requested(request)
+    case .requested(let request):
+      invariantChecker.service.requested(request)
+      if !isFaulty(client) { invariantChecker.linearizability?.requested(request) }
     case .accepted(let timestamp, let result, _):
       reportViolations(
         invariantChecker.service.accepted(timestamp, result, client), at: .client(client),
         &traceEvents)
+      let trusted: String? = isFaulty(client) ? nil : result
+      if let violation = invariantChecker.linearizability?.accepted(
+        trusted, for: RequestName(client, timestamp))
+      {
+        var found: [Violation] = []
+        invariantChecker.report(violation, &found)
+        reportViolations(found, at: .client(client), &traceEvents)
+      }
+    default: break
+    }
+  }
+
+  /// Records a message that a faulty client really sends, which need not be what its correct code asked for.
+  mutating func recordForLinearizability(ofFaultyClient message: Message) {
+    guard records.contains(.invariants) else { return }
+    switch message {
+    case .request(let request): invariantChecker.linearizability?.sentByFaultyClient(request)
+    case .read(let read): invariantChecker.linearizability?.sentByFaultyClient(read.request)
     default: break
     }
   }
@@ -100,13 +120,18 @@ extension World {
       reportViolations(
         invariantChecker.uses(n, replicas[replica.index].view, replica, discards: false),
         at: .replica(replica), &traceEvents)
+    case .executedTentatively(let execution):
+      invariantChecker.service.executedTentatively(execution, by: replica)
+    case .answeredRead(let request, let result, _):
+      invariantChecker.service.answeredRead(request, result, by: replica)
     case .stable(let proof, _, _):
       reportViolations(
         invariantChecker.stable(proof, at: replica), at: .replica(replica), &traceEvents)
       forget()
     case .view(_, _, let entrance?):
       reportViolations(
-        invariantChecker.entered(entrance.newView, replica), at: .replica(replica), &traceEvents)
+        invariantChecker.entered(entrance.newView, replica, chosen: entrance.selection.minS),
+        at: .replica(replica), &traceEvents)
     default: break
     }
   }

@@ -59,6 +59,9 @@ extension World {
     after delay: Duration = Duration(microseconds: 0), _ traceEvents: inout [TraceEvent]
   ) {
     guard isInWorld(to) else { return }
+    if case .client(let client) = from, isFaulty(client) {
+      recordForLinearizability(ofFaultyClient: message)
+    }
     if hasTwins {
       for toTwin in copies(of: to, hearing: from) {
         transmitOne(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)

@@ -15,7 +15,9 @@ extension World {
   }
 
   /// The invariants that are checked in this world.
-  public var invariants: [Invariant] { Invariant.allCases.filter { $0.isOf(`protocol`) } }
+  public var invariants: [Invariant] {
+    Invariant.allCases.filter { $0.isOf(`protocol`) && $0.isChecked(under: settings) }
+  }
 
   /// The error message for a feature that is unavailable under a protocol other than PBFT.
   public var refusalForGuests: String {

@@ -46,11 +46,13 @@ extension Violation: Fingerprintable {
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, accepted, window?.low, window?.high)
     if let statement, !fingerprint.usesFirstLayout { fingerprint.combine(statement.rawValue) }
+    if let operation { fingerprint.combine(operation, predecessor?.request) }
   }
 }
 
 extension Violation.Witness: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(replica, digest, result, sequence)
+    if isTentative { fingerprint.combine(isTentative) }
   }
 }

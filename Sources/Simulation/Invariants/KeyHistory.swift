@@ -1,0 +1,144 @@
+internal import PBFT
+
+/// The operations on one key as clients saw them, with an incremental search for a linearization.
+///
+/// A write whose result is still unknown could have taken effect anywhere, which makes the search
+/// exponential. A known result fits almost only one place. The search therefore passes only a few
+/// pending operations, and repeats the part from an operation's invocation once its result is known.
+/// No event is searched more often than operations overlap it, so the time is linear in the history.
+struct KeyHistory: Equatable, Sendable {
+  enum Status: Equatable, Sendable {
+    case checking
+    /// The search has exceeded its limit, and waits for the result of an operation that it has passed.
+    case blocked
+    /// The search has exceeded its limit, and no result is left that could narrow it.
+    case abandoned
+    case violated
+  }
+
+  private enum Event: Equatable, Sendable {
+    case invocation(LinearizationFrontier.Call)
+    /// The acceptance of the call that was invoked at this position.
+    case acceptance(of: Int)
+  }
+
+  /// The most writes with unknown results that the search passes.
+  static let mostPendingWrites: Int = 4
+  /// The most concurrent operations among which the search passes one with an unknown result.
+  static let mostConcurrentCalls: Int = 16
+
+  let key: String
+  private(set) var status: Status = .checking
+  /// The events from position `offset` on.
+  private var events: ChunkedList<Event> = ChunkedList()
+  private var offset: Int = 0
+  /// The position of each invocation whose result is awaited.
+  private var pending: [RequestName: Int] = [:]
+  /// The search as it was before each pending invocation that it has passed, oldest first.
+  private var savedFrontiers: [LinearizationFrontier] = []
+  private var frontier: LinearizationFrontier = LinearizationFrontier()
+  /// The call that was accepted last, and the position of that event.
+  private var lastAccepted: Violation.Call?
+  private var lastAcceptance: Int = -1
+
+  init(key: String) { self.key = key }
+
+  var eventCount: Int { events.count }
+
+  /// How many accepted results the search has not reached.
+  var deferredResults: Int {
+    guard isOpen else { return 0 }
+    return events[(frontier.position - offset)...].count {
+      if case .acceptance = $0 { true } else { false }
+    }
+  }
+
+  private var isOpen: Bool { status == .checking || status == .blocked }
+  private var end: Int { offset + events.count }
+
+  /// Adds an operation whose result will be reported.
+  mutating func send(_ operation: Operation, as name: RequestName) {
+    guard isOpen else { return }
+    pending[name] = end
+    append(operation, name, isPending: true)
+  }
+
+  /// Adds an operation whose result will never be known.
+  mutating func sendUnobserved(_ operation: Operation, as name: RequestName) {
+    if isOpen { append(operation, name, isPending: false) }
+  }
+
+  private mutating func append(_ operation: Operation, _ name: RequestName, isPending: Bool) {
+    events.append(
+      .invocation(
+        LinearizationFrontier.Call(
+          position: end, name: name, operation: operation, predecessor: lastAccepted,
+          isPending: isPending)))
+  }
+
+  /// Adds a result, or nil if it will never be known; returns a call that no linearization explains.
+  mutating func accept(_ result: String?, for name: RequestName) -> LinearizationFrontier.Call? {
+    guard let position = pending.removeValue(forKey: name),
+      case .invocation(var call) = events[position - offset]
+    else { return nil }
+    let isOnlyUnchecked: Bool = lastAcceptance < frontier.position && result != nil
+    call.isPending = false
+    if let result {
+      (call.result, call.deadline) = (result, end)
+      lastAccepted = Violation.Call(request: name, operation: call.operation, result: result)
+      lastAcceptance = end
+      events.append(.acceptance(of: position))
+    }
+    events[position - offset] = .invocation(call)
+    if let index = savedFrontiers.firstIndex(where: { $0.position == position }) {
+      frontier = savedFrontiers[index]
+      savedFrontiers.removeSubrange(index...)
+      status = .checking
+    }
+    guard let unexplained = search() else { return nil }
+    close(as: .violated)
+    // If the history was linearizable until now, the new result is the one that does not fit.
+    return isOnlyUnchecked ? call : unexplained
+  }
+
+  /// Advances the frontier as far as the limits allow; returns the call at which no state is left.
+  private mutating func search() -> LinearizationFrontier.Call? {
+    while status == .checking, frontier.position < end {
+      switch events[frontier.position - offset] {
+      case .invocation(let call):
+        if call.isPending {
+          guard mayPass(call) else { return nil }
+          savedFrontiers.append(frontier)
+        }
+        frontier.invoke(call)
+      case .acceptance(let position):
+        switch frontier.complete(position) {
+        case .explained: discardSettledEvents()
+        case .unexplained: return frontier.calls.first { $0.position == position }
+        case .tooManyStates:
+          if savedFrontiers.isEmpty { close(as: .abandoned) } else { status = .blocked }
+        }
+      }
+    }
+    return nil
+  }
+
+  private func mayPass(_ call: LinearizationFrontier.Call) -> Bool {
+    frontier.calls.count < Self.mostConcurrentCalls
+      && (call.isRead
+        || frontier.calls.count { $0.isPending && !$0.isRead } < Self.mostPendingWrites)
+  }
+
+  /// Discards the events that no search will return to, once they are the larger part.
+  private mutating func discardSettledEvents() {
+    let first: Int = savedFrontiers.first?.position ?? frontier.position
+    guard 2 * (first - offset) >= events.count else { return }
+    events = ChunkedList(events[(first - offset)...])
+    offset = first
+  }
+
+  private mutating func close(as status: Status) {
+    self = KeyHistory(key: key)
+    self.status = status
+  }
+}

@@ -1,0 +1,115 @@
+internal import PBFT
+
+/// The states in which one key can be after a prefix of its history, in any linearization of that prefix.
+///
+/// A write takes effect as late as possible: at its own acceptance, or before a call that is accepted earlier.
+struct LinearizationFrontier: Equatable, Sendable {
+  /// One operation of a client.
+  struct Call: Equatable, Sendable {
+    /// The position of its invocation in the history, which identifies it.
+    let position: Int
+    let name: RequestName
+    let operation: Operation
+    /// The last call on the key that was accepted before this one was sent.
+    let predecessor: Violation.Call?
+    /// Whether its result is still to come.
+    var isPending: Bool
+    /// Without a result, the call may take effect with any result, or not at all.
+    var result: String?
+    /// The position of its acceptance.
+    var deadline: Int = .max
+
+    var isRead: Bool { if case .get = operation { true } else { false } }
+    /// Whether its result will never be known.
+    var isUnobserved: Bool { !isPending && result == nil }
+  }
+
+  enum Outcome { case explained, unexplained, tooManyStates }
+
+  private struct State: Hashable, Sendable {
+    /// A store that holds only this key.
+    var store: KeyValueStore = KeyValueStore()
+    /// The positions of the open calls that have taken effect.
+    var applied: Set<Int> = []
+  }
+
+  /// The most states that one acceptance may visit, beyond one for each open call.
+  static let mostStates: Int = 1_000
+  /// The most unobserved writes that may still take effect.
+  static let mostUnobservedWrites: Int = 64
+
+  /// The position of the next event.
+  private(set) var position: Int = 0
+  /// The calls that are invoked and not yet accepted at this position, by deadline.
+  private(set) var calls: [Call] = []
+  private var states: Set<State> = [State()]
+
+  /// Passes the invocation of a call.
+  mutating func invoke(_ call: Call) {
+    position += 1
+    // A read constrains nothing if its result will never be known.
+    if call.isRead, call.isUnobserved { return }
+    calls.insert(call, at: calls.partitionPoint { $0.deadline > call.deadline })
+  }
+
+  /// Passes the acceptance of the call that was invoked at `target`, unless that fails.
+  mutating func complete(_ target: Int) -> Outcome {
+    guard calls.count(where: \.isUnobserved) <= Self.mostUnobservedWrites else {
+      return .tooManyStates
+    }
+    var visited: Set<State> = Set(states.map(applyingReads))
+    var unexplored: [State] = Array(visited)
+    var reached: Set<State> = []
+    // Neither the outcome nor the states reached depend on the order in which a set is visited.
+    while var state = unexplored.popLast() {
+      guard visited.count <= Self.mostStates + calls.count else { return .tooManyStates }
+      if state.applied.remove(target) != nil {
+        reached.insert(state)
+        continue
+      }
+      for next in successors(of: state) where visited.insert(next).inserted {
+        unexplored.append(next)
+      }
+    }
+    guard !reached.isEmpty else { return .unexplained }
+    // An unobserved write is closed once it has taken effect in every state.
+    let closed: [Int] = calls.filter { call in
+      call.isUnobserved && reached.allSatisfy { $0.applied.contains(call.position) }
+    }.map(\.position)
+    states =
+      closed.isEmpty
+      ? reached
+      : Set(reached.map { State(store: $0.store, applied: $0.applied.subtracting(closed)) })
+    calls.removeAll { $0.position == target || closed.contains($0.position) }
+    position += 1
+    return .explained
+  }
+
+  /// The states after one more write.
+  private func successors(of state: State) -> [State] {
+    var tried: [Call] = []
+    var successors: [State] = []
+    for call in calls where !call.isRead && !state.applied.contains(call.position) {
+      var store: KeyValueStore = state.store
+      let result: String = store.execute(call.operation)
+      // Calls with the same operation and result are interchangeable, so the earliest deadline goes first.
+      guard call.result == nil || call.result == result,
+        !tried.contains(where: { $0.operation == call.operation && $0.result == call.result })
+      else { continue }
+      tried.append(call)
+      successors.append(
+        applyingReads(State(store: store, applied: state.applied.union([call.position]))))
+    }
+    return successors
+  }
+
+  /// A read changes nothing, so it takes effect as soon as the key has the value that it returned.
+  private func applyingReads(_ state: State) -> State {
+    var state: State = state
+    let value: String = state.store.entries.first?.value ?? KeyValueStore.missing
+    for call in calls where call.isRead && call.result == value {
+      state.applied.insert(call.position)
+    }
+    return state
+  }
+}

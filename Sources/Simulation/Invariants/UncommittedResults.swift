@@ -1,0 +1,122 @@
+internal import PBFT
+
+/// The results that correct replicas have sent without a committed execution: tentative results and answers to reads
+/// (section 5.1).
+///
+/// A client may accept one. A tentative result that it has accepted is kept until the request commits.
+struct UncommittedResults: Equatable, Sendable {
+  /// What replicas have computed for one request.
+  struct Entry: Equatable, Sendable {
+    let name: RequestName
+    var reads: [Violation.Witness] = []
+    var executions: [Violation.Witness] = []
+  }
+
+  /// The requests that each client is waiting for.
+  private var awaited: [[Entry]]
+  /// The requests whose accepted result rests on these tentative executions alone.
+  var accepted: [Entry] = []
+
+  init(clients: Int) { awaited = Array(repeating: [], count: clients) }
+
+  mutating func requested(_ request: Request) {
+    let name: RequestName = RequestName(request)
+    guard !awaited[name.client.index].contains(where: { $0.name == name }) else { return }
+    awaited[name.client.index].append(Entry(name: name))
+  }
+
+  /// Records a replica's result for a request, if its client is still waiting.
+  mutating func add(_ witness: Violation.Witness, for request: Request) {
+    let client: Int = request.client.index
+    guard client < awaited.count,
+      let index = awaited[client].firstIndex(where: { $0.name.timestamp == request.timestamp })
+    else { return }
+    let list: WritableKeyPath<Entry, [Violation.Witness]> =
+      witness.isTentative ? \.executions : \.reads
+    if !awaited[client][index][keyPath: list].contains(witness) {
+      awaited[client][index][keyPath: list].append(witness)
+    }
+  }
+
+  /// Removes and returns the entry of a request that its client no longer waits for.
+  mutating func remove(_ name: RequestName) -> Entry? {
+    awaited[name.client.index].firstIndex { $0.name == name }
+      .map { awaited[name.client.index].remove(at: $0) }
+  }
+}
+
+/// `client-agrees` for results that are not committed when the client accepts them.
+extension ServiceInvariantChecker {
+  mutating func executedTentatively(_ execution: TentativeExecution, by replica: ReplicaID) {
+    for outcome in execution.outcomes where !outcome.isSkipped {
+      guard let result = outcome.result else { continue }
+      uncommitted?.add(
+        Violation.Witness(
+          tentative: replica, outcome.request.digest, result: result, at: execution.sequence),
+        for: outcome.request)
+    }
+  }
+
+  mutating func answeredRead(_ request: Request, _ result: String, by replica: ReplicaID) {
+    uncommitted?.add(Violation.Witness(replica, request.digest, result: result), for: request)
+  }
+
+  /// Checks an accepted result that no correct replica has committed.
+  ///
+  /// Returns the executions that contradict it, or nil if it is correct so far.
+  mutating func contradiction(
+    of result: String, _ entry: UncommittedResults.Entry, committed: [Violation.Witness]
+  ) -> [Violation.Witness]? {
+    let reads: [Violation.Witness] = entry.reads.filter { !isFaulty($0.replica) }
+    if reads.contains(where: { $0.result == result }) { return nil }
+    guard committed.isEmpty else { return committed }
+    let executions: [Violation.Witness] = entry.executions.filter { !isFaulty($0.replica) }
+    let matching: [Violation.Witness] = executions.filter { $0.result == result }
+    guard !matching.isEmpty else { return Array((executions + reads).prefix(1)) }
+    guard !areSuperseded(matching) else { return matching }
+    uncommitted?.accepted.append(UncommittedResults.Entry(name: entry.name, executions: matching))
+    return nil
+  }
+
+  /// A correct replica has committed a request, whose client may have accepted a tentative result.
+  mutating func checkAcceptedResult(
+    of request: Request, against committed: Violation.Witness, _ found: inout [Violation]
+  ) {
+    let name: RequestName = RequestName(request)
+    guard let index = uncommitted?.accepted.firstIndex(where: { $0.name == name }),
+      let entry = uncommitted?.accepted.remove(at: index),
+      entry.executions[0].result != committed.result
+    else { return }
+    reportAccepted(entry, against: [committed], &found)
+  }
+
+  /// A correct replica has committed a batch, which may supersede the tentative executions of an accepted result.
+  mutating func checkAcceptedResults(_ found: inout [Violation]) {
+    for entry in uncommitted?.accepted ?? [] where areSuperseded(entry.executions) {
+      uncommitted?.accepted.removeAll { $0.name == entry.name }
+      reportAccepted(entry, against: entry.executions, &found)
+    }
+  }
+
+  /// Whether correct replicas have executed other batches at the sequence numbers of all these executions.
+  ///
+  /// It is asked only about requests that no correct replica has committed, so any batch there is another.
+  private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
+    executions.compactMap(\.sequence).allSatisfy { n in
+      n.number <= executionRecords.forgotten
+        || executionRecords.record(of: n.number)?.executions.contains { $0.replicas & ~faulty != 0 }
+          == true
+    }
+  }
+
+  private mutating func reportAccepted(
+    _ entry: UncommittedResults.Entry, against witnesses: [Violation.Witness],
+    _ found: inout [Violation]
+  ) {
+    guard !isFaulty(entry.name.client) else { return }
+    report(
+      Violation(
+        .clientAgrees, witnesses[0].sequence ?? .zero, View(0), witnesses, request: entry.name,
+        accepted: entry.executions[0].result), &found)
+  }
+}

@@ -1,0 +1,138 @@
+import PBFT
+import SeedSupport
+import Testing
+
+@testable import Simulation
+
+@Suite struct `The linearizability checker` {
+  /// An operation of a recorded history, with the times of its invocation and acceptance.
+  private struct Call {
+    let request: Request
+    let sent: Int
+    var computed: String?
+    var accepted: (time: Int, result: String)?
+  }
+
+  private static let signer = Configuration(scheme: .ideal).signer(of: .client(alice))
+  private var checker = LinearizabilityChecker(Settings())
+  private var calls: [Call] = []
+  private var server = KeyValueStore()
+  private var time = 0
+
+  @discardableResult
+  private mutating func send(_ operation: Operation, isFaulty: Bool = false) -> Int {
+    time += 1
+    let request = Request(operation, timestamp: Timestamp(time), client: alice, by: Self.signer)
+    calls.append(Call(request: request, sent: time))
+    if isFaulty { checker.sentByFaultyClient(request) } else { checker.requested(request) }
+    return calls.count - 1
+  }
+
+  private mutating func execute(_ call: Int) {
+    if calls[call].computed == nil {
+      calls[call].computed = server.execute(calls[call].request.operation)
+    }
+  }
+
+  /// The client accepts the server's result, or a false one.
+  private mutating func accept(_ call: Int, _ lie: String? = nil) -> Violation? {
+    execute(call)
+    time += 1
+    calls[call].accepted = (time, lie ?? calls[call].computed ?? "")
+    return checker.accepted(calls[call].accepted?.result, for: RequestName(calls[call].request))
+  }
+
+  /// Tries every order of the calls on the whole store, with and without each unanswered one.
+  private func hasLinearization(_ rest: [Call], from store: KeyValueStore = KeyValueStore()) -> Bool
+  {
+    guard let deadline = rest.compactMap(\.accepted?.time).min() else { return true }
+    return rest.indices.contains { index in
+      var (store, others) = (store, rest)
+      let call = others.remove(at: index)
+      let result = store.execute(call.request.operation)
+      return call.sent < deadline && (call.accepted?.result ?? result) == result
+        && hasLinearization(others, from: store)
+    }
+  }
+
+  @Test func `agrees with a brute-force search on small histories`() {
+    let operations: [Operation] = [
+      .get(key: "x"), .get(key: "x"), .put(key: "x", value: "a"), .put(key: "x", value: "1"),
+      .put(key: "x", value: "nil"), .append(key: "x", value: "a"), .add(key: "x", amount: 1),
+      .delete(key: "x"), .put(key: "y", value: "a"), .get(key: "y"),
+    ]
+    var (verdicts, deferrals) = ([true: 0, false: 0], 0)
+    for seed in Seeds.part(0, of: 1, outOf: 1_000) {
+      var (run, random) = (Self(), SplitMix64(seed))
+      func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
+      let clients = [2, 3, 4, 7][below(4)]
+      var (open, isViolated, isLinearizable) = ([Int](), false, true)
+      while !isViolated, run.calls.count < 7 || !open.isEmpty {
+        if run.calls.count < 7, open.count < clients, clients == 7 || below(clients) > 0 {
+          let isFaulty = below(10) == 0
+          let call = run.send(operations[below(operations.count)], isFaulty: isFaulty)
+          if !isFaulty { open.append(call) }
+        } else if !run.calls.isEmpty, below(2) == 0 {
+          run.execute(below(run.calls.count))
+        } else if !open.isEmpty {
+          let lie = below(5) == 0 ? ["nil", "a", "1", "aa", "2"][below(5)] : nil
+          isViolated = run.accept(open.remove(at: below(open.count)), lie) != nil
+          isLinearizable = hasLinearization(run.calls)
+          // A verdict may be late only while the checker says that it has not reached every result.
+          if !isViolated, run.checker.backlog.deferredResults > 0, !open.isEmpty {
+            deferrals += 1
+          } else if isViolated == isLinearizable {
+            fail("linearizable: \(isLinearizable), but the checker disagrees", seed)
+          }
+        }
+      }
+      verdicts[isLinearizable, default: 0] += 1
+    }
+    #expect(
+      Seeds.chosen != nil || verdicts.values.allSatisfy { $0 > 250 } && deferrals > 10,
+      "\(verdicts) \(deferrals)")
+  }
+
+  @Test mutating func `names a stale read and the write that it missed`() throws {
+    #expect(accept(send(.put(key: "x", value: "a"))) == nil)
+    let found = accept(send(.get(key: "x")), "nil")
+    let violation = try #require(found)
+    #expect(violation.operation == .get(key: "x") && violation.accepted == "nil")
+    #expect(violation.predecessor?.operation == .put(key: "x", value: "a"))
+  }
+
+  @Test(arguments: [64, 512]) mutating func `keeps up with many concurrent operations`(width: Int) {
+    var open: [Int] = []
+    for number in 0..<3 * width {
+      open.append(
+        send(
+          [.add(key: "x", amount: 1), .get(key: "x"), .add(key: "x", amount: number)][number % 3]))
+      execute(number)
+      if open.count == width { #expect(accept(open.remove(at: number % 5)) == nil) }
+    }
+    #expect(checker.backlog.deferredResults > 0)
+    let violations = open.compactMap { accept($0, $0 == 3 * width - 9 ? "-1" : nil) }
+    #expect(violations.map(\.accepted) == ["-1"] && checker.backlog.abandonedKeys.isEmpty)
+  }
+
+  @Test(arguments: [false, true])
+  mutating func `checks each result at once in a long run`(withStuckCalls: Bool) {
+    let stuck = withStuckCalls ? [send(.get(key: "x")), send(.append(key: "x", value: "!"))] : []
+    var last = send(.add(key: "x", amount: 1))
+    for _ in 0..<1_000 {
+      let next = send(.add(key: "x", amount: 1))
+      #expect(accept(last) == nil)
+      last = next
+    }
+    #expect(checker.backlog.deferredResults == 0 && (withStuckCalls || checker.longestHistory < 16))
+    if let read = stuck.first { #expect(accept(read, "500") == nil) }
+    #expect(accept(last, "7")?.accepted == "7")
+  }
+
+  @Test mutating func `gives up only the key that has too many possible orders`() {
+    for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
+    #expect(accept(send(.get(key: "x")), "z") == nil)
+    #expect(checker.backlog.abandonedKeys == ["x"])
+    #expect(accept(send(.get(key: "y")), "z") != nil)
+  }
+}

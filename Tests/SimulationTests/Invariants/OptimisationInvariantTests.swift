@@ -1,0 +1,141 @@
+import Explanations
+import Language
+import Scenarios
+import Testing
+
+@testable import PBFT
+@testable import Simulation
+
+@Suite struct `Invariants under MACs and the optimisations` {
+  private static let keys = Configuration(scheme: .ideal)
+  private let signer = keys.signer(of: .client(alice))
+  private let n2 = SequenceNumber(2)
+
+  private func checker(_ change: (inout Settings) -> Void) -> InvariantChecker {
+    var settings = Settings()
+    change(&settings)
+    return InvariantChecker(settings: settings, clients: 1, forgetful: false)
+  }
+
+  private func append(by signer: Signer, _ value: String = "a") -> Request {
+    Request(.append(key: "x", value: value), timestamp: Timestamp(1), client: alice, by: signer)
+  }
+
+  private func play(_ text: String) throws -> World {
+    var player = ScenarioPlayer(try Scenario(parsing: text))
+    try player.play()
+    return player.history.world
+  }
+
+  /// alice's request has been executed tentatively, with result a, at seq 1 by R1 and at seq 2 by R2.
+  private func tentative() -> ServiceInvariantChecker {
+    var service = checker { $0.executesTentatively = true }.service
+    let request = append(by: signer)
+    service.requested(request)
+    for (replica, n) in [(r1, n1), (r2, n2)] {
+      service.executedTentatively(
+        TentativeExecution(
+          sequence: n, view: v0, batch: Batch([request]),
+          outcomes: [.init(request: request, result: "a", isSkipped: false)]), by: replica)
+    }
+    return service
+  }
+
+  @Test(arguments: ["a", "ba"])
+  func `an accepted tentative result must be the committed one`(committed: String) {
+    var service = tentative()
+    #expect(service.accepted(Timestamp(1), "a", alice).isEmpty)
+    #expect(service.executed(n1, .bogus, r0).isEmpty)
+    let found = service.executed(n2, 0, append(by: signer), committed, r0)
+    #expect(found.map(\.invariant) == (committed == "a" ? [] : [.clientAgrees]))
+    #expect(service.executed(n2, Batch.null.digest, r0).isEmpty)
+  }
+
+  @Test(arguments: [false, true])
+  func `it is wrong once other batches commit wherever it was executed`(acceptsFirst: Bool) {
+    var service = tentative()
+    var found = acceptsFirst ? service.accepted(Timestamp(1), "a", alice) : []
+    found += service.executed(n1, .bogus, r0)
+    #expect(found.isEmpty)
+    found += service.executed(n2, .bogus, r0)
+    if !acceptsFirst { found += service.accepted(Timestamp(1), "a", alice) }
+    #expect(
+      found.map(EventFormatter(cluster: .four).sentence) == [
+        "client-agrees is violated: alice accepted a for alice/1, but it was executed only tentatively, "
+          + "at seq 1 and seq 2, where other batches have committed"
+      ])
+  }
+
+  @Test func `a faulty replica's tentative result supports nothing`() {
+    var service = tentative()
+    for replica in [r1, r2] { service.markFaulty(replica, at: .start) }
+    #expect(service.accepted(Timestamp(1), "a", alice).map(\.invariant) == [.clientAgrees])
+  }
+
+  @Test(arguments: [false, true])
+  func `a request with MACs is identified by its digest`(signsRequests: Bool) {
+    var service = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }.service
+    service.requested(append(by: signer))
+    let found = service.executed(n1, 0, append(by: signer.corrupting), "a", r1)
+    #expect(found.map(\.invariant) == (signsRequests ? [.onlyRequested] : []))
+    let invented = service.executed(n2, 0, append(by: signer, "b"), "ab", r1)
+    #expect(invented.map(\.invariant) == [.onlyRequested])
+  }
+
+  @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
+  func `only a chosen checkpoint that was really taken covers a commit`(
+    wasTaken: Bool, chosen: Int, isCovered: Bool
+  ) {
+    var checker = checker { $0.usesMACs = true }
+    let (n5, key) = (SequenceNumber(5), Self.keys.signer(of: .replica(r1)))
+    for replica in [r0, r2] { _ = checker.reached(.prepared, v0, n1, .bogus, replica) }
+    _ = checker.service.took(n5, wasTaken ? .bogus : Batch.null.digest, r0)
+    let claims = Claims(low: n5, checkpoints: [.init(n5, .bogus)], prepared: [], prePrepared: [])
+    let newView = NewView(
+      view: View(1), viewChanges: [ViewChange(view: View(1), claims: claims, replica: r1, by: key)],
+      prePrepares: [], replica: r1, by: key)
+    let found = checker.entered(newView, r2, chosen: SequenceNumber(chosen))
+    #expect(found.map(\.invariant) == (isCovered ? [] : [.committedSurvives]))
+  }
+
+  @Test(arguments: [
+    ("back-off", ""), ("durable-prepared", "R2 omits A, although it sent a COMMIT for it before"),
+    (
+      "durable-prepared,durable-pre-prepared",
+      "R2 omits A from Q, although it pre-prepared it before"
+    ),
+  ])
+  func `a restarted replica must still claim what it voted for`(without: String, text: String)
+    throws
+  {
+    let world = try play(
+      """
+      world auth=macs scheme=ideal latency=60ms without=\(without)
+      request alice append x a
+      run \(text.contains("Q") ? 130 : 190)ms
+      crash R2
+      run 500ms
+      cut R0>R2
+      cut R1>R2
+      cut R3>R2
+      restart R2
+      request bob append x b
+      fire bob retry
+      run 3s
+      """)
+    let sentences = world.violations.filter { $0.invariant == .restartConsistent }
+      .map(world.formatter.sentence)
+    #expect(
+      text.isEmpty ? world.violations.isEmpty : sentences.first?.hasSuffix(text) == true,
+      "\(sentences)")
+  }
+
+  @Test func `linearizable is listed only where it is checked, and leaves out the clock`() throws {
+    #expect(!World(Self.keys).invariants.contains(.linearizable))
+    let world = try play(
+      "world reads=fast clock=1s scheme=ideal\nrequest alice put x a\nrequest alice get time\nrun 3s"
+    )
+    #expect(world.invariants.contains(.linearizable) && world.violations.isEmpty)
+    #expect(world.clients[0].accepted.flatMap { Int($0.result) } != nil)
+  }
+}
