@@ -79,10 +79,5 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether no lesson, exercise or quiz question covers it.
-  package var isLater: Bool {
-    switch self {
-    case .nondeterminism, .tentative: true
-    default: false
-    }
-  }
+  package var isLater: Bool { self == .nondeterminism }
 }

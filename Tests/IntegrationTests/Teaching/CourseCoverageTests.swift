@@ -48,7 +48,7 @@ import TmuxSupport
         pages.contains { $0.about.topics.contains(topic) }
           || QuizKind.allCases.contains { $0.topic == topic }, "\(topic)")
     }
-    #expect(CourseTopic.allCases.count(where: \.isLater) == 2)
+    #expect(CourseTopic.allCases.count(where: \.isLater) == 1)
   }
 
   @Test func `has an index in the manual that follows from the lessons`() throws {
