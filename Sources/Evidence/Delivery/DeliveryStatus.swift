@@ -88,6 +88,11 @@ extension RuleResult {
       .contains(rule)
   }
 
+  /// In a cluster with MACs: whether it rejects one copy of a message rather than its content.
+  package var rejectsMAC: Bool {
+    verdict == .refused && [.authentic, .keyCurrent, .ownWords].contains(rule)
+  }
+
   /// The delivery status that corresponds to this rule result.
   package var mark: DeliveryStatus.Category {
     switch verdict {

@@ -10,7 +10,7 @@ public struct EventArchive: Sendable {
   /// What is kept.
   public enum Subject: Hashable, Sendable {
     /// VIEW-CHANGE and NEW-VIEW messages on all their ways, views begun and entered, timers that ran out, crashes
-    /// and restarts, what was fetched, and rules switched on and off.
+    /// and restarts, what was fetched, VIEW-CHANGE-ACKs received, rollbacks, and rules switched on and off.
     case viewChanges
     /// Proposals, votes and CHECKPOINTs that were kept, refused or lost, and whatever became of replies.
     case strayVotes
@@ -91,8 +91,9 @@ public struct EventArchive: Sendable {
         .drop(_, let message, _, _, _), .observed(_, .judgedLater(let message, _)),
         .hold(_, let message, _, _), .release(_, let message, _, _, _),
         .alter(_, let message, _, _, _), .duplicate(_, _, let message, _, _, _):
+        if case .receive = kind, message.kind == .viewChangeAck { return true }
         return message.kind == .viewChange || message.kind == .newView
-      case .observed(_, .view), .crash, .restart: return true
+      case .observed(_, .view), .observed(_, .rolledBack), .crash, .restart: return true
       case .timerFired(_, let name): return name == .viewChange
       default: return false
       }

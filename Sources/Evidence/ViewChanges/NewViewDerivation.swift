@@ -13,6 +13,8 @@ package struct NewViewRow: Hashable, Sendable {
   package let proposed: Digest?
   /// There is a NEW-VIEW, and it does not propose what follows from V.
   package let isWrong: Bool
+  /// With MACs: the claims for it in V, and their counts.
+  package let claims: ClaimDecision.Row?
 
   package struct Proof: Hashable, Sendable {
     package let view: View
@@ -24,7 +26,12 @@ package struct NewViewRow: Hashable, Sendable {
 /// How the set O follows from V, for a NEW-VIEW that was sent or for one that would be sent now.
 package struct NewViewDerivation: Sendable {
   package let members: [ViewChange]
+  /// It is empty while ``isDecided`` is false.
   package let selection: Selection
+  /// With MACs: how the claims in V are weighed.
+  package let decision: ClaimDecision?
+  /// Whether V settles O; with MACs, more VIEW-CHANGEs may be needed.
+  package let isDecided: Bool
   package let newView: TrackedMessage<NewView>?
   package let rows: [NewViewRow]
   /// The rules that are off where O is computed.
@@ -34,15 +41,29 @@ package struct NewViewDerivation: Sendable {
   package static let mostRows = 200
 
   /// Computed with the function with which the primary proposes and every backup checks (§4.4).
-  package init(from members: [ViewChange], _ newView: TrackedMessage<NewView>?, rulesOff: RuleSet) {
+  package init(
+    from members: [ViewChange], _ newView: TrackedMessage<NewView>?, rulesOff: RuleSet,
+    under settings: Settings
+  ) {
     self.members = members
     self.newView = newView
     self.rulesOff = rulesOff
-    let selection = Selection(from: members, rulesOff: rulesOff)
-    self.selection = selection
+    let decision: ClaimDecision? =
+      settings.usesMACs
+      ? ClaimDecision(
+        members, members: settings.members, logSize: settings.logSize, rulesOff: rulesOff) : nil
+    let decided: Selection? =
+      switch decision?.choice {
+      case nil: Selection(from: members, rulesOff: rulesOff)
+      case .decided(let selection): selection
+      case .waits: nil
+      }
+    let selection: Selection = decided ?? Selection(from: [], rulesOff: rulesOff)
+    (self.selection, self.decision, isDecided) = (selection, decision, decided != nil)
     let sent = newView?.content.prePrepares
     var numbers = Set(selection.rows.prefix(Self.mostRows).map(\.sequence))
     for proposal in sent?.prefix(Self.mostRows) ?? [] { numbers.insert(proposal.sequence) }
+    for row in decision?.rows.prefix(Self.mostRows) ?? [] { numbers.insert(row.sequence) }
     // Where the null request is left out, the gap is shown.
     let last = min(selection.maxS, selection.minS + Self.mostRows).number
     for n in selection.minS.number..<max(last, selection.minS.number) {
@@ -53,7 +74,8 @@ package struct NewViewDerivation: Sendable {
       let proposed = sent?.first { $0.sequence == n }?.digest
       return NewViewRow(
         sequence: n, proofs: Self.proofs(of: n, in: members), computed: computed,
-        proposed: proposed, isWrong: sent != nil && proposed != computed?.digest)
+        proposed: proposed, isWrong: sent != nil && decided != nil && proposed != computed?.digest,
+        claims: decision?.rows.first { $0.sequence == n })
     }
   }
 
@@ -80,7 +102,7 @@ package struct NewViewDerivation: Sendable {
   /// Whether what was proposed is what follows from V.
   package var isRight: Bool {
     guard let sent = newView?.content.prePrepares else { return true }
-    return sent.map(\.sequence) == selection.rows.map(\.sequence)
+    return isDecided && sent.map(\.sequence) == selection.rows.map(\.sequence)
       && sent.map(\.digest) == selection.rows.map(\.digest)
   }
 }
@@ -89,7 +111,10 @@ extension ViewChangeRecord {
   /// O of each NEW-VIEW; before there is one, as it would be now.
   package func derivations(in world: World) -> [NewViewDerivation] {
     newViews.isEmpty
-      ? [NewViewDerivation(from: gathered(in: world), nil, rulesOff: world.rulesOff)]
+      ? [
+        NewViewDerivation(
+          from: gathered(in: world), nil, rulesOff: world.rulesOff, under: world.settings(of: view))
+      ]
       : newViews.map { derivation(of: $0, in: world) }
   }
 
@@ -98,7 +123,7 @@ extension ViewChangeRecord {
   {
     NewViewDerivation(
       from: newView.content.viewChanges, newView,
-      rulesOff: rulesOff(at: newView.step, in: world))
+      rulesOff: rulesOff(at: newView.step, in: world), under: world.settings(of: view))
   }
 
   /// Whether the new primary has never seen the requests of a digest: a PRE-PREPARE in O carries only that.

@@ -34,9 +34,14 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// The copies on their way to each replica; without a time while they are held.
   private var live: [[(id: Int, arrives: Instant?)]]
 
+  /// Whether it is sent again with fresh MACs, so that one copy can count after another was rejected.
+  private let isRenewable: Bool
+
   init(
-    _ content: Content, from sender: ReplicaID, number: Int, _ time: Instant, _ step: Int, _ n: Int
+    _ content: Content, from sender: ReplicaID, number: Int, _ time: Instant, _ step: Int, _ n: Int,
+    isRenewable: Bool
   ) {
+    self.isRenewable = isRenewable
     (self.content, self.sender, self.number) = (content, sender, number)
     (self.time, self.step) = (time, step)
     arrivals = Array(repeating: DeliveryRecord(), count: n)
@@ -46,7 +51,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// Where it stands at a replica: what has been decided there, or else the copy that arrives first.
   package func arrival(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
-    if arrival.isSettled { return arrival }
+    if isSettled(arrival) { return arrival }
     let copies = live[replica.index]
     guard let held = copies.first else { return arrival }
     let coming = copies.compactMap { copy in copy.arrives.map { (copy.id, $0) } }
@@ -56,6 +61,10 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
       (arrival.id, arrival.fate) = (held.id, .held)
     }
     return arrival
+  }
+
+  private func isSettled(_ arrival: DeliveryRecord) -> Bool {
+    arrival.isSettled && !(isRenewable && arrival.fate.refusal?.rejectsMAC == true)
   }
 
   /// A faulty sender has made it, and sent it to nobody.
@@ -77,7 +86,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
 
   mutating func take(_ update: Update, _ id: Int, to: ReplicaID, _ time: Instant, _ step: Int) {
     live[to.index].removeAll { $0.id == id }
-    let isSettled = arrivals[to.index].isSettled
+    let isSettled = isSettled(arrivals[to.index])
     if case .gone = update { return }
     if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
     switch update {
@@ -90,6 +99,15 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
       }
     case .gone: break
     }
+  }
+
+  /// A replica decides on the message, which it had held back.
+  mutating func judgedLater(
+    _ result: RuleResult, at replica: ReplicaID, _ time: Instant, _ step: Int
+  ) {
+    guard !isSettled(arrivals[replica.index]) else { return }
+    arrivals[replica.index] = DeliveryRecord(
+      fate: .judged(result), time: time, step: step, id: arrivals[replica.index].id)
   }
 
   /// Its sender holds it; nothing has to arrive for that.

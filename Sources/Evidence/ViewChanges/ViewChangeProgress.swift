@@ -11,6 +11,10 @@ package enum ViewChangeProgress: Hashable, Sendable {
   case notAsked(View, isActive: Bool, have: Int, need: VoteRequirement)
   /// As the new primary: holds `have` of the `need` VIEW-CHANGEs, and lacks those of the others.
   case collects(have: Int, need: VoteRequirement)
+  /// As the new primary with MACs: it holds enough VIEW-CHANGEs, but cannot use them yet.
+  case obstructed(NewViewObstacle)
+  /// With MACs: it holds the NEW-VIEW, but cannot verify the VIEW-CHANGEs of these replicas in it.
+  case verifies([ReplicaID])
   /// Its wait for the NEW-VIEW has not begun, since it holds too few VIEW-CHANGEs.
   case waitsForOthers(have: Int, need: VoteRequirement)
   /// It waits for the NEW-VIEW, which stands so with it; nil: there is none yet.
@@ -24,6 +28,8 @@ extension ViewChangeRecord {
     let settings = world.settings(of: view)
     if world.isCrashed(id) { return .crashed(since: crashed[id.index]) }
     if own.view > view { return .beyond(own.view, isActive: own.isActive) }
+    let unconfirmed: [ReplicaID] = own.unconfirmedViewChanges(for: view).map(\.replica)
+    if !unconfirmed.isEmpty { return .verifies(unconfirmed.sorted()) }
     if own.view < view {
       // f + 1 VIEW-CHANGEs of others for higher views: join the smallest of them (§4.5.2).
       let higher = own.viewChanges.count { $0.replica != id && $0.view > own.view }
@@ -32,6 +38,7 @@ extension ViewChangeRecord {
     if own.isActive {
       return .works(since: entered[id.index]?.time, leads: own.isPrimary)
     }
+    if let obstacle = own.newViewObstacle { return .obstructed(obstacle) }
     if own.isPrimary {
       return .collects(
         have: own.viewChanges.count { $0.view == view }, need: settings.need(.newView))
@@ -73,9 +80,39 @@ extension ViewChangeRecord {
     world.pbft(world.settings(of: view).primary(of: view))
   }
 
-  /// What the new primary would compute O from at this moment: what it holds; where it has gone on, what it
-  /// had been sent.
+  /// The replicas that have acknowledged a VIEW-CHANGE to the new primary, other than its author.
+  package func acknowledgers(of viewChange: ViewChange, in world: World) -> [ReplicaID] {
+    if let own = newPrimary(in: world), own.view < view || (own.view == view && !own.isActive) {
+      return own.acknowledgers(of: viewChange)
+    }
+    return acknowledgements.filter {
+      $0.digest == viewChange.digest && $0.replica != viewChange.replica
+    }.map(\.replica).uniqued().sorted()
+  }
+
+  /// How many VIEW-CHANGE-ACKs the new primary needs for another replica's VIEW-CHANGE: 2f - 1.
+  package func acknowledgementsNeeded(in world: World) -> Int {
+    let step: Int = newViews.first?.step ?? world.step
+    return rulesOff(at: step, in: world).contains(.viewChangeAck)
+      ? 0 : max(0, world.settings(of: view).needs.quorum - 2)
+  }
+
+  /// What the new primary would compute O from at this moment.
   package func gathered(in world: World) -> [ViewChange] {
+    let settings: Settings = world.settings(of: view)
+    let members: [ViewChange] = heldByPrimary(in: world)
+    let mine = members.filter { $0.replica == settings.primary(of: view) }.prefix(1)
+    let others = members.filter { $0.replica != settings.primary(of: view) }
+    if settings.usesMACs {
+      let need: Int = acknowledgementsNeeded(in: world)
+      return Array(mine) + others.filter { acknowledgers(of: $0, in: world).count >= need }
+    }
+    // V: the first 2f + 1 by arrival, the primary's own included (§4.4).
+    return Array(mine) + others.prefix(max(settings.needs.newView - mine.count, 0))
+  }
+
+  /// The VIEW-CHANGEs that the new primary holds; where it has gone on, those that it had received.
+  package func heldByPrimary(in world: World) -> [ViewChange] {
     guard let own = newPrimary(in: world) else { return [] }
     let primary: ReplicaID = own.id
     var members: [ViewChange]
@@ -90,10 +127,7 @@ extension ViewChangeRecord {
         members += viewChanges.filter { $0.arrivals[primary.index].fate == .own }.map(\.content)
       }
     }
-    // V: the first 2f + 1 by arrival, the primary's own included (§4.4).
-    let mine = members.filter { $0.replica == primary }.prefix(1)
-    let others = members.filter { $0.replica != primary }
-    return Array(mine) + others.prefix(max(world.settings(of: view).needs.newView - mine.count, 0))
+    return members
   }
 
   /// Whether a replica has entered the view alone: every other one that its NEW-VIEW has reached has refused it.

@@ -39,6 +39,15 @@ package struct ViewChangeRecord: Sendable {
 
   /// Whatever was asked of others because only its digest was known, and at which step.
   package private(set) var fetched: [(step: Int, by: ReplicaID, digest: Digest)] = []
+  /// The VIEW-CHANGE-ACKs that the new primary has counted.
+  private(set) var acknowledgements: [ViewChangeAck] = []
+  /// The tentative executions that replicas undid when they left their view for this one.
+  package private(set) var rollbacks:
+    [(replica: ReplicaID, undone: TentativeExecution, step: Int)] = []
+  /// The last rollback, until the event that follows shows its cause.
+  private var lastRollback: (replica: ReplicaID, undone: TentativeExecution, step: Int)?
+  private let usesMACs: Bool
+  private let primary: ReplicaID
   /// At which steps rules were switched.
   private var switches: [(step: Int, rule: Rule, isOn: Bool)] = []
   private let count: Int
@@ -51,6 +60,8 @@ package struct ViewChangeRecord: Sendable {
   package init(of view: View, _ past: some Sequence<TraceEvent>, in world: World) {
     self.view = view
     count = world.settings.machineCount
+    usesMACs = world.settings.usesMACs
+    primary = world.settings(of: view).primary(of: view)
     asked = Array(repeating: nil, count: count)
     entered = Array(repeating: nil, count: count)
     crashed = Array(repeating: nil, count: count)
@@ -82,6 +93,14 @@ package struct ViewChangeRecord: Sendable {
       send(id, message, to, arrivals[id], traceEvent)
     case .drop(let id, let message, _, .replica(let to), let loss):
       change(message, id, to, traceEvent, becomes: .lost(loss))
+    case .receive(_, .viewChangeAck(let ack), _, .replica(primary), let result):
+      if ack.view == view, result.verdict == .accepted { acknowledgements.append(ack) }
+    case .observed(.replica(let replica), .judgedLater(.newView(let content), let result))
+    where usesMACs && isOfThisView(content.view, content.replica):
+      let place = place(of: content, traceEvent.time, traceEvent.step)
+      newViews[place].judgedLater(result, at: replica, traceEvent.time, traceEvent.step)
+    case .observed(.replica(let replica), .rolledBack(let undone)):
+      lastRollback = (replica, undone, traceEvent.step)
     case .receive(let id, let message, _, .replica(let to), let finding):
       change(
         message, id, to, traceEvent,
@@ -97,6 +116,7 @@ package struct ViewChangeRecord: Sendable {
     case .crash(let replica): crashed[replica.index] = traceEvent.time
     case .restart(let replica):
       crashed[replica.index] = nil
+      if replica == primary, entered[replica.index] == nil { acknowledgements = [] }
       for place in viewChanges.indices where viewChanges[place].sender != replica {
         viewChanges[place].restarted(replica, traceEvent.time, traceEvent.step)
       }
@@ -124,6 +144,10 @@ package struct ViewChangeRecord: Sendable {
     _ traceEvent: TraceEvent
   ) {
     let (time, step) = (traceEvent.time, traceEvent.step)
+    if let rollback = lastRollback, rollback.replica == replica, rollback.step == step {
+      if view == self.view { rollbacks.append(rollback) }
+      lastRollback = nil
+    }
     if view > self.view {
       if movedOn[replica.index] == nil {
         movedOn[replica.index] = Departure(view: view, time: time)
@@ -179,20 +203,26 @@ package struct ViewChangeRecord: Sendable {
   private mutating func place(of content: ViewChange, _ time: Instant, _ step: Int) -> Int {
     // Most differ in the digest already.
     let known = viewChanges.firstIndex {
-      $0.content.digest == content.digest && $0.content == content
+      $0.content.digest == content.digest
+        && (usesMACs ? $0.content.isOfAuthor == content.isOfAuthor : $0.content == content)
     }
     if let known { return known }
     let number = viewChanges.count { $0.sender == content.replica }
     viewChanges.append(
-      TrackedMessage(content, from: content.replica, number: number, time, step, count))
+      TrackedMessage(
+        content, from: content.replica, number: number, time, step, count, isRenewable: usesMACs))
     return viewChanges.count - 1
   }
 
   private mutating func place(of content: NewView, _ time: Instant, _ step: Int) -> Int {
-    if let place = newViews.firstIndex(where: { $0.content == content }) { return place }
+    let known: Int? = newViews.firstIndex {
+      usesMACs ? $0.content.differsOnlyInMACs(from: content) : $0.content == content
+    }
+    if let known { return known }
     let number = newViews.count { $0.sender == content.replica }
     newViews.append(
-      TrackedMessage(content, from: content.replica, number: number, time, step, count))
+      TrackedMessage(
+        content, from: content.replica, number: number, time, step, count, isRenewable: usesMACs))
     return newViews.count - 1
   }
 
@@ -211,6 +241,16 @@ package struct ViewChangeRecord: Sendable {
         _ = place(of: member, newView.time, newView.step)
       }
     }
+  }
+}
+
+extension NewView {
+  fileprivate func differsOnlyInMACs(from other: NewView) -> Bool {
+    replica == other.replica && isOfAuthor == other.isOfAuthor
+      && viewChanges.map(\.digest) == other.viewChanges.map(\.digest)
+      && prePrepares.elementsEqual(other.prePrepares) {
+        $0.view == $1.view && $0.sequence == $1.sequence && $0.digest == $1.digest
+      }
   }
 }
 

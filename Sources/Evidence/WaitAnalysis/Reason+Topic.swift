@@ -20,6 +20,12 @@ extension Reason {
     case unaware
     case epochUnknown, epochEnds, hasLeft, election, primaryRecovers, primarySteppedDown,
       earlierRequestMissing
+    // The optimisations of section 5.1
+    case replyQuorum, mixedViews, otherResult, fullResult, retries, readWaits, readLost
+    case tentative, rolledBack, decisions
+    // MACs
+    case unusableMAC, invalidRequestMACs, unverifiedRequest, newViewWaits, acknowledgements
+    case unconfirmed
 
     /// When a chain has a link of this kind, in one plain sentence.
     public var sentence: String {
@@ -92,6 +98,24 @@ extension Reason {
       case .unset:
         "A view-change timer expired with no effect, or has not been set since a rule was toggled."
       case .unaware: "A replica does not know that it is missing anything, so it asks for nothing."
+      case .replyQuorum: "A client needs 2f + 1 matching replies rather than f + 1."
+      case .mixedViews: "A client has tentative replies from different views."
+      case .otherResult: "A replica's reply does not match the others."
+      case .fullResult: "A client has enough digest replies, but no full result that matches them."
+      case .retries: "A client will ask all replicas again after its timeout."
+      case .readWaits: "A replica cannot answer a READ from its present state."
+      case .readLost: "A READ or its answer is lost."
+      case .tentative: "A replica has executed a sequence number that has not committed there."
+      case .rolledBack: "A replica has rolled back a tentative execution."
+      case .decisions: "A replica has too few DECIDED messages for what others have executed."
+      case .unusableMAC: "A message has an invalid MAC, uses an old key, or was forwarded."
+      case .invalidRequestMACs: "A request has an invalid MAC for some replicas."
+      case .unverifiedRequest: "Too few replicas vouch for a request that a backup cannot verify."
+      case .newViewWaits:
+        "With MACs, the new primary lacks acknowledgements, a checkpoint, a choice for a sequence "
+          + "number, or a request."
+      case .acknowledgements: "The new primary has too few VIEW-CHANGE-ACKs for a VIEW-CHANGE."
+      case .unconfirmed: "A backup cannot verify a VIEW-CHANGE in the NEW-VIEW."
       }
     }
   }
@@ -139,6 +163,22 @@ extension Reason.Fact {
     case .apart: .apart
     case .split: .split
     case .next: .next
+    case .replyQuorum: .replyQuorum
+    case .mixedViews: .mixedViews
+    case .otherResult: .otherResult
+    case .fullResult: .fullResult
+    case .retries: .retries
+    case .readWaits: .readWaits
+    case .readLost: .readLost
+    case .tentative: .tentative
+    case .rolledBack: .rolledBack
+    case .decisions: .decisions
+    case .unusableMAC: .unusableMAC
+    case .invalidRequestMACs: .invalidRequestMACs
+    case .unverifiedRequest: .unverifiedRequest
+    case .newViewWaits: .newViewWaits
+    case .acknowledgements: .acknowledgements
+    case .unconfirmed: .unconfirmed
     }
   }
 }

@@ -99,6 +99,42 @@ public struct Reason: Hashable, Sendable {
     case epochEnds(ReplicaID, epoch: Int, at: SequenceNumber)
     /// The replica has entered this epoch, and is not one of its members.
     case hasLeft(ReplicaID, epoch: Int)
+
+    // Replies and reads (section 5.1)
+    /// The client needs 2f + 1 replies rather than f + 1.
+    case replyQuorum(ReplyQuorumCause)
+    /// The client holds tentative replies from these views.
+    case mixedViews(ClientID, [View])
+    /// A replica's reply differs from those that the client is counting.
+    case otherResult(ReplicaID, isOtherVersion: Bool)
+    /// Enough digests agree, but the full result of the designated replica is missing or wrong.
+    case fullResult(ClientID, from: ReplicaID, isWrong: Bool)
+    /// What the client does after its timeout.
+    case retries(ClientID, RetryPurpose)
+    case readWaits(ReplicaID, ReadObstacle)
+    /// Neither the READ for a replica nor its answer is in flight.
+    case readLost(ReplicaID)
+
+    // Tentative execution and decision forwarding
+    case tentative(ReplicaID, SequenceNumber)
+    /// The replica has undone what it executed tentatively in this view.
+    case rolledBack(ReplicaID, SequenceNumber, View)
+    /// The replica has too few matching DECIDED messages for what others have executed.
+    case decisions(ReplicaID, SequenceNumber, have: Int, need: Int)
+
+    // MACs
+    case unusableMAC(Message.Kind, from: ReplicaID, to: ReplicaID, MACProblem)
+    /// The request's MACs are invalid at these replicas.
+    case invalidRequestMACs(RequestName, [ReplicaID])
+    /// A backup holds back a PRE-PREPARE until enough replicas vouch for its request.
+    case unverifiedRequest(ReplicaID, SequenceNumber, have: Int, need: Int)
+    /// The new primary holds enough VIEW-CHANGEs, but cannot send the NEW-VIEW.
+    case newViewWaits(ReplicaID, View, NewViewObstacle)
+    /// The new primary has too few VIEW-CHANGE-ACKs for a replica's VIEW-CHANGE.
+    case acknowledgements(of: ReplicaID, at: ReplicaID, have: Int, need: Int)
+    /// A backup holds back a NEW-VIEW, and has too few VIEW-CHANGE-ACKs for one of its VIEW-CHANGEs.
+    case unconfirmed(ReplicaID, View, author: ReplicaID, have: Int, need: Int)
+
     // What lies at the end
     case message(Message.Kind, from: Principal, to: Principal, DeliveryProblem)
     case down(ReplicaID)

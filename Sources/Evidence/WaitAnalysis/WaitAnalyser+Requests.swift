@@ -5,14 +5,22 @@ internal import Simulation
 extension WaitAnalyser {
   mutating func whyWaits(_ request: Request, _ client: Client) -> Reason {
     self.request = request
+    // A READ needs no agreement, so neither a view change nor the links between replicas matter.
+    if client.isReading { return whyReadWaits(request, client) }
     let done = members.filter {
       !world.isFaulty($0.id)
         && $0.state.replies[request.client]?.hasExecuted(request.timestamp) == true
     }
-    let reason =
-      done.isEmpty ? whyNotExecuted(request) : whyNotAnswered(request, client, done.map(\.id))
-    // f + 1 that have executed it can answer, whatever keeps them apart.
-    if done.count < world.settings.needs.weak, let blamed = blamingLinks(reason) { return blamed }
+    let reason: Reason =
+      world.settings.hasOptimisations
+      ? whyNoResult(request, client, done: done.map(\.id))
+      : done.isEmpty ? whyNotExecuted(request) : whyNotAnswered(request, client, done.map(\.id))
+    // Those that have executed it can answer, whatever keeps them apart.
+    let needs: Thresholds = world.settings.needs
+    let canAnswer: Bool =
+      done.count >= (world.settings.needsReplyQuorum ? needs.quorum : needs.weak)
+      || done.count + tentativeExecutors(of: request).count >= needs.quorum
+    if !canAnswer, let blamed = blamingLinks(reason) { return blamed }
     // No view change repairs the links that a hand-over needs.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var more: [Reason] = []
@@ -62,13 +70,7 @@ extension WaitAnalyser {
     }.max()
     let fact: Reason.Fact = .replies(
       client.id, have: have ?? 0, need: client.settings.needs.replies)
-    if client.view.epoch < world.members.epoch, !world.rulesOff.contains(.repliesOfEpoch) {
-      // Only replies that were sent in the client's own epoch can still count.
-      let reply: Envelope? = replyInFlight(to: request) { $0.view.epoch == client.view.epoch }
-      return Reason(
-        fact,
-        [reply.map(travelling) ?? whyNoProof(at: .client(client.id), in: client.settings.members)])
-    }
+    if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = []
     for id in world.members.replicas where !client.replies.contains(where: { $0.replica == id }) {
       if let reason = whyInEarlierEpoch(replica(id)) {
@@ -113,7 +115,7 @@ extension WaitAnalyser {
     return best
   }
 
-  private mutating func whyNotExecuted(_ request: Request) -> Reason {
+  mutating func whyNotExecuted(_ request: Request) -> Reason {
     let end: SequenceNumber? = world.pendingMembers?.since
     // Once the last number of an epoch is executed, no view of it can order the request.
     if let end, !world.rulesOff.contains(.oldVotesVoid),
@@ -137,7 +139,7 @@ extension WaitAnalyser {
       return Reason(
         .primary(primary.id, view, trouble), remedy: remedy, suspicion(in: view, request))
     }
-    guard primary.waiting.contains(where: { $0.request == request }) else {
+    guard primary.waiting.contains(where: { isSame($0.request, request) }) else {
       let fates = fates(of: request, at: primary.id)
       let isComing = fates.contains(where: isMoving)
       return Reason(
@@ -165,7 +167,8 @@ extension WaitAnalyser {
     var best: (phase: Phase, n: SequenceNumber, replica: ReplicaID)?
     for own in running where own.view == view && own.isActive && !world.isFaulty(own.id) {
       for slot in own.log.slots
-      where slot.batch?.requests.contains(request) == true && slot.prePrepare != nil
+      where slot.batch?.requests.contains(where: { isSame($0, request) }) == true
+        && slot.prePrepare != nil
         && slot.sequence > own.lastExecuted
         && world.settings(at: slot.sequence).members.epoch == view.epoch
       {
@@ -179,13 +182,11 @@ extension WaitAnalyser {
   /// Where a request is that the primary should have.
   func fates(of request: Request, at primary: ReplicaID) -> [Reason] {
     let to = Principal.replica(primary)
-    if let copy = inFlight.first(where: { $0.to == to && $0.message == .request(request) }) {
-      return [travelling(copy)]
-    }
-    var found: [Reason] = []
+    if let copy = copy(of: request, to: primary) { return [travelling(copy)] }
+    var found: [Reason] = invalidMACs(of: request, at: [primary])
     if let fault = fault(.request, .client(request.client), to) { found.append(fault) }
     for own in running where own.id != primary {
-      guard own.waiting.contains(where: { $0.request == request }) else { continue }
+      guard own.waiting.contains(where: { isSame($0.request, request) }) else { continue }
       if let fault = fault(.request, .replica(own.id), to) { found.append(fault) }
     }
     let client = Principal.client(request.client)
@@ -204,7 +205,7 @@ extension WaitAnalyser {
     let backups = running.filter {
       $0.id != world.settings(of: view).primary(of: view) && $0.view == view && $0.isActive
     }
-    let without = backups.filter { !$0.waiting.contains(where: { $0.request == request }) }
+    let without = backups.filter { !$0.waiting.contains(where: { isSame($0.request, request) }) }
     guard !without.isEmpty else {
       guard let first = backups.first else { return [] }
       return [suspicion(of: first.id)]

@@ -3,8 +3,8 @@ internal import Simulation
 
 /// Why a number has not reached a milestone at a replica: for the grid's empty cells, and for requests.
 extension WaitAnalyser {
-  /// Nil where it has reached the milestone.
-  mutating func whyNot(
+  /// Follows the three phases; nil where the number has reached the milestone.
+  mutating func whyNotByVotes(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
     let own = replica(id)
@@ -88,6 +88,7 @@ extension WaitAnalyser {
       return Reason(.windowFull(own.id, n, high: own.high), whyNotStable(own))
     }
     if let slot = own.log[n], slot.prePrepare != nil { return unknownRequests(slot, at: own) }
+    if let reason = whyUnverified(n, own) { return reason }
     let primary = replica(own.primary)
     if primary.id == own.id { return whyNothingProposed(n, primary) }
     let proposal = primary.view == own.view ? primary.log[n]?.prePrepare : nil
@@ -159,9 +160,9 @@ extension WaitAnalyser {
 
   /// A request that a client waits for, and that has not reached the primary.
   private func request(missedBy primary: Replica) -> Request? {
-    world.clients.lazy.compactMap(\.outstanding).first { request in
+    world.clients.lazy.filter { !$0.isReading }.compactMap(\.outstanding).first { request in
       primary.state.replies[request.client]?.timestamp ?? Timestamp(0) < request.timestamp
-        && !primary.waiting.contains { $0.request == request }
+        && !primary.waiting.contains { isSame($0.request, request) }
     }
   }
 
@@ -177,13 +178,17 @@ extension WaitAnalyser {
 
   /// The replica knows only the digest of a PRE-PREPARE, and fetches its requests (§4.4).
   mutating func unknownRequests(_ slot: Slot, at own: Replica) -> Reason {
+    Reason(.requestsUnknown(own.id, slot.sequence), [whereIsBatch(slot.sequence, for: own)])
+  }
+
+  /// The DATA or FETCH for a batch that a replica lacks, or else its next attempt.
+  func whereIsBatch(_ n: SequenceNumber, for own: Replica) -> Reason {
     let to = Principal.replica(own.id)
     let answer = inFlight.first {
-      $0.to == to && $0.message.kind == .data && $0.message.sequence == slot.sequence
+      $0.to == to && $0.message.kind == .data && $0.message.sequence == n
     }
     let question = inFlight.first { $0.from == to && $0.message.kind == .fetch }
-    let cause = (answer ?? question).map(travelling) ?? earliestHelp(for: own)
-    return Reason(.requestsUnknown(own.id, slot.sequence), [cause])
+    return (answer ?? question).map(travelling) ?? earliestHelp(for: own)
   }
 
   // MARK: Votes
@@ -219,7 +224,7 @@ extension WaitAnalyser {
       : slot.commits.first { $0.replica == sender }.map { ($0.digest, .commit($0)) }
   }
 
-  private mutating func whyNoVote(
+  mutating func whyNoVote(
     _ kind: Message.Kind, _ n: SequenceNumber, _ accepted: PrePrepare, of sender: Replica,
     at own: Replica
   ) -> Reason {

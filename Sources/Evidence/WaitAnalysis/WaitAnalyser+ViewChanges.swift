@@ -25,8 +25,10 @@ extension WaitAnalyser {
   /// How far the change to a view has come.
   mutating func change(to view: View) -> Reason {
     let primary = replica(world.settings(of: view).primary(of: view))
+    let obstacle: NewViewObstacle? = primary.view == view ? primary.newViewObstacle : nil
     guard asked.insert(.view(view)).inserted else {
-      return viewChanges(at: primary, view, [])
+      return obstacle.map { Reason(.newViewWaits(primary.id, view, $0)) }
+        ?? viewChanges(at: primary, view, [])
     }
     if primary.view == view, primary.isActive { return others(in: view) }
     if let trouble = trouble(of: primary, in: view) {
@@ -42,6 +44,7 @@ extension WaitAnalyser {
         }
       }
     }
+    if let obstacle { return whyNoNewView(obstacle, at: primary) }
     return viewChanges(at: primary, view, whyNoViewChanges(view, at: primary))
   }
 
@@ -63,7 +66,7 @@ extension WaitAnalyser {
   }
 
   /// Which VIEW-CHANGEs a replica does not hold, and why each.
-  private mutating func whyNoViewChanges(_ view: View, at own: Replica) -> [Reason] {
+  mutating func whyNoViewChanges(_ view: View, at own: Replica) -> [Reason] {
     let isPrimary = own.id == world.settings(of: view).primary(of: view)
     var causes: [Reason] = []
     for sender in members {
@@ -119,6 +122,7 @@ extension WaitAnalyser {
     if world.isCrashed(own.id) { return down(own.id) }
     if let reason = whyInEarlierEpoch(own) { return reason }
     let wanted = max(own.view, working ?? own.view)
+    if let reason = whyUnconfirmed(wanted, at: own) { return reason }
     let primary = replica(world.settings(of: wanted).primary(of: wanted))
     if primary.view == wanted, primary.isActive, primary.id != own.id,
       own.view < wanted || !own.isActive

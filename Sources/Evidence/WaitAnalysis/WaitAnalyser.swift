@@ -48,10 +48,17 @@ struct WaitAnalyser {
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where fits: (Message) -> Bool, unsent: (inout Self) -> Reason
   ) -> Reason {
-    let copy = inFlight.first {
-      $0.to == to && $0.message.kind == kind && $0.message.author == from && fits($0.message)
+    var doomed: Reason?
+    for copy in inFlight
+    where copy.to == to && copy.message.kind == kind && copy.message.author == from
+      && fits(copy.message)
+    {
+      guard let reason = unusable(copy.message, from: copy.from, to: to) else {
+        return travelling(copy)
+      }
+      doomed = doomed ?? reason
     }
-    if let copy { return travelling(copy) }
+    if let doomed { return doomed }
     if case .replica(let sender) = from {
       if world.isCrashed(sender) { return down(sender) }
       if let misbehaviour = world.misbehaviour(of: sender)?.order {
@@ -60,6 +67,7 @@ struct WaitAnalyser {
     }
     guard isSent else { return unsent(&self) }
     if let fault = fault(kind, from, to, message) { return fault }
+    if let message, let reason = unusable(message, from: from, to: to) { return reason }
     if let message, let finding = refusal(of: message, from, to) {
       return Reason(
         .message(kind, from: from, to: to, .copy(.judged(finding), id: nil)), [repair(to, from)])
@@ -71,6 +79,20 @@ struct WaitAnalyser {
 
   func down(_ replica: ReplicaID) -> Reason {
     Reason(.down(replica), remedy: .restart(replica))
+  }
+
+  /// The fault of a replica that is Byzantine now; empty for any other.
+  func misbehaving(_ id: ReplicaID) -> [Reason] {
+    world.misbehaviour(of: id).map { [Reason(.misbehaves(id, $0.order), remedy: .honest(id))] }
+      ?? []
+  }
+
+  /// The first copy of a request that is on its way to a replica.
+  func copy(of request: Request, to id: ReplicaID) -> Envelope? {
+    inFlight.first {
+      guard $0.to == .replica(id), case .request(let sent) = $0.message else { return false }
+      return isSame(sent, request) && (sent.isAuthentic(for: id) || !world.settings.requestsUseMACs)
+    }
   }
 
   /// A copy on its way.
@@ -194,11 +216,10 @@ struct WaitAnalyser {
   /// sent to all (§4.1).
   func arrival(of request: Request, at id: ReplicaID) -> [Reason] {
     let (client, to) = (Principal.client(request.client), Principal.replica(id))
-    if let copy = inFlight.first(where: { $0.to == to && $0.message == .request(request) }) {
-      return [travelling(copy)]
-    }
+    if let copy = copy(of: request, to: id) { return [travelling(copy)] }
     let timer = isHeard(client) ? timer(client, .retry).map { [$0] } ?? [] : []
-    return (fault(.request, client, to).map { [$0] } ?? []) + timer
+    return (fault(.request, client, to).map { [$0] } ?? []) + invalidMACs(of: request, at: [id])
+      + timer
   }
 
   /// A chain that has nothing changeable at its end gets what happens next there.

@@ -70,8 +70,19 @@ extension Narrator {
       return "sends \(content(sent.message))"
         + (sent.message.isOfAuthor ? "" : " in the name of \(sent.message.author)")
         + " to \(names(sent.recipients))" + (times > 1 ? " \(times) times" : "")
+        + invalidMACs(in: sent)
         + (sent.lateArrival.map { ", delayed until \(formatter.seconds($0))" } ?? "")
     } + withheld.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
+  }
+
+  /// ` with an invalid MAC for R1`; empty if no recipient's MAC is spoilt.
+  private func invalidMACs(in sent: Multicast) -> String {
+    guard !sent.message.authenticator.isEmpty, sent.message.isOfAuthor else { return "" }
+    let rejecting: [Principal] = sent.recipients.filter {
+      if case .replica(let id) = $0 { !sent.message.isAuthentic(for: id) } else { false }
+    }
+    if rejecting.isEmpty { return "" }
+    return " with an invalid MAC" + (rejecting == sent.recipients ? "" : " for \(names(rejecting))")
   }
 
   private func names(_ nodes: [Principal]) -> String {
@@ -87,12 +98,13 @@ extension Narrator {
     }
     var fields: [String] = message.view.map { ["\(formatter.terms.view) \($0.name)"] } ?? []
     switch message {
-    case .reply(let reply): return "REPLY \(quoted(reply.result))"
+    case .reply(let reply):
+      return reply.isDigest ? "a digest REPLY" : "REPLY \(quoted(reply.result))"
     case .viewChange(let change):
-      fields += [
-        "checkpoint \(change.stable.sequence.number)",
-        "prepared " + entries(change.prepared.map { ($0.sequence, $0.digest) }),
-      ]
+      let prepared: [(SequenceNumber, Digest)] =
+        change.claims?.prepared.map { ($0.sequence, $0.digest) }
+        ?? change.prepared.map { ($0.sequence, $0.digest) }
+      fields += ["checkpoint \(change.low.number)", "prepared " + entries(prepared)]
     case .newView(let newView):
       fields += [
         "backed by " + newView.viewChanges.map(\.replica.description).joined(separator: " "),

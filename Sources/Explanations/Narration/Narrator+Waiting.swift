@@ -13,7 +13,7 @@ extension Narrator {
     // Sequence numbers are executed in order, so the lowest matters most.
     func order(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
-      case .replies: 0
+      case .replies, .fullResult: 0
       case .votes(_, let n, _, _, _), .notYet(_, _, let n): n.number
       default: .max
       }
@@ -74,6 +74,10 @@ extension Narrator {
   }
 
   private func variants(_ reason: Reason, towards goal: String) -> [String] {
+    // What a tentative or undone execution waits for is said by its cause.
+    if [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
+      return variants(reason.causes[0], towards: goal)
+    }
     let heads: [String] = missing(reason) ?? ["\(goal): \(formatter.brief(reason.fact))", goal]
     let endings: [String] = endings(reason)
     return heads.flatMap { head in endings.map { head + $0 } } + heads
@@ -110,6 +114,23 @@ extension Narrator {
       return reason.causes.first.flatMap(missing) ?? [
         "seq \(n.number) to be \(phase.word) at \(id)"
       ]
+    case .tentative, .rolledBack: return reason.causes.first { $0.fact != .split }.flatMap(missing)
+    case .fullResult(let client, _, _): return ["the full result at \(client)"]
+    case .decisions(let id, let n, let have, let need):
+      return ["\(more(.decided, have, need)) for seq \(n.number) at \(id)"]
+    case .unverifiedRequest(let id, let n, _, _):
+      return ["a backup to vouch for seq \(n.number), whose request \(id) cannot verify"]
+    case .unconfirmed(let id, _, let author, let have, let need):
+      return ["\(more(.viewChangeAck, have, need)) for \(author)'s VIEW-CHANGE at \(id)"]
+    case .newViewWaits(let id, _, let obstacle):
+      return switch obstacle {
+      case .acknowledgements: ["VIEW-CHANGE-ACKs at \(id)"]
+      case .checkpoint:
+        ["a VIEW-CHANGE that lets \(id) choose a checkpoint", "a VIEW-CHANGE at \(id)"]
+      case .undecided(let row, _, _):
+        ["a VIEW-CHANGE that lets \(id) decide \(row.sequence.label)", "a VIEW-CHANGE at \(id)"]
+      case .missingBody(_, let digest): ["\(id) to fetch \(formatter.name(of: digest))"]
+      }
     default: return nil
     }
   }
@@ -167,7 +188,7 @@ extension Narrator {
       .viewChanges(_, _, _, let have, let need), .election(_, _, _, let have, let need):
       coming >= need - have
     case .primary: next(in: reason) != nil
-    case .notYet: reason.causes.contains(where: canStillCome)
+    case .notYet, .tentative, .rolledBack: reason.causes.contains(where: canStillCome)
     default: false
     }
   }

@@ -64,6 +64,7 @@ package struct Narrator {
     case .timerFired(_, .retry): return "times out waiting for a result"
     case .timerFired(_, .resend): return "is still waiting"
     case .timerFired(_, .idle): return "is idle"
+    case .timerFired(_, .keyRefresh): return "replaces its MAC keys"
     case .observed(_, .requested(let request)): return "requests \(request.operation.text)"
     default: return nil
     }
@@ -73,6 +74,11 @@ package struct Narrator {
   package func name(_ message: Message, sentBy sender: Principal) -> String {
     let kind: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
+    if case .viewChangeAck(let ack) = message { return "\(kind) for \(ack.subject)'s VIEW-CHANGE" }
+    if case .reply(let reply) = message, reply.kind == .tentative || reply.isDigest {
+      return (reply.kind == .tentative ? "tentative " : "") + (reply.isDigest ? "digest " : "")
+        + kind
+    }
     if let digest = message.requestDigest { return "\(kind) for \(formatter.name(of: digest))" }
     if message.kind.role(in: formatter.protocol) == .elect, let view = message.view {
       return "\(kind) for \(formatter.terms.view) \(view.name)"
@@ -84,6 +90,7 @@ package struct Narrator {
   private func outcomes(of event: [TraceEvent], at actor: Principal, isFaulty: Bool) -> [String] {
     var best: (rank: Int, text: String)?
     var joining: [String] = []
+    var undoing: [String] = []
     let proposes: Bool = event.contains {
       $0.kind.copy?.message.author == actor
         && $0.kind.copy?.message.kind.role(in: formatter.protocol) == .propose
@@ -97,6 +104,11 @@ package struct Narrator {
           "joins \(finding.values[.have] ?? 0) \(finding.values[.have] == 1 ? "other" : "others") "
             + "in the view change"
         ]
+      case .observed(actor, .rolledBack(let undone)):
+        undoing = ["rolls back seq \(undone.sequence.number)"]
+      case .observed(actor, .executedBatch(let n, _))
+      where event.contains(where: { Self.confirmsTentative(n, $0) }):
+        found = (3, "commits its tentative execution of seq \(n.number)")
       case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
         // What a faulty primary logs need not be what it sends.
         if !isFaulty { found = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)") }
@@ -107,7 +119,13 @@ package struct Narrator {
       }
       if let found, found.rank >= best?.rank ?? 0 { best = found }
     }
-    return joining + (best.map { [$0.text] } ?? [])
+    return joining + undoing + (best.map { [$0.text] } ?? [])
+  }
+
+  /// Whether an event reports that a tentative execution has become final.
+  private static func confirmsTentative(_ n: SequenceNumber, _ event: TraceEvent) -> Bool {
+    guard case .observed(_, .held(let result)) = event.kind.ofEither else { return false }
+    return result.rule == .rollBack && result.verdict == .notYet && result.values[.n] == n.number
   }
 
   private func outcome(_ observation: Observation) -> (rank: Int, text: String)? {
@@ -128,7 +146,12 @@ package struct Narrator {
     case .held(let finding) where finding.rule == .stepDown && finding.verdict == .accepted:
       (5, "steps down")
     case .judged, .judgedLater, .held, .executed, .requested: nil
-    default: fatalError()  // FILL(why)
+    case .executedTentatively(let execution):
+      (3, "tentatively executes seq \(execution.sequence.number)")
+    case .answeredRead(let request, let result, _):
+      (3, "answers \(request.client)'s read with \(quoted(result))")
+    // It is reported beside the outcome that causes it.
+    case .rolledBack: nil
     }
   }
 
@@ -142,7 +165,8 @@ package struct Narrator {
     }
     guard let first = recipients.first else { return [] }
     let target: String =
-      recipients.count == 1 ? " to \(first)" : kinds == [.request] ? " to all replicas" : ""
+      recipients.count == 1
+      ? " to \(first)" : kinds == [.request] || kinds == [.read] ? " to all replicas" : ""
     if kinds == [.request], cause.copy?.message.kind == .request { return ["forwards it" + target] }
     return ["sends " + EventFormatter.list(kinds.map(\.rawValue)) + target]
   }

@@ -69,7 +69,11 @@ extension EventFormatter {
         "\(replica.id) has discarded the messages for \(n.label), because its stable checkpoint "
         + "at \(replica.low.label) covers them"
     }
-    guard let slot = replica.log[n], let accepted = slot.prePrepare else {
+    // After DECIDED messages, the slot may hold a proposal other than the executed one.
+    let hasSkippedVotes: Bool =
+      replica.settings.forwardsDecisions && n <= replica.lastExecuted
+      && replica.phase(of: n) < .committed
+    guard let slot = replica.log[n], let accepted = slot.prePrepare, !hasSkippedVotes else {
       return "\(done); its last executed sequence number is \(replica.lastExecuted.number)"
     }
     let proposal = "\(name(of: accepted.digest)) in \(label(accepted.view))"

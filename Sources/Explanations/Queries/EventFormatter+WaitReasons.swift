@@ -35,6 +35,7 @@ extension EventFormatter {
       "\(replica) has \(Self.share(have, of: need, .viewChange))"
     case .election(let kind, _, let replica, let have, let need):
       "\(replica) has \(Self.share(have, of: need, kind))"
+    case .newViewWaits(let primary, _, let obstacle): "\(primary) \(predicate(obstacle))"
     default: clause(fact, under: nil)
     }
   }
@@ -118,7 +119,8 @@ extension EventFormatter {
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
       .misbehaves(let replica, _),
       .notYet(let replica, _, _), .elsewhere(let replica, _, _), .notAsked(let replica, _),
-      .awaitsNewView(let replica, _, _):
+      .awaitsNewView(let replica, _, _), .unusableMAC(_, let replica, _, _),
+      .unconfirmed(let replica, _, _, _, _):
       replica
     default: nil
     }
@@ -164,7 +166,7 @@ extension EventFormatter {
     case .split: "the link faults prevent any new request from committing"
     case .next(let due): "the next event is at \(seconds(due))"
     case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: view(fact)
-    default: number(fact)
+    default: optimisationClause(fact) ?? number(fact)
     }
   }
 
@@ -289,7 +291,10 @@ extension EventFormatter {
     case .votes(kind, _, _, _, _): true
     case .viewChanges: kind == .viewChange
     case .awaitsNewView: kind == .newView
-    case .replies: kind == .reply
+    case .replies, .fullResult: kind == .reply
+    case .acknowledgements, .unconfirmed: kind == .viewChangeAck
+    case .newViewWaits: kind == .viewChange
+    case .decisions: kind == .decided
     default: false
     }
   }

@@ -25,6 +25,8 @@ extension ViewChangeFormatter {
       "still \(isActive ? "in" : "changing to") view \(lower.name)"
         + (have > 0 ? ", has \(have) of \(need) VIEW-CHANGEs" : "")
     case .collects(let have, let need): "has \(have) of \(need.now) VIEW-CHANGEs"
+    case .obstructed(let obstacle): formatter.predicate(obstacle)
+    case .verifies(let authors): "cannot verify \(possessive(authors)) in the NEW-VIEW"
     case .waitsForOthers(let have, let need): "has \(have) of \(need.now) VIEW-CHANGEs"
     case .waitsForNewView(let arrival):
       switch arrival?.fate {
@@ -46,6 +48,11 @@ extension ViewChangeFormatter {
     case .notAsked(let lower, _, _, _): return "\(lower)\(timer)"
     case .collects(let have, let need), .waitsForOthers(let have, let need):
       return "\(have)/\(need.now)\(timer)"
+    case .obstructed(.acknowledgements(let have, let need)):
+      return "\(have)/\(need) acknowledged\(timer)"
+    case .obstructed(.missingBody): return "fetching\(timer)"
+    case .obstructed: return "undecided\(timer)"
+    case .verifies: return "NEW-VIEW unverified\(timer)"
     case .waitsForNewView(let arrival):
       switch arrival?.fate {
       case .judged(let finding) where finding.verdict == .refused:

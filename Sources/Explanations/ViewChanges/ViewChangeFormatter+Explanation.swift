@@ -11,8 +11,7 @@ extension ViewChangeFormatter {
           .join, "No replica joins, however many VIEW-CHANGEs it receives.",
           "A replica that receives \(need(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
         ),
-      "3. The new primary \(primary) collects V, a set of \(need(.newView)) VIEW-CHANGEs. From V it computes O, "
-        + "the PRE-PREPAREs for \(name), and sends both in a NEW-VIEW.",
+      "3. " + thirdStep,
       "4. "
         + unless(
           .newViewComputed,
@@ -22,12 +21,29 @@ extension ViewChangeFormatter {
     ]
   }
 
+  /// What the new primary does.
+  private var thirdStep: String {
+    let end: String = "O, the PRE-PREPAREs for \(name), and sends both in a NEW-VIEW."
+    guard settings.usesMACs else {
+      return "The new primary \(primary) collects V, a set of \(need(.newView)) VIEW-CHANGEs. "
+        + "From V it computes \(end)"
+    }
+    let acknowledged: String = isOff(.viewChangeAck) ? "" : " that other replicas have acknowledged"
+    return "The new primary \(primary) collects V, at least \(need(.newView)) VIEW-CHANGEs"
+      + "\(acknowledged). Once enough claims in V agree, it computes \(end)"
+  }
+
   /// What a backup does when its timer expires.
   private var firstStep: String {
     let votes: String =
       isOff(.active)
       ? "keeps accepting PRE-PREPAREs, PREPAREs and COMMITs (rule active is disabled)"
       : "stops accepting PRE-PREPAREs, PREPAREs and COMMITs"
+    if settings.usesMACs {
+      return
+        "The backup \(votes). It sends a VIEW-CHANGE for \(name) that claims which checkpoints "
+        + "it holds (C), what it has prepared (P) and what it has pre-prepared (Q)."
+    }
     let prepared: String =
       isOff(.proofsInViewChange)
       ? "no prepared certificates (rule \(Rule.proofsInViewChange.name) is disabled)"

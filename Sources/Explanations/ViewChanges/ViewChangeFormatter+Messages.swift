@@ -95,17 +95,24 @@ extension ViewChangeFormatter {
       told[place].isNew = told[place].isNew || arrival.step == world.step
     }
     let texts = told.map { ("rejected by \(list($0.by)): \($0.sentence)", $0.isNew) }
-    return texts.isEmpty && !derivation.isRight
-      ? [("O differs from the set that V requires", false)] : texts
+    let flaw: String =
+      derivation.isDecided
+      ? "O differs from the set that V requires" : "the claims in V do not decide O"
+    return texts.isEmpty && !derivation.isRight ? [(flaw, false)] : texts
   }
 
   /// The reason of the choice, and whether the new primary can propose it at once, or could.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
-    let reasons = formatter.reasons(row, derivation.rulesOff)
+    let reasons: [String] =
+      derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
+      ?? formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.computed?.digest else { return reasons }
     let name = formatter.name(of: digest)
+    // With MACs, the new primary fetches before it sends the NEW-VIEW.
+    let last: Int = derivation.newView?.step ?? -1
+    let first: Int = settings.usesMACs ? viewChangeRecord.asked[primary.index]?.step ?? last : last
     let hasFetched = viewChangeRecord.fetched.contains {
-      $0.step == derivation.newView?.step && $0.by == primary && $0.digest == digest
+      $0.step >= first && $0.step <= last && $0.by == primary && $0.digest == digest
     }
     let told: (long: String, short: String)
     if viewChangeRecord.needsRequests(of: digest, at: row.sequence, in: world) {
@@ -144,6 +151,7 @@ extension ViewChangeFormatter {
     case .judged(let finding):
       switch finding.mark {
       case .refused: "rejected it at \(time) s"
+      case .kept where finding.rule == .ownWords: "cannot verify it yet"
       case .late: "received it but no longer needed it"
       default: "counted it at \(time) s"
       }

@@ -50,6 +50,16 @@ extension ViewChangeFormatter {
       }
       return
         "has \(have) of \(need.now) VIEW-CHANGEs and waits for \(missing(id, need.now - have))"
+    case .obstructed(let obstacle):
+      let isShort: Bool =
+        switch obstacle {
+        case .checkpoint, .undecided: !viewChangeRecord.missingViewChanges(id, in: world).isEmpty
+        case .acknowledgements, .missingBody: false
+        }
+      return formatter.predicate(obstacle)
+        + (isShort ? " and waits for the VIEW-CHANGE of \(missing(id, 1))" : "")
+    case .verifies(let authors):
+      return "cannot verify \(possessive(authors)) in the NEW-VIEW and waits for VIEW-CHANGE-ACKs"
     case .waitsForOthers(let have, let need):
       return
         "has \(have) of \(need.now) VIEW-CHANGEs and waits for \(missing(id, need.now - have))"

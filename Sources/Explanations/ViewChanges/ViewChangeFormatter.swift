@@ -85,13 +85,18 @@ package struct ViewChangeFormatter: Sendable {
       return "A message names this view, but no replica following the protocol has requested it."
     }
     let join = need(.join)
-    let held = viewChangeRecord.gathered(in: world).count
+    let held: Int =
+      settings.usesMACs
+      ? viewChangeRecord.heldByPrimary(in: world).count : viewChangeRecord.gathered(in: world).count
     let told =
       "\(replicaNames(asked, byName, list)) \(asked.count == 1 ? "has" : "have") requested \(name)"
     if asked.count < join.now {
       return isOff(.join)
         ? "\(told). No other replica will join, because rule join is disabled."
         : "\(told). Other replicas join only when they have \(join) VIEW-CHANGEs."
+    }
+    if case .obstructed(let obstacle) = viewChangeRecord.progress(of: primary, in: world) {
+      return "\(told). \(primary) \(state(obstacle))."
     }
     let newView = need(.newView)
     if held >= newView.now {
@@ -130,8 +135,14 @@ package struct ViewChangeFormatter: Sendable {
     let coming = those { $0 == .onItsWay }
     let refusing = those { $0 == .refused }
     let late = those { $0 == .late }.filter { !refusing.contains($0) && !coming.contains($0) }
+    let holding: [ReplicaID] = others.filter {
+      if case .verifies = viewChangeRecord.progress(of: $0, in: world) { true } else { false }
+    }
     let missing = others.filter {
-      !coming.contains($0) && !refusing.contains($0) && !late.contains($0) && !world.isCrashed($0)
+      !(coming + refusing + late + holding).contains($0) && !world.isCrashed($0)
+    }
+    if !holding.isEmpty {
+      parts.append("not yet verified by \(replicaNames(holding, byName, names))")
     }
     if !coming.isEmpty { parts.append("in flight to \(replicaNames(coming, byName, names))") }
     if !refusing.isEmpty { parts.append("rejected by \(replicaNames(refusing, byName, names))") }

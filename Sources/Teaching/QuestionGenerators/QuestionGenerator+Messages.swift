@@ -8,7 +8,7 @@ internal import Simulation
 extension QuestionGenerator {
   /// Makes up a message, lets it arrive in a copy of the world, and sees which rule refuses it.
   func refusal(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let active = correct.filter { $0.isActive && $0.transfer == nil }
+    let active = correct.filter { $0.isActive && $0.transfer == nil && $0.startOfView == $0.low }
     guard active.count > 2 else { return nil }
     let own = randomSource.one(of: active)
     let others = active.filter { $0.id != own.id && $0.view == own.view }
@@ -29,7 +29,8 @@ extension QuestionGenerator {
         refused = (finding.rule, message)
       }
     }
-    guard let (rule, message) = refused else { return nil }
+    // The question does not say which key a MAC uses.
+    guard let (rule, message) = refused, rule != .keyCurrent else { return nil }
     let accepted =
       own.lastExecuted.next <= own.high
       ? world.slotSummary(of: message.sequence ?? own.lastExecuted.next, at: own).prePrepare : nil
@@ -98,6 +99,9 @@ extension QuestionGenerator {
 
   /// f + 1 equal replies (§4.1).
   func replies(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    // Under these settings, f + 1 matching replies are not always enough (section 5.1).
+    guard !settings.executesTentatively, !settings.needsReplyQuorum, !settings.usesDigestReplies
+    else { return nil }
     let clients = world.clients.filter { $0.outstanding != nil }
     guard !clients.isEmpty else { return nil }
     let client = randomSource.one(of: clients)
@@ -133,7 +137,7 @@ extension QuestionGenerator {
 
   /// Lets the client's timer run out in a copy of the world, and sees what it sends (§4.1).
   func retry(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    let clients = world.clients.filter { $0.outstanding != nil }
+    let clients = world.clients.filter { $0.outstanding != nil && !$0.isReading }
     guard !clients.isEmpty else { return nil }
     let client = randomSource.one(of: clients)
     var after = world

@@ -15,7 +15,9 @@ extension QuestionGenerator {
     func milestone(_ replica: Replica) -> Milestone? {
       Milestone.allCases.last { $0.isReached(facts.sequence, at: replica) }
     }
-    guard let right = milestone(own), right != .executed else { return nil }
+    // After a tentative execution, both "prepared" and "executed" would be fair answers.
+    guard let right = milestone(own), right != .executed, own.tentative?.sequence != facts.sequence
+    else { return nil }
     var draft = QuestionDraft(
       subject: QuizSubject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
       text: "Which phase has \(facts.sequence.label) reached at \(own.id)?", right: right.word,
@@ -86,12 +88,16 @@ extension QuestionGenerator {
 
   /// Lets each message arrive in a copy of the world, and sees what follows.
   func executes(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    // A PREPARE, not a COMMIT, then leads to the execution (section 5.1).
+    guard !settings.executesTentatively else { return nil }
     let inFlight = world.inFlight
     var (right, wrong): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])
     for own in correct {
       for envelope in inFlight.filter({ $0.to == .replica(own.id) }).prefix(12) {
         var after = world
-        guard (try? after.perform(.deliver(.number(envelope.id)))) != nil else { continue }
+        guard let events = try? after.perform(.deliver(.number(envelope.id))),
+          !settings.usesMACs || !events.contains(where: isRejectionOfMAC)
+        else { continue }
         let isDone = after.lastExecuted(of: own.id) > own.lastExecuted
         if !isDone {
           wrong.append((envelope, own))
@@ -125,6 +131,12 @@ extension QuestionGenerator {
     return draft
   }
 
+  /// Whether an event rejects a message for a reason that the question would not show.
+  private func isRejectionOfMAC(_ event: TraceEvent) -> Bool {
+    guard case .receive(_, _, _, _, let result) = event.kind else { return false }
+    return result.rejectsMAC
+  }
+
   private func told(_ envelope: Envelope) -> String {
     "\(formatter.short(envelope.message)) from \(envelope.from)"
   }
@@ -133,6 +145,7 @@ extension QuestionGenerator {
   func window(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard !correct.isEmpty else { return nil }
     let own = randomSource.one(of: correct)
+    guard own.startOfView == own.low else { return nil }
     func window(_ replica: Replica) -> String {
       "\(replica.low.number + 1) to \(replica.high.number)"
     }

@@ -57,6 +57,8 @@ extension QuestionGenerator {
 
   /// Lets the timer of a replica run out in a copy of the world, and reads P.
   func prepared(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    // With MACs, P holds claims rather than certificates.
+    guard !settings.usesMACs else { return nil }
     let places = correct.filter { own in
       own.isActive && world.slotsInUse(at: own).contains { $0.prePrepare != nil }
     }
@@ -99,6 +101,8 @@ extension QuestionGenerator {
 
   /// Lets the timers of a quorum run out in a copy of the world, and computes O from their VIEW-CHANGEs.
   func proposals(_ randomSource: inout RandomSource) -> QuestionDraft? {
+    // With MACs, one claim is not enough, and O follows from other rules.
+    guard !settings.usesMACs else { return nil }
     var candidates = correct.filter(\.isActive).map(\.id)
     while candidates.count > cluster.quorum {
       candidates.remove(at: randomSource.below(candidates.count))
@@ -213,6 +217,11 @@ extension QuestionGenerator {
         $0.id > first && $0.to == .replica(own) && $0.message.kind == .viewChange
       }
       guard let copy, (try? after.perform(.deliver(.number(copy.id)))) != nil else { return nil }
+      // It is rejected if its MAC uses an old key.
+      guard
+        !settings.usesMACs
+          || after.pbft(own)?.viewChanges.contains(where: { $0.replica == sender }) == true
+      else { return nil }
       senders.append(sender)
     }
     let hasJoined = after.summary(of: own).view > view

@@ -29,6 +29,7 @@ extension ViewChangePresenter {
       case .refused: (time, .fault)
       // It had entered the view before, or gone on.
       case .late: ("late", .quiet)
+      case .kept where finding.rule == .ownWords: ("unverified", .plain)
       default: (time, .done)
       }
     }
@@ -67,6 +68,12 @@ extension ViewChangePresenter {
   func content(
     _ sent: TrackedMessage<ViewChange>, _ item: ViewChangeItem?, _ width: Int
   ) -> [ViewChangeLine] {
+    if let claims = sent.content.claims {
+      return formatter.details(of: sent, claims).flatMap {
+        ViewChangeLine.wrapping(
+          [Span($0.label, .label), Span($0.text)], width: width, indent: 7, under: item)
+      }
+    }
     let stable = sent.content.stable
     let signers = stable.checkpoints.map(\.replica).sorted()
     var lines: [[Span]] = [

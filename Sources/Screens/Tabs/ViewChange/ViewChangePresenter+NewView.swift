@@ -28,6 +28,10 @@ extension ViewChangePresenter {
       short =
         newView.isKeptBack
         ? "NEW-VIEW\(differs) withheld" : "NEW-VIEW\(differs) at \(scene.time(newView.time))"
+    } else if members.isEmpty, !viewChangeRecord.heldByPrimary(in: world).isEmpty {
+      let text: String = "The new primary \(primary) has no acknowledged VIEW-CHANGE yet."
+      let line = ViewChangeLine([Span(text, .quiet)])
+      return ([line], [line])
     } else if members.isEmpty {
       let text =
         world.isCrashed(primary)
@@ -35,6 +39,8 @@ extension ViewChangePresenter {
         : "The new primary \(primary) has no VIEW-CHANGE for \(name) yet."
       let line = ViewChangeLine([Span(text, Style.quiet.changed(if: isNew))])
       return ([line], [line])
+    } else if !derivation.isDecided {
+      (lead, short) = ("No NEW-VIEW yet", "So far")
     } else {
       lead =
         world.isCrashed(primary) || world.summary(of: primary).view > view
@@ -42,7 +48,9 @@ extension ViewChangePresenter {
       short = "If sent"
     }
     let set = "V = {\(names(members.sorted()))}"
-    let explained: String = ":  V = VIEW-CHANGEs of \(names(members.sorted()))"
+    let isFiltered: Bool = derivation.decision != nil && derivation.newView == nil
+    let explained: String =
+      ":  V = \(isFiltered ? "acknowledged " : "")VIEW-CHANGEs of \(names(members.sorted()))"
     let leadLines: [[Span]] = [
       [Span(lead, style), Span(explained + ", O = PRE-PREPAREs")],
       [Span(lead, style), Span(explained)], [Span(lead, style), Span(":  \(set)")],
@@ -64,9 +72,13 @@ extension ViewChangePresenter {
         "min-s = \(minS) (latest stable checkpoint), max-s = \(maxS) (\(highest))",
         "min-s = \(minS) (checkpoint), max-s = \(maxS) (\(highest))",
       ])
-    var long = [
-      ViewChangeLine(leadLine, item), ViewChangeLine([Span(meaning)], item, isFirst: false),
-    ]
+    let start: [String] =
+      derivation.decision.map { decision in
+        formatter.checkpointChoice(decision, of: members.count).map { scene.fitting(width, $0) }
+      } ?? [meaning]
+    var long: [ViewChangeLine] =
+      [ViewChangeLine(leadLine, item)]
+      + start.map { ViewChangeLine([Span($0)], item, isFirst: false) }
     var openedLines: [ViewChangeLine] = []
     if let item,
       scene.model.viewChange.opened.contains(item)
@@ -74,7 +86,11 @@ extension ViewChangePresenter {
       openedLines = opened(derivation, item, width)
     }
     long += openedLines
-    let bounds = "min-s = \(minS)  max-s = \(maxS)"
+    let bounds: String =
+      derivation.decision.map { decision in
+        decision.checkpoint.map { "from checkpoint \($0.entry.sequence.number)" }
+          ?? "no checkpoint yet"
+      } ?? "min-s = \(minS)  max-s = \(maxS)"
     let shortLine = scene.fitting(
       width,
       [
@@ -149,9 +165,12 @@ extension ViewChangePresenter {
     guard !derivation.members.isEmpty else {
       return ViewChangeSection([title.long + [.blank], title.long], losses: [0, 1])
     }
+    let arrivals = derivation.newView.map { [self.arrivals($0, .newView(index))] } ?? []
+    if let decision = derivation.decision {
+      return claimSection(derivation, decision, index, title: title, arrivals: arrivals, width)
+    }
     let rows = self.rows(derivation, index, width)
     let short = title.short + rows.lines
-    let arrivals = derivation.newView.map { [self.arrivals($0, .newView(index))] } ?? []
     return ViewChangeSection(
       [
         title.long + arrivals + rows.heading + rows.lines + [.blank],
@@ -217,7 +236,7 @@ extension ViewChangePresenter {
     return ([ViewChangeLine([Span(head, Style(.label, .bold))])], lines)
   }
 
-  private func previousRows(_ index: Int) -> [NewViewRow] {
+  func previousRows(_ index: Int) -> [NewViewRow] {
     let earlier = then.viewChangeRecord.derivations(in: scene.before)
     return earlier[min(index, earlier.count - 1)].rows
   }

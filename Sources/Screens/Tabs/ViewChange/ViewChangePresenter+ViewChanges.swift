@@ -40,12 +40,23 @@ extension ViewChangePresenter {
       ?? Self.choices[Self.choices.count - 1]
     let rows = table(columns, width)
     let silent = silentLines(width)
+    let rollbacks: [ViewChangeLine] = formatter.rollbacks.map { texts, isNew in
+      ViewChangeLine([Span(scene.fitting(width, texts), Style.plain.changed(if: isNew))])
+    }
     let notes = refusals(width)
     let legend = ViewChangeLine([Span(self.legend(width), .quiet)])
-    let meanings: [String] = [
-      "h = last stable checkpoint, C = its proof, P = prepared certificates",
-      "h = stable checkpoint, C = its proof, P = prepared requests",
-    ]
+    let meanings: [String] =
+      world.settings.usesMACs
+      ? [
+        "h = last stable checkpoint, C = checkpoints held, P = prepared, Q = pre-prepared, "
+          + "ACKs = VIEW-CHANGE-ACKs at \(primary)",
+        "h = stable checkpoint, C = checkpoints held, P = prepared, Q = pre-prepared",
+        "C = checkpoints, P = prepared, Q = pre-prepared",
+      ]
+      : [
+        "h = last stable checkpoint, C = its proof, P = prepared certificates",
+        "h = stable checkpoint, C = its proof, P = prepared requests",
+      ]
     let symbols: ViewChangeLine = ViewChangeLine([Span(scene.fitting(width, meanings), .quiet)])
     func opened(_ all: Bool) -> [ViewChangeLine] {
       rows.flatMap { line -> [ViewChangeLine] in
@@ -60,11 +71,11 @@ extension ViewChangePresenter {
       }
     }
     let together = silentTogether.map { [ViewChangeLine([Span($0, .quiet)])] } ?? []
-    let rest: [ViewChangeLine] = silent + notes
+    let rest: [ViewChangeLine] = silent + rollbacks + notes
     let end: [ViewChangeLine] = [symbols, legend]
     let all: [ViewChangeLine] = opened(true) + rest + end
     let chosen: [ViewChangeLine] = opened(false)
-    let shortest: [ViewChangeLine] = chosen + (together.isEmpty ? silent : together)
+    let shortest: [ViewChangeLine] = chosen + (together.isEmpty ? silent : together) + rollbacks
     return ViewChangeSection(
       [
         all, chosen + rest + end, chosen + rest + [symbols], chosen + rest, shortest,
@@ -80,7 +91,7 @@ extension ViewChangePresenter {
     }
     let senders = viewChangeRecord.viewChanges.map(formatter.sender)
     let whens = viewChangeRecord.viewChanges.map { when($0, columns.showsWhy) }
-    let lows = viewChangeRecord.viewChanges.map { "\($0.content.stable.sequence.number)" }
+    let lows = viewChangeRecord.viewChanges.map { "\($0.content.low.number)" }
     let signers = viewChangeRecord.viewChanges.map {
       self.signers($0.content, columns.namesSigners)
     }
@@ -101,10 +112,19 @@ extension ViewChangePresenter {
       "from".left(widths.sender), "sent".left(widths.when), "h".left(widths.low),
       "C".left(widths.signers), heading.left(widths.proofs),
     ].joined(separator: " ")
+    let extras: [(heading: String, cells: [String], width: Int)] = claimColumns(columns.proofs).map
+    {
+      ($0.heading, $0.cells, widest($0.cells, $0.heading))
+    }
+    for extra in extras { head += "  " + extra.heading.left(extra.width) }
     for name in names { head += gap + name.left(cellWidth) }
     var lines = [ViewChangeLine([Span(head, Style(.label, .bold))])]
     for (row, sent) in viewChangeRecord.viewChanges.enumerated() {
       let isNew = sent.step == world.step
+      let digests: [Digest] =
+        sent.content.claims.map { ($0.prepared + $0.prePrepared).map(\.digest) }
+        ?? sent.content.prepared.map(\.digest)
+      let rest: String = extras.map { "  " + $0.cells[row].left($0.width) }.joined()
       var line = ViewChangeLine(
         [
           Span(senders[row].left(widths.sender), Style(.viewChange, .bold).changed(if: isNew)),
@@ -112,7 +132,7 @@ extension ViewChangePresenter {
           Span(" " + signers[row].left(widths.signers)),
         ]
           + scene.colouring(
-            sent.content.prepared.map(\.digest), in: Span(" " + proofs[row].left(widths.proofs))),
+            digests, in: Span(" " + proofs[row].left(widths.proofs) + rest)),
         .viewChange(sent.sender, sent.number))
       for (place, id) in ids.enumerated() {
         let span = cells[row][place]
@@ -155,6 +175,9 @@ extension ViewChangePresenter {
   }
 
   private func signers(_ content: ViewChange, _ byName: Bool) -> String {
+    if let claims = content.claims {
+      return claims.checkpoints.map { "\($0.sequence.number)" }.joined(separator: ",")
+    }
     let signers = content.stable.checkpoints.map(\.replica).sorted()
     if signers.isEmpty { return "-" }
     return byName ? names(signers) : "\(signers.count)"
@@ -162,18 +185,19 @@ extension ViewChangePresenter {
 
   private func proofsHeading(_ detail: Int) -> [String] {
     switch detail {
-    case 0:
+    case 0 where !world.settings.usesMACs:
       [
         "P = seq:request (view, PREPAREs from)", "P = seq:request (view, senders)", "P (prepared)",
         "P",
       ]
-    case 1: ["P = seq:request view", "P (prepared)", "P"]
+    case 0, 1: ["P = seq:request view", "P (prepared)", "P"]
     case 2: ["P = seq:request", "P (prepared)", "P"]
     default: ["P"]
     }
   }
 
   private func proofs(_ content: ViewChange, _ detail: Int) -> String {
+    if let claims = content.claims { return entries(claims.prepared, detail) }
     if content.prepared.isEmpty { return detail < 2 ? "empty" : "-" }
     if detail == 3 { return "\(content.prepared.count)" }
     let views = Set(content.prepared.map(\.view))

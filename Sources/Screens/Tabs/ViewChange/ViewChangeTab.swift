@@ -107,6 +107,7 @@ extension ViewChangePresenter {
     guard hasBegun else { return [title, formatter.states()] + formatter.explanation + replicas }
     return [title, formatter.states()]
       + viewChangeRecord.viewChanges.flatMap(plainModeLines) + formatter.refusedAsks.map(\.text)
+      + formatter.rollbacks.map { $0.texts[0] }
       + derivations.indices.flatMap { plainModeLines(derivations[$0], $0) } + replicas
   }
 
@@ -131,6 +132,14 @@ extension ViewChangePresenter {
       let others = formatter.members.filter { $0 != sent.sender }
       return "NEW-VIEW: "
         + others.map { "\($0) \(formatter.words(sent.arrival(at: $0)))" }.joined(separator: ", ")
+    }
+    if let decision = derivation.decision {
+      let lead: [String] = title(derivation, index, .max).long.prefix(1).map(\.words)
+      let start: [String] =
+        derivation.members.isEmpty
+        ? [] : formatter.checkpointChoice(decision, of: derivation.members.count).map { $0[0] }
+      return lead + start + [places].compactMap { $0 } + formatter.refusals(derivation).map(\.text)
+        + plainModeClaims(derivation, decision)
     }
     let rows = derivation.rows.map { row in
       let digest = newView == nil ? row.computed?.digest : row.proposed

@@ -1,0 +1,50 @@
+public import PBFT
+
+/// Why a new primary that uses MACs sends no NEW-VIEW, although it holds enough VIEW-CHANGEs (2002 paper).
+public enum NewViewObstacle: Hashable, Sendable {
+  /// Too few of the VIEW-CHANGEs have been acknowledged.
+  case acknowledgements(have: Int, need: Int)
+  /// No checkpoint is both held by `holders` replicas and not passed by `quorum` replicas.
+  case checkpoint(holders: Int, quorum: Int)
+  /// The claims allow neither a request nor null at a sequence number.
+  case undecided(ClaimDecision.Row, vouchers: Int, quorum: Int)
+  /// It has only the digest of the batch that it must re-propose.
+  case missingBody(SequenceNumber, Digest)
+}
+
+extension Replica {
+  /// What keeps this new primary from using the VIEW-CHANGEs that it holds.
+  ///
+  /// It is nil without MACs, at any other replica, and while too few VIEW-CHANGEs have arrived.
+  package var newViewObstacle: NewViewObstacle? {
+    let need: Int = settings.needs.newView
+    guard settings.usesMACs, !isActive, isPrimary,
+      viewChanges.count(where: { $0.view == view }) >= need
+    else { return nil }
+    let usable: [ViewChange] = acknowledgedViewChanges
+    guard usable.count >= need else { return .acknowledgements(have: usable.count, need: need) }
+    let decision: ClaimDecision = ClaimDecision(
+      usable, members: settings.members, logSize: settings.logSize, rulesOff: settings.rulesOff)
+    if case .decided(let selection) = decision.choice {
+      return missingBodies(of: selection).first.map { .missingBody($0.sequence, $0.digest) }
+    }
+    guard let open = decision.rows.first(where: { $0.outcome == .waits }) else {
+      return .checkpoint(holders: decision.weak, quorum: decision.quorum)
+    }
+    return .undecided(open, vouchers: decision.weak, quorum: decision.quorum)
+  }
+
+  /// The VIEW-CHANGEs that keep this backup from accepting the NEW-VIEW that it holds for a view.
+  package func unconfirmedViewChanges(for view: View) -> [ViewChange] {
+    unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmed)
+  }
+
+  /// The checkpoint that its view starts from, which with MACs can be above its low watermark.
+  package var startOfView: SequenceNumber {
+    guard settings.usesMACs, let newView else { return low }
+    let decision: ClaimDecision = ClaimDecision(
+      newView.viewChanges, members: settings.members, logSize: settings.logSize,
+      rulesOff: settings.rulesOff)
+    return max(low, decision.checkpoint?.entry.sequence ?? low)
+  }
+}

@@ -1,0 +1,133 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The reasons for waiting that arise with MACs and the optimisations of section 5.
+extension EventFormatter {
+  /// The clause for such a fact; nil for any other.
+  func optimisationClause(_ fact: Reason.Fact) -> String? {
+    replyClause(fact) ?? executionClause(fact) ?? macClause(fact)
+  }
+
+  private func replyClause(_ fact: Reason.Fact) -> String? {
+    switch fact {
+    case .replyQuorum(let cause):
+      let why: String =
+        switch cause {
+        case .tentative: "a tentative execution can be rolled back, so its result needs"
+        case .read: "a read is not ordered, so its result needs"
+        case .fastReads: "a fast read must see every accepted write, so each result needs"
+        case .setting: "with replies=quorum, each result needs"
+        }
+      return cluster.counted("\(why) 2f + 1 matching replies")
+    case .mixedViews(let client, let views):
+      return "\(client) has tentative replies from views \(Self.list(views.map(\.name))), and only "
+        + "those of one view count together"
+    case .otherResult(let replica, let isOtherVersion):
+      return isOtherVersion
+        ? "\(replica) has read the same value from another version of the key, which does not match"
+        : "\(replica) has replied with a different result"
+    case .fullResult(let client, let replier, let isWrong):
+      return "\(client) has enough matching digests, but "
+        + (isWrong
+          ? "the full result from \(replier) does not match them"
+          : "not the full result from \(replier)")
+    case .retries(let client, .orderedRead):
+      return "after a timeout, \(client) sends the read again as an ordered request"
+    case .retries(let client, .fullResult):
+      return "after a timeout, \(client) asks all replicas for the full result"
+    case .retries(let client, .committedReplies(let need)):
+      return "after a timeout, \(client) asks again, and then needs only "
+        + (need == 1 ? "1 committed reply" : "\(need) committed replies")
+    case .readLost(let replica): return "the READ to \(replica) or its answer is lost"
+    case .readWaits(let replica, let obstacle):
+      return "\(replica) holds back its answer until \(end(of: obstacle))"
+    default: return nil
+    }
+  }
+
+  private func end(of obstacle: Reason.ReadObstacle) -> String {
+    switch obstacle {
+    case .uncommitted(let n): "its tentative execution of \(n.label) commits"
+    case .rolledBack(let n): "it has executed \(n.label), for which it may have replied before"
+    case .changingView(let view): "it has entered view \(view.name)"
+    case .missingState(let n): "it has the state at \(n.label)"
+    case .endOfEpoch(let n): "the next epoch starts, because its own ends at \(n.label)"
+    }
+  }
+
+  private func executionClause(_ fact: Reason.Fact) -> String? {
+    switch fact {
+    case .tentative(let replica, let n):
+      "\(replica) has executed \(n.label) only tentatively, as it has not committed there"
+    case .rolledBack(let replica, let n, let view):
+      "\(replica) has rolled back its tentative execution of \(n.label) from view \(view.name)"
+    case .decisions(let replica, let n, let have, let need):
+      "others have executed \(n.label), and \(replica) has \(have) of the \(need) DECIDED messages "
+        + "that would let it follow"
+    default: nil
+    }
+  }
+
+  private func macClause(_ fact: Reason.Fact) -> String? {
+    switch fact {
+    case .unusableMAC(let kind, let author, let receiver, let problem):
+      let why: String =
+        switch problem {
+        case .invalid: "its MAC is invalid"
+        case .oldKey: "its MAC uses a key that \(receiver) has replaced"
+        case .forwarded(let sender): "\(sender) forwards it, and a MAC counts only from its author"
+        }
+      return "\(author)'s \(kind.rawValue) cannot count at \(receiver), because \(why)"
+    case .invalidRequestMACs(let request, let replicas):
+      return "\(request) has an invalid MAC for \(Self.list(replicas))"
+    case .unverifiedRequest(let replica, let n, let have, let need):
+      return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and only "
+        + "\(have) of \(need) required replicas \(have == 1 ? "vouches" : "vouch") for it"
+    case .newViewWaits(let primary, let view, let obstacle):
+      return "\(primary), the primary of view \(view.name), \(predicate(obstacle))"
+        + details(obstacle)
+    case .acknowledgements(let author, let primary, let have, let need):
+      return "\(primary) has \(have) of \(need) required VIEW-CHANGE-ACK\(need == 1 ? "" : "s") "
+        + "for \(author)'s VIEW-CHANGE"
+    case .unconfirmed(let replica, let view, let author, let have, let need):
+      return "\(replica) cannot verify \(author)'s VIEW-CHANGE in the NEW-VIEW for view "
+        + "\(view.name), and has \(have) of \(need) required VIEW-CHANGE-ACK\(need == 1 ? "" : "s") "
+        + "for it"
+    default: return nil
+    }
+  }
+
+  /// What holds up a new primary, to follow its name.
+  func predicate(_ obstacle: NewViewObstacle) -> String {
+    switch obstacle {
+    case .acknowledgements(let have, let need):
+      "has \(have) of \(need) required acknowledged VIEW-CHANGEs"
+    case .checkpoint: "cannot choose a checkpoint yet"
+    case .undecided(let row, _, _): "cannot decide \(row.sequence.label) yet"
+    case .missingBody(let n, let digest):
+      "must fetch \(name(of: digest)) before it can re-propose it at \(n.label)"
+    }
+  }
+
+  /// The counts behind an obstacle, to follow its predicate.
+  func details(_ obstacle: NewViewObstacle) -> String {
+    switch obstacle {
+    case .checkpoint(let holders, let quorum):
+      return ": none is both held by \(holders) replicas and not yet passed by \(quorum)"
+    case .undecided(let row, let vouchers, let quorum):
+      let claims: [String] = row.candidates.map { candidate in
+        let shortage: String =
+          candidate.vouchers.count < vouchers
+          ? "is vouched for by \(candidate.vouchers.count) of \(vouchers) needed"
+          : "has no conflict at \(candidate.unopposed.count) of \(quorum) needed"
+        return
+          "\(name(of: candidate.entry.digest)) from view \(candidate.entry.view.name) \(shortage)"
+      }
+      let null: String = "\(row.unprepared.count) of \(quorum) needed for null prepared nothing"
+      return ": " + (claims + [null]).joined(separator: "; ")
+    case .acknowledgements, .missingBody: return ""
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// The view change with MACs: what each replica claims, and how the claims are weighed (2002 paper).
+extension ViewChangeFormatter {
+  /// `1 of 2`; `3 (need 2)` once there are more than enough.
+  package static func tally(_ have: Int, _ need: Int) -> String {
+    have > need ? "\(have) (need \(need))" : "\(have) of \(need)"
+  }
+
+  /// `R3's VIEW-CHANGE`, or `the VIEW-CHANGEs of R2 and R3`.
+  func possessive(_ authors: [ReplicaID]) -> String {
+    authors.count == 1 ? "\(authors[0])'s VIEW-CHANGE" : "the VIEW-CHANGEs of \(list(authors))"
+  }
+
+  /// What holds up the new primary and what would help, to follow its name.
+  func state(_ obstacle: NewViewObstacle) -> String {
+    switch obstacle {
+    case .acknowledgements(let have, let need):
+      "needs \(need) VIEW-CHANGEs that others have acknowledged (ACKs), and has \(have)"
+    case .checkpoint, .undecided:
+      "\(formatter.predicate(obstacle)), so it needs another VIEW-CHANGE"
+    case .missingBody: formatter.predicate(obstacle)
+    }
+  }
+
+  /// `R1 and R2 (2 needed)`.
+  private func counted(_ replicas: [ReplicaID], _ need: Int) -> String {
+    "\(replicas.isEmpty ? "no replica" : list(replicas)) (\(need) needed)"
+  }
+
+  // MARK: One VIEW-CHANGE
+
+  /// How many VIEW-CHANGE-ACKs the new primary has for a VIEW-CHANGE.
+  package func acknowledgementTally(of viewChange: ViewChange) -> String {
+    let need: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
+    guard viewChange.replica != primary, need > 0 else { return "-" }
+    // Acknowledgements beyond those needed make no difference; the details name them all.
+    return
+      "\(min(viewChangeRecord.acknowledgers(of: viewChange, in: world).count, need)) of \(need)"
+  }
+
+  /// C, P, Q and the acknowledgements of a VIEW-CHANGE in full.
+  package func details(of sent: TrackedMessage<ViewChange>, _ claims: Claims) -> [(
+    label: String, text: String
+  )] {
+    func requests(_ entries: [Claims.Entry]) -> String {
+      entries.isEmpty
+        ? "nothing"
+        : entries.map {
+          "\(formatter.name(of: $0.digest)) at \($0.sequence.label) in view \($0.view.name)"
+        }.joined(separator: ", ")
+    }
+    let checkpoints: [String] = claims.checkpoints.map {
+      "\($0.sequence.number) (state digest \($0.digest.description.prefix(8)))"
+    }
+    var lines: [(label: String, text: String)] = [
+      (
+        "h = \(claims.low.number)  ",
+        "C claims checkpoint\(checkpoints.count == 1 ? "" : "s") \(EventFormatter.list(checkpoints))"
+      ),
+      ("P claims as prepared: ", requests(claims.prepared)),
+      ("Q claims as pre-prepared: ", requests(claims.prePrepared)),
+    ]
+    let need: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
+    if sent.sender != primary, need > 0 {
+      let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(of: sent.content, in: world)
+      lines.append(("acknowledged to \(primary) by ", counted(acknowledgers, need)))
+    }
+    if !sent.content.isOfAuthor {
+      lines.append(("forged: ", "the MACs were not made with the keys of \(sent.sender)"))
+    }
+    return lines
+  }
+
+  // MARK: The choice
+
+  /// A line for each checkpoint down to the chosen one, each in several lengths, the longest first.
+  package func checkpointChoice(_ decision: ClaimDecision, of count: Int) -> [[String]] {
+    guard count >= decision.quorum || decision.checkpoint != nil else {
+      let have: String = "V has \(count) of the \(decision.quorum) VIEW-CHANGEs needed"
+      return [["\(have) to choose a checkpoint and compute O", have]]
+    }
+    let chosen: Int? = decision.checkpoints.firstIndex { $0 == decision.checkpoint }
+    return decision.checkpoints.prefix((chosen ?? .max - 1) + 1).map { candidate in
+      let n: Int = candidate.entry.sequence.number
+      let isChosen: Bool = candidate == decision.checkpoint
+      let lead: String = isChosen ? "starts from checkpoint \(n)" : "cannot use checkpoint \(n)"
+      let counts: String =
+        "held by \(Self.tally(candidate.holders.count, decision.weak)), "
+        + "not yet passed by \(Self.tally(candidate.notAhead.count, decision.quorum))"
+      return [
+        "\(lead): held by \(counted(candidate.holders, decision.weak)), "
+          + "not yet passed by \(counted(candidate.notAhead, decision.quorum))",
+        "\(lead): \(counts)", "\(isChosen ? marks.done : marks.refused) checkpoint \(n): \(counts)",
+      ]
+    }
+  }
+
+  /// Why the claims lead to the outcome of a sequence number, the longest text first.
+  func claimReasons(_ row: NewViewRow, _ decision: ClaimDecision, _ derivation: NewViewDerivation)
+    -> [String]
+  {
+    guard let claims = row.claims else { return ["V does not justify this entry", "not in V"] }
+    switch claims.outcome {
+    case .waits:
+      return [
+        "no claim has enough support and null is not safe, so another VIEW-CHANGE is needed",
+        "another VIEW-CHANGE is needed", "needs more claims",
+      ]
+    case .null where derivation.isDecided && row.computed == nil:
+      return row.sequence > derivation.selection.maxS
+        ? ["nothing can have committed here or above, so O ends earlier", "nothing to re-propose"]
+        : ["stays empty, as null-request is disabled", "null-request is disabled"]
+    case .null:
+      return [
+        "nothing can have committed here, so a null request fills the gap", "null fills the gap",
+      ]
+    case .chosen(let entry):
+      if derivation.isDecided, row.computed == nil { return [disabled(.preparedNullKept)] }
+      if let chosen = claims.candidates.first(where: { $0.entry == entry }) {
+        if chosen.vouchers.count < decision.weak { return [disabled(.vouchedPrepared)] }
+        if chosen.unopposed.count < decision.quorum { return [disabled(.noConflict)] }
+      }
+      let request: String = formatter.name(of: entry.digest)
+      return [
+        "\(request) passes both checks, so it may have committed in view \(entry.view.name)",
+        "\(request) passes both checks", "passes both",
+      ]
+    }
+  }
+
+  private func disabled(_ rule: Rule) -> String { "\(rule.name) is disabled" }
+
+  /// Why a claim was not chosen, the longest text first.
+  package func objection(to candidate: ClaimDecision.Candidate, in derivation: NewViewDerivation)
+    -> [String]
+  {
+    guard let decision = derivation.decision else { return [""] }
+    let request: String = formatter.name(of: candidate.entry.digest)
+    if candidate.vouchers.count < decision.weak, !derivation.rulesOff.contains(.vouchedPrepared) {
+      let who: String =
+        candidate.vouchers.isEmpty ? "no replica" : "only \(list(candidate.vouchers))"
+      return [
+        "\(who) pre-prepared \(request) in view \(candidate.entry.view.name) or later, so the claim may be invented",
+        "\(who) pre-prepared \(request), so it may be invented", "\(who) pre-prepared \(request)",
+        "too few vouch",
+      ]
+    }
+    if candidate.unopposed.count < decision.quorum, !derivation.rulesOff.contains(.noConflict) {
+      let others: [ViewChange] = derivation.members.filter {
+        !candidate.unopposed.contains($0.replica)
+      }
+      let rivals: [ReplicaID] = others.filter { $0.low < candidate.entry.sequence }.map(\.replica)
+      guard !rivals.isEmpty else {
+        let who: String = list(others.map(\.replica).sorted())
+        return ["\(who) discarded this seq and cannot rule out a conflict", "\(who) discarded it"]
+      }
+      let who: String = list(rivals.sorted())
+      return [
+        "\(who) prepared something else in that view, or something in a later view",
+        "\(who) prepared something else", "conflicts with \(names(rivals.sorted()))", "conflict",
+      ]
+    }
+    return ["it passes too, but the claim above comes first", "the claim above wins"]
+  }
+
+  /// Every count for a sequence number, with the replicas behind it.
+  package func counts(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
+    let claims: [String] = row.candidates.map { candidate in
+      "\(formatter.name(of: candidate.entry.digest)) from view \(candidate.entry.view.name), "
+        + "claimed by \(list(candidate.claimants)): no conflict at "
+        + "\(counted(candidate.unopposed, decision.quorum)); vouched for by "
+        + counted(candidate.vouchers, decision.weak)
+    }
+    if case .chosen = row.outcome { return claims }
+    return claims + ["null: nothing prepared at \(counted(row.unprepared, decision.quorum))"]
+  }
+}
