@@ -106,7 +106,8 @@ extension EventFormatter {
 
   /// The verdict in brackets, such as ` (rejected)`; empty if the verdict is acceptance.
   func verdictNote(_ finding: RuleResult) -> String {
-    finding.verdict == .accepted ? "" : " (\(finding.verdict.label))"
+    // A rollback that proves unnecessary is not waiting for anything.
+    finding.verdict == .accepted || finding.rule == .rollBack ? "" : " (\(finding.verdict.label))"
   }
 
   /// Why a copy was lost.

@@ -32,12 +32,13 @@ extension EventFormatter {
         kept: "\(problem), and only \(tally) vouch for the request, so the PRE-PREPARE waits")
     case .viewChangeAck:
       let tally: String = facts.count("acknowledgement", of: "of \(facts.replica)'s VIEW-CHANGE")
-      let usable: String = facts.tally(.newView, "usable VIEW-CHANGEs")
+      let usable: String = facts.tally(.newView, "acknowledged VIEW-CHANGEs")
       return VerdictSentences(
-        accepted: tally,
+        accepted: facts[.have] == 0
+          ? "the sender confirms \(facts.replica)'s VIEW-CHANGE, but no other backup has yet" : tally,
         refused: "the receiver expects no acknowledgement of a VIEW-CHANGE from \(facts.replica)",
         notYet: facts[.replica] == nil
-          ? "\(usable), so the new primary waits for more acknowledgements"
+          ? "\(usable), so the new primary waits for more"
           : "\(tally), so the receiver cannot rely on it yet")
     default:
       let tally: String = facts.tally(.vouching, "matching DECIDED messages for \(facts.n)")
@@ -53,9 +54,9 @@ extension EventFormatter {
     let batch: String = "the batch claimed for \(facts.n) in \(facts.view)"
     switch rule {
     case .prePreparedSet:
-      let count: String = facts[.have].map { pluralised($0, "digest") } ?? "the digests"
+      let count: String = facts[.have].map { pluralised($0, "pre-prepared digest") } ?? "its digests"
       return VerdictSentences(
-        accepted: "the VIEW-CHANGE lists in Q \(count) that the replica has pre-prepared",
+        accepted: "the VIEW-CHANGE reports \(count) in Q",
         notYet: "Q is empty, because nothing is pre-prepared above the stable checkpoint")
     case .claimsInWindow:
       return VerdictSentences(

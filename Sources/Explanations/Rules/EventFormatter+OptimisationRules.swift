@@ -11,9 +11,10 @@ extension EventFormatter {
         notYet: "\(facts.n) cannot be executed tentatively, because \(lower) has not committed")
     case .tentativeQuorum:
       let tally: String = facts.tally(.quorum, "matching replies")
+      let tooFew: String = "\(tally), so the tentative result could still be rolled back"
       return VerdictSentences(
-        accepted: "\(tally), \(facts.isEnough ? "enough for a" : "for a") tentative result",
-        notYet: "\(tally), so the tentative result could still be rolled back")
+        accepted: facts.isEnough ? "\(tally), which is enough for a tentative result" : tooFew,
+        notYet: tooFew)
     case .tentativeSameView:
       return VerdictSentences(
         accepted: "the tentative replies that count are all from one view",

@@ -118,9 +118,9 @@ extension EventFormatter {
         refused:
           "the NEW-VIEW's PRE-PREPAREs (O) do not follow from its VIEW-CHANGEs (V)\(span(facts))")
     case .proofsInViewChange where settings.usesMACs:
-      let count: String = pluralised(facts[.have] ?? 1, "sequence number")
+      let count: String = pluralised(facts[.have] ?? 1, "prepared digest")
       return VerdictSentences(
-        accepted: "the VIEW-CHANGE lists in P \(count) at which the replica has prepared",
+        accepted: "the VIEW-CHANGE reports \(count) in P",
         refused: "P is empty, because nothing has prepared above the stable checkpoint")
     case .proofsInViewChange:
       let have: Int = facts[.have] ?? 1

@@ -1,0 +1,79 @@
+import Explanations
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@Suite struct `Sentences about MACs and the optimisations` {
+  /// Tentative execution, a rollback, a view change, a waiting read, a restart and decision forwarding.
+  private static let run = """
+    cut COMMIT *>* v0
+    request alice put x 1
+    run until alice/1 accepted
+    crash R0
+    request bob get x
+    run until bob/1 accepted
+    restart R0
+    run 3s
+    """
+
+  @Test(arguments: ["n=4", "n=5 requests=signed"])
+  func `cover a whole run without speaking of signatures`(settings: String) throws {
+    let all = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
+    var player = ScenarioPlayer(try Scenario(parsing: "world \(all) \(settings)\n\(Self.run)"))
+    try player.play()
+    let (history, formatter) = (player.history, player.history.world.formatter)
+    var lines: Set<String> = []
+    for step in 0...history.step {
+      let events = history.traceEvents(of: step)
+      for event in events {
+        lines.formUnion(formatter.why(event, among: events) + [formatter.plain(event)])
+        guard case .send(_, let message, _, _, _) = event.kind, message.macCount > 0 else { continue }
+        for field in formatter.fields(message) {
+          let meaning = formatter.meaning(of: field, in: message, under: history.world.settings)
+          lines.insert("\(field.name): \(field.value); \(meaning ?? "")")
+        }
+      }
+    }
+    let text = lines.sorted().joined(separator: "\n")
+    for part in [
+      "R1 tentatively executes A at seq 1: put x 1 returns \"nil\"",
+      "R1 rolls back its tentative execution of A at seq 1", "so the READ waits until it commits",
+      "answers bob/1 from its state after seq 1: get x returns \"1\"", "(read, version 1)",
+      "VIEW-CHANGE v1 C {seq 0} P {seq 1 v0 A} Q {seq 1 v0 A}", "Q pre-prepared: A at seq 1 in view 0",
+      "R2 sends VIEW-CHANGE-ACK v1 for R3 to R1", "rule no-conflict (2002 paper)",
+      "R0 sends NEW-KEY 1 to R1", "R1 sends DECIDED seq 1 A to R0", "authenticated by: R2",
+    ] {
+      let isFound = text.contains(part)
+      #expect(isFound, "\(part)")
+    }
+    #expect(["the rule ", "signed by", "of 4 - 1"].filter(text.contains) == [])
+  }
+
+  @Test(arguments: [
+    (
+      RuleResult.refused(.keyCurrent, Values(.replica, 2, .have, 0, .need, 1)),
+      "R2 used key 0, but the receiver has changed to key 1, so it resends its NEW-KEY (2002 paper)"
+    ),
+    (
+      .notYet(.checkpointChoice, Values(.n, 5, .have, 1, .need, 2)),
+      "only 1 of 2 replicas (f + 1 needed) hold the checkpoint at seq 5"
+    ),
+    (
+      .notYet(.checkpointChoice, Values(.n, 5, .have, 2, .need, 3)),
+      "only 2 of 3 replicas (2f + 1 needed) still have their log above the checkpoint at seq 5"
+    ),
+    (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
+    (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
+  ])
+  func `distinguish the cases of a rule`(result: RuleResult, part: String) {
+    #expect(EventFormatter().sentence(result).contains(part))
+  }
+
+  @Test func `name the source and the setting of a rule`() {
+    let entry = RuleCatalogue.entry(of: .noConflict)
+    #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002)"))
+    #expect(entry.contains("It is used only with auth=macs."))
+  }
+}
