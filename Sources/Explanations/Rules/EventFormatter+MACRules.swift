@@ -35,7 +35,8 @@ extension EventFormatter {
       let usable: String = facts.tally(.newView, "acknowledged VIEW-CHANGEs")
       return VerdictSentences(
         accepted: facts[.have] == 0
-          ? "the sender confirms \(facts.replica)'s VIEW-CHANGE, but no other backup has yet" : tally,
+          ? "the sender confirms \(facts.replica)'s VIEW-CHANGE, but no other backup has yet"
+          : tally,
         refused: "the receiver expects no acknowledgement of a VIEW-CHANGE from \(facts.replica)",
         notYet: facts[.replica] == nil
           ? "\(usable), so the new primary waits for more"
@@ -54,7 +55,8 @@ extension EventFormatter {
     let batch: String = "the batch claimed for \(facts.n) in \(facts.view)"
     switch rule {
     case .prePreparedSet:
-      let count: String = facts[.have].map { pluralised($0, "pre-prepared digest") } ?? "its digests"
+      let count: String =
+        facts[.have].map { pluralised($0, "pre-prepared digest") } ?? "its digests"
       return VerdictSentences(
         accepted: "the VIEW-CHANGE reports \(count) in Q",
         notYet: "Q is empty, because nothing is pre-prepared above the stable checkpoint")

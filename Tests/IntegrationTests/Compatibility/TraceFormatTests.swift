@@ -61,21 +61,28 @@ import Testing
     func first(_ field: String, _ value: String) throws -> [String: Any] {
       try #require(lines.first { $0[field] as? String == value }, "\(value)")
     }
-    #expect(lines[0]["keyRefresh"] as? Int == 10_000_000 && lines[0]["replies"] as? String == "quorum")
-    #expect(try first("type", "PRE-PREPARE")["macs"] as? [String: Int] == ["R1": 0, "R2": 0, "R3": 0])
+    #expect(
+      lines[0]["keyRefresh"] as? Int == 10_000_000 && lines[0]["replies"] as? String == "quorum")
+    #expect(
+      try first("type", "PRE-PREPARE")["macs"] as? [String: Int] == ["R1": 0, "R2": 0, "R3": 0])
     #expect(try first("type", "REPLY")["macs"] as? [String: Int] == ["alice": 0])
     #expect(try first("type", "NEW-KEY")["macs"] == nil)
     let digest = try #require(lines.first { $0["isDigest"] as? Bool == true })
     #expect(digest["result"] as? String == Reply.digest(of: "nil") && digest["tentative"] != nil)
     let batch = try first("kind", "rollback")["digest"] as? String
     let claims = try first("type", "VIEW-CHANGE")["claims"] as? [String: Any]
-    #expect(batch != nil && (claims?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batch)
+    #expect(
+      batch != nil && (claims?["Q"] as? [[String: Any]])?.first?["digest"] as? String == batch)
     #expect(try first("type", "DECIDED")["digest"] as? String == batch)
     let ack = try first("type", "VIEW-CHANGE-ACK")
-    #expect(try first("digest", ack["digest"] as? String ?? "")["author"] as? String == ack["subject"] as? String)
+    #expect(
+      try first("digest", ack["digest"] as? String ?? "")["author"] as? String == ack["subject"]
+        as? String)
     #expect(try first("kind", "read")["result"] as? String == "1")
 
-    let added: Set = ["auth", "macs", "requestMacs", "claims", "tentative", "isDigest", "digestReplies"]
+    let added: Set = [
+      "auth", "macs", "requestMacs", "claims", "tentative", "isDigest", "digestReplies",
+    ]
     #expect(added.isSubset(of: lines.flatMap(\.keys)))
     #expect(added.isDisjoint(with: try trace(run).flatMap(\.keys)))
   }

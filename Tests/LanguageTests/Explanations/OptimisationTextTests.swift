@@ -29,7 +29,9 @@ import Testing
       let events = history.traceEvents(of: step)
       for event in events {
         lines.formUnion(formatter.why(event, among: events) + [formatter.plain(event)])
-        guard case .send(_, let message, _, _, _) = event.kind, message.macCount > 0 else { continue }
+        guard case .send(_, let message, _, _, _) = event.kind, message.macCount > 0 else {
+          continue
+        }
         for field in formatter.fields(message) {
           let meaning = formatter.meaning(of: field, in: message, under: history.world.settings)
           lines.insert("\(field.name): \(field.value); \(meaning ?? "")")
@@ -41,7 +43,8 @@ import Testing
       "R1 tentatively executes A at seq 1: put x 1 returns \"nil\"",
       "R1 rolls back its tentative execution of A at seq 1", "so the READ waits until it commits",
       "answers bob/1 from its state after seq 1: get x returns \"1\"", "(read, version 1)",
-      "VIEW-CHANGE v1 C {seq 0} P {seq 1 v0 A} Q {seq 1 v0 A}", "Q pre-prepared: A at seq 1 in view 0",
+      "VIEW-CHANGE v1 C {seq 0} P {seq 1 v0 A} Q {seq 1 v0 A}",
+      "Q pre-prepared: A at seq 1 in view 0",
       "R2 sends VIEW-CHANGE-ACK v1 for R3 to R1", "rule no-conflict (2002 paper)",
       "R0 sends NEW-KEY 1 to R1", "R1 sends DECIDED seq 1 A to R0", "authenticated by: R2",
     ] {
