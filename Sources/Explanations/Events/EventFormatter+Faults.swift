@@ -33,7 +33,8 @@ extension EventFormatter {
     case (.askForView, .view(let view)):
       "requests \(label(view)) and repeats the request after each resend period"
     case (.forgeSender, .replica(let name)):
-      "sends a copy of each of its messages in the name of \(name), signed with its own key"
+      "sends a copy of each of its messages in the name of \(name), "
+        + (settings.usesMACs ? "with MACs under its own keys" : "signed with its own key")
     case (.wrongVotes, let part):
       "changes the \(part?.text ?? "digest") of each of its PREPAREs and COMMITs"
     case (.bogusState, .word("checkpoint")):

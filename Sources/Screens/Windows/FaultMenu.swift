@@ -109,7 +109,7 @@ enum FaultMenu {
       FaultMenuTemplate(
         group: "Outgoing messages", word: "forge", title: "forges one message",
         sentence:
-          "The replica invents a message for one recipient and signs it with its own key. Press Tab to edit the message.",
+          "The replica invents a message for one recipient, using its own key. Press Tab to edit the message.",
         command: { replica, world in
           let other = world.machines.first { $0 != replica } ?? replica
           let view: View = world.viewStatus(of: replica)?.view ?? View(0)

@@ -100,8 +100,9 @@ extension ViewChangePresenter {
     }
     if sent.content.signature.signedBy != .replica(sent.sender) {
       let signer = sent.content.signature.signedBy.map(\.description) ?? "no known key"
+      let verb: String = sent.content.signature.authenticator.isEmpty ? "signed" : "authenticated"
       lines.append([
-        Span("the message claims to be from \(sent.sender) but is signed by \(signer)", .fault)
+        Span("the message claims to be from \(sent.sender) but is \(verb) by \(signer)", .fault)
       ])
     }
     return lines.flatMap { ViewChangeLine.wrapping($0, width: width, indent: 7, under: item) }
