@@ -97,7 +97,8 @@ import Testing
         let story = fuzzer.story(of: view)
         for newView in story.newViews {
           let derivation = NewViewDerivation(
-            from: newView.content.viewChanges, newView, rulesOff: world.rulesOff)
+            from: newView.content.viewChanges, newView, rulesOff: world.rulesOff,
+            under: world.settings)
           // Recomputed plainly: for each number the digest proved in the highest view of V.
           let plain = plainO(newView.content.viewChanges)
           let told = derivation.selection.rows.map { "\($0.sequence) \($0.digest)" }
@@ -200,6 +201,7 @@ import Testing
             let lacks = Set(story.missingViewChanges(own.id, in: world).map(\.sender))
             let exact = own.viewChanges.filter { $0.view == view }.map(\.replica)
             #expect(lacks.union(exact) == Set(world.cluster.replicas), place)
+          case .obstructed, .verifies: #expect(world.settings.usesMACs, place)
           case .waitsForOthers(let have, let need):
             #expect(have == held.count && have < need.now, place)
             let lacks = Set(story.missingViewChanges(own.id, in: world).map(\.sender))
