@@ -66,13 +66,18 @@ extension EventFormatter {
       let client: String = violation.request?.client.description ?? "a client"
       let accepted: String = violation.accepted.map(written) ?? "a result"
       let operation: String = violation.operation.map { " (\($0))" } ?? ""
-      let earlier: String =
-        violation.predecessor.map {
-          ", sent after \($0.request) (\($0.operation)) had returned \(written($0.result))"
-        } ?? ""
+      let earlier: String = violation.predecessor.map { ", sent after \(completion(of: $0))" } ?? ""
       return
         "\(violated): \(client) accepted \(accepted) for \(request)\(operation)\(earlier); "
         + "no order of the operations explains this"
+    }
+  }
+
+  /// `alice/1 (get x) had returned a`, without the result if that is only the key's former value.
+  private func completion(of call: Violation.Call) -> String {
+    switch call.operation {
+    case .put, .delete: "\(call.request) (\(call.operation)) had completed"
+    default: "\(call.request) (\(call.operation)) had returned \(written(call.result))"
     }
   }
 

@@ -1,4 +1,5 @@
 import Explanations
+import Export
 import Language
 import Scenarios
 import Testing
@@ -128,6 +129,41 @@ import Testing
     #expect(
       text.isEmpty ? world.violations.isEmpty : sentences.first?.hasSuffix(text) == true,
       "\(sentences)")
+  }
+
+  @Test func `a stale read is described, also in the trace`() throws {
+    var world = try play(
+      """
+      world latency=60ms scheme=ideal tentative=on reads=fast without=read-after-roll-back
+      cut COMMIT *>*
+      request alice put x a
+      run until alice/1 accepted
+      fire R0 view-change
+      fire R1 view-change
+      fire R2 view-change
+      request bob get x
+      """)
+    let trace = try world.perform(.run(.milliseconds(130))).map { Trace.line($0) }.joined()
+    #expect(trace.contains(#""operation":"get x","after":{"client":"alice","timestamp":1,"#))
+    #expect(
+      world.violations.map(world.formatter.sentence) == [
+        "linearizable is violated: bob accepted nil for bob/1 (get x), sent after alice/1 (put x a) "
+          + "had completed; no order of the operations explains this"
+      ])
+  }
+
+  @Test func `every result of 64 pipelining clients is checked in the end`() throws {
+    var world = try play(
+      "world clients=64 outstanding=8 batch=64 tentative=on scheme=ideal T=60s\nrun 1ms")
+    for number in 0..<512 {
+      _ = try world.perform(.request(ClientID(number % 64), .add(key: "x", amount: 1 + number % 3)))
+    }
+    _ = try world.perform(.runUntil(.accepted(alice), within: .seconds(5)))
+    let unchecked = world.linearizabilityBacklog.flatMap { world.formatter.clause($0) }
+    #expect(unchecked?.hasSuffix("not checked yet") == true)
+    _ = try world.perform(.run(.seconds(30)))
+    #expect(world.clients.allSatisfy { $0.outstanding == nil } && world.violations.isEmpty)
+    #expect(world.linearizabilityBacklog.map { world.formatter.clause($0) } == .some(nil))
   }
 
   @Test func `linearizable is listed only where it is checked, and leaves out the clock`() throws {
