@@ -27,6 +27,13 @@ extension Trial {
     }
   }
 
+  /// Whether a replica that missed this view's NEW-VIEW cannot get it: with MACs, only its primary can resend it.
+  ///
+  /// The replica follows by decision forwarding until the next view change.
+  private func cannotEnter(_ view: View) -> Bool {
+    world.settings.usesMACs && view.place > 0 && world.isFaulty(world.settings.primary(of: view))
+  }
+
   /// Cuts one replica off while the others continue, and heals its links once no request is
   /// pending.
   mutating func isolateOneReplica() {
@@ -71,6 +78,8 @@ extension Trial {
         divergences.insert(.alone)
       } else if hasLost(replica.id) {
         divergences.insert(.byLoss)
+      } else if replica.lastExecuted >= executed, cannotEnter(view) {
+        continue
       } else if !isMixed || !wasMisled(replica) {
         unsettled = LivenessFailure(
           condition: .and(.executed(executed, nil, .allCorrect), .view(view, .allCorrect)),

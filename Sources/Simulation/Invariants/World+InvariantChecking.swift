@@ -57,7 +57,12 @@ extension World {
     switch observation {
     case .requested(let request):
       invariantChecker.service.requested(request)
-      if !isFaulty(client) { invariantChecker.linearizability?.requested(request) }
+      if isFaulty(client) {
+        // Even if the client withholds it, a Byzantine replica can obtain it and pass it on.
+        invariantChecker.linearizability?.sentByFaultyClient(request)
+      } else {
+        invariantChecker.linearizability?.requested(request)
+      }
     case .accepted(let timestamp, let result, _):
       reportViolations(
         invariantChecker.service.accepted(timestamp, result, client), at: .client(client),

@@ -112,6 +112,10 @@ extension Replica {
       if !isOff(.ownWords) { report(.details, .held(.accepted(.ownWords, values)), &effects) }
       return nil
     }
+    // The primary sends no more VIEW-CHANGEs, and its own may be needed to start the timer or to join.
+    if let own = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
+      _ = receive(own, &effects)
+    }
     // The others answer a STATUS with their acknowledgements.
     if !unconfirmedNewViews.contains(where: { $0.view == newView.view }) {
       effects.append(.broadcast(.status(status)))

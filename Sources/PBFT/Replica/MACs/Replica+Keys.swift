@@ -20,6 +20,11 @@ extension Replica {
     // The sender may have missed the NEW-KEY, and this replica has now missed a message.
     effects.append(.send(newKey, to: .replica(sender)))
     isBehind = true
+    // Replicas of different epochs may never exchange another STATUS. Epoch proofs are signed, so
+    // sending them needs no trust in the question.
+    if case .status(let status) = message, status.view.epoch != view.epoch {
+      _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
+    }
     return .refused(
       .keyCurrent, Values(.replica, sender.index, .have, used, .need, signer.currentKeyNumber))
   }
