@@ -18,7 +18,7 @@ import Testing
       firm == [
         .knownSender, .assignNumber, .prepareCounts, .commitCounts, .prePrepared, .dataWanted,
         .dataHeld, .viewChangeCounts, .administratorAsks, .changeForEpoch, .oneChange, .sameEpoch,
-        .epochProof, .oldKeysErased, .clientWindow,
+        .epochProof, .oldKeysErased, .clientWindow, .claimsInWindow,
       ])
   }
 

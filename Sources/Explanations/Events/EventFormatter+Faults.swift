@@ -34,7 +34,8 @@ extension EventFormatter {
       "requests \(label(view)) and repeats the request after each resend period"
     case (.forgeSender, .replica(let name)):
       "sends a copy of each of its messages in the name of \(name), "
-        + (settings.usesMACs ? "with MACs under its own keys" : "signed with its own key")
+        + (settings.usesMACs ? "with MACs made with its own keys" : "signed with its own key")
+    case (.badMAC, _): "sends invalid MACs"
     case (.wrongVotes, let part):
       "changes the \(part?.text ?? "digest") of each of its PREPAREs and COMMITs"
     case (.bogusState, .word("checkpoint")):
@@ -47,7 +48,7 @@ extension EventFormatter {
     case (.thinNewView, _):
       "sends a NEW-VIEW with only \(cluster.isOfPaper ? "2f = " : "")\(cluster.prepares) "
         + "VIEW-CHANGEs"
-    default: misconduct.kind.sentence
+    default: misconduct.kind.sentence(under: settings)
     }
   }
 

@@ -16,7 +16,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case onceOnly = "once-only"
   case joining, asynchrony
   case slowPrimary = "slow-primary"
-  case dark, recovery, membership
+  case dark, recovery, membership, macs
   case nondeterminism, tentative, others
 
   /// How it is typed.
@@ -52,6 +52,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .dark: "How does a backup catch up if the primary leaves it out?"
     case .recovery: "What must a replica store on disk to restart safely?"
     case .membership: "How is a replica replaced while the cluster keeps running?"
+    case .macs: "Why use MACs instead of signatures? What can they not prove?"
     case .nondeterminism: "How do replicas agree on non-deterministic values?"
     case .tentative: "What do read-only requests and tentative execution save?"
     case .others: "How do Viewstamped Replication and Multi-Paxos compare with PBFT?"
@@ -74,6 +75,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .joining: "4.5.2"
     case .nondeterminism: "4.6"
     case .tentative: "5.1"
+    case .macs: "5.2"
     case .recovery, .membership, .others: ""
     }
   }

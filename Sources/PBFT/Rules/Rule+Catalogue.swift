@@ -73,13 +73,15 @@ extension Rule {
     case .requestFresh, .requestNewest, .bufferBound, .withinWatermarks, .checkpointInterval,
       .garbageCollection, .dataWanted, .clientWindow:
       .resources
-    case .checkpointNew, .timerCurrent, .viewChangeCurrent, .durableExecuted: .nothing
-    case .ownWords, .keyCurrent, .checkpointChoice, .noConflict, .vouchedPrepared, .nullBelow,
+    case .checkpointNew, .timerCurrent, .viewChangeCurrent, .durableExecuted, .keyCurrent,
+      .bodyHeld:
+      .nothing
+    case .ownWords, .checkpointChoice, .noConflict, .vouchedPrepared, .nullBelow,
       .preparedNullKept, .tentativePrepared, .tentativeQuorum, .tentativeSameView, .rollBack,
       .digestReply, .onlyReads, .readCommitted, .readAfterRollBack, .readQuorum, .writeQuorum,
       .noReadsAtChange:
       .safety
-    case .requestVouched, .prePreparedSet, .viewChangeAck, .bodyHeld, .decisionVouched: .liveness
+    case .requestVouched, .prePreparedSet, .viewChangeAck, .decisionVouched: .liveness
     case .claimsInWindow: .resources
     default: crashTolerantEntry.protects
     }

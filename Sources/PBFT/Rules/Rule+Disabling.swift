@@ -41,6 +41,10 @@ extension Rule {
       "a replica joins only higher views, and starts only the view that it is changing to"
     case .durableExecuted:
       "f + 1 correct replicas have the prepared batch on disk, so the batch commits again"
+    case .keyCurrent:
+      "old keys help an attacker only after proactive recovery, and here a Byzantine replica "
+        + "counts against f for good"
+    case .bodyHeld: "a correct replica holds the requests, so the primary can fetch them afterwards"
     case .twoExchanges: "the rule view-survives already stops a replica from forgetting its view"
     case .highestCommit:
       "the new view commits the remaining operations again, and no replica executes "

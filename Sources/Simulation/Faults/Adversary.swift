@@ -136,11 +136,6 @@ extension Replica {
   func otherRequest(than batch: Batch?) -> Request? {
     waiting.first { !(batch?.requests.contains($0.request) ?? false) }?.request
   }
-
-  /// The digest of a waiting request other than this one, or else the digest of no request.
-  func otherDigest(than digest: Digest?) -> Digest {
-    waiting.map { Batch([$0.request]).digest }.first { $0 != digest } ?? .bogus
-  }
 }
 
 extension Signer {

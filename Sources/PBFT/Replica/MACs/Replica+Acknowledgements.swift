@@ -90,6 +90,8 @@ extension Replica {
 
   private func isConfirmed(_ named: ViewChange, in newView: NewView) -> Bool {
     if named.replica == newView.replica { return true }
+    // It has the keys of all the MACs on a VIEW-CHANGE of its own.
+    if named.replica == id, named.isOfAuthor { return true }
     if viewChanges.contains(where: { $0.digest == named.digest }) { return true }
     if named.isAuthentic(for: id),
       named.signature.authenticator.keyNumber(for: id).map(isCurrent) ?? true

@@ -62,6 +62,7 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
     case .equivocation, .signatures, .recomputing, .slowPrimary: self = .byzantine
     case .checkpoints, .watermarks, .dark: self = .checkpoints
     case .recovery: self = .recovery
+    case .macs: self = .macs
     case .membership: self = .reconfiguration
     case .others: self = .otherProtocols
     }

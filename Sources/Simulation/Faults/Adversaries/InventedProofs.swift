@@ -13,7 +13,8 @@ struct InventedProofs: Adversary {
     }
     let n = old.stable.sequence.next
     let proven = old.prepared.first { $0.sequence == n }
-    let digest = replica.otherDigest(than: proven?.digest)
+    let digest =
+      replica.waiting.map { Batch([$0.request]).digest }.first { $0 != proven?.digest } ?? .bogus
     let view = View(max(old.view.place - 1, 0), in: old.view.epoch)
     let primary = replica.settings.primary(of: view)
     let backups = replica.settings.members.replicas.filter { $0 != primary }

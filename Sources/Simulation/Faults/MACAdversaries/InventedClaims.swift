@@ -14,8 +14,9 @@ struct InventedClaims: Adversary {
     else { return [Outgoing(message)] }
     let n: SequenceNumber = claims.low.next
     let real: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
+    let digest: Digest = batches(at: replica).map(\.digest).first { $0 != real } ?? .bogus
     let invented: Claims.Entry = Claims.Entry(
-      n, replica.otherDigest(than: real), in: View(old.view.place - 1, in: old.view.epoch))
+      n, digest, in: View(old.view.place - 1, in: old.view.epoch))
     // It replaces the true entries, because receivers limit the entries per sequence number.
     let replacing: ([Claims.Entry]) -> [Claims.Entry] = {
       [invented] + $0.filter { $0.sequence != n }
@@ -30,10 +31,15 @@ struct InventedClaims: Adversary {
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
       n == replica.low.next,
-      let batch = replica.waiting.map({ Batch([$0.request]) }).first(where: { $0.digest == digest })
+      let batch = batches(at: replica).first(where: { $0.digest == digest })
     else { return [] }
     let data: DataMessage = DataMessage(
       fetch.item, .batch(batch), replica: replica.id, by: replica.signer.addressing(fetch.replica))
     return [(.data(data), .replica(fetch.replica))]
+  }
+
+  /// The authentic batches that it can claim: waiting requests first, then those in its log.
+  private func batches(at replica: Replica) -> [Batch] {
+    replica.waiting.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
   }
 }

@@ -1,0 +1,206 @@
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@Suite struct `Faults with MACs, tentative execution and fast reads` {
+  private static let fast = "tentative=on reads=fast digest-replies=on"
+
+  /// Plays a scenario, checks its `expect` lines and the invariants, and returns what was sent.
+  @discardableResult
+  private func play(_ settings: String, _ lines: String, isSafe: Bool = true) throws -> [Message] {
+    let text = "world latency=60ms scheme=ideal \(settings)\n\(lines)"
+    var player = ScenarioPlayer(try Scenario(parsing: text.replacing("; ", with: "\n")))
+    var sent: [Message] = []
+    try player.play { _, events in
+      for event in events {
+        if case .send(_, let message, _, _, _) = event.kind { sent.append(message) }
+      }
+    }
+    for outcome in player.outcomes { #expect(outcome.passed, "\(outcome.text) in \(text)") }
+    #expect(player.history.world.violations.isEmpty == isSafe, "\(text)")
+    return sent
+  }
+
+  private func world(_ settings: String) throws -> World {
+    World(try Scenario(parsing: "world \(settings)\nstep").configuration)
+  }
+
+  @Test(arguments: ["auth=macs", "auth=macs requests=signed \(fast)", fast])
+  func `no fault of one replica stops writes, reads or a view change`(settings: String) throws {
+    let world = try world(settings)
+    for kind in FaultKind.all(under: world.settings) {
+      let fault = kind.suggestion(for: kind.role == .primary ? r0 : r1, in: world).text
+      try play(
+        "K=2 L=4 \(settings)",
+        """
+        \(fault); request alice append x a; run until alice/1 accepted a within 60s
+        fire R0 view-change; fire R1 view-change; fire R2 view-change; fire R3 view-change
+        request bob append x b; run until bob/1 accepted ab within 60s
+        request alice get x; run until alice/2 accepted ab within 60s
+        """)
+    }
+  }
+
+  @Test(arguments: [
+    "only-to R2", "mute", "slow 3s", "old-timestamps", "two-operations", "huge-timestamp",
+    "impatient", "unsigned", "bad-mac to R1", "write-as-read",
+  ])
+  func `a faulty client's READ leaves at most once per replica, and harms nobody`(fault: String)
+    throws
+  {
+    let start = "misbehave alice \(fault); request alice get y"
+    let reads = try play("auth=macs \(Self.fast)", start).count { $0.kind == .read }
+    #expect(reads == (fault == "mute" ? 0 : fault == "only-to R2" ? 1 : 4))
+    try play(
+      "auth=macs \(Self.fast)",
+      "\(start); request alice put y 1; run 2s; request bob put x b; run until bob/1 accepted within 9s"
+    )
+  }
+
+  @Test func `a write that is sent as a READ is rejected`() throws {
+    try play(
+      "reads=fast",
+      """
+      misbehave alice write-as-read; request alice put x 1; run 5s
+      expect refused only-reads and not holds x 1 at any correct and sent REQUEST = 0
+      """)
+  }
+
+  @Test(arguments: ["ideal", "ed25519"])
+  func `every copy of a message has the same invalid MACs`(scheme: String) throws {
+    var world = try world("auth=macs scheme=\(scheme) latency=60ms")
+    let target = FaultTarget(to: [.replica(r2), .client(alice)])
+    _ = try world.perform(.misbehave(r0, FaultSpecification(.badMAC, target: target)))
+    _ = try world.perform(.request(alice, .put(key: "x", value: "1")))
+    _ = try world.perform(.run(.milliseconds(60)))
+    #expect(world.inFlight.count == 3)
+    for copy in world.inFlight {
+      #expect([r1, r2, r3].map(copy.message.isAuthentic) == [true, false, true])
+    }
+    _ = try world.perform(.run(.milliseconds(180)))
+    let replies = world.inFlight.filter { $0.message.kind == .reply }
+    #expect(replies.filter { !$0.message.isOfAuthor }.map(\.from) == [.replica(r0)])
+  }
+
+  @Test(arguments: [false, true])
+  func `a false P claim wins only if f + 1 replicas are Byzantine`(hasAccomplice: Bool) throws {
+    try play(
+      "auth=macs",
+      """
+      cut COMMIT *>R0 v0; cut COMMIT *>R1 v0; cut COMMIT *>R2 v0; request alice append x a; run 240ms
+      cut R3<>*; request bob append x b; fire bob retry; run 60ms
+      misbehave R1 invent-prepared; misbehave R0 \(hasAccomplice ? "invent-pre-prepared" : "by-hand")
+      fire R0 view-change; fire R0 view-change; fire R2 view-change; fire R2 view-change
+      run 1s
+      expect \(hasAccomplice ? "R2 executed 1 bob/1" : "R2 changing 2 and R2 P 1 A")
+      """, isSafe: !hasAccomplice)
+  }
+
+  @Test(arguments: [
+    (
+      "ask-for-view v3", "accepted claims-in-window and not refused claims-in-window at any correct"
+    ),
+    (
+      "invent-checkpoint",
+      "accepted claims-in-window and not refused claims-in-window at any correct"
+    ),
+    ("invent-view-changes", "not view = 1 at any correct"),
+    ("omit-in-new-view", "refused new-view-computed"),
+    ("thin-new-view few", "refused new-view-quorum"),
+    ("thin-new-view twice", "refused new-view-quorum"),
+    ("thin-new-view other", "refused new-view-quorum"),
+    ("two-new-views", "view = 1"), ("two-faced", "view = 1"),
+    ("private-view-change", "view = 1 and sent VIEW-CHANGE R1>* = 0"),
+    ("forge-sender R2", "refused authentic and view = 1"),
+  ])
+  func `a Byzantine new primary meets the rule that stops it`(fault: String, outcome: String) throws
+  {
+    try play(
+      "auth=macs",
+      """
+      request alice append x a; run 300ms; misbehave R1 \(fault); fire R0 view-change
+      fire R2 view-change; run 1s; expect \(outcome)
+      """)
+  }
+
+  @Test func `a claim can be altered by hand`() throws {
+    try play(
+      "auth=macs",
+      """
+      request alice append x a; run 300ms; misbehave R3 by-hand; fire R3 view-change
+      alter VIEW-CHANGE R3>R1 P 1 n 99; alter VIEW-CHANGE R3>R2 P 1 drop; run 60ms
+      expect R1 refused claims-in-window and R2 accepted claims-in-window
+      """)
+  }
+
+  @Test(arguments: ["misbehave R1 wrong-votes to R3", "forge R1>R3 DECIDED n1 null"])
+  func `one false DECIDED is outvoted`(fault: String) throws {
+    let sent = try play(
+      "auth=macs",
+      """
+      cut R0>R3; request alice append x a; run 300ms; \(fault); run 1500ms
+      expect not R3 executed 1; heal; run 2s; expect R3 executed 1 A
+      """)
+    #expect(sent.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
+  }
+
+  @Test func `a false reply keeps the form of the true one`() throws {
+    let sent = try play(
+      Self.fast,
+      """
+      misbehave R3 lie-to-clients; request alice append x a; request alice get x; run 1s
+      expect alice/1 accepted a and alice/2 accepted a
+      """)
+    var kinds: [Reply.Kind] = []
+    for case .reply(let reply) in sent where reply.replica == r3 {
+      #expect(reply.isDigest && reply.result == Reply.digest(of: "LIE"))
+      kinds.append(reply.kind)
+    }
+    #expect(kinds == [.tentative, .read])
+  }
+
+  @Test func `a forged answer to a READ counts with the equal ones`() throws {
+    try play(
+      "reads=fast",
+      """
+      request alice append x a; run 1s; silence R3; cut R2>alice; request alice get x; run 60ms
+      forge R3>alice REPLY v0 alice/2 a; run 60ms; expect alice/2 accepted a
+      """)
+  }
+
+  @Test func `seven replicas tolerate a twin and a replica with false claims and MACs`() throws {
+    try play(
+      "n=7 auth=macs key-refresh=1s \(Self.fast)",
+      """
+      twin R0 R1 R2 alice | R3 R4 R5 bob; misbehave R1 invent-prepared; misbehave R1 bad-mac to R2,R3
+      request alice add x 1; request bob add x 1
+      run until alice/1 accepted and bob/1 accepted within 60s
+      request alice get x; run until alice/2 accepted 2 within 60s
+      """)
+  }
+
+  @Test(arguments: [
+    ("", "misbehave R0 bad-mac", "needs MACs"), ("", "misbehave R0 invent-prepared", "needs MACs"),
+    ("", "misbehave alice bad-mac to R1", "needs MACs"),
+    ("protocol=vr", "misbehave R0 private-view-change", "not available"),
+    ("auth=macs", "misbehave R0 invent-proofs", "no certificates"),
+    (
+      "auth=macs requests=signed", "misbehave alice bad-mac to backups",
+      "for all replicas or for none"
+    ),
+    ("auth=macs", "misbehave alice write-as-read", "needs READ"),
+    ("", "forge R0>R1 DECIDED n1 null", "no DECIDED"),
+    ("auth=macs", "forge R0>R1 DECIDED n1 bogus", "none are known"),
+    ("auth=macs", "forge R0>R1 NEW-KEY v0", "cannot be forged"),
+    ("auth=macs", "forge R0>R1 VIEW-CHANGE v1 stable n5 bogus from R1", "no CHECKPOINTs"),
+  ])
+  func `a fault that the settings rule out is refused with the reason`(
+    settings: String, command: String, reason: String
+  ) throws {
+    let scenario = try Scenario(parsing: "world seed=1 \(settings)\n\(command)")
+    let error = World(scenario.configuration).obstacle(to: scenario.commands[0])
+    #expect("\(try #require(error))".contains(reason))
+  }
+}
