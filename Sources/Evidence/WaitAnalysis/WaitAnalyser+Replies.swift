@@ -41,8 +41,16 @@ extension WaitAnalyser {
     let fact: Reason.Fact = .replies(client.id, have: best?.replies.count ?? 0, need: need)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: need, of: client) + mixed
-    let isShort: Bool = done.count + tentative.count < need
-    for own in members where best?.replies.contains(where: { $0.replica == own.id }) != true {
+    // A quorum may need the replicas that lag, if one of the others cannot be heard.
+    let isShort: Bool =
+      done.count + tentative.count < need || (need > needs.replies && coming == nil)
+    // Of tentative replies from several views, only those of the latest can still become a quorum.
+    let latest: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
+    let counted: [ReplicaID] = client.replies.filter { reply in
+      best?.replies.first?.hasSameResult(as: reply) == true
+        && (reply.kind != .tentative || reply.view == latest || mixed.isEmpty)
+    }.map(\.replica)
+    for own in members where !counted.contains(own.id) {
       if let other = otherResult(of: own.id, than: best, at: client) {
         causes.append(other)
       } else if let reason = whyInEarlierEpoch(own) {
@@ -80,7 +88,9 @@ extension WaitAnalyser {
 
   private mutating func whyNotExecutedNext(at own: Replica) -> Reason {
     let n: SequenceNumber = own.lastExecuted.next
-    return Reason(.notYet(own.id, .executed, n), whyNot(.executed, n, own.id).map { [$0] } ?? [])
+    let reason: Reason? = whyNot(.executed, n, own.id)
+    if let reason, [.tentative, .rolledBack, .down].contains(reason.fact.topic) { return reason }
+    return Reason(.notYet(own.id, .executed, n), reason.map { [$0] } ?? [])
   }
 
   /// Why a client in an earlier epoch cannot count the replies of the current one; nil if it can.

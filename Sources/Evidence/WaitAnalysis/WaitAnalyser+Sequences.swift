@@ -187,7 +187,9 @@ extension WaitAnalyser {
     let answer = inFlight.first {
       $0.to == to && $0.message.kind == .data && $0.message.sequence == n
     }
-    let question = inFlight.first { $0.from == to && $0.message.kind == .fetch }
+    let questions: [Envelope] = inFlight.filter { $0.from == to && $0.message.kind == .fetch }
+    let question: Envelope? =
+      questions.first { copy in running.contains { copy.to == .replica($0.id) } } ?? questions.first
     return (answer ?? question).map(travelling) ?? earliestHelp(for: own)
   }
 
@@ -228,7 +230,8 @@ extension WaitAnalyser {
     _ kind: Message.Kind, _ n: SequenceNumber, _ accepted: PrePrepare, of sender: Replica,
     at own: Replica
   ) -> Reason {
-    let isThere = sender.view == own.view
+    // Until it has entered the view, its log holds the votes of an earlier one.
+    let isThere = sender.view == own.view && sender.isActive
     let given = isThere ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
     // Below its h a replica has voted, and discarded it (§4.3).
     let isDiscarded = n <= sender.low
@@ -243,7 +246,7 @@ extension WaitAnalyser {
         {
           return Reason(.votedOtherwise(sender.id, n))
         }
-        if !isThere || !sender.isActive {
+        if !isThere {
           return explainer.whyElsewhere(sender)
         }
         let milestone: Milestone = kind == .prepare ? .prePrepared : .prepared

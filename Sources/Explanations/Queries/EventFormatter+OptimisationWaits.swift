@@ -60,7 +60,7 @@ extension EventFormatter {
   private func executionClause(_ fact: Reason.Fact) -> String? {
     switch fact {
     case .tentative(let replica, let n):
-      "\(replica) has executed \(n.label) only tentatively, as it has not committed there"
+      "\(replica) has executed \(n.label) only tentatively, and must still commit it"
     case .rolledBack(let replica, let n, let view):
       "\(replica) has rolled back its tentative execution of \(n.label) from view \(view.name)"
     case .decisions(let replica, let n, let have, let need):
@@ -117,16 +117,22 @@ extension EventFormatter {
     case .checkpoint(let holders, let quorum):
       return ": none is both held by \(holders) replicas and not yet passed by \(quorum)"
     case .undecided(let row, let vouchers, let quorum):
-      let claims: [String] = row.candidates.map { candidate in
-        let shortage: String =
-          candidate.vouchers.count < vouchers
-          ? "is vouched for by \(candidate.vouchers.count) of \(vouchers) needed"
-          : "has no conflict at \(candidate.unopposed.count) of \(quorum) needed"
-        return
-          "\(name(of: candidate.entry.digest)) from view \(candidate.entry.view.name) \(shortage)"
+      var shortages: [String] = []
+      for candidate in row.candidates {
+        let claim: String =
+          "\(name(of: candidate.entry.digest)) (view \(candidate.entry.view.name))"
+        if candidate.vouchers.count < vouchers {
+          shortages.append(
+            "\(candidate.vouchers.count) of \(vouchers) required replicas vouch for \(claim)")
+        }
+        if candidate.unopposed.count < quorum {
+          shortages.append(
+            "\(candidate.unopposed.count) of \(quorum) required replicas have no conflict with \(claim)"
+          )
+        }
       }
-      let null: String = "\(row.unprepared.count) of \(quorum) needed for null prepared nothing"
-      return ": " + (claims + [null]).joined(separator: "; ")
+      shortages.append("\(row.unprepared.count) of \(quorum) required replicas allow null")
+      return ": " + shortages.joined(separator: "; ")
     case .acknowledgements, .missingBody: return ""
     }
   }

@@ -85,7 +85,12 @@ extension ViewChangeFormatter {
     }
     let chosen: Int? = decision.checkpoints.firstIndex { $0 == decision.checkpoint }
     return decision.checkpoints.prefix((chosen ?? .max - 1) + 1).map { candidate in
-      let n: Int = candidate.entry.sequence.number
+      // Replicas may claim different states for one sequence number.
+      let isDisputed: Bool =
+        decision.checkpoints.count { $0.entry.sequence == candidate.entry.sequence } > 1
+      let n: String =
+        "\(candidate.entry.sequence.number)"
+        + (isDisputed ? " (\(candidate.entry.digest.description.prefix(4)))" : "")
       let isChosen: Bool = candidate == decision.checkpoint
       let lead: String = isChosen ? "starts from checkpoint \(n)" : "cannot use checkpoint \(n)"
       let counts: String =
@@ -176,6 +181,8 @@ extension ViewChangeFormatter {
         + counted(candidate.vouchers, decision.weak)
     }
     if case .chosen = row.outcome { return claims }
-    return claims + ["null: nothing prepared at \(counted(row.unprepared, decision.quorum))"]
+    return claims + [
+      "null, which needs replicas that prepared nothing: allowed by \(counted(row.unprepared, decision.quorum))"
+    ]
   }
 }

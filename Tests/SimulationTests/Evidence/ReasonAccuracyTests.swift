@@ -32,7 +32,8 @@ import Testing
     }
     let expected: Set<Reason.Topic> =
       cluster == .reconfigured
-      ? [.epochUnknown, .epochEnds, .votes] : [.election, .votes, .replies]
+      ? [.epochUnknown, .epochEnds, .votes, .replyQuorum, .readWaits, .tentative, .decisions]
+      : [.election, .votes, .replies]
     #expect(expected.subtracting(topics) == [] || Seeds.chosen != nil)
   }
 
@@ -74,7 +75,10 @@ import Testing
     case .election(_, let wanted, let id, let have, let need):
       return view(id) == wanted && !world.summary(of: id).isActive && have < need
         && need == world.machines.count / 2 + 1
-    case .votes(_, _, _, let have, let need), .replies(_, let have, let need): return have < need
+    case .votes(_, _, _, let have, let need): return have < need
+    case .replies(let id, let have, let need):
+      let needsQuorum = world.settings.needsReplyQuorum
+      return have < need && (!needsQuorum || need == world.clients[id.index].settings.needs.quorum)
     case .timer(let owner, let name, let due):
       if case .client(let client) = owner, let request, world.protocol != .pbft,
         client != request.client
@@ -95,8 +99,23 @@ import Testing
     case .message(.reply, .replica(let from), .client(let to), .copy(.gone, _)):
       return world.protocol != .pbft || view(from).epoch == world.clients[to.index].view.epoch
     case .message(let kind, _, _, _):
-      return Message.Kind.all(in: world.settings.protocol).contains(kind)
+      return Message.Kind.all(under: world.settings).contains(kind)
     case .nothingRequested: return request == nil
+    case .replyQuorum: return world.settings.needsReplyQuorum || world.settings.executesTentatively
+    case .mixedViews(let id, let views):
+      return Set(world.clients[id.index].replies.filter { $0.kind == .tentative }.map(\.view))
+        == Set(views)
+    case .fullResult(let id, let replier, let isWrong):
+      return world.settings.usesDigestReplies
+        && world.clients[id.index].replies.contains { $0.replica == replier } == isWrong
+    case .readWaits(let id, _): return !world.replicas[id.index].pendingReads.isEmpty
+    case .tentative(let id, let n): return world.replicas[id.index].tentative?.sequence == n
+    case .rolledBack(let id, let n, _): return world.replicas[id.index].lastExecuted < n
+    case .decisions(_, _, let have, let need), .unverifiedRequest(_, _, let have, let need),
+      .acknowledgements(_, _, let have, let need), .unconfirmed(_, _, _, let have, let need):
+      return have < need
+    case .newViewWaits(let id, let wanted, _):
+      return world.viewStatus(of: id) == ViewStatus(wanted, isActive: false)
     default: return true
     }
   }

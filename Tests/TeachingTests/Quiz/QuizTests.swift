@@ -83,6 +83,31 @@ import Testing
     #expect(asked > 10 || Seeds.chosen != nil, "\(asked)")
   }
 
+  @Test func `stay right with MACs and the optimisations, or are not asked`() {
+    var asked: Set<QuizKind> = []
+    for seed in Seeds.part(0, of: 1, outOf: 200) {
+      var walk = RandomWalk(seed: seed, mixed: true)
+      let settings = walk.world.settings
+      guard settings.hasOptimisations, settings.cluster.isOfPaper else { continue }
+      walk.injectFaults(rounds: Int(seed % 60) + 3)
+      guard walk.world.members.epoch == 0 else { continue }
+      var unfit: [QuizKind] = settings.usesMACs ? [.prepared, .proposals] : []
+      if settings.executesTentatively { unfit += [.executes, .replies] }
+      if settings.needsReplyQuorum || settings.usesDigestReplies { unfit += [.replies] }
+      for kind in QuizKind.allCases {
+        var quiz = Quiz(seed: seed, kinds: [kind])
+        guard let item = quiz.next(about: walk.world) else { continue }
+        asked.insert(kind)
+        let plain = ReferenceAnswers(world: walk.world, subject: item.subject).answer(kind)
+        if unfit.contains(kind) || (plain != item.answer && kind != .executes) {
+          fail("\(kind): \(item.question.text): \(item.answer), not \(plain ?? "nil")", seed)
+        }
+      }
+    }
+    #expect(
+      asked.isSuperset(of: [.phase, .refusal, .window, .joins, .retry]) || Seeds.chosen != nil)
+  }
+
   @Test func `are the same again from the same moment and seed`() {
     let world = Self.world(7)
     func texts(_ seed: UInt64) -> [String] {

@@ -10,7 +10,7 @@ struct ReferenceAnswers {
   let world: World
   let subject: QuizSubject
 
-  private var n: Int { world.replicas.count }
+  private var n: Int { world.members.replicas.count }
   /// The most faults with n >= 3f + 1.
   private var f: Int { (0...n).last { 3 * $0 + 1 <= n } ?? 0 }
   private var own: Replica { world.replicas[subject.replica?.index ?? 0] }

@@ -32,7 +32,9 @@ extension ViewChangePresenter {
       let more: [Claims.Entry] = claims.prePrepared.filter { !claims.prepared.contains($0) }
       return more.isEmpty ? "as P" : "P + \(entries(more, detail))"
     }
-    return [("Q", sets), ("ACKs", all.map(formatter.acknowledgementTally))]
+    let heading: String = "Q (pre-prepared)"
+    let hasRoom: Bool = detail < 2 || sets.contains { $0.columns >= heading.columns }
+    return [(hasRoom ? heading : "Q", sets), ("ACKs", all.map(formatter.acknowledgementTally))]
   }
 
   // MARK: The choice
@@ -66,12 +68,12 @@ extension ViewChangePresenter {
     let table: [ViewChangeLine] = claimTable(derivation, decision, index, width)
     let legend: [ViewChangeLine] = [
       [
-        "no conflict = replicas that prepared nothing else in that view and nothing later (A1; for null, nothing at all: B)",
+        "no conflict = prepared nothing else in that view or later (condition A1); for null, nothing at all (condition B)",
         "no conflict = replicas that prepared nothing else in that view or a later one",
         "no conflict = prepared nothing else in that view or later",
       ],
       [
-        "vouched for = replicas that pre-prepared the request in that view or later (A2)",
+        "vouched for = replicas that pre-prepared the request in that view or later (condition A2)",
         "vouched for = replicas that pre-prepared the request in that view or later",
         "vouched for = pre-prepared it in that view or later",
       ],

@@ -99,7 +99,7 @@ extension ViewChangePresenter {
     let widths = (
       sender: widest(senders, "from"), when: widest(whens, "sent"),
       low: widest(lows, "h"), signers: widest(signers, "C"),
-      proofs: widest(proofs, proofsHeading(columns.proofs).last ?? "P")
+      proofs: widest(proofs, world.settings.usesMACs && columns.proofs < 2 ? "P (prepared)" : "P")
     )
     let names = ids.map { id in
       columns.crowding == .numbers ? "\(id.index)" : columns.showsTimes ? "at \(id)" : "\(id)"

@@ -11,13 +11,15 @@ struct ViewChangeFuzzer {
   private var random: SplitMix64
   let seed: UInt64
 
-  init(_ seed: UInt64, replicas: Int) throws {
+  init(_ seed: UInt64, replicas: Int, usesMACs: Bool = false) throws {
     self.seed = seed
     random = SplitMix64(seed)
     let cluster = try #require(Cluster(replicaCount: replicas))
-    let settings = Settings(
+    var settings = Settings(
       cluster: cluster, checkpointInterval: 2, logSize: 4, assignAhead: 4,
       primaries: seed % 5 == 0 ? .permuted(seed: seed) : .inTurn)
+    (settings.usesMACs, settings.executesTentatively) = (usesMACs, usesMACs)
+    if usesMACs { settings.keyRefresh = .seconds(1) }
     history = History(
       Configuration(settings: settings, seed: seed, clientCount: 3, scheme: .ideal))
   }

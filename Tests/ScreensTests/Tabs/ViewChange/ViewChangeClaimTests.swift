@@ -1,0 +1,89 @@
+import Cells
+import Evidence
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The View change tab with MACs` {
+  private func driver(_ name: String) throws -> ScreenDriver {
+    var driver = try ScreenDriver(waitScenario: name)
+    driver.press(.character("V"))
+    return driver
+  }
+
+  @Test(arguments: [(80, 24), (120, 36)])
+  func `shows the claims and the counts of an undecided sequence number`(
+    _ columns: Int, _ rows: Int
+  )
+    throws
+  {
+    let picture = try driver("undecided").picture(columns, rows)
+    try expectGolden(picture, "viewchange-claims-\(columns)x\(rows)")
+  }
+
+  @Test(arguments: [
+    ("unacknowledged", "R1 needs 3 VIEW-CHANGEs that others have acknowledged (ACKs), and has 2"),
+    ("unacknowledged", "empty 0 of 1"),
+    ("no-checkpoint", "cannot use checkpoint 0: held by 2 of 2, not yet passed by 2 of 3"),
+    ("missing-body", "R1 must fetch A before it can re-propose it at seq 1"),
+    ("unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW"),
+    ("rolled-back", "R0, R1, R2 and R3 rolled back the tentative execution of A at seq 1"),
+  ])
+  func `says what a replica waits for`(_ name: String, _ words: String) throws {
+    let text = try driver(name).picture(80, 24).text
+    #expect(text.told(words), "\(text)")
+  }
+
+  @Test func `follows a NEW-VIEW that is accepted after it was held back`() throws {
+    var driver = try driver("unconfirmed")
+    driver.command("heal")
+    driver.command("run until R2 view 1")
+    let lines = try #require(driver.model.viewChangeLines(for: []))
+    #expect(
+      lines.contains { $0.hasPrefix("R2 verified O against V and entered view 1") }, "\(lines)")
+    #expect(lines.count { $0.hasPrefix("NEW-VIEW from R1") } == 1)
+    #expect(lines.contains("VIEW-CHANGE from R3!: acknowledged to R1 by R0 (1 needed)"), "\(lines)")
+  }
+
+  @Test func `fills a gap with null among seven replicas`() throws {
+    var driver = try ScreenDriver(
+      "n=7 auth=macs latency=60ms", "cut PREPARE *>* n1 v0", "request bob append x b", "run 500ms",
+      "crash R0", "run until R3 view 1")
+    driver.press(.character("V"))
+    for (columns, rows) in [(80, 24), (120, 36)] {
+      let text = driver.picture(columns, rows).text
+      #expect(
+        text.told("1 null null ✓ 5 of 5") && text.told("2 B B v0 ✓ 5 of 5 ✓ 5 (need 3)"), "\(text)")
+      #expect(text.told("P + 1:A"), "\(text)")
+    }
+  }
+
+  @Test(arguments: [4, 7])
+  func `agrees with the new primary and never mentions proofs, in random runs`(_ replicas: Int)
+    throws
+  {
+    var compared = 0
+    for seed in UInt64(1)...6 {
+      var fuzzer = try ViewChangeFuzzer(seed, replicas: replicas, usesMACs: true)
+      for _ in 0..<5 {
+        for _ in 0..<12 { try fuzzer.act() }
+        for own in fuzzer.world.replicas where !fuzzer.world.isFaulty(own.id) && own.view > View(0)
+        {
+          let record = fuzzer.story(of: own.view)
+          // Fresh MACs do not make a different message.
+          #expect(record.viewChanges.count { $0.sender == own.id } <= 1, "seed \(seed)")
+          guard own.isPrimary, !fuzzer.world.isCrashed(own.id) else { continue }
+          compared += 1
+          let derivation = try #require(record.derivations(in: fuzzer.world).first)
+          let used = own.isActive ? own.newView?.viewChanges : own.acknowledgedViewChanges
+          #expect(derivation.members == used && derivation.isRight, "seed \(seed)")
+        }
+        let text = Model(history: fuzzer.history).viewChangeLines(for: [])?.joined(separator: "\n")
+        #expect(text?.contains(#/proof|certificate|signed|signature/#) == false, "\(text ?? "")")
+      }
+    }
+    #expect(compared > 0)
+  }
+}

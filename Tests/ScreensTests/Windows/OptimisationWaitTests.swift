@@ -1,0 +1,128 @@
+import Explanations
+import GoldenSupport
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@testable import Evidence
+@testable import Screens
+
+extension ScreenDriver {
+  /// The program at the end of one of the scenarios in which something waits.
+  init(waitScenario name: String) throws {
+    let file = "Tests/IntegrationTests/ScenarioFiles/wait-\(name).pbft"
+    var scenario = try Scenario(parsing: Checkout.text(of: file))
+    scenario.configuration.scheme = .ideal
+    var history = History(scenario.configuration)
+    for command in scenario.commands { try history.perform(command) }
+    try self.init()
+    model = Model(history: history)
+    model.hasMotion = false
+    resize(80, 24)
+  }
+}
+
+@Suite struct `Why something waits with MACs and the optimisations` {
+  @Test(arguments: [
+    (
+      "tentative-replies", "alice has 2 of 3 required replies",
+      "can be rolled back, so its result needs 2f + 1"
+    ),
+    (
+      "committed-replies", "alice has 2 of 3 required replies",
+      "then needs only 2 committed replies"
+    ),
+    ("reply-quorum", "with replies=quorum, each result needs 2f + 1", "R3 has crashed"),
+    (
+      "mixed-views", "tentative replies from views 0 and 1",
+      "R1's REPLY is lost, because link R1>alice"
+    ),
+    (
+      "rolled-back", "R0 has rolled back its tentative execution of seq 1",
+      "2 of 3 required VIEW-CHANGEs"
+    ),
+    (
+      "result-missing", "but not the full result from R1",
+      "alice asks all replicas for the full result"
+    ),
+    ("result-wrong", "the full result from R1 does not match them", "REQUEST from alice to R0"),
+    (
+      "read-disagrees", "R3 has replied with a different result",
+      "the READ to R2 or its answer is lost"
+    ),
+    (
+      "read-uncommitted", "until its tentative execution of seq 1 commits",
+      "again as an ordered request"
+    ),
+    (
+      "read-in-view-change", "R1 holds back its answer until it has executed seq 1",
+      "until it has entered view 1"
+    ),
+    ("decided", "R3 has 0 of the 2 DECIDED messages", "R1's DECIDED is lost"),
+    (
+      "unverified-request", "only 1 of 2 required replicas vouches for it",
+      "invalid MAC for R1, R2 and R3 (try `honest alice`)"
+    ),
+    ("invalid-at-primary", "alice/1 has an invalid MAC for R0", "alice's retry timer"),
+    ("old-key", "its MAC uses a key that R1 has replaced", "NEW-KEY from R1 to R0"),
+    ("invalid-mac", "R3's PREPARE cannot count at R0, because its MAC is invalid", "`honest R3`"),
+    ("unacknowledged", "0 of 1 required VIEW-CHANGE-ACK for R3's VIEW-CHANGE", "`heal R3>R2`"),
+    ("no-checkpoint", "cannot choose a checkpoint yet", "R0 has not started a view change"),
+    (
+      "undecided", "2 of 3 required replicas have no conflict with A (view 0)",
+      "0 of 3 required replicas allow null"
+    ),
+    ("missing-body", "must fetch A before it can re-propose it", "FETCH from R1 to R2"),
+    (
+      "unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW",
+      "R0's VIEW-CHANGE-ACK is lost"
+    ),
+  ])
+  func `is explained with its cause`(_ name: String, _ fact: String, _ cause: String) throws {
+    let world = try ScreenDriver(waitScenario: name).model.world
+    let text = world.formatter.answer(.progress, in: world).joined(separator: "\n")
+    #expect(text.contains(fact) && text.contains(cause), "\(text)")
+    #expect(world.progress().allSatisfy { !$0.reason.remedies.isEmpty })
+  }
+
+  @Test func `includes a message that comes from somebody other than its author`() throws {
+    let world = try ScreenDriver(waitScenario: "old-key").model.world
+    let copy = try #require(world.inFlight.first { $0.to == .replica(ReplicaID(2)) })
+    let analyser = WaitAnalyser(world)
+    #expect(analyser.unusable(copy.message, from: copy.from, to: copy.to) == nil)
+    let reason = try #require(
+      analyser.unusable(copy.message, from: .replica(ReplicaID(1)), to: copy.to))
+    #expect(
+      world.formatter.sentence(reason).contains(
+        "R1 forwards it, and a MAC counts only from its author"))
+  }
+
+  @Test func `is narrated from the tentative execution to its rollback`() throws {
+    let configuration = try Configuration(
+      parsing: "auth=macs tentative=on reads=fast latency=60ms scheme=ideal", base: Configuration())
+    var world = World(configuration)
+    var sentences: [String] = []
+    for line in [
+      "request alice put x a", "request bob get x", "", "cut COMMIT *>*", "request alice put x b",
+      "",
+      "fire R1 view-change", "fire R2 key-refresh",
+    ] {
+      // An empty line stands for every delivery that is due.
+      repeat {
+        let command = try Command(
+          parsing: line.isEmpty ? "step" : line, in: Vocabulary(configuration))
+        let events = try world.perform(command)
+        sentences += Narrator(world).sentences(events).prefix(1)
+      } while line.isEmpty && !world.inFlight.isEmpty
+    }
+    for words in [
+      "tentatively executes seq 1 and sends", "commits its tentative execution of seq 1",
+      "alice receives tentative REPLY from", "answers bob's read with",
+      "R1 times out, rolls back seq 2, requests view 1",
+      "R2 replaces its MAC keys and sends NEW-KEY",
+    ] {
+      #expect(sentences.contains { $0.contains(words) }, "\(words): \(sentences.suffix(2))")
+    }
+  }
+}
