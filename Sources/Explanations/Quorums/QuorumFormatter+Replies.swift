@@ -42,7 +42,7 @@ extension QuorumFormatter {
     }
   }
 
-  /// `3 matching tentative replies needed (2f + 1, from one view)`.
+  /// `3 replies needed (2f + 1 in one view)`.
   private func requirement(_ count: ReplyCount) -> String {
     let formula: String =
       world.rulesOff.contains(count.rule)
@@ -50,8 +50,6 @@ extension QuorumFormatter {
       : world.cluster.counted(count.rule == .replyQuorum ? "f + 1" : "2f + 1")
     let isOfOneView: Bool =
       count.rule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
-    let noun: String = count.rule == .readQuorum ? "read replies" : "replies"
-    return "\(count.need) matching \(noun) needed "
-      + "(\(formula)\(isOfOneView ? ", tentative ones from one view" : ""))"
+    return "\(count.need) replies needed (\(formula)\(isOfOneView ? " in one view" : ""))"
   }
 }

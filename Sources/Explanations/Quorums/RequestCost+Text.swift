@@ -23,6 +23,7 @@ extension RequestCost {
     let operations: String = operationTexts.map { ", " + $0 }.joined()
     let made: String = usedOperations.map { ", " + pluralised($0.counts.made, $0.noun) }.joined()
     return [long + operations, short + operations, long + made, short + made, short]
+      + (messageDelays.map { ["\($0) delays"] } ?? [])
   }
 
   private var usedOperations: [(noun: String, counts: Operations)] {

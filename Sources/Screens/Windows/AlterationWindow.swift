@@ -1,4 +1,5 @@
 internal import Cells
+internal import Evidence
 internal import Language
 internal import PBFT
 internal import Simulation
@@ -55,12 +56,19 @@ extension Model {
   ) -> (title: String, sentence: String) {
     let (from, to, kind) = (envelope.from, envelope.to, envelope.message.kind)
     let brings = kind == .prePrepare ? " The matching requests are attached if they are known." : ""
+    let verb: String = envelope.message.authenticator.isEmpty ? "sign" : "authenticate"
     switch alteration {
     case .view(let view):
       return (
         "change the view",
         "The message claims to belong to view \(view.name). A replica in another view buffers or "
           + "rejects it."
+      )
+    case .sequence(let n) where kind == .viewChange && world.settings.usesMACs:
+      return (
+        "change the low watermark",
+        "The message claims a stable checkpoint at \(n.label). The rule claims-in-window rejects "
+          + "it unless its P, Q and C fit that watermark."
       )
     case .sequence(let n) where kind == .viewChange:
       return (
@@ -71,7 +79,7 @@ extension Model {
     case .entry(let set, _, _):
       return (
         "change an element of \(set.rawValue)",
-        "One element of \(set.rawValue) is altered. \(from) can sign it only with its own key."
+        "One element of \(set.rawValue) is altered. \(from) can \(verb) it only with its own key."
       )
     case .sequence(let n):
       return (
@@ -100,10 +108,11 @@ extension Model {
           + "The rule authentic rejects it."
       )
     case .result(let result):
+      let isWeak: Bool = envelope.message.replyKind == .committed && !world.settings.needsReplyQuorum
       return (
         "change the result",
         "The reply claims that the result is \(result). A client accepts a result only from "
-          + "\(world.settings.need(.replies)) matching replies."
+          + "\(world.settings.need(isWeak ? .replies : .quorum)) matching replies."
       )
     case .withheld: return ("withhold it", "\(from) never sends the message to \(to).")
     case .repeated(let duration):

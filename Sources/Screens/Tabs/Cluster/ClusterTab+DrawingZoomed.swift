@@ -124,6 +124,12 @@ extension Scene {
       Table.Column(heading: "", cells: rows.map { badge($0) }),
       Table.Column(heading: "phase", cells: rows.map(phaseLabel)),
     ]
+      + (rows.contains { $0.remark == .forwarded }
+        ? [
+          Table.Column(
+            heading: "",
+            cells: rows.map { Span($0.remark == .forwarded ? formatter.remark($0) ?? "" : "", .quiet) })
+        ] : [])
       + (world.pbft(id).map { numberColumns($0, numbers) } ?? [
         Table.Column(heading: "votes", cells: votes)
       ])

@@ -1,0 +1,87 @@
+import Evidence
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct RequestCostTests {
+  /// Delays (0 for none), messages, signatures made and checked, and MACs made and checked.
+  private func counts(_ driver: ScreenDriver, _ timestamp: Int = 1) -> [Int] {
+    var tracker = MessageCostTracker()
+    tracker.follow(driver.model.history)
+    let name = RequestName(ClientID(0), Timestamp(timestamp))
+    let cost = tracker.fullCost(of: name, upTo: driver.model.history.step)
+    return [
+      cost.messageDelays ?? 0, cost.messages.total, cost.signatures.made, cost.signatures.checked,
+      cost.macs.made, cost.macs.checked,
+    ]
+  }
+
+  // Messages: 1 + (n - 1) + (n - 1)² + n(n - 1) + n. Checks: n - 1 more, for the embedded request.
+  // Signatures made: 1 + 1 + (n - 1) + n + n. MACs made: one for each copy, but n for the request.
+  @Test(arguments: [
+    ("", [5, 29, 13, 32, 0, 0]), ("auth=macs", [5, 29, 0, 0, 32, 32]),
+    ("auth=macs requests=signed", [5, 29, 1, 4, 28, 28]), ("tentative=on", [4, 29, 13, 32, 0, 0]),
+    ("n=7", [5, 92, 22, 98, 0, 0]), ("n=7 auth=macs tentative=on", [4, 92, 0, 0, 98, 98]),
+    ("replies=quorum digest-replies=on seed=5", [5, 29, 13, 32, 0, 0]),
+  ])
+  func `a request costs what the paper says`(_ settings: String, _ expected: [Int]) throws {
+    #expect(counts(try ScreenDriver(settings, "run 900ms")) == expected)
+  }
+
+  @Test(arguments: [("", [2, 8, 5, 8, 0, 0]), ("auth=macs", [2, 8, 0, 0, 8, 8])])
+  func `a read takes two delays`(_ settings: String, _ expected: [Int]) throws {
+    let driver = try ScreenDriver(
+      "reads=fast " + settings, "run 1s", "request alice get x", "run 1s")
+    #expect(counts(driver, 2) == expected)
+  }
+
+  @Test(arguments: [4, 7])
+  func `a replica's authenticator has n - 1 MACs`(_ n: Int) throws {
+    let history = try ScreenDriver("auth=macs n=\(n)", "run 900ms").model.history
+    let votes = history.traceEvents(in: 1...history.step).joined().compactMap(\.kind.copy?.message)
+      .filter { [.prePrepare, .prepare, .commit].contains($0.kind) }
+    #expect(Set(votes.map(\.macCount)) == [n - 1])
+  }
+
+  @Test func `the order of arrival changes no delay, but a detour does`() throws {
+    // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
+    let late = try ScreenDriver("replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
+    #expect(counts(late)[0] == 5)
+    // The backups relay the repeated request to the primary.
+    #expect(counts(try ScreenDriver("", "drop #1", "cut alice>R0", "run 2s"))[0] == 6)
+    // The full result is lost, so the client asks again and gets it from the last-reply tables.
+    #expect(counts(try ScreenDriver("digest-replies=on", "cut R1>alice", "run 2s"))[0] == 7)
+    let changed = try ScreenDriver("", "crash R0", "run 5s")
+    #expect(changed.told("cost").first == "alice/1: delayed by a view change")
+  }
+
+  @Test func `the cost is on the screen and in plain mode, also after going back`() throws {
+    var driver = try ScreenDriver("auth=macs", "run 900ms")
+    driver.type("D")
+    #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))
+    #expect(driver.told("cost alice/1").last == "  32 MACs made, 32 checked")
+    #expect(driver.told("state R1").contains { $0.hasSuffix(" 5 message delays") })
+    driver.command("goto 2")
+    #expect(!driver.shows("delays"))
+    #expect(
+      driver.told("cost") == [
+        "alice/1: not accepted yet",
+        "  messages: 4 (1 REQUEST, 3 PRE-PREPARE, 0 PREPARE, 0 COMMIT, 0 REPLY)",
+        "  7 MACs made, 1 checked",
+      ])
+    #expect(driver.told("cost bob/1") == ["bob/1 has not been sent yet"])
+    #expect(driver.told("cost nobody/1") == ["expected cost [alice/1]"])
+  }
+}
+
+extension ScreenDriver {
+  /// What plain mode prints for a line; the model stays as it is.
+  func told(_ line: String) -> [String] {
+    var (copy, lines) = (model, [String]())
+    _ = copy.handleLine(line) { lines.append($0) }
+    return lines
+  }
+}

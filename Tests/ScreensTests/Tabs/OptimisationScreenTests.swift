@@ -1,0 +1,159 @@
+import Cells
+import Evidence
+import Language
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+/// The tabs under MACs, tentative execution, fast reads and digest replies.
+@Suite struct OptimisationScreenTests {
+  private func tab(_ keys: String, _ driver: ScreenDriver, _ columns: Int = 80, _ rows: Int = 24)
+    -> String
+  {
+    var driver = driver
+    driver.resize(columns, rows)
+    driver.type(keys)
+    return driver.picture(columns, rows).text
+  }
+
+  private func message(_ id: Int, _ driver: ScreenDriver) -> String {
+    var driver = driver
+    driver.model.showMessage(id)
+    driver.resize(120, 70)
+    return driver.picture(120, 70).text
+  }
+
+  private func newest(_ kind: Message.Kind, _ driver: ScreenDriver, to: Int) throws -> Int {
+    try #require(
+      driver.model.world.inFlight.last { $0.message.kind == kind && $0.to == .replica(ReplicaID(to)) }
+    ).id
+  }
+
+  @Test func `a sequence number is tentative, then rolled back, then executed`() throws {
+    var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
+    driver.command("request bob get x")
+    driver.command("run 200ms")
+    for text in [tab("", driver), tab("", driver, 120, 36), tab("1z", driver), tab("+", driver)] {
+      #expect(text.told("A tentative"), "\(text)")
+    }
+    #expect(driver.shows("1 read waiting"))
+    #expect(driver.told("state R1").contains { $0.told("waiting read bob/1 get x (rule read-committed)") })
+    #expect(driver.told("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
+    #expect(tab("Q", driver).told("READ bob/1 0/3 · waiting"))
+    #expect(driver.told("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
+    #expect(driver.told("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
+    driver.command("run until R1 rolled-back 1 A")
+    for text in [tab("", driver), tab("", driver, 120, 36), tab("1z", driver), tab("+", driver)] {
+      #expect(text.told("A rolled back"), "\(text)")
+    }
+    #expect(tab("L", driver, 120, 36).contains("R1 rolls back seq 1 A"))
+    driver.command("heal")
+    driver.command("run until executed 1")
+    #expect(driver.text.told("1 A executed") && !driver.text.told("A rolled back"))
+    #expect(driver.told("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
+  }
+
+  @Test func `a replica that misses the PRE-PREPARE executes via DECIDED`() throws {
+    let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
+    #expect(driver.shows("via DECIDED") && tab("3z", driver).contains("via DECIDED"))
+    #expect(tab("D", driver).told("commit reply decided"))
+    #expect(tab("3Q", driver).told("R3 has executed seq 1 after f + 1 matching DECIDED"))
+  }
+
+  @Test(arguments: ["ideal", "ed25519"])
+  func `a request with a bad MAC leaves the PRE-PREPARE unverified`(_ scheme: String) throws {
+    var driver = try ScreenDriver("")
+    let settings = "auth=macs scheme=\(scheme)"
+    driver.model = Model(history: History(try Configuration(parsing: settings, base: Configuration())))
+    for line in [
+      "misbehave alice bad-mac to R2", "request alice put x a",
+      "delay PREPARE *>R2 300ms", "run 300ms",
+    ] { driver.command(line) }
+    #expect(driver.text.told("A unverified") && tab("2Q", driver).told("cannot verify the client's MAC"))
+    driver.command("run 600ms")
+    let text = message(3, driver)
+    for words in [
+      "The MAC for R2 shows that the message is from R0", "R3 key 0 valid", "R2 key 0 invalid",
+      "REQUEST alice/1 has no valid MAC for R2", "R2 later accepts the message",
+    ] { #expect(text.told(words), "\(words): \(text)") }
+    #expect(text.contains(#/valid +[0-9a-f]{16}/#) == (scheme == "ed25519"))
+    #expect(!text.contains("signature"), "\(text)")
+  }
+
+  @Test func `a MAC is valid, invalid or under an old key, and NEW-KEY is signed`() throws {
+    var driver = try ScreenDriver(
+      "auth=macs", "misbehave R0 bad-mac to R3", "step 1", "fire R1 key-refresh")
+    let ids = try (newest(.prePrepare, driver, to: 1), newest(.newKey, driver, to: 0))
+    #expect(message(ids.1, driver).told("is signed with R1's key"))
+    for hasArrived in [false, true] {
+      if hasArrived { driver.command("run 200ms") }
+      let text = message(ids.0, driver)
+      for words in ["old key 0", "key 0 valid", "key 0 invalid", "Rule key-current rejects"] {
+        #expect(text.told(words), "\(words): \(text)")
+      }
+    }
+  }
+
+  @Test func `the diagram shows the shorter paths`() throws {
+    var driver = try ScreenDriver("tentative=on digest-replies=on reads=fast", "run 1s")
+    driver.type("D")
+    try expectGolden(driver.picture(80, 24), "diagram-tentative-80x24")
+    #expect(driver.told("diagram").contains("REPLY from R0: tentative digest to alice arrived"))
+    driver.command("request alice get x")
+    driver.command("run 1s")
+    #expect(driver.words(of: "page").hasPrefix("read reply alice") && driver.shows("2 message delays"))
+    for line in ["cut READ alice>R1", "cut READ alice>R2", "request alice get x", "run 2s"] {
+      driver.command(line)
+    }
+    let text = tab("", driver, 120, 36)
+    #expect(text.told("read reply request pre-prepare prepare commit & reply"), "\(text)")
+    #expect(text.contains("after a failed read") && text.contains("6 message delays"))
+  }
+
+  @Test(arguments: [
+    ("auth=macs", "2 of 2 replies needed (f + 1)"), ("replies=quorum", "3 of 3 replies needed (2f + 1)"),
+    ("tentative=on", "3 of 3 replies needed (2f + 1 in one view)"),
+    ("digest-replies=on", "2 of 2 replies needed (f + 1), but only digests"),
+  ])
+  func `replies count by the rule that applies`(_ settings: String, _ words: String) throws {
+    let driver = try ScreenDriver(settings, "cut R1>alice", "run 900ms")
+    #expect(tab("Q", driver, 120, 36).told("alice/1 has " + words))
+    #expect(tab("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
+  }
+
+  @Test func `only the messages that can occur are listed`() throws {
+    func listed(_ settings: String) throws -> [Bool] {
+      let driver = try ScreenDriver(settings)
+      let meanings = driver.scene.legend.flatMap(\.lines).map(\.meaning)
+      return Message.Kind.optional.map { kind in
+        let isListed = driver.model.ladderFilterLines.contains(.kind(.message(kind)))
+        #expect(isListed == meanings.contains { $0.hasPrefix(kind.rawValue + ":") })
+        return isListed
+      }
+    }
+    #expect(try listed("") == [false, false, false, false])
+    #expect(try listed("reads=fast") == [true, false, false, true])
+    #expect(try listed("auth=macs") == [false, true, true, true])
+  }
+
+  @Test(arguments: [4, 16])
+  func `every tab keeps its layout`(_ n: Int) throws {
+    var driver = try ScreenDriver(
+      "n=\(n) auth=macs tentative=on reads=fast digest-replies=on", "cut COMMIT *>*", "run 400ms",
+      "request bob get x", "run 100ms")
+    for line in ["fire R1 key-refresh", "fire R1 view-change"] {
+      driver.command(line)
+      for size in [Size(columns: 80, rows: 24), Size(columns: 120, rows: 36)] {
+        for keys in ["C", "Cz", "N", "D", "L", "Q", "M"] where n == 4 || line.hasSuffix("change") {
+          var shown = driver
+          shown.resize(size.columns, size.rows)
+          shown.type(keys)
+          expectValidLayout(shown.model, size, keys)
+        }
+      }
+    }
+    #expect(driver.text.told("rolled back"))
+  }
+}
