@@ -108,7 +108,8 @@ extension Model {
           + "The rule authentic rejects it."
       )
     case .result(let result):
-      let isWeak: Bool = envelope.message.replyKind == .committed && !world.settings.needsReplyQuorum
+      let isWeak: Bool =
+        envelope.message.replyKind == .committed && !world.settings.needsReplyQuorum
       return (
         "change the result",
         "The reply claims that the result is \(result). A client accepts a result only from "

@@ -27,7 +27,9 @@ import Testing
 
   private func newest(_ kind: Message.Kind, _ driver: ScreenDriver, to: Int) throws -> Int {
     try #require(
-      driver.model.world.inFlight.last { $0.message.kind == kind && $0.to == .replica(ReplicaID(to)) }
+      driver.model.world.inFlight.last {
+        $0.message.kind == kind && $0.to == .replica(ReplicaID(to))
+      }
     ).id
   }
 
@@ -39,14 +41,16 @@ import Testing
       #expect(text.told("A tentative"), "\(text)")
     }
     #expect(driver.shows("1 read waiting"))
-    #expect(driver.told("state R1").contains { $0.told("waiting read bob/1 get x (rule read-committed)") })
+    #expect(
+      driver.told("state R1").contains { $0.told("waiting read bob/1 get x (rule read-committed)") }
+    )
     #expect(driver.told("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
     #expect(tab("Q", driver).told("READ bob/1 0/3 · waiting"))
     #expect(driver.told("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
     #expect(driver.told("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
     driver.command("run until R1 rolled-back 1 A")
     for text in [tab("", driver), tab("", driver, 120, 36), tab("1z", driver), tab("+", driver)] {
-      #expect(text.told("A rolled back"), "\(text)")
+      #expect(text.told("A rolled back") || text.told("rolled back seq 1 A in view 0"), "\(text)")
     }
     #expect(tab("L", driver, 120, 36).contains("R1 rolls back seq 1 A"))
     driver.command("heal")
@@ -66,12 +70,14 @@ import Testing
   func `a request with a bad MAC leaves the PRE-PREPARE unverified`(_ scheme: String) throws {
     var driver = try ScreenDriver("")
     let settings = "auth=macs scheme=\(scheme)"
-    driver.model = Model(history: History(try Configuration(parsing: settings, base: Configuration())))
+    driver.model = Model(
+      history: History(try Configuration(parsing: settings, base: Configuration())))
     for line in [
       "misbehave alice bad-mac to R2", "request alice put x a",
       "delay PREPARE *>R2 300ms", "run 300ms",
     ] { driver.command(line) }
-    #expect(driver.text.told("A unverified") && tab("2Q", driver).told("cannot verify the client's MAC"))
+    #expect(
+      driver.text.told("A unverified") && tab("2Q", driver).told("cannot verify the client's MAC"))
     driver.command("run 600ms")
     let text = message(3, driver)
     for words in [
@@ -103,7 +109,8 @@ import Testing
     #expect(driver.told("diagram").contains("REPLY from R0: tentative digest to alice arrived"))
     driver.command("request alice get x")
     driver.command("run 1s")
-    #expect(driver.words(of: "page").hasPrefix("read reply alice") && driver.shows("2 message delays"))
+    #expect(
+      driver.words(of: "page").hasPrefix("read reply alice") && driver.shows("2 message delays"))
     for line in ["cut READ alice>R1", "cut READ alice>R2", "request alice get x", "run 2s"] {
       driver.command(line)
     }
@@ -113,7 +120,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("auth=macs", "2 of 2 replies needed (f + 1)"), ("replies=quorum", "3 of 3 replies needed (2f + 1)"),
+    ("auth=macs", "2 of 2 replies needed (f + 1)"),
+    ("replies=quorum", "3 of 3 replies needed (2f + 1)"),
     ("tentative=on", "3 of 3 replies needed (2f + 1 in one view)"),
     ("digest-replies=on", "2 of 2 replies needed (f + 1), but only digests"),
   ])

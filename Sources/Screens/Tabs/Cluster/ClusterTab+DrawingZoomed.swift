@@ -128,7 +128,9 @@ extension Scene {
         ? [
           Table.Column(
             heading: "",
-            cells: rows.map { Span($0.remark == .forwarded ? formatter.remark($0) ?? "" : "", .quiet) })
+            cells: rows.map {
+              Span($0.remark == .forwarded ? formatter.remark($0) ?? "" : "", .quiet)
+            })
         ] : [])
       + (world.pbft(id).map { numberColumns($0, numbers) } ?? [
         Table.Column(heading: "votes", cells: votes)

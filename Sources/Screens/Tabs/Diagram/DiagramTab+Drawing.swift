@@ -62,16 +62,17 @@ extension Scene {
       }
     ) { buffer in
       let diagram: MessageDiagram = model.shownDiagram
-      drawDiagram(&buffer, diagram, places(diagram))
+      let places: DiagramLayout = places(diagram)
+      drawDiagram(&buffer, diagram, places)
       // The cost stands below the last line if a row is free there, and else in the caption.
-      let plot: Region = places(diagram).plot
-      let lastLine: Int = places(diagram).nodes.compactMap(places(diagram).y).max() ?? plot.y
+      let plot: Region = places.plot
+      let lastLine: Int = places.nodes.compactMap(places.y).max() ?? plot.y
       let costs: [String] = model.tab == .diagram ? costSummaries(diagram) : []
       let hasRow: Bool = lastLine < plot.endY - 1
       if hasRow, !costs.isEmpty {
         put(&buffer, [[Span(fitting(plot.columns, costs), .label)]], in: plot.row(plot.rows - 1))
       }
-      var line: [Span] = diagramCaption(diagram, places(diagram), width: caption.columns)
+      var line: [Span] = diagramCaption(diagram, places, width: caption.columns)
       if !hasRow {
         let texts: [String] = costs.map { "   " + $0 } + [""]
         line.append(Span(fitting(caption.columns - line.columns, texts), .label))

@@ -58,6 +58,15 @@ import Testing
     #expect(changed.told("cost").first == "alice/1: delayed by a view change")
   }
 
+  @Test func `requests in a batch share its votes, and a duplicate is only checked`() throws {
+    let batch = try ScreenDriver(
+      "auth=macs batch=2 W=1 clients=3", "step 1", "request bob put y b", "request carol put z c",
+      "run 2s")
+    #expect(batch.told("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
+    #expect(batch.told("cost bob/1")[2] == "  32 MACs made, 32 checked")
+    #expect(counts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
+  }
+
   @Test func `the cost is on the screen and in plain mode, also after going back`() throws {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
