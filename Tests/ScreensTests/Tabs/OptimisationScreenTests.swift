@@ -102,6 +102,27 @@ import Testing
     }
   }
 
+  @Test func `a NEW-VIEW with MACs claims no signature`() throws {
+    let driver = try ScreenDriver(
+      "auth=macs", "cut COMMIT *>*", "misbehave R3 bad-mac to R2", "cut VIEW-CHANGE R0>R1",
+      "run until sent NEW-VIEW")
+    let (doubtful, valid) = try (
+      message(newest(.newView, driver, to: 2), driver),
+      message(newest(.newView, driver, to: 0), driver)
+    )
+    #expect(doubtful.told("VIEW-CHANGE of R3 has no valid MAC for R2"), "\(doubtful)")
+    #expect(valid.told("has a valid MAC for R0") && !valid.contains("signature"), "\(valid)")
+  }
+
+  @Test func `tentative replies of two views are not added`() throws {
+    let driver = try ScreenDriver(
+      "tentative=on", "cut COMMIT *>*", "cut REPLY R2>alice", "cut REPLY R3>alice",
+      "run until R1 changing 1", "heal REPLY R2>alice", "heal REPLY R3>alice", "cut REPLY R0>alice",
+      "cut REPLY R1>alice", "run until R2 view 1", "run 400ms")
+    let text = tab("Q", driver, 120, 36)
+    #expect(text.told("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
+  }
+
   @Test func `the diagram shows the shorter paths`() throws {
     var driver = try ScreenDriver("tentative=on digest-replies=on reads=fast", "run 1s")
     driver.type("D")

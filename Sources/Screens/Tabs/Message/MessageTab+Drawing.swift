@@ -231,7 +231,7 @@ extension Scene {
     guard let first = sending.copies.first?.message else { return [] }
     let names: [String] = sending.copies.filter { $0.message != first }.flatMap {
       formatter.differences(first, $0.message).map(\.name)
-    }.uniqued()
+    }.uniqued().filter { $0 != "authenticated by" }  // The MAC column shows that.
     let telling = ["v view", "n sequence", "d digest", "d state digest", "r result", "sender"]
     let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
     // The requests differ because their digest does; the sender is shown with the signature.
