@@ -93,6 +93,12 @@ extension ViewChangeFormatter {
         + (isDisputed ? " (\(candidate.entry.digest.description.prefix(4)))" : "")
       let isChosen: Bool = candidate == decision.checkpoint
       let lead: String = isChosen ? "starts from checkpoint \(n)" : "cannot use checkpoint \(n)"
+      if isChosen,
+        candidate.holders.count < decision.weak || candidate.notAhead.count < decision.quorum
+      {
+        let reason: String = "\(lead), as \(disabled(.checkpointChoice))"
+        return ["\(reason): held by \(counted(candidate.holders, decision.weak))", reason]
+      }
       let counts: String =
         "held by \(Self.tally(candidate.holders.count, decision.weak)), "
         + "not yet passed by \(Self.tally(candidate.notAhead.count, decision.quorum))"

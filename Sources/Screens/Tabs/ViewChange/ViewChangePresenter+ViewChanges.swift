@@ -163,7 +163,9 @@ extension ViewChangePresenter {
 
   /// When and why the sender left its view; nil if the VIEW-CHANGE was sent before that.
   func asking(behind sent: TrackedMessage<ViewChange>) -> ViewChangeRecord.Initiation? {
-    viewChangeRecord.asked[sent.sender.index].flatMap { $0.step <= sent.step ? $0 : nil }
+    // With MACs, a new primary can invent the VIEW-CHANGE of a replica that has really sent another.
+    if world.settings.usesMACs, !sent.content.isOfAuthor { return nil }
+    return viewChangeRecord.asked[sent.sender.index].flatMap { $0.step <= sent.step ? $0 : nil }
   }
 
   /// Whether a VIEW-CHANGE was sent before the replica that it names left its view.

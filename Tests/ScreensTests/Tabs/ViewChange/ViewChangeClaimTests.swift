@@ -47,6 +47,16 @@ import Testing
     #expect(lines.contains("VIEW-CHANGE from R3!: acknowledged to R1 by R0 (1 needed)"), "\(lines)")
   }
 
+  @Test(arguments: [
+    ("own-words", "R0 (2) 0.36 forged"),
+    ("checkpoint-choice", "starts from checkpoint 5, as checkpoint-choice is disabled"),
+    ("vouched-prepared", "✗ 1 of 2 vouched-prepared is disabled"),
+  ])
+  func `shows what a disabled rule lets through`(_ rule: String, _ words: String) throws {
+    let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).picture(120, 36).text
+    #expect(text.told(words), "\(text)")
+  }
+
   @Test func `fills a gap with null among seven replicas`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "cut PREPARE *>* n1 v0", "request bob append x b", "run 500ms",
