@@ -145,7 +145,7 @@ extension EventFormatter {
     switch order {
     case .silence: "is silent"
     case .equivocation: "equivocates"
-    case .misconduct(let misconduct): misconduct.kind.title
+    case .misconduct(let misconduct): misconduct.kind.title(under: settings)
     }
   }
 

@@ -164,7 +164,7 @@ extension Completer {
       switch kind {
       case .request: [requests]
       case .prePrepare, .prepare, .commit: [view, number, digests]
-      case .checkpoint, .fetch, .data: [number, digests]
+      case .checkpoint, .fetch, .data, .decided: [number, digests]
       case .reply: [view, requests, [Completion("LIE", "a result")]]
       case .viewChange: [view]
       case .newView:

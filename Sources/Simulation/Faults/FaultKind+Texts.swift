@@ -199,7 +199,7 @@ extension FaultKind {
     case .hideProofs where settings.usesMACs:
       (
         "hides prepared requests",
-        "claims nothing above its stable checkpoint in its VIEW-CHANGEs (empty sets P and Q)"
+        "leaves everything above its stable checkpoint out of its VIEW-CHANGEs"
       )
     case .inventCheckpoint where settings.usesMACs:
       (

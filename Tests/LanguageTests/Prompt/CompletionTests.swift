@@ -42,6 +42,8 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
     ("alter #31 di", ["digest"]), ("alter #31 digest ", ["A", "B", "alice/1", "null", "bogus"]),
     ("alter PREPARE R2>R3 v0 st", ["stale"]), ("alter #31 sender ", ["R0", "R1", "R2", "R3"]),
     ("misbehave alice o", ["only-to", "old-timestamps"]), ("misbehave alice mute ", []),
+    ("misbehave alice bad-mac to b", ["backups"]), ("forge R0>R1 DECIDED ", ["n1"]),
+    ("misbehave alice bad-mac to R1,R2,", ["R1,R2,R0", "R1,R2,R3"]),
     ("forge R0>R1 COM", ["COMMIT"]), ("forge R0>R1 a", ["as"]),
     ("forge R0>R1 as R2 COMMIT v0 n1 ", ["A", "B", "alice/1", "null", "bogus"]),
     ("forge R3>R1 VIEW-CHANGE ", ["v0", "v1"]),
