@@ -61,6 +61,8 @@ func editDistance(_ one: String, _ other: String) -> Int {
 /// A word that is right elsewhere is wrong here: it is never its own remedy.
 func nearestWord(to wrong: String, among words: [String]) -> String? {
   guard wrong.unicodeScalars.count <= 40 else { return nil }
+  // A sign is one edit away from every one-letter word, and resembles none.
+  if wrong.count == 1, wrong.allSatisfy({ !$0.isLetter && !$0.isNumber }) { return nil }
   var best: (word: String, distance: Int)?
   for word in words {
     let allowed = max(1, min(3, word.unicodeScalars.count / 3))
