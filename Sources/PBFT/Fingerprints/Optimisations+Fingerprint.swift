@@ -15,8 +15,8 @@ extension OptimisationState: Fingerprintable {
 }
 
 extension TentativeExecution: Fingerprintable {
-  /// The outcomes follow from the batch and the state before it.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, view, batch)
+    for outcome in outcomes { fingerprint.combine(outcome.result, outcome.isSkipped) }
   }
 }

@@ -20,8 +20,8 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var prepared: [SentVote] = []
   /// With MACs, its set Q: what it has pre-prepared in its window.
   private(set) var prePrepared: [Claims.Entry] = []
-  /// How many digests Q holds for one sequence number before a later one may replace an earlier one.
-  private var digestsPerSequence: Int = 0
+  /// Whether a later digest may replace an earlier one in Q, because `pre-prepared-set` is off.
+  private var keepsLastDigestOnly: Bool = false
   /// The last NEW-VIEW that it has sent.
   private(set) var newView: NewView?
   /// Its CHECKPOINTs, from the last stable one on.
@@ -48,7 +48,7 @@ struct PreCrashStatements: Equatable, Sendable {
     if replica.settings.usesMACs {
       prePrepared.removeAll { $0.sequence <= replica.low }
       prePrepared += replica.claims.prePrepared.filter { !prePrepared.contains($0) }
-      digestsPerSequence = rulesOff.contains(.prePreparedSet) ? 1 : replica.settings.needs.weak + 1
+      keepsLastDigestOnly = rulesOff.contains(.prePreparedSet)
     }
     for slot in replica.log.slots {
       let own = Self.votes(of: replica.id, in: slot)
@@ -149,13 +149,13 @@ struct PreCrashStatements: Equatable, Sendable {
     return omissionFromQ(in: own)
   }
 
-  /// Q must hold every digest that it has pre-prepared, unless later ones have filled the set (TOCS 2002).
+  /// Q must hold every digest that it has pre-prepared (TOCS 2002).
   private func omissionFromQ(in own: ViewChange) -> Violation? {
     guard let claims = own.claims else { return nil }
     for then in prePrepared
     where then.sequence > own.low && then.view < own.view && then.view.epoch == own.view.epoch {
       let now: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == then.sequence }
-      guard now.count < digestsPerSequence,
+      guard now.isEmpty || !keepsLastDigestOnly,
         !now.contains(where: { $0.digest == then.digest && $0.view >= then.view })
       else { continue }
       return Violation(

@@ -17,7 +17,7 @@ import Testing
     "Digest": ["second", "third", "fourth"], "Request": ["content"], "Batch": ["clock"],
     // Another property says the same.
     "ReplicaID": ["number"], "ClientID": ["number"], "Twin": ["groups"], "Signature": ["word"],
-    "Vote": ["verdict"], "Authenticator": ["halves"], "TentativeExecution": ["outcomes"],
+    "Vote": ["verdict"], "Authenticator": ["halves"],
     // How the same things are kept.
     "EventQueue": ["heap", "lastTicket"],
   ]
@@ -44,7 +44,7 @@ import Testing
       "prepareTally": "it follows from the votes", "commitTally": "it follows from the votes",
     ],
     "Client": [
-      "settings": "they are those of the replicas", "signer": "it is that of its name",
+      "signer": "it is that of its name",
       "accepted": "it is past",
       "token": "a token only tells one timer from the next",
     ],

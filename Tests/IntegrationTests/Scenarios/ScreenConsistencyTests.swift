@@ -126,7 +126,7 @@ private struct ConsistencyCheck {
     {
       wrong.append("\(own.id)'s view-change timer runs")
     }
-    let isAlone = line.matches(of: rest).count == 1
+    let isAlone = line.matches(of: rest).count == 1 && line.matches(of: stoppedTimer).count <= 1
     if isAlone, !own.waiting.isEmpty, line.contains("no request is waiting") {
       wrong.append("\(own.id) holds \(own.waiting.map(\.request))")
     }

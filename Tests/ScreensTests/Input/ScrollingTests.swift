@@ -20,7 +20,7 @@ import Testing
       driver.press(.up)
       #expect(driver.picture(columns, rows).text != end, "\(open)")
     }
-    // The help is longer than any of these screens, the state of a replica than all but the two highest.
-    #expect(scrolled == (rows < 36 ? ["?", "k"] : ["?"]))
+    // The help is longer than any of these screens, the state of a replica than all but the highest.
+    #expect(scrolled == (rows < 45 ? ["?", "k"] : ["?"]))
   }
 }

@@ -18,21 +18,15 @@ extension Replica {
         .sorted { ($0.sequence, $0.view) < ($1.sequence, $1.view) })
   }
 
-  /// The most digests that *Q* holds for one sequence number: f + 2, as in the authors' library.
-  private var digestsPerSequence: Int { needs.weak + 1 }
-
   /// Adds to *Q* a digest that this replica proposes or votes for.
+  ///
+  /// Only a stable checkpoint removes it. The authors' library keeps f + 2 digests per sequence number,
+  /// but a batch that prepared at one replica can then lose its witnesses, and no view ever starts.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOthers: Bool = !isOff(.prePreparedSet)
     macs.prePrepared.removeAll { $0.sequence == n && ($0.digest == entry.digest || !keepsOthers) }
     macs.prePrepared.append(entry)
-    let held: [Claims.Entry] = macs.prePrepared.filter { $0.sequence == n }
-    guard held.count > digestsPerSequence else { return }
-    // The lowest view goes, unless its digest is the one in P.
-    let prepared: Digest? = log[n]?.certificate?.digest
-    let oldest: Claims.Entry? = held.filter { $0.digest != prepared }.min { $0.view < $1.view }
-    macs.prePrepared.removeAll { $0 == oldest }
   }
 
   mutating func recordPrePrepared(_ prePrepare: PrePrepare) {
@@ -67,16 +61,13 @@ extension Replica {
     if let early = claims.checkpoints.first(where: { $0.sequence < h }) {
       return refused(early.sequence)
     }
-    for (entries, most) in [(claims.prepared, 1), (claims.prePrepared, digestsPerSequence)] {
-      var counts: [SequenceNumber: Int] = [:]
-      for entry in entries {
-        counts[entry.sequence, default: 0] += 1
-        guard entry.sequence > h, isInWindow(entry.sequence, above: h),
-          entry.view >= View(0, in: viewChange.view.epoch), entry.view < viewChange.view,
-          counts[entry.sequence, default: 0] <= most
-        else { return refused(entry.sequence) }
-      }
+    for entry in claims.prepared + claims.prePrepared {
+      guard entry.sequence > h, isInWindow(entry.sequence, above: h),
+        entry.view >= View(0, in: viewChange.view.epoch), entry.view < viewChange.view
+      else { return refused(entry.sequence) }
     }
-    return nil
+    // P has at most one entry for each sequence number.
+    var seen: Set<SequenceNumber> = []
+    return claims.prepared.first { !seen.insert($0.sequence).inserted }.map { refused($0.sequence) }
   }
 }

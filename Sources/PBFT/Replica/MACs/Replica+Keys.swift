@@ -15,8 +15,11 @@ extension Replica {
     guard case .replica(let sender) = message.author,
       let used = message.authenticator.keyNumber(for: id)
     else { return nil }
-    startKeyTimer(&effects)
-    guard !isCurrent(key: used) else { return nil }
+    if isCurrent(key: used) {
+      // Otherwise STATUS and NEW-KEY could keep causing each other in an idle cluster.
+      if message.kind != .status { startKeyTimer(&effects) }
+      return nil
+    }
     // The sender may have missed the NEW-KEY, and this replica has now missed a message.
     effects.append(.send(newKey, to: .replica(sender)))
     isBehind = true
@@ -50,7 +53,15 @@ extension Replica {
       return
     }
     refreshKeys(&effects)
+    // Answers to its last STATUS may be in flight under the old keys.
+    if isAsking { effects.append(.broadcast(.status(status))) }
   }
+
+  /// Whether it has sent a STATUS and is still waiting for what it misses.
+  ///
+  /// It repeats the STATUS at a key change, or keys that change in step with the resend timer could
+  /// void every one.
+  private var isAsking: Bool { isMember && periodsInVain > 0 && isSomethingMissing }
 
   /// Chooses new keys for the messages that it receives, and announces them in a signed NEW-KEY.
   mutating func refreshKeys(_ effects: inout [Effect]) {
@@ -74,6 +85,7 @@ extension Replica {
     signer.useKey(newKey.counter, for: sender)
     // The sender rejects whatever is still in flight under its old key.
     if isMember, settings.members.contains(sender) { resendUndecided(to: sender, &effects) }
+    if isAsking { resend(.status(status), to: sender, &effects) }
     return .accepted(.keyCurrent, values)
   }
 

@@ -4,12 +4,16 @@
 extension Replica {
   /// Sends the batches that a lagging replica has not executed.
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
-    for executed in optimisations.executed where executed.sequence > status.lastExecuted {
+    for executed in optimisations.executed {
+      let isNew: Bool = executed.sequence > status.lastExecuted
       // The other replica may need this one's votes after all, so it completes that slot too.
-      if executed.wasForwarded, log[executed.sequence]?.announced ?? .committed < .committed {
+      if executed.wasForwarded, log[executed.sequence]?.announced ?? .committed < .committed,
+        isNew || status.lacks.contains(where: { $0.sequence == executed.sequence })
+      {
         isBehind = true
       }
-      guard !isOff(.decisionVouched), executed.sequence <= status.lowWatermark + settings.logSize
+      guard isNew, !isOff(.decisionVouched),
+        executed.sequence <= status.lowWatermark + settings.logSize
       else { continue }
       let decided: Decided = Decided(
         sequence: executed.sequence, batch: executed.batch, replica: id, in: view.epoch,

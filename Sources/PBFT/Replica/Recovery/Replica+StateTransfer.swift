@@ -15,8 +15,10 @@ extension Replica {
     where held.sequence > known && held.sequence > best?.0 ?? .zero {
       // f + 1: at least one of them is correct (§4.3).
       let needs = needs(at: held.sequence)
-      // With MACs nobody can forward the proof of a stable checkpoint, so f + 1 must always do.
-      let needed = isOutOfReach(held.sequence) || settings.usesMACs ? needs.vouching : needs.stable
+      // Where decisions are forwarded, f + 1 always do: MACs prove no stable checkpoint to others, and
+      // a replica that got its state by transfer has no batches to send in DECIDED.
+      let needed =
+        isOutOfReach(held.sequence) || settings.forwardsDecisions ? needs.vouching : needs.stable
       if votes(for: held.sequence, held.digest) >= needed { best = (held.sequence, held.digest) }
     }
     return best
@@ -37,7 +39,9 @@ extension Replica {
         .have, have, .need, needs.vouching, .n, checkpoint.sequence.number, .high, high.number)
       report(.details, .held(.notYet(.checkpointVouched, values)), &effects)
     }
-    guard let (n, digest) = checkpointAhead, isOutOfReach(n) else { return }
+    // A key change loses messages in a healthy cluster, and a second period would end in a view change.
+    let hasWaited: Bool = settings.usesMACs && periodsInVain > 0
+    guard let (n, digest) = checkpointAhead, isOutOfReach(n) || hasWaited else { return }
     startTransfer(n, digest, &effects)
   }
 

@@ -1,5 +1,6 @@
 internal import Cells
 internal import Language
+internal import PBFT
 internal import Simulation
 
 /// The state of the Start tab: the demos, the solved exercises, the selected row and the draft
@@ -67,7 +68,9 @@ extension Model {
     let isKnown = demos.contains { $0.path == openFile }
     let file = openFile.flatMap { isKnown ? nil : [StartRow.file($0)] } ?? []
     let exercises: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
-    let own = Self.settings.map(StartRow.setting) + [.pace, .begin]
+    // Two settings mean something only with MACs.
+    let hidden: [Setting] = draft.settings.usesMACs ? [] : [.requests, .keyRefresh]
+    let own = Self.settings.filter { !hidden.contains($0) }.map(StartRow.setting) + [.pace, .begin]
     let groups: [(title: String, rows: [StartRow])] = DemoGroup.sorting(demos).map {
       ($0.group.title, $0.places.map(StartRow.demo))
     }

@@ -33,7 +33,7 @@ import Testing
           "seed ", "latency ", "primaries ", "idle ", "spare ", "outstanding ", "order ",
           "vote-wait ",
         ]
-        + ["clock ", "skew ", "timer-spread ", "scheme ", "auth ", "requests ", "key-refresh "]
+        + ["clock ", "skew ", "timer-spread ", "scheme ", "auth "]
         + ["tentative ", "reads ", "replies ", "digest-replies ", "pace ", "Start the new cluster"]
       driver.press(.pageUp, times: 3)
       for word in words {
@@ -140,10 +140,7 @@ import Testing
 
   @Test func `MACs and the optimisations are chosen like any other setting`() throws {
     var driver = try ScreenDriver.starting()
-    driver.goToRow("requests")
-    driver.press(.enter, .up)
-    #expect(driver.flat(80, 24).contains("(add auth=macs)"))
-    driver.press(.escape)
+    #expect(!driver.shows("key-refresh"))
     for setting in ["auth", "reads"] {
       driver.goToRow(setting)
       driver.press(.enter, .down, .enter)
