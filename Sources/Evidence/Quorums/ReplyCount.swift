@@ -5,9 +5,15 @@ package struct ReplyCount: Hashable, Sendable {
   package let rule: Rule
   package let replies: [Reply]
   package let need: Int
+  /// The cluster as the client knows it, which may be that of an earlier epoch.
+  package let cluster: Cluster
+
+  /// Whether there are enough replies, but none of them holds the result itself (§5.1).
+  package var hasOnlyDigests: Bool { replies.count >= need && replies.allSatisfy(\.isDigest) }
 
   /// Without replies, it names the rule that will apply if nothing goes wrong.
   package init(_ held: [Reply], at client: Client, isRead: Bool) {
+    cluster = client.settings.members.cluster
     let groups: [Client.ReplyGroup] = held.map { client.group(of: $0, among: held) }
     let most: Int? = groups.map(\.replies.count).max()
     if let best = groups.first(where: \.isEnough)

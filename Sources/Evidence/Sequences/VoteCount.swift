@@ -31,6 +31,12 @@ extension World {
     return VoteCount(.doViewChange, have: own.offers.count, need: settings.needs.newView)
   }
 
+  /// Whether a client has enough matching replies, but only digests of the result (§5.1).
+  package func hasOnlyDigests(at client: Client) -> Bool {
+    settings.usesDigestReplies
+      && ReplyCount(client.replies, at: client, isRead: client.isReading).hasOnlyDigests
+  }
+
   /// The largest number of matching replies that a client holds for its request (§4.1, §5.1).
   package func replyVotes(at client: Client) -> VoteCount {
     if settings.hasOptimisations {

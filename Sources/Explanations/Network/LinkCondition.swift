@@ -12,8 +12,18 @@ package struct LinkCondition: Hashable, Sendable {
   /// `slow +500ms`, `cut COMMIT`.
   package let text: String
   package let links: [Link]
+  /// The kind of message that a cut is limited to; nil for any other fault.
+  let cutMessages: Message.Kind?
 
   package var word: String { "\(kind)" }
+}
+
+extension [LinkCondition] {
+  /// `COMMITs cut`, if all of these faults are cuts of one kind of message; otherwise nil.
+  package var cutLabel: String? {
+    guard let kind = first?.cutMessages, allSatisfy({ $0.cutMessages == kind }) else { return nil }
+    return "\(kind.plural) cut"
+  }
 }
 
 extension World {
@@ -33,7 +43,11 @@ extension World {
         case .partition: (.partitioned, "partition")
         default: nil
         }
-      return found.map { LinkCondition(kind: $0.kind, text: $0.text, links: fault.links) }
+      let cutMessages: Message.Kind? =
+        if case .cut(let pattern) = fault.command { pattern.only.kind } else { nil }
+      return found.map {
+        LinkCondition(kind: $0.kind, text: $0.text, links: fault.links, cutMessages: cutMessages)
+      }
     }.sorted { $0.kind > $1.kind }
   }
 }

@@ -11,7 +11,7 @@ extension NetworkSummary {
     guard !faults.isEmpty else { return [] }
     let links = Set(faults.map { [$0.from, $0.to] }).count
     let counts = [
-      pluralised(links, "faulty link"), pluralised(links, "link"),
+      cutLabel ?? pluralised(links, "faulty link"), pluralised(links, "link"),
       "links",
     ]
     guard !groups.isEmpty else {

@@ -58,6 +58,10 @@ extension QuorumFormatter {
       let tally = column.tally(kind)
       // While its view changes it accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
       let next: View = world.holder(of: column)?.view ?? column.view
+      if case .rolledBack(let left)? = progress?.remark, !column.isActive {
+        return "has rolled back \(n.label) and left view \(left.name). "
+          + "\(accepted) must prepare again in view \(next.name)"
+      }
       let leaving: String =
         column.isActive
         ? ""

@@ -10,9 +10,7 @@ extension QuorumFormatter {
     guard let count = row.count else { return nil }
     let start: String =
       "\(row.request) has \(min(row.tally.have, count.need)) of \(requirement(count))"
-    guard row.tally.isReached, !row.isAccepted, count.replies.allSatisfy(\.isDigest) else {
-      return start
-    }
+    guard !row.isAccepted, count.hasOnlyDigests else { return start }
     return start + ", but only digests, so it still needs the result itself"
   }
 
@@ -47,7 +45,7 @@ extension QuorumFormatter {
     let formula: String =
       world.rulesOff.contains(count.rule)
       ? "rule \(count.rule.name) is disabled"
-      : world.cluster.counted(count.rule == .replyQuorum ? "f + 1" : "2f + 1")
+      : count.cluster.counted(count.rule == .replyQuorum ? "f + 1" : "2f + 1")
     let isOfOneView: Bool =
       count.rule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
     return "\(count.need) replies needed (\(formula)\(isOfOneView ? " in one view" : ""))"

@@ -58,7 +58,7 @@ extension Scene {
       ),
       (
         settings.usesDigestReplies, Self.digestReplyMark,
-        "in a diagram, a reply that holds only the digest of the result (section 5.1)"
+        "a reply that holds only the digest of the result (section 5.1)"
       ),
       (settings.usesMACs, "old key", "a MAC under a key that its receiver has since replaced"),
     ].filter { $0.0 }

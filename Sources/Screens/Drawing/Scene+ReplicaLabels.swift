@@ -101,11 +101,10 @@ extension Scene {
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let own: Principal = .replica(id)
     let timeout: String? = net.timeouts.first { $0.replica == id }?.text
-    guard
-      let condition = linkConditions.first(where: {
-        $0.links.contains { $0.from == own || $0.to == own }
-      })
-    else {
+    let conditions: [LinkCondition] = linkConditions.filter {
+      $0.links.contains { $0.from == own || $0.to == own }
+    }
+    guard let condition = conditions.first else {
       return timeout.map { [Span($0, Style(.notice, .bold))] } ?? []
     }
     let nodes: [Principal] =
@@ -118,11 +117,13 @@ extension Scene {
       peers.count == nodes.count - 1 ? "all" : peers.map(\.description).joined(separator: " ")
     let way: String = "\(isOutgoing ? "to" : "from") \(names)"
     let word: String = condition.kind == .partitioned ? "cut off" : condition.word
+    let cutLabel: String? = conditions.filter { $0.kind == condition.kind }.cutLabel
+    let limited: [String] = cutLabel.map { names == "all" ? [$0] : ["\($0) \(way)", $0] } ?? []
     let texts: [String] =
       condition.kind == .partitioned
       ? ["\(word) \(way)", condition.word, word]
-      : [
-        "\(condition.text) \(way)", "\(word) link \(way)", "\(word) \(way)", "\(word) links", word,
+      : ["\(condition.text) \(way)"] + limited + [
+        "\(word) link \(way)", "\(word) \(way)", "\(word) links", word,
         "links",
       ]
     let withTimeout: [String] =

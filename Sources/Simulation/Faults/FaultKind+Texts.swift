@@ -167,7 +167,7 @@ extension FaultKind {
     case .inventPrepared:
       (
         "invents a prepared request",
-        "claims in its VIEW-CHANGEs (the set P) to have prepared a different request"
+        "claims in its VIEW-CHANGEs (the sets P and Q) to have prepared a different request"
       )
     case .inventPrePrepared:
       (

@@ -152,6 +152,63 @@ import Testing
     #expect(tab("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
   }
 
+  private static let all = "auth=macs tentative=on reads=fast digest-replies=on"
+
+  @Test(arguments: [
+    ("misbehave R0 bad-mac to R3,alice", "✗ A bad MAC"), ("fire R3 key-refresh", "✗ A old key"),
+  ])
+  func `a rejected vote says what is wrong with its MAC`(_ fault: String, _ cell: String) throws {
+    let text = tab(
+      "3Q", try ScreenDriver(Self.all, "step 1", "cut NEW-KEY R3>R0", fault, "run 300ms"))
+    #expect(text.contains(cell) && !text.contains("A authentic"), "\(text)")
+  }
+
+  @Test func `a replica that has rolled back waits for the next view`() throws {
+    let driver = try ScreenDriver(
+      Self.all, "cut COMMIT *>* v0", "run until alice/1 accepted", "fire R0 view-change")
+    let text = tab("Q", driver)
+    #expect(
+      text.told("R0 has rolled back seq 1 and left view 0. A must prepare again in view 1."),
+      "\(text)")
+  }
+
+  @Test(arguments: [4, 7])
+  func `digests alone do not look like a result`(_ n: Int) throws {
+    let driver = try ScreenDriver("n=\(n) " + Self.all, "crash R1", "run 450ms")
+    #expect(driver.shows("● digests only") && tab("N", driver).contains("alice dig"))
+    let text = tab("Q", driver)
+    #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
+  }
+
+  @Test func `the ladder names all replies alike`() throws {
+    let text = tab("L", try ScreenDriver(Self.all, "run until alice/1 accepted"))
+    #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
+  }
+
+  @Test func `a cut of one kind of message names that kind`() throws {
+    var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off")
+    #expect(driver.text.ranges(of: "COMMITs cut").count == 5, "\(driver.text)")
+    driver.command("cut R0>R1")
+    #expect(driver.shows("faulty links") && driver.text.ranges(of: "COMMITs cut").count == 2)
+  }
+
+  @Test func `every tab keeps its layout with a twin, a restart and a new member`() throws {
+    var driver = try ScreenDriver(
+      "spare=1 K=4 L=8 " + Self.all, "twin R3", "run 400ms", "crash R2",
+      "request admin members 0: +R4", "run 200ms", "restart R2", "request bob get x", "run 2s",
+      "request alice put x b", "run 200ms")
+    #expect(driver.shows("e1") || driver.shows("epoch 1"), "\(driver.text)")
+    for page in Tab.allCases {
+      driver.press(.character(page.letter))
+      #expect(driver.model.tab == page)
+      expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(page)")
+    }
+    // bob's finished read is not in the caption, and bob still counts by the members of epoch 0.
+    #expect(!tab("Q", driver).told("bob/1 has") && !tab("Q", driver).told("alice/2 has"))
+    #expect(
+      driver.told("quorums 5").contains { $0.told("bob/1 has 3 of 3 replies needed (2f + 1)") })
+  }
+
   @Test func `only the messages that can occur are listed`() throws {
     func listed(_ settings: String) throws -> [Bool] {
       let driver = try ScreenDriver(settings)

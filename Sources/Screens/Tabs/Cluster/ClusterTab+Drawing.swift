@@ -175,6 +175,7 @@ extension Scene {
         Span(isLong ? "\(request.operation.text), " : "", Style(.client)),
         voteLabel(
           world.replyVotes(at: client), width: .max, name: client.isReading ? "read replies" : nil),
+        Span(world.hasOnlyDigests(at: client) ? " digests only" : "", Style(.notice)),
         Span(client.queue.isEmpty ? "" : " +\(client.queue.count) queued", .quiet),
       ]
   }

@@ -204,7 +204,10 @@ extension Scene {
       }
       labels.append("\(message.kind.short) \(view)\(subject(message))")
     case .reply where !message.qualifier.isEmpty:
-      labels += ["REPLY \(subject(message))", "REPLY", "RE"].map { $0 + message.qualifier }
+      // The qualifier is shortened before the name, so that adjacent replies are named alike.
+      let brief: String = message.qualifier.replacing("tentative", with: "tent.")
+      labels += ["REPLY \(subject(message))", "REPLY"].map { $0 + message.qualifier }
+      labels += [brief, brief.replacing("digest", with: "dig.")].map { "REPLY" + $0 }
       labels.append("REPLY \(subject(message))")
     default: labels.append("\(message.kind.rawValue) \(subject(message))")
     }

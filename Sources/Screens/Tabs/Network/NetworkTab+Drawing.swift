@@ -61,9 +61,14 @@ extension Scene {
     case .client(let id):
       let client: Client = world.clients[id.index]
       let name: Span = Span("\(id) ", Style(.client, .bold))
+      let room: Int = region.columns - name.columns
+      let waiting: Span =
+        world.hasOnlyDigests(at: client)
+        ? Span(fitting(room, ["digests only", "digests", "dig.", "dig"]), Style(.notice))
+        : voteLabel(world.replyVotes(at: client), width: room)
       let state: Span =
         client.outstanding != nil
-        ? voteLabel(world.replyVotes(at: client), width: region.columns - name.columns)
+        ? waiting
         : client.accepted == nil ? "" : Span(text(glyphs.done), .done)
       put(&buffer, [fitting(region.columns, [[name, state], [name]])], in: region)
     case .replica(let id) where region.rows < 3:

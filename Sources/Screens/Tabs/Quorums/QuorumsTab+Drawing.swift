@@ -205,6 +205,14 @@ extension Scene {
       guard let place = table.replies.firstIndex(where: { $0.request == request }) else {
         return []
       }
+      let row: ReplyRow = table.replies[place]
+      if !row.isAccepted, row.count?.hasOnlyDigests == true {
+        let texts: [String] = [
+          "\(request) digests only", "\(request) \(row.tally.have) digests", "digests only",
+          "digests",
+        ]
+        return [Span(fitting(width, texts), Style(.client, .bold))]
+      }
       let forms = 0..<4
       let form = forms.first { form in labels.allSatisfy { $0[form].columns <= width } } ?? 3
       return [Span(labels[place][form], Style(.client, .bold))]

@@ -97,7 +97,10 @@ extension Scene {
   /// What the focused replica lacks for the number, and why each of it.
   func lacks(_ content: QuorumsContent) -> [Span] {
     let formatter: QuorumFormatter = quorumFormatter(content)
-    let replies: String? = content.table.replies.last.flatMap(formatter.summary)
+    let rows: [ReplyRow] = content.table.replies
+    let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
+    // Until the first reply arrives, the missing votes need the space.
+    let replies: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [
       Span(
         formatter.lacks(model.replica, of: model.shownNumber) + (replies.map { ". " + $0 } ?? ""))

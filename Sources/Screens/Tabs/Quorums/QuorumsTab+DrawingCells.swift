@@ -69,11 +69,22 @@ extension Scene {
     switch fate.mark {
     case .onItsWay: return ["\(name) \(fate.arrives.map(time) ?? "")", name]
     case .held: return ["\(name) held", name]
-    case .refused: return [fate.refusal?.rule.name ?? "rejected", "rejected"]
+    case .refused:
+      return [fate.refusal.map { word(rejectedBy: $0.rule) } ?? "rejected", "rejected"]
     case .late: return ["too late", "late"]
     case .withheld: return ["withheld", "lost"]
     case .lost: return ["lost"]
     case .counts, .kept, .absent, .unknown: return []
+    }
+  }
+
+  /// What is wrong with the MAC of a rejected vote, or else the name of the rule that rejected it.
+  private func word(rejectedBy rule: Rule) -> String {
+    switch rule {
+    case .authentic where settings.usesMACs: "bad MAC"
+    case .keyCurrent: "old key"
+    case .ownWords: "forwarded"
+    default: rule.name
     }
   }
 
@@ -134,8 +145,10 @@ extension Scene {
         reply.flatMap { $0.kind == .tentative ? $0.view : nil }.map {
           ["\(result) tentative \($0)", "\(result) tentative", "\(result) tent."]
         } ?? []
+      let abbreviated: [String] =
+        reply?.isDigest == true ? ["\(mark) dig.", "\(mark) \(Self.digestReplyMark)"] : []
       return Span(
-        fitting(width, tentative + [result, mark]),
+        fitting(width, tentative + [result] + abbreviated + [mark]),
         voteStatus.state.isCounted ? Style(.done) : Style(.fault))
     default:
       // One that is late comes after enough others; a forged one is refused whenever it comes.
