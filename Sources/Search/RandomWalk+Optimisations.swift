@@ -41,7 +41,8 @@ extension RandomWalk {
     case 2:
       let kind: Message.Kind = randomSource.one(of: Message.Kind.optional + [.viewChange])
       attempt(
-        .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100))
+        .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100)
+      )
     default:
       let client: ClientID = randomSource.one(of: clients)
       if world.clients[client.index].queue.isEmpty { attempt(.request(client, .get(key: "x"))) }

@@ -21,9 +21,12 @@ package struct RandomWalk: Sendable {
   let changesMembers: Bool
 
   /// A walk that has not begun, in a cluster that does without some rules.
+  ///
+  /// A mixed walk may use MACs and the optimisations of section 5, unless `optimised` is false.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
-    mixed isMixed: Bool = false, keepingTraceEvents keepsTraceEvents: Bool = false
+    mixed isMixed: Bool = false, optimised mayOptimise: Bool = true,
+    keepingTraceEvents keepsTraceEvents: Bool = false
   ) {
     self.seed = seed
     self.changesMembers = changesMembers
@@ -32,7 +35,7 @@ package struct RandomWalk: Sendable {
     if changesMembers { configuration.settings.spare = randomSource.number(1...4) }
     if isMixed {
       Self.mixFeatures(into: &configuration, &randomSource)
-      Self.mixOptimisations(into: &configuration)
+      if mayOptimise { Self.mixOptimisations(into: &configuration) }
     }
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster

@@ -11,9 +11,10 @@ import Testing
   @Test(arguments: 0..<2)
   func `keep every invariant, and all replicas catch up`(part: Int) {
     var changed: [(settings: Settings, size: Int)] = []
-    // The last two leave a replica behind with a conflicting proposal and with a conflicting vote.
-    for seed in Seeds.part(part, of: 2, outOf: 300) + [part == 0 ? 22_038 : 5_021_215] {
-      var walk = RandomWalk(seed: seed, mixed: true)
+    // These leave a replica behind with a conflicting proposal and with a conflicting vote.
+    let misled: UInt64 = part == 0 ? 22_038 : 5_021_215
+    for seed in Seeds.part(part, of: 2, outOf: 300) + [misled] {
+      var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != misled)
       walk.finish()
       for complaint in walk.outcome.complaints { fail(complaint, seed) }
       if walk.outcome.tally.givenUp > 0 { fail("given up", seed) }
@@ -27,6 +28,10 @@ import Testing
     #expect(
       changed.map(\.settings).contains {
         $0.clockBound != nil && $0.outstanding > 1 && $0.batchSize > 1
+      })
+    #expect(
+      changed.map(\.settings).contains {
+        $0.usesMACs && $0.executesTentatively && $0.hasFastReads && $0.usesDigestReplies
       })
   }
 }
