@@ -24,7 +24,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// Whom it names.
   package let sender: ReplicaID
   /// Which of the different ones of this sender it is, from zero.
-  package let number: Int
+  package internal(set) var number: Int
   package let time: Instant
   package let step: Int
   /// What was decided last at each replica.
@@ -72,6 +72,14 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     arrivals.indices.allSatisfy { index in
       let fate = arrival(at: ReplicaID(index)).fate
       return fate == .unsent || fate == .lost(.withheld)
+    }
+  }
+
+  /// Whether its sender holds it, and has sent it to nobody.
+  var isOnlyAtSender: Bool {
+    arrivals.indices.allSatisfy { index in
+      let fate: DeliveryStatus = arrival(at: ReplicaID(index)).fate
+      return index == sender.index ? fate == .own : fate == .unsent || fate == .lost(.withheld)
     }
   }
 

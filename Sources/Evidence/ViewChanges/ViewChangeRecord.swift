@@ -69,6 +69,7 @@ package struct ViewChangeRecord: Sendable {
     fired = Array(repeating: -1, count: count)
     for traceEvent in past where traceEvent.step <= world.step { take(traceEvent) }
     addUntravelled(world)
+    if usesMACs { removeUnusedVersions() }
     newViews = newViews.filter { !$0.isKeptBack } + newViews.filter(\.isKeptBack)
     viewChanges.sort { ($0.sender, $0.number) < ($1.sender, $1.number) }
   }
@@ -239,6 +240,31 @@ package struct ViewChangeRecord: Sendable {
     for newView in newViews {
       for member in newView.content.viewChanges where isOfThisView(member.view, member.replica) {
         _ = place(of: member, newView.time, newView.step)
+      }
+    }
+  }
+
+  /// Removes the VIEW-CHANGE that a Byzantine backup keeps to itself while it sends another.
+  ///
+  /// Listing both would suggest equivocation. The new primary's own version stays, because it goes into V.
+  private mutating func removeUnusedVersions() {
+    let used: [Digest] = newViews.flatMap { $0.content.viewChanges.map(\.digest) }
+    for unsent in viewChanges
+    where unsent.isOnlyAtSender && unsent.sender != primary && !used.contains(unsent.content.digest)
+    {
+      let sender: ReplicaID = unsent.sender
+      guard
+        let sent = viewChanges.firstIndex(where: {
+          $0.sender == sender && $0.number != unsent.number && $0.content.isOfAuthor
+            && !$0.isKeptBack
+        })
+      else { continue }
+      let own: DeliveryRecord = unsent.arrival(at: sender)
+      viewChanges[sent].becameOwn(own.time, own.step)
+      viewChanges.removeAll { $0.sender == sender && $0.number == unsent.number }
+      for place in viewChanges.indices
+      where viewChanges[place].sender == sender && viewChanges[place].number > unsent.number {
+        viewChanges[place].number -= 1
       }
     }
   }

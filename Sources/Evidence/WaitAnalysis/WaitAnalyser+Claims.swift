@@ -63,7 +63,8 @@ extension WaitAnalyser {
     let coming: [Envelope] = inFlight.filter {
       $0.to == to && Self.acknowledges($0.message, named)
     }
-    var causes: [Reason] = misbehaving(named.replica) + misbehaving(primary)
+    var causes: [Reason] =
+      misbehaving(named.replica, in: .viewChange) + misbehaving(primary, in: .newView)
     causes +=
       coming.isEmpty
       ? running.filter { $0.id != own.id && $0.id != primary }.map {

@@ -65,7 +65,7 @@ extension WaitAnalyser {
     guard case .replica(let id) = late else {
       return fault(.reply, holders[0], late) ?? repair(late, holders[0])
     }
-    if world.misbehaviour(of: id) != nil { return earliestHelp(for: replica(id)) }
+    if behaviour(of: id, affecting: .status) != nil { return earliestHelp(for: replica(id)) }
     if let fellow = known.replicas.map(Principal.replica).first(where: holders.contains) {
       return repair(late, fellow)
     }

@@ -13,7 +13,9 @@ extension WaitAnalyser {
       Reason(.unusableMAC(message.kind, from: author, to: id, problem), causes)
     }
     let again: Reason = repair(receiver, .replica(author))
-    if !message.isAuthentic(for: id) { return reason(.invalid, misbehaving(author) + [again]) }
+    if !message.isAuthentic(for: id) {
+      return reason(.invalid, misbehaving(author, in: message.kind, to: receiver) + [again])
+    }
     if sender != message.author, !world.rulesOff.contains(.ownWords) {
       return reason(.forwarded(by: sender), [world.isCrashed(author) ? down(author) : again])
     }
@@ -66,7 +68,8 @@ extension WaitAnalyser {
       causes.append(whyNoVote(.prepare, n, held.prePrepare, of: replica(id), at: own))
     }
     if !causes.contains(where: isComing) {
-      causes += misbehaving(own.primary) + [earliestSuspicion ?? suspicion(of: own.id)]
+      causes +=
+        misbehaving(own.primary, in: .prePrepare) + [earliestSuspicion ?? suspicion(of: own.id)]
     }
     return Reason(
       .unverifiedRequest(own.id, n, have: 1 + vouching.count, need: own.settings.needs.weak), causes

@@ -147,8 +147,10 @@ extension WaitAnalyser {
     else { return nil }
     let isSame: Bool = reply.hasSameResult(as: model)
     // A tentative reply of another view is replaced when the request is executed again.
-    if reply.kind == .tentative, isSame || world.misbehaviour(of: id) == nil { return nil }
-    return Reason(.otherResult(id, isOtherVersion: isSame), misbehaving(id))
+    if reply.kind == .tentative, isSame || behaviour(of: id, affecting: .reply) == nil {
+      return nil
+    }
+    return Reason(.otherResult(id, isOtherVersion: isSame), misbehaving(id, in: .reply))
   }
 
   private mutating func missingReply(to request: Request, from id: ReplicaID, isRead: Bool)
@@ -178,7 +180,7 @@ extension WaitAnalyser {
     let replier: ReplicaID = client.settings.replier(for: request.timestamp, of: client.id)
     let isWrong: Bool = client.replies.contains { $0.replica == replier }
     let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: isWrong)
-    let blame: [Reason] = isWrong ? misbehaving(replier) : []
+    let blame: [Reason] = isWrong ? misbehaving(replier, in: .reply) : []
     let answer: Envelope? = replyInFlight(to: request) {
       !$0.isDigest && ($0.kind == .read) == client.isReading
     }
@@ -242,7 +244,8 @@ extension WaitAnalyser {
     }
     // A replica keeps no record of the READs that it has answered.
     return question.map(travelling) ?? invalidMACs(of: request, at: [own.id]).first
-      ?? misbehaving(own.id).first ?? fault(.read, client, to) ?? fault(.reply, to, client)
+      ?? misbehaving(own.id, in: .reply, to: client).first ?? fault(.read, client, to) ?? fault(
+        .reply, to, client)
       ?? whyInEarlierEpoch(own) ?? Reason(.readLost(own.id))
   }
 

@@ -151,7 +151,7 @@ extension WaitAnalyser {
 
   func trouble(of primary: Replica, in view: View) -> Reason.PrimaryProblem? {
     if world.isCrashed(primary.id) { return .crashed }
-    if let misbehaviour = world.misbehaviour(of: primary.id)?.order {
+    if let misbehaviour = behaviour(of: primary.id, affecting: .prePrepare, .newView) {
       return .misbehaves(misbehaviour)
     }
     if primary.view != view || !primary.isActive {

@@ -168,7 +168,7 @@ extension WaitAnalyser {
 
   func earliestHelp(for own: Replica) -> Reason {
     // What a liar asks for may never leave it.
-    if let misbehaviour = world.misbehaviour(of: own.id)?.order {
+    if let misbehaviour = behaviour(of: own.id, affecting: .status, .fetch) {
       return Reason(.misbehaves(own.id, misbehaviour), remedy: .honest(own.id))
     }
     return timer(.replica(own.id), .resend)
@@ -307,7 +307,7 @@ extension WaitAnalyser {
       causes = [travelling(copy)]
     } else if world.isCrashed(transfer.source) {
       causes = [down(transfer.source), again]
-    } else if let misbehaviour = world.misbehaviour(of: transfer.source)?.order {
+    } else if let misbehaviour = behaviour(of: transfer.source, affecting: .data, to: to) {
       causes = [
         Reason(.misbehaves(transfer.source, misbehaviour), remedy: .honest(transfer.source)), again,
       ]

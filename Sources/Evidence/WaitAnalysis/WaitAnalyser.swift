@@ -43,7 +43,7 @@ struct WaitAnalyser {
 
   /// What became of a message that a principal has sent, or would have.
   ///
-  /// Where it has not been sent, and its sender is neither down nor misbehaves, `unsent` says why.
+  /// Where it has not been sent, and its sender is not down and has no fault that affects it, `unsent` says why.
   mutating func missing(
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where fits: (Message) -> Bool, unsent: (inout Self) -> Reason
@@ -61,9 +61,7 @@ struct WaitAnalyser {
     if let doomed { return doomed }
     if case .replica(let sender) = from {
       if world.isCrashed(sender) { return down(sender) }
-      if let misbehaviour = world.misbehaviour(of: sender)?.order {
-        return Reason(.misbehaves(sender, misbehaviour), remedy: .honest(sender))
-      }
+      if let blame = misbehaving(sender, in: kind, to: to).first { return blame }
     }
     guard isSent else { return unsent(&self) }
     if let fault = fault(kind, from, to, message) { return fault }
@@ -79,12 +77,6 @@ struct WaitAnalyser {
 
   func down(_ replica: ReplicaID) -> Reason {
     Reason(.down(replica), remedy: .restart(replica))
-  }
-
-  /// The fault of a replica that is Byzantine now; empty for any other.
-  func misbehaving(_ id: ReplicaID) -> [Reason] {
-    world.misbehaviour(of: id).map { [Reason(.misbehaves(id, $0.order), remedy: .honest(id))] }
-      ?? []
   }
 
   /// The first copy of a request that is on its way to a replica.

@@ -83,8 +83,8 @@ extension EventFormatter {
     case .invalidRequestMACs(let request, let replicas):
       return "\(request) has an invalid MAC for \(Self.list(replicas))"
     case .unverifiedRequest(let replica, let n, let have, let need):
-      return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and only "
-        + "\(have) of \(need) required replicas \(have == 1 ? "vouches" : "vouch") for it"
+      return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and "
+        + vouching(backups: have - 1, missing: max(need - have, 1))
     case .newViewWaits(let primary, let view, let obstacle):
       return "\(primary), the primary of view \(view.name), \(predicate(obstacle))"
         + details(obstacle)
@@ -97,6 +97,16 @@ extension EventFormatter {
         + "for it"
     default: return nil
     }
+  }
+
+  /// Who vouches for a request, counted in PREPAREs as on the Quorums tab.
+  private func vouching(backups: Int, missing: Int) -> String {
+    let who: String =
+      backups == 0
+      ? "the primary vouches" : "the primary and \(backups) backup\(backups == 1 ? "" : "s") vouch"
+    let votes: String =
+      missing == 1 ? "PREPARE from another backup is" : "PREPAREs from other backups are"
+    return "only \(who) for it; \(missing) \(backups == 0 ? "" : "more ")\(votes) needed"
   }
 
   /// What holds up a new primary, to follow its name.

@@ -5,9 +5,15 @@ internal import Simulation
 
 /// The view change with MACs: what each replica claims, and how the claims are weighed (2002 paper).
 extension ViewChangeFormatter {
-  /// `1 of 2`; `3 (need 2)` once there are more than enough.
+  /// `3 (need 2)`; "3 of 3" would read as a share of all replicas.
   package static func tally(_ have: Int, _ need: Int) -> String {
-    have > need ? "\(have) (need \(need))" : "\(have) of \(need)"
+    "\(have) (need \(need))"
+  }
+
+  /// The claims for a sequence number, with the chosen one first.
+  package static func candidates(_ row: ClaimDecision.Row) -> [ClaimDecision.Candidate] {
+    row.candidates.filter { row.outcome == .chosen($0.entry) }
+      + row.candidates.filter { row.outcome != .chosen($0.entry) }
   }
 
   /// `R3's VIEW-CHANGE`, or `the VIEW-CHANGEs of R2 and R3`.
@@ -119,7 +125,7 @@ extension ViewChangeFormatter {
     case .waits:
       return [
         "no claim has enough support and null is not safe, so another VIEW-CHANGE is needed",
-        "another VIEW-CHANGE is needed", "needs more claims",
+        "another VIEW-CHANGE is needed", "needs another VIEW-CHANGE", "needs more claims",
       ]
     case .null where derivation.isDecided && row.computed == nil:
       return row.sequence > derivation.selection.maxS
@@ -180,7 +186,7 @@ extension ViewChangeFormatter {
 
   /// Every count for a sequence number, with the replicas behind it.
   package func counts(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
-    let claims: [String] = row.candidates.map { candidate in
+    let claims: [String] = Self.candidates(row).map { candidate in
       "\(formatter.name(of: candidate.entry.digest)) from view \(candidate.entry.view.name), "
         + "claimed by \(list(candidate.claimants)): no conflict at "
         + "\(counted(candidate.unopposed, decision.quorum)); vouched for by "

@@ -11,6 +11,8 @@ struct WhyAnswer: Hashable {
   var remedies: [Command] = []
   /// The first of them is enough by itself.
   var isEnough = true
+  /// The heading, if the answer is about a waiting client instead of the selected cell.
+  var heading: String?
 }
 
 /// Why things are as they are.
@@ -27,10 +29,36 @@ extension Scene {
     guard let reason = world.whyNot(cell.milestone, cell.sequence, at: model.replica) else {
       return WhyAnswer(lines: ["no explanation is available"])
     }
+    if let answer = waitingClients(insteadOf: reason, cell) { return answer }
     let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: model.replica)
     return WhyAnswer(
       lines: formatter.lines(reason, remedies), remedies: Self.worthDoing(remedies.acts),
       isEnough: remedies.isEnough)
+  }
+
+  /// Why clients wait although the replica is up to date, as they can with the optimisations of section 5.
+  private func waitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
+    guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
+      !world.isCrashed(model.replica), cell.sequence == world.lastExecuted(of: model.replica).next,
+      world.summaries.allSatisfy({ $0.lastUsed < cell.sequence })
+    else { return nil }
+    func isIdle(_ reason: Reason) -> Bool {
+      reason.fact == .nothingRequested || reason.causes.contains(where: isIdle)
+    }
+    // A READ needs no sequence number, whatever holds up the next one.
+    guard isIdle(reason) || world.clients.allSatisfy({ $0.outstanding == nil || $0.isReading })
+    else { return nil }
+    let waiting: [WaitingRequest] = world.progress()
+    guard let first = waiting.first else { return nil }
+    let remedies: Remedies = world.remedies(
+      for: first.reason, until: [.accepted(RequestName(first.request), result: nil)])
+    let others: [String] = waiting.dropFirst().flatMap {
+      formatter.answer(.client($0.request.client), in: world)
+    }
+    return WhyAnswer(
+      lines: formatter.lines(first.reason, remedies) + others,
+      remedies: Self.worthDoing(remedies.acts), isEnough: remedies.isEnough,
+      heading: "\(model.replica) is up to date. Why \(first.request) is waiting")
   }
 
   /// The event that brought a sequence number to its milestone, with the deciding rule.

@@ -124,8 +124,8 @@ extension Scene {
     let question =
       "Why \(model.replica) \(isReached ? "has" : "has not") "
       + "\(cell.milestone.word) \(cell.sequence.label)"
-    var lines: [[Span]] = [[Span(question, Style(.label, .bold))]]
     let answer = answer(cell)
+    var lines: [[Span]] = [[Span(answer.heading ?? question, Style(.label, .bold))]]
     func remedySpans(_ remedy: Command, _ key: String) -> [Span] {
       [Span(key.left(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
     }

@@ -87,6 +87,17 @@ import Testing
     #expect(added.isDisjoint(with: try trace(run).flatMap(\.keys)))
   }
 
+  @Test func `lists the receivers whose MACs are invalid`() throws {
+    let lines = try trace(
+      "world auth=macs\nmisbehave R3 bad-mac to R0,R2\nrequest alice put x 1\nrun 1s\n")
+    let prepares = lines.filter { $0["type"] as? String == "PREPARE" }
+    #expect(Set(prepares.compactMap { $0["author"] as? String }) == ["R1", "R2", "R3"])
+    for line in prepares {
+      let expected: [String]? = line["author"] as? String == "R3" ? ["R0", "R2"] : nil
+      #expect(line["badMacs"] as? [String] == expected, "\(line)")
+    }
+  }
+
   @Test(arguments: ["one-vote", "stable-checkpoint", "latest-normal-view", "highest-ballot-value"])
   func `gives a violation the view in which it was detected`(rule: String) throws {
     var views: [String: String] = [:]

@@ -1,3 +1,4 @@
+import Cells
 import Explanations
 import GoldenSupport
 import Language
@@ -61,7 +62,8 @@ extension ScreenDriver {
     ),
     ("decided", "R3 has 0 of the 2 DECIDED messages", "R1's DECIDED is lost"),
     (
-      "unverified-request", "only 1 of 2 required replicas vouches for it",
+      "unverified-request",
+      "only the primary vouches for it; 1 PREPARE from another backup is needed",
       "invalid MAC for R1, R2 and R3 (try `honest alice`)"
     ),
     ("invalid-at-primary", "alice/1 has an invalid MAC for R0", "alice's retry timer"),
@@ -84,6 +86,50 @@ extension ScreenDriver {
     let text = world.formatter.answer(.progress, in: world).joined(separator: "\n")
     #expect(text.contains(fact) && text.contains(cause), "\(text)")
     #expect(world.progress().allSatisfy { !$0.reason.remedies.isEmpty })
+  }
+
+  /// The Why window after some commands, with every optimisation enabled.
+  private func window(_ commands: String..., replicas: Int = 4) throws -> String {
+    var driver = try ScreenDriver(
+      "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
+    for line in commands { driver.command(line) }
+    driver.press(.character("y"))
+    return driver.picture(80, 24).text
+  }
+
+  @Test(arguments: [
+    ("invent-prepared", false), ("invent-pre-prepared", false), ("private-view-change", false),
+    ("invent-view-changes", false), ("bad-mac to R1", false), ("bad-mac to R0", true),
+  ])
+  func `blames only a fault that can affect the message`(_ fault: String, _ isBlamed: Bool) throws {
+    let text = try window(
+      "cut COMMIT *>* v0", "run until alice/1 accepted", "misbehave R3 \(fault)",
+      "request bob get x", "run 200ms")
+    #expect(text.told("Why R0 has not committed seq 1"), "\(text)")
+    #expect(text.told("honest R3") == isBlamed, "\(text)")
+    #expect(text.told("R3's COMMIT is lost") != isBlamed, "\(text)")
+  }
+
+  @Test func `is about the waiting client if the replica is up to date`() throws {
+    let write = try window("crash R1", "run 500ms")
+    #expect(write.told("R0 is up to date. Why alice/1 is waiting"), "\(write)")
+    #expect(write.told("but not the full result from R1"), "\(write)")
+    let read = try window("run 500ms", "request bob get x")
+    #expect(read.told("R0 is up to date. Why bob/1 is waiting"), "\(read)")
+    #expect(try window("run 500ms").told("no client has sent another request"))
+  }
+
+  @Test(arguments: [
+    ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
+    ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
+  ])
+  func `counts PREPAREs for an unverified request`(_ victims: String, _ words: String) throws {
+    let world = try ScreenDriver(
+      "n=7 auth=macs", "run 500ms", "misbehave bob bad-mac to \(victims)", "request bob put x b",
+      "run 300ms"
+    ).model.world
+    let reason = try #require(world.whyNot(.prePrepared, SequenceNumber(2), at: ReplicaID(1)))
+    #expect(world.formatter.sentence(reason).contains(words), "\(world.formatter.sentence(reason))")
   }
 
   @Test func `includes a message that comes from somebody other than its author`() throws {

@@ -20,7 +20,7 @@ extension ViewChangePresenter {
   }
 
   /// The columns Q and ACKs, with a cell for each VIEW-CHANGE; none without MACs.
-  func claimColumns(_ detail: Int) -> [(heading: String, cells: [String])] {
+  func claimColumns(_ detail: Int, hasLongHeading: Bool) -> [(heading: String, cells: [String])] {
     guard world.settings.usesMACs else { return [] }
     let all: [ViewChange] = viewChangeRecord.viewChanges.map(\.content)
     let sets: [String] = all.map { viewChange in
@@ -33,7 +33,7 @@ extension ViewChangePresenter {
       return more.isEmpty ? "as P" : "P + \(entries(more, detail))"
     }
     let heading: String = "Q (pre-prepared)"
-    let hasRoom: Bool = detail < 2 || sets.contains { $0.columns >= heading.columns }
+    let hasRoom: Bool = hasLongHeading || sets.contains { $0.columns >= heading.columns }
     return [(hasRoom ? heading : "Q", sets), ("ACKs", all.map(formatter.acknowledgementTally))]
   }
 
@@ -152,7 +152,7 @@ extension ViewChangePresenter {
         "\(text(isMet ? glyphs.done : glyphs.refused)) \(ViewChangeFormatter.tally(replicas.count, need))",
         isMet ? .done : .fault)
     }
-    let lines: [ClaimLine] = claims.candidates.map { candidate in
+    let lines: [ClaimLine] = ViewChangeFormatter.candidates(claims).map { candidate in
       ClaimLine(
         claim: "\(scene.formatter.name(of: candidate.entry.digest)) \(candidate.entry.view)",
         digest: candidate.entry.digest, unopposed: count(candidate.unopposed, decision.quorum),

@@ -16,6 +16,8 @@ extension ViewChangePresenter {
     let showsTimes: Bool
     /// Many recipients stand close together: by name, or by number where even that is too wide.
     var crowding = Crowding.none
+    /// With MACs: the headings explain P and Q even if their cells are narrow.
+    var hasLongHeadings: Bool = false
 
     enum Crowding { case none, names, numbers }
   }
@@ -35,9 +37,14 @@ extension ViewChangePresenter {
 
   /// The table in several lengths.
   func viewChangeTable(_ width: Int) -> ViewChangeSection {
-    let columns =
-      Self.choices.first { table($0, width).allSatisfy { $0.spans.columns <= width } }
-      ?? Self.choices[Self.choices.count - 1]
+    func fits(_ columns: Columns) -> Bool {
+      table(columns, width).allSatisfy { $0.spans.columns <= width }
+    }
+    var columns: Columns = Self.choices.first(where: fits) ?? Self.choices[Self.choices.count - 1]
+    if world.settings.usesMACs {
+      columns.hasLongHeadings = true
+      if !fits(columns) { columns.hasLongHeadings = false }
+    }
     let rows = table(columns, width)
     let silent = silentLines(width)
     let rollbacks: [ViewChangeLine] = formatter.rollbacks.map { texts, isNew in
@@ -76,10 +83,12 @@ extension ViewChangePresenter {
     let all: [ViewChangeLine] = opened(true) + rest + end
     let chosen: [ViewChangeLine] = opened(false)
     let shortest: [ViewChangeLine] = chosen + (together.isEmpty ? silent : together) + rollbacks
+    // With MACs, the headings have more symbols, so their legend gets its row early.
+    let losses: [Int] = world.settings.usesMACs ? [0, 2, 4, 11, 16] : [0, 2, 5, 6, 11]
     return ViewChangeSection(
       [
         all, chosen + rest + end, chosen + rest + [symbols], chosen + rest, shortest,
-      ], losses: [0, 2, 5, 6, 11])
+      ], losses: losses)
   }
 
   // MARK: The rows
@@ -96,10 +105,11 @@ extension ViewChangePresenter {
       self.signers($0.content, columns.namesSigners)
     }
     let proofs = viewChangeRecord.viewChanges.map { self.proofs($0.content, columns.proofs) }
+    let isLong: Bool = world.settings.usesMACs && (columns.proofs < 2 || columns.hasLongHeadings)
     let widths = (
       sender: widest(senders, "from"), when: widest(whens, "sent"),
       low: widest(lows, "h"), signers: widest(signers, "C"),
-      proofs: widest(proofs, world.settings.usesMACs && columns.proofs < 2 ? "P (prepared)" : "P")
+      proofs: widest(proofs, isLong ? "P (prepared)" : "P")
     )
     let names = ids.map { id in
       columns.crowding == .numbers ? "\(id.index)" : columns.showsTimes ? "at \(id)" : "\(id)"
@@ -112,8 +122,9 @@ extension ViewChangePresenter {
       "from".left(widths.sender), "sent".left(widths.when), "h".left(widths.low),
       "C".left(widths.signers), heading.left(widths.proofs),
     ].joined(separator: " ")
-    let extras: [(heading: String, cells: [String], width: Int)] = claimColumns(columns.proofs).map
-    {
+    let extras: [(heading: String, cells: [String], width: Int)] = claimColumns(
+      columns.proofs, hasLongHeading: isLong
+    ).map {
       ($0.heading, $0.cells, widest($0.cells, $0.heading))
     }
     for extra in extras { head += "  " + extra.heading.left(extra.width) }
@@ -194,7 +205,7 @@ extension ViewChangePresenter {
       ]
     case 0, 1: ["P = seq:request view", "P (prepared)", "P"]
     case 2: ["P = seq:request", "P (prepared)", "P"]
-    default: ["P"]
+    default: world.settings.usesMACs ? ["P (prepared)", "P"] : ["P"]
     }
   }
 
