@@ -171,7 +171,9 @@ public struct Client: Hashable, Sendable {
     isReading = false
     accepted = ReplyTable.Entry(timestamp: request.timestamp, result: result)
     // At least one of the f + 1 is correct and has reached the lowest view among them.
-    if let lowest = matching.min(by: { $0.view < $1.view }) { view = max(view, lowest.view) }
+    if let lowest = matching.indices.lazy.map({ matching[$0].view }).min() {
+      view = max(view, lowest)
+    }
     effects.append(.stopTimer(.retry))
     effects.observe(.accepted(request.timestamp, result: result, from: matching.map(\.replica)))
     if !others.isEmpty { waitForOldest(&effects) }

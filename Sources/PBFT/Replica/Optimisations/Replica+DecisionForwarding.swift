@@ -74,6 +74,15 @@ extension Replica {
     return true
   }
 
+  /// Whether a slot has not committed, other than one that it executed through DECIDED.
+  var lacksVotes: Bool {
+    @inline(never) get {
+      log.slots.contains {
+        $0.sequence > low && $0.announced < .committed && !wasForwarded($0.sequence)
+      }
+    }
+  }
+
   /// Whether it executed a sequence number on the word of others, so that it needs no votes for it.
   package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions

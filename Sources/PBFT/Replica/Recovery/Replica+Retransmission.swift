@@ -10,9 +10,9 @@ extension Replica {
     }
     if let last = ownCheckpoints.last, last.sequence > low { return true }
     // What it executed in an earlier view counts too: others may need its votes in this one.
-    if log.slots.contains(where: {
-      $0.sequence > low && $0.announced < .committed && !wasForwarded($0.sequence)
-    }) {
+    if log.slots.contains(where: { [low] in $0.sequence > low && $0.announced < .committed }),
+      !settings.forwardsDecisions || lacksVotes
+    {
       return true
     }
     return checkpointAhead != nil

@@ -3,10 +3,14 @@ extension Replica {
   /// Stops working in its view and asks for view w.
   mutating func startViewChange(to w: View, _ effects: inout [Effect]) {
     if settings.hasOptimisations { abandonView(&effects) }
+    // A slot that became complete after it left its view is not on the disk, and it sent no COMMIT
+    // for it. A VIEW-CHANGE with claims saves no certificates, so it must not claim that slot.
+    if isActive || !settings.usesMACs || isOff(.active) {
+      for place in log.slots.indices { log.slots[place].keepCertificate(in: settings) }
+    }
     view = w
     isActive = false
     stopTimer(&effects)
-    for place in log.slots.indices { log.slots[place].keepCertificate(in: settings) }
     effects.observe(.view(w, active: false, nil))
     // ⟨VIEW-CHANGE, v + 1, n, C, P, i⟩ to all replicas (§4.4).
     let prepared = isOff(.proofsInViewChange) ? [] : certificates

@@ -41,7 +41,7 @@ extension Replica {
   var rest: TimerState.InactiveReason? {
     guard isActive else {
       // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
-      let have = viewChanges.count { $0.view >= view }
+      let have = viewChanges.count { [view] in $0.view >= view }
       let need = settings.need(.quorum)
       return have >= need.now || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: have, need: need)
@@ -67,7 +67,7 @@ extension Replica {
   /// f others have asked for a view above this one.
   @inline(__always)
   private var isLeftByOthers: Bool {
-    viewChanges.count { $0.replica != id && $0.view > view }
+    viewChanges.count { [id, view] in $0.replica != id && $0.view > view }
       >= settings.members.cluster.faultsTolerated
   }
 }
