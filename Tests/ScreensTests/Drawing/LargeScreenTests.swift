@@ -111,7 +111,9 @@ import Testing
       return hidden.count <= max(Rule.allCases.count - (size.rows - 22), 0) ? [] : hidden
     case .timeline: return absent(model.history.branches.map(\.name))
     case .start:
-      return absent(model.demos.map(\.name) + ["Start the new cluster", "latency", "seed"])
+      // Above a lesson's text, 45 rows have room for the settings but not for the row after them.
+      let last = size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
+      return absent(model.demos.map(\.name) + [last, "latency", "seed"])
     default: return []
     }
   }
