@@ -46,8 +46,8 @@ extension RealProgram {
       try await terminal.shows("f = 2, a quorum is 5")
       try terminal.press("Down", "Down", "Down", "Enter")
       try await terminal.shows("n=7 is set for the new cluster")
-      // Past the thirteen others that can be set.
-      for _ in 0..<21 { try terminal.press("Down") }
+      // Past the other settings.
+      for _ in 0..<26 { try terminal.press("Down") }
       try await terminal.shows("►Start the new cluster with n=7")
       try terminal.press("Enter")
       try await terminal.shows("new cluster: n=7")
