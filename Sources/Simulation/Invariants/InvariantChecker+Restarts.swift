@@ -22,6 +22,8 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var prePrepared: [Claims.Entry] = []
   /// Whether a later digest may replace an earlier one in Q, because `pre-prepared-set` is off.
   private var keepsLastDigestOnly: Bool = false
+  /// How far above its h a VIEW-CHANGE can make claims.
+  private var claimWindow: Int = 0
   /// The last NEW-VIEW that it has sent.
   private(set) var newView: NewView?
   /// Its CHECKPOINTs, from the last stable one on.
@@ -49,6 +51,7 @@ struct PreCrashStatements: Equatable, Sendable {
       prePrepared.removeAll { $0.sequence <= replica.low }
       prePrepared += replica.claims.prePrepared.filter { !prePrepared.contains($0) }
       keepsLastDigestOnly = rulesOff.contains(.prePreparedSet)
+      claimWindow = replica.settings.isWindowOpen ? .max : replica.settings.logSize
     }
     for slot in replica.log.slots {
       let own = Self.votes(of: replica.id, in: slot)
@@ -154,6 +157,8 @@ struct PreCrashStatements: Equatable, Sendable {
     guard let claims = own.claims else { return nil }
     for then in prePrepared
     where then.sequence > own.low && then.view < own.view && then.view.epoch == own.view.epoch {
+      // The disk also holds the rows of a NEW-VIEW that lay above H, and a resent VIEW-CHANGE keeps its old h.
+      guard then.sequence <= own.low + claimWindow else { continue }
       let now: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == then.sequence }
       guard now.isEmpty || !keepsLastDigestOnly,
         !now.contains(where: { $0.digest == then.digest && $0.view >= then.view })
