@@ -13,12 +13,6 @@ extension Client {
     }
   }
 
-  /// How many held replies count together with this one, and how many are needed.
-  public func tally(for reply: Reply) -> RuleResult {
-    let held: [Reply] = others.first { $0.request.timestamp == reply.timestamp }?.replies ?? replies
-    return group(of: reply, among: held).result
-  }
-
   /// The largest set of these replies that supports the result of `reply`.
   public func group(of reply: Reply, among held: [Reply]) -> ReplyGroup {
     let equal: [Reply] = held.filter { $0.hasSameResult(as: reply) }

@@ -5,7 +5,7 @@ extension Replica {
   public var fetchable: SequenceNumber? { checkpointAhead?.0 }
 
   /// The highest checkpoint above the last executed number that 2f + 1 replicas agree on, or f + 1 where it
-  /// lies above H; nil if there is none.
+  /// lies above H or decisions are forwarded; nil if there is none.
   @inline(__always)
   var checkpointAhead: (SequenceNumber, Digest)? {
     var best: (SequenceNumber, Digest)?
