@@ -101,3 +101,12 @@ extension CellBuffer {
     }
   }
 }
+
+extension CellBuffer {
+  /// A picture of some of the rows.
+  package func rows(_ range: Range<Int>) -> CellBuffer {
+    var part: CellBuffer = CellBuffer(size: Size(columns: size.columns, rows: range.count))
+    part.cells = range.flatMap(row)
+    return part
+  }
+}

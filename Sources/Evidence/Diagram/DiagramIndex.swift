@@ -1,4 +1,4 @@
-package import PBFT
+internal import PBFT
 package import Simulation
 
 /// The messages of a ``MessageLog``, sorted into diagrams.
@@ -20,15 +20,24 @@ package struct DiagramIndex: Sendable {
     var owners: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (active, replying): (Set<Subject>, Set<Subject>) = ([], [])
+    var housekeeping: Burst = Burst(pause: .seconds(5), named: Subject.housekeeping)
+    var catchUp: Burst = Burst(pause: .seconds(1), named: Subject.catchUp)
     for index in records.indices {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
-      // A repeat matters only if the first copy did not get through.
-      var subject: Subject = record.subject
-      if state.message.kind == .decided {
-        // It is always sent in answer to a STATUS, and has no diagram of its own.
-        if owners[subject] == nil || state.fate.mark == .late { continue }
-      } else if record.isRepeat, state.fate.mark != .counts || state.message.kind == .request {
+      let kind: Message.Kind = state.message.kind
+      // A repeat matters only if the first copy did not get through. A DECIDED always answers a STATUS.
+      let isHousekeeping: Bool =
+        kind == .decided
+        ? state.fate.mark == .late
+        : kind == .status || kind == .newKey
+          || record.isRepeat && (state.fate.mark != .counts || kind == .request)
+      guard !isHousekeeping, var subject = record.subject,
+        kind != .decided || owners[subject] != nil
+      else {
+        if log.isComplete {
+          add(index, to: isHousekeeping ? housekeeping.subject(record) : catchUp.subject(record))
+        }
         continue
       }
       if case .sequence(let n, _) = subject {
@@ -48,7 +57,10 @@ package struct DiagramIndex: Sendable {
         }
       } else if let owner = owners[subject] {
         // A retransmission after the proposal did not lead to it.
-        if state.message.kind == .request { continue }
+        if case .request(let request) = state.message {
+          if log.isComplete { add(index, to: .retransmission(request.client, request.timestamp)) }
+          continue
+        }
         subject = owner
       } else if members[subject] == nil {
         subjects.append(subject)
@@ -65,7 +77,27 @@ package struct DiagramIndex: Sendable {
         where: replying.contains) ?? subjects.last
   }
 
-  private static func choose(among busy: [Subject]) -> Subject? {
+  /// Gives messages one subject until they pause for a while.
+  private struct Burst {
+    let pause: Duration
+    let named: (Instant) -> Subject
+    var times: ClosedRange<Instant>?
+
+    mutating func subject(_ record: MessageLog.Record) -> Subject {
+      let start: Instant =
+        times.flatMap { record.sent <= $0.upperBound + pause ? $0.lowerBound : nil } ?? record.sent
+      times = start...record.sent
+      return named(start)
+    }
+  }
+
+  private mutating func add(_ index: Int, to subject: Subject) {
+    if members[subject] == nil { subjects.append(subject) }
+    members[subject, default: []].append(index)
+  }
+
+  /// The one to show of the subjects with traffic: the latest view change, else the oldest.
+  package static func choose(among busy: [Subject]) -> Subject? {
     if let change = busy.last(where: { if case .viewChange = $0 { true } else { false } }) {
       return change
     }
@@ -73,13 +105,13 @@ package struct DiagramIndex: Sendable {
   }
 
   /// The diagram of a subject; without messages it has only its lines and columns.
-  package func diagram(of subject: Subject, in world: World) -> MessageDiagram {
-    let arrows: [MessageDiagram.Arrow] = (members[subject] ?? []).sorted().map { index in
-      let record: MessageLog.Record = records[index]
-      let state: MessageLog.Record.State = record.state(at: step)
-      return MessageDiagram.Arrow(
-        id: record.id, message: state.message, from: record.from, to: record.to, sent: record.sent,
-        arrival: state.arrival, fate: state.fate)
+  ///
+  /// It leaves out the messages that nothing has happened to since the step `first`.
+  package func diagram(of subject: Subject, in world: World, since first: Int = 0) -> MessageDiagram
+  {
+    let arrows: [MessageDiagram.Arrow] = (members[subject] ?? []).sorted().compactMap { index in
+      let state: MessageLog.Record.State = records[index].state(at: step)
+      return state.step < first ? nil : records[index].arrow(in: state)
     }
     var columns: [Message.Kind] = subject.columns(for: arrows.map(\.message), under: world.settings)
     var digests: [Digest] = []
@@ -87,6 +119,7 @@ package struct DiagramIndex: Sendable {
       if !columns.contains(message.kind), message.replyKind != .tentative {
         columns.append(message.kind)
       }
+      if subject.isSecondary { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
     let clients: [Principal] = world.clients.map { Principal.client($0.id) }.filter { client in
@@ -100,33 +133,9 @@ package struct DiagramIndex: Sendable {
     return MessageDiagram(
       subject: subject, nodes: clients + world.machines.map(Principal.replica), columns: columns,
       arrows: arrows, digests: digests, times: start...end, usualLatency: latency,
-      repliesDuringCommit: world.settings.executesTentatively
+      repliesDuringCommit: world.settings.executesTentatively && !subject.isSecondary
         && (!columns.suffix(from: columns.firstIndex(of: .commit) ?? 0).contains(.reply)
           || arrows.contains { $0.message.replyKind == .tentative })
     )
-  }
-}
-
-extension Message {
-  /// The digest of the request that it proposes, votes for or reports as decided.
-  package var requestDigest: Digest? {
-    switch self {
-    case .prePrepare, .prepare, .commit, .benign, .decided: digest
-    default: nil
-    }
-  }
-
-  /// The kind of a REPLY; nil for any other message.
-  package var replyKind: Reply.Kind? {
-    if case .reply(let reply) = self { reply.kind } else { nil }
-  }
-
-  fileprivate var proposedBatch: Batch? {
-    if case .prePrepare(_, let batch) = self { return batch }
-    guard case .benign(let message) = self else { return nil }
-    return switch message.content {
-    case .prepare(let batch, _, _), .accept(let batch, _, _): batch
-    default: nil
-    }
   }
 }

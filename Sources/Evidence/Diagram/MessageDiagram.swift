@@ -13,6 +13,28 @@ package struct MessageDiagram: Hashable, Sendable {
     case viewChange(View)
     /// A checkpoint whose sequence number has no diagram.
     case checkpoint(SequenceNumber)
+    /// A request that is sent again after it was proposed; only in a complete ``MessageLog``.
+    case retransmission(ClientID, Timestamp)
+    /// State transfer, recovery and fetched requests from an instant on; only in a complete log.
+    case catchUp(Instant)
+    /// STATUS, NEW-KEY and repeats without effect from an instant on; only in a complete log.
+    case housekeeping(Instant)
+
+    /// The view that it names.
+    package var view: View? {
+      switch self {
+      case .sequence(_, let view), .viewChange(let view): view
+      default: nil
+      }
+    }
+
+    /// Whether only a complete log has it.
+    package var isSecondary: Bool {
+      switch self {
+      case .request, .sequence, .viewChange, .checkpoint: false
+      case .retransmission, .catchUp, .housekeeping: true
+      }
+    }
   }
 
   package enum Axis: Hashable, Sendable {
@@ -32,6 +54,11 @@ package struct MessageDiagram: Hashable, Sendable {
     /// When it arrived or is due; nil if it is held or was lost on the way.
     package let arrival: Instant?
     package let fate: DeliveryStatus
+
+    /// Whether it votes for another request than its recipient's, so that it does not count there.
+    package var isVoteForOtherRequest: Bool {
+      if case .judged(let result) = fate { result.rule == .voteForOtherDigest } else { false }
+    }
 
     /// How much of it is drawn at an instant, from 0 to 1; one that does not arrive ends short of its recipient.
     package func extent(at instant: Instant) -> Double {
@@ -59,7 +86,7 @@ package struct MessageDiagram: Hashable, Sendable {
 
   /// The index of a message's column.
   package func column(of message: Message) -> Int? {
-    switch message.replyKind {
+    switch subject.isSecondary ? nil : message.replyKind {
     case .read: columns.firstIndex(of: .reply)
     case .tentative: columns.firstIndex(of: .commit)
     case .committed: columns.lastIndex(of: .reply)
@@ -87,6 +114,9 @@ package struct MessageDiagram: Hashable, Sendable {
   package func side(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
+
+  /// Whether an arrow stands for a request that conflicts with the diagram's first one.
+  package func isRival(_ arrow: Arrow) -> Bool { side(of: arrow).map { $0 != digests[0] } ?? false }
 }
 
 extension MessageDiagram.Subject {
@@ -110,6 +140,7 @@ extension MessageDiagram.Subject {
   func columns(for messages: [Message], under settings: Settings) -> [Message.Kind] {
     switch self {
     case .checkpoint: return [.checkpoint]
+    case .retransmission, .catchUp, .housekeeping: return messages.map(\.kind).uniqued()
     case .viewChange:
       return settings.usesMACs
         ? [.viewChange, .viewChangeAck, .newView] : settings.protocol.viewChangeKinds

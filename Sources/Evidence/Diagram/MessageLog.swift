@@ -21,12 +21,19 @@ package struct MessageLog: Sendable {
     let to: Principal
     let step: Int
     let sent: Instant
-    let subject: MessageDiagram.Subject
+    /// Nil for the messages that only a complete log keeps.
+    let subject: MessageDiagram.Subject?
     /// Sent by a resend timer or in answer to a STATUS.
     let isRepeat: Bool
     var states: [State]
 
     func state(at step: Int) -> State { states.last { $0.step <= step } ?? states[0] }
+
+    func arrow(in state: State) -> MessageDiagram.Arrow {
+      MessageDiagram.Arrow(
+        id: id, message: state.message, from: from, to: to, sent: sent, arrival: state.arrival,
+        fate: state.fate)
+    }
   }
 
   /// In order of their numbers; some may lie after the present step.
@@ -37,7 +44,37 @@ package struct MessageLog: Sendable {
   private(set) var step: Int = 0
   private var ledger: CostLedger = CostLedger()
 
+  /// Whether it keeps every message and every verdict, as an export needs; the screen shows fewer.
+  private(set) var isComplete: Bool = false
+
   package init() {}
+
+  /// An empty log that keeps everything that ``append(_:at:in:)`` gives it.
+  static var complete: MessageLog {
+    var log: MessageLog = MessageLog()
+    log.isComplete = true
+    return log
+  }
+
+  /// How many earlier steps are needed to draw the diagrams of a moment.
+  ///
+  /// A request takes about 2n² steps in PBFT, and 3n elsewhere.
+  package static func window(for world: World) -> Int {
+    let count: Int = world.settings.machineCount
+    return world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
+  }
+
+  /// Adds the events of one step to a complete log.
+  mutating func append(_ events: [TraceEvent], at step: Int, in known: ReplicationProtocol) {
+    self.step = step
+    add(events, known)
+  }
+
+  /// Each state of a copy, with the step at which it began; empty if the log does not have the copy.
+  package func states(of id: Int) -> [(step: Int, arrow: MessageDiagram.Arrow)] {
+    guard let place = place(of: id) else { return [] }
+    return records[place].states.map { ($0.step, records[place].arrow(in: $0)) }
+  }
 
   /// The records up to the present step.
   var past: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
@@ -45,10 +82,8 @@ package struct MessageLog: Sendable {
   /// Catches up with the present step of a history.
   package mutating func follow(_ history: History) {
     step = history.step
-    // Between one and two windows are kept; a request takes about 2n² steps in PBFT, and 3n elsewhere.
-    let count: Int = history.world.settings.machineCount
-    let window: Int =
-      history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
+    // Between one and two windows are kept.
+    let window: Int = Self.window(for: history.world)
     let first: Int = max(step / window - 1, 0) * window + 1
     if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
       (records, covered, ledger) = ([], first..<first, CostLedger())
@@ -69,16 +104,19 @@ package struct MessageLog: Sendable {
   }
 
   private mutating func add(_ event: [TraceEvent], _ known: ReplicationProtocol) {
-    if known.hasCertificates { ledger.add(event) }
+    if known.hasCertificates, !isComplete { ledger.add(event) }
     let isRepeat: Bool =
       switch event.first?.kind.ofEither {
       case .timerFired(_, .resend), .receive(_, .status, _, _, _): true
+      // The heartbeat of an idle leader repeats its last COMMIT.
+      case .timerFired(_, .idle): isComplete && known.toleratesOnlyCrashes
       default: false
       }
     for traceEvent in event {
-      guard let (id, message) = traceEvent.kind.copy,
-        let subject = MessageDiagram.Subject(message, in: known)
-      else { continue }
+      if isComplete { addDeferredVerdict(traceEvent) }
+      guard let (id, message) = traceEvent.kind.copy else { continue }
+      let subject: MessageDiagram.Subject? = MessageDiagram.Subject(message, in: known)
+      guard subject != nil || isComplete else { continue }
       func state(_ fate: DeliveryStatus, _ arrival: Instant?) -> Record.State {
         Record.State(step: traceEvent.step, message: message, fate: fate, arrival: arrival)
       }
@@ -104,9 +142,29 @@ package struct MessageLog: Sendable {
     }
   }
 
-  private mutating func update(_ id: Int, _ next: (Record.State) -> Record.State) {
+  /// Adds the verdict on a message that its recipient had buffered (section 4.4).
+  private mutating func addDeferredVerdict(_ event: TraceEvent) {
+    guard case .observed(let node, .judgedLater(let message, let result)) = event.kind.ofEither
+    else { return }
+    let buffered: Record? = records.last { record in
+      guard record.to == node, case .judged(let first) = record.state(at: .max).fate else {
+        return false
+      }
+      return first.isDeferred && record.state(at: .max).message == message
+    }
+    guard let buffered else { return }
+    update(buffered.id) {
+      Record.State(step: event.step, message: message, fate: .judged(result), arrival: $0.arrival)
+    }
+  }
+
+  private func place(of id: Int) -> Int? {
     let place: Int = records.partitionPoint { $0.id >= id }
-    guard place < records.count, records[place].id == id else { return }
+    return place < records.count && records[place].id == id ? place : nil
+  }
+
+  private mutating func update(_ id: Int, _ next: (Record.State) -> Record.State) {
+    guard let place = place(of: id) else { return }
     records[place].states.append(next(records[place].state(at: .max)))
   }
 }

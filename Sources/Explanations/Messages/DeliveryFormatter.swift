@@ -82,16 +82,12 @@ package struct DeliveryFormatter: Sendable {
   private func judgement(_ finding: RuleResult, _ verb: String, at instant: Instant?) -> VerdictText
   {
     let when = instant.map { " at \($0.rounded) s" } ?? ""
-    var reason = formatter.sentence(finding)
-    for word in [finding.verdict.word, finding.verdict.label] where reason.hasPrefix(word + ": ") {
-      reason.removeFirst(word.count + 2)
-    }
-    if finding.isSpareVote { reason += " (quorum already reached)" }
     return VerdictText(
-      ruleResult: finding, head: "\(recipient) \(verb)\(when) under rule ", reason: reason)
+      ruleResult: finding, head: "\(recipient) \(verb)\(when) under rule ",
+      reason: formatter.grounds(of: finding))
   }
 
-  private static func verb(_ verdict: Verdict) -> String {
+  fileprivate static func verb(_ verdict: Verdict) -> String {
     switch verdict {
     case .accepted: "accepts the message"
     case .kept: "buffers the message"
@@ -109,5 +105,30 @@ package struct DeliveryFormatter: Sendable {
     case .notYet: "not yet act on the message"
     case .nothingNew: "ignore the message"
     }
+  }
+}
+
+extension EventFormatter {
+  /// What has become of a message for a recipient, in one sentence without times.
+  package func sentence(_ status: DeliveryStatus, from sender: Principal, to recipient: Principal)
+    -> String
+  {
+    switch status {
+    case .judged(let result):
+      "\(recipient) \(DeliveryFormatter.verb(result.verdict)) under rule \(result.rule.name): "
+        + "\(grounds(of: result))."
+    case .lost(let loss): "The message is lost: \(reason(loss, sender, recipient))."
+    case .held: "The message is held back."
+    case .onItsWay, .unsent, .own, .gone, .unknown: "The message is in flight."
+    }
+  }
+
+  /// What a rule found, without the word for its verdict.
+  fileprivate func grounds(of result: RuleResult) -> String {
+    var reason: String = sentence(result)
+    for word in [result.verdict.word, result.verdict.label] where reason.hasPrefix(word + ": ") {
+      reason.removeFirst(word.count + 2)
+    }
+    return reason + (result.isSpareVote ? " (quorum already reached)" : "")
   }
 }

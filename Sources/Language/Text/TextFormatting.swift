@@ -15,6 +15,11 @@ extension String {
   /// The text with its first character in upper case.
   package var sentenceCased: String { prefix(1).uppercased() + String(dropFirst()) }
 
+  /// The text with a space in place of each line feed.
+  package var onOneLine: String {
+    String(UnicodeScalarView(unicodeScalars.map { $0 == "\n" ? " " : $0 }))
+  }
+
   /// The text followed by spaces, up to `length` characters.
   package func padded(_ length: Int) -> String {
     self + String(repeating: " ", count: max(length - count, 0))

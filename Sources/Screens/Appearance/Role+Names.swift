@@ -1,5 +1,5 @@
 package import Cells
-internal import PBFT
+package import PBFT
 
 /// What a cell can mean on the pages.
 extension Role {
@@ -38,8 +38,13 @@ extension Role {
   package static let digestC = Role(21)
   package static let digestD = Role(22)
 
+  /// The colour of a request, by the place of its letter; plain if it has none.
+  package init(request index: Int?) {
+    self = index.map { [.digestA, .digestB, .digestC, .digestD][$0 % 4] } ?? .plain
+  }
+
   /// The colour of a kind of message.
-  init(_ kind: Message.Kind) {
+  package init(_ kind: Message.Kind) {
     switch kind {
     case .request, .reply, .read: self = .client
     case .prePrepare, .accept: self = .prePrepare

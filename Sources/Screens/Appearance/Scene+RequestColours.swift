@@ -6,14 +6,12 @@ internal import Simulation
 
 /// A request has one letter and one colour on every tab.
 extension Scene {
-  private static let requestRoles: [Role] = [.digestA, .digestB, .digestC, .digestD]
-
   /// The colour of a request; a digest without a letter is coloured by its place in `others`, if it has one.
   func role(of digest: Digest?, among others: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.digests.firstIndex(of: digest) ?? others.firstIndex(of: digest)
     else { return .plain }
-    return Self.requestRoles[index % Self.requestRoles.count]
+    return Role(request: index)
   }
 
   /// The letter on the request's colour; empty without a digest.

@@ -1,3 +1,4 @@
+internal import Language
 internal import Cells
 internal import Explanations
 internal import PBFT
@@ -68,7 +69,7 @@ extension Scene {
 
   private var note: [Span] {
     model.history.note(at: model.history.step).map {
-      [Span("note  ", .label), Span("\"\($0)\"", Style(.lesson))]
+      [Span("note  ", .label), Span("\"\($0.onOneLine)\"", Style(.lesson))]
     } ?? []
   }
 

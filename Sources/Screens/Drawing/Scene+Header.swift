@@ -52,7 +52,7 @@ extension Scene {
   }
 
   /// `4 replicas`; where the members can change, the epoch too, and how many follow from when on; the longest first.
-  private var sizes: [String] {
+  var sizes: [String] {
     let count: Int = cluster.replicaCount
     let size: String = "\(count) replicas"
     guard world.settings.isReconfigurable else { return [size] }
@@ -84,7 +84,7 @@ extension Scene {
   /// as the row has room for.
   ///
   /// Faults are never left out: where everything else is too long, they take the fewest words.
-  private func health(_ columns: Int) -> [Span] {
+  func health(_ columns: Int) -> [Span] {
     let place = 19
     let variants = [0, 1, 2, 3].map(health(shortness:))
     let words = net.labels

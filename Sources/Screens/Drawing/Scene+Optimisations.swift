@@ -84,10 +84,3 @@ extension Message {
     return (reply.kind == .tentative ? " tentative" : "") + (reply.isDigest ? " digest" : "")
   }
 }
-
-extension ViewChange {
-  /// The sequence numbers and digests in *P*, whether proved or claimed.
-  var preparedDigests: [(sequence: SequenceNumber, digest: Digest)] {
-    claims?.prepared.map { ($0.sequence, $0.digest) } ?? prepared.map { ($0.sequence, $0.digest) }
-  }
-}

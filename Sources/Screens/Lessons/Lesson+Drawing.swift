@@ -41,7 +41,7 @@ extension Scene {
   private func told(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reached[stop].narration
     let told = narration.isEmpty ? model.activeQuestion?.question.text ?? "" : narration
-    return glyphs.isASCII ? told + pointersTold : told
+    return told.onOneLine + (glyphs.isASCII ? pointersTold : "")
   }
 
   /// What the present stop asks or hands over.

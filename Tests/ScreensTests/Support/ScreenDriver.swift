@@ -1,3 +1,4 @@
+import Evidence
 import Cells
 import Language
 import PBFT

@@ -163,7 +163,7 @@ extension Scene {
       endingAt: row.endX, y: row.y)
   }
 
-  private func clientState(_ client: Client, isLong: Bool) -> [Span] {
+  func clientState(_ client: Client, isLong: Bool) -> [Span] {
     guard let request = client.outstanding else {
       return [
         Span(isLong ? "got the result \"\(client.accepted?.result ?? "")\" " : "", Style(.client)),

@@ -33,7 +33,7 @@ extension Scene {
   }
 
   /// A scene for each protocol, this one first.
-  private var comparedScenes: [Scene] {
+  var comparedScenes: [Scene] {
     // A request has one letter in all columns, also where it has not got as far as elsewhere.
     var letters: DigestList = formatter.digests
     for digest in model.compareTab.mirroredSimulations.flatMap({ $0.world.letters.suffix(26) }) {
@@ -75,7 +75,7 @@ extension Scene {
       lines: isChosen ? glyphs.heavy : glyphs.light, style: Style(isChosen ? .focus : .frame),
       ellipsis: glyphs.ellipsis)
     let diagram: MessageDiagram = conflict.flatMap(model.diagram(of:)) ?? model.shownDiagram
-    let subject: String = self.title(diagram.subject)
+    let subject: String = formatter.title(of: diagram.subject)
 
     put(
       &buffer, [[Span(fitting(inside.columns, [" \(subject) ", ""]), .quiet)]],

@@ -148,15 +148,13 @@ extension Scene {
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout
   ) {
     // In a conflict the colours stand for requests, so the headings have none.
+    let names: [String] = formatter.headings(of: diagram)
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
       let span: ClosedRange<Double> = diagram.span(ofColumn: index)
       return (
         (span.lowerBound + span.upperBound) / 2,
-        Span(
-          kind == .commit && diagram.repliesDuringCommit
-            ? "commit & reply" : kind.rawValue.lowercased(),
-          Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
+        Span(names[index], Style(diagram.digests.count > 1 ? .plain : Role(kind), .bold))
       )
     }
     if model.diagram.axis == .time {
@@ -190,7 +188,7 @@ extension Scene {
   private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramLayout, width: Int)
     -> [Span]
   {
-    var items: [[Span]] = [[Span(title(diagram), .plain.bold)]]
+    var items: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
     if diagram.digests.count > 1 {
       items.append([
         Span("conflict: ", .fault), badge(diagram.digests[0]), " against ",
@@ -234,25 +232,9 @@ extension Scene {
     )
   }
 
-  private func title(_ diagram: MessageDiagram) -> String {
-    if diagram.isRead, case .request(let client, let timestamp) = diagram.subject {
-      return "Read-only request \(timestamp.number) of \(client)"
-    }
-    return title(diagram.subject) + (diagram.columns.first == .read ? ", after a failed read" : "")
-  }
-
-  func title(_ subject: MessageDiagram.Subject) -> String {
-    switch subject {
-    case .request(let client, let timestamp): "Request \(timestamp.number) of \(client)"
-    case .sequence(let n, let view): "Seq \(n.number) in \(formatter.terms.view) \(view.name)"
-    case .viewChange(let view): "Change to \(formatter.terms.view) \(view.name)"
-    case .checkpoint(let n): "Checkpoint \(n.number)"
-    }
-  }
-
   /// The diagram in words: a line for each column and sender.
   func lines(of diagram: MessageDiagram) -> [String] {
-    var lines: [String] = [title(diagram)]
+    var lines: [String] = [formatter.title(of: diagram)]
     for (index, kind) in diagram.columns.enumerated() {
       let arrows: [MessageDiagram.Arrow] = diagram.arrows.filter {
         diagram.column(of: $0.message) == index
@@ -299,12 +281,9 @@ extension Scene {
     var marks: [(rank: Int, cell: Position, span: Span)] = []
     let own: Principal? = showsOwnVotesOnly ? .replica(model.replica) : nil
     // Where lines cross, a cell takes the colour of the last: that is the rival request.
-    func isRival(_ arrow: MessageDiagram.Arrow) -> Bool {
-      diagram.side(of: arrow).map { $0 != diagram.digests[0] } ?? false
-    }
     // Tentative replies lie over the COMMITs in their column.
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
-      isRival(arrow) || arrow.message.replyKind == .tentative
+      diagram.isRival(arrow) || arrow.message.replyKind == .tentative
     }
     for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop)
     where arrow.sent <= now {
@@ -327,7 +306,7 @@ extension Scene {
       )
       let colour: Style = side.map { Style(role(of: $0)) } ?? style(arrow.message)
       let pattern: Segment.Pattern =
-        fate == .lost ? .dotted : isRival(arrow) ? .dashed : .solid
+        fate == .lost ? .dotted : diagram.isRival(arrow) ? .dashed : .solid
       buffer.draw(
         segment, part: 0...extent, pattern, style: fate == .refused ? .fault : colour,
         isASCII: glyphs.isASCII)
@@ -343,11 +322,7 @@ extension Scene {
             Span(text(glyph(of: fate)), style(of: fate, colour))
           ))
       } else if extent == 1, arrow.fate.hasArrived {
-        // A vote for another request than the recipient's does not count there.
-        let differs: Bool =
-          if case .judged(let finding) = arrow.fate { finding.rule == .voteForOtherDigest } else {
-            false
-          }
+        let differs: Bool = arrow.isVoteForOtherRequest
         marks.append(
           (
             differs ? 1 : 2, segment.end,

@@ -1,3 +1,4 @@
+internal import Evidence
 package import PBFT
 internal import Simulation
 
@@ -66,16 +67,7 @@ extension SequenceDiagramRow {
 
   /// Whether it is about a sequence number, or carries a proof about it.
   func concerns(_ n: SequenceNumber) -> Bool {
-    switch message {
-    case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }
-    case .newView(let message): message.prePrepares.contains { $0.sequence == n }
-    case let message?: message.sequence == n
-    case nil:
-      if case .event(.observed(_, .rolledBack(let undone))) = content {
-        undone.sequence == n
-      } else {
-        false
-      }
-    }
+    if case .event(.observed(_, .rolledBack(let undone))) = content { return undone.sequence == n }
+    return message?.concerns(n) ?? false
   }
 }

@@ -1,5 +1,5 @@
 internal import Cells
-internal import Evidence
+package import Evidence
 internal import PBFT
 internal import Simulation
 

@@ -1,3 +1,4 @@
+internal import Evidence
 internal import Cells
 internal import PBFT
 internal import Simulation

@@ -183,7 +183,7 @@ extension Scene {
       return labels(message).flatMap { ["\($0) (#\(other) again)", "\($0) again"] }.sorted {
         $0.columns > $1.columns
       }
-    case .event(let kind): return labels(kind, diagramRow.from)
+    case .event(let kind): return formatter.labels(of: kind, at: diagramRow.from)
     case .folded(let fold): return fold.texts
     }
   }
@@ -212,34 +212,6 @@ extension Scene {
     default: labels.append("\(message.kind.rawValue) \(subject(message))")
     }
     return labels + [short]
-  }
-
-  private func labels(_ kind: TraceEvent.Kind, _ from: Principal?) -> [String] {
-    let name = from?.description ?? ""
-    switch kind {
-    case .crash: return ["\(name) crashes"]
-    case .restart: return ["\(name) restarts"]
-    case .fault(.restartEmpty): return ["\(name) restarts with an empty disk", "\(name) restarts"]
-    case .fault(let command): return [command.text]
-    case .timerFired(_, let timer):
-      return [
-        "\(name) \(timer.word) timer expires", "\(name) \(timer.word) timer", "\(name) timer",
-      ]
-    case .observed(_, .view(let view, let active, _)):
-      return [
-        "\(name) \(active ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
-        "\(active ? "enters" : "requests") \(formatter.short(view))",
-      ]
-    case .observed(.client(let client), .accepted(let timestamp, let result, _)):
-      let request = "\(client)/\(timestamp.number)"
-      return ["\(request) accepted: \(result)", "\(request) accepted", request]
-    case .observed(_, .rolledBack(let undone)):
-      let what: String = "rolls back \(undone.sequence.label)"
-      return ["\(name) \(what) \(letter(undone.batch.digest))", what, "rolls back"]
-    case .violation(let violation):
-      return ["violated: \(formatter.sentence(violation))", "\(violation.invariant.name) violated"]
-    default: return [""]
-    }
   }
 
   /// What stands at the sender, or where something happened.

@@ -1,3 +1,4 @@
+import Evidence
 import Cells
 import PBFT
 import Simulation

@@ -1,17 +1,16 @@
-internal import Evidence
 internal import PBFT
-internal import Simulation
+package import Simulation
 
 /// The part of a sequence diagram that covers a range of steps.
 ///
 /// It holds what was sent in those steps, and what happened in them to message copies, whenever
 /// those were sent.
-struct SequenceDiagramChunk: Sendable {
-  let first: Int
+package struct SequenceDiagramChunk: Sendable {
+  package let first: Int
   /// The last step that has been visited.
-  private(set) var last: Int
+  package private(set) var last: Int
   /// In the order in which they were sent or happened.
-  private(set) var diagramRows: [SequenceDiagramRow] = []
+  package private(set) var diagramRows: [SequenceDiagramRow] = []
 
   /// A change in the state of one message copy, with its step and time.
   private struct CopyUpdate {
@@ -50,13 +49,13 @@ struct SequenceDiagramChunk: Sendable {
   private var arrived: [Link: Int] = [:]
 
   /// The piece that begins with a step; none of its steps has been visited yet.
-  init(from first: Int) {
+  package init(from first: Int) {
     self.first = first
     last = first - 1
   }
 
   /// Takes in what happened at the next step.
-  mutating func append(_ traceEvents: [TraceEvent]) {
+  package mutating func append(_ traceEvents: [TraceEvent]) {
     last += 1
     let start = diagramRows.count
     let isAlteredByHand = traceEvents.contains {
@@ -157,7 +156,7 @@ struct SequenceDiagramChunk: Sendable {
   // MARK: Asking
 
   /// Whether it is known here what has become of a copy up to a step.
-  func decides(_ id: Int, upTo step: Int) -> Bool {
+  package func decides(_ id: Int, upTo step: Int) -> Bool {
     guard let last = turns[id]?.last, last.step <= step else { return false }
     var outcome = DeliveryOutcome(fate: .onItsWay)
     take(last, &outcome)
@@ -165,7 +164,7 @@ struct SequenceDiagramChunk: Sendable {
   }
 
   /// What the steps up to one of them made of a copy, added to what those before them made of it.
-  func follow(
+  package func follow(
     _ copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
     _ outcome: inout DeliveryOutcome
   ) {

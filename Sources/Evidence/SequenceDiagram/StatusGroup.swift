@@ -1,13 +1,12 @@
-internal import Language
-internal import PBFT
-internal import Simulation
+package import PBFT
+package import Simulation
 
 /// Consecutive STATUS messages and their answers, collapsed into one line.
 ///
 /// They recur for as long as any replica lacks something, and mostly repeat what all replicas know.
-struct StatusGroup: Hashable, Sendable {
+package struct StatusGroup: Hashable, Sendable {
   /// What a line has to do with STATUS messages.
-  enum Part: UInt8, Hashable, Sendable {
+  package enum Part: UInt8, Hashable, Sendable {
     /// The timer by which one is sent.
     case timer
     case status
@@ -15,16 +14,16 @@ struct StatusGroup: Hashable, Sendable {
     case answer
   }
 
-  private(set) var statuses = 0
-  private(set) var answers = 0
+  package private(set) var statuses = 0
+  package private(set) var answers = 0
   /// Who sent them, each once, in their order.
-  private(set) var senders: [Principal] = []
+  package private(set) var senders: [Principal] = []
   /// Whose resend timers fired, likewise.
-  private(set) var owners: [Principal] = []
+  package private(set) var owners: [Principal] = []
   /// How many lines it stands for.
-  private(set) var count = 0
+  package private(set) var count = 0
   /// The last step that it covers.
-  private(set) var lastStep = 0
+  package private(set) var lastStep = 0
 
   mutating func add(_ part: Part, of sender: Principal?, at step: Int) {
     switch part {
@@ -39,7 +38,7 @@ struct StatusGroup: Hashable, Sendable {
     lastStep = max(lastStep, step)
   }
 
-  mutating func add(_ other: StatusGroup) {
+  package mutating func add(_ other: StatusGroup) {
     statuses += other.statuses
     answers += other.answers
     for sender in other.senders { Self.add(sender, to: &senders) }
@@ -51,24 +50,6 @@ struct StatusGroup: Hashable, Sendable {
   private static func add(_ one: Principal, to list: inout [Principal]) {
     guard !list.contains(one) else { return }
     list.insert(one, at: list.firstIndex { $0 > one } ?? list.endIndex)
-  }
-
-  /// How many there are, and from which replicas; the longest text first.
-  var texts: [String] {
-    let names = (statuses + answers == 0 ? owners : senders)
-      .map(\.description).joined(separator: " ")
-    let told = pluralised(answers, "response")
-    switch (statuses, answers) {
-    case (0, 0): return ["\(count) resend timers at \(names)", "\(count) resend timers", "timers"]
-    case (_, 0): return ["\(statuses) STATUS from \(names)", "\(statuses) STATUS", "\(statuses) S"]
-    case (0, _):
-      return ["\(told) to STATUS from \(names)", "\(told) to STATUS", told, "+\(answers)"]
-    default:
-      return [
-        "\(statuses) STATUS, \(told) from \(names)", "\(statuses) STATUS, \(told)",
-        "\(statuses) STATUS +\(answers)", "\(statuses) S +\(answers)",
-      ]
-    }
   }
 }
 
@@ -92,7 +73,7 @@ extension StatusGroup {
   /// Classifies an event in a log; nil if it is unrelated to STATUS messages.
   ///
   /// An answer that was accepted has changed the state, so it is not grouped.
-  init?(_ traceEvent: TraceEvent, in answers: Set<Int>) {
+  package init?(_ traceEvent: TraceEvent, in answers: Set<Int>) {
     let part: Part
     let sender: Principal
     switch traceEvent.kind.ofEither {
@@ -118,7 +99,7 @@ extension TraceEvent.Kind {
 
 extension [SequenceDiagramRow] {
   /// The rows, with each run of rows about STATUS messages folded into one.
-  var withStatusFolded: [SequenceDiagramRow] {
+  package var withStatusFolded: [SequenceDiagramRow] {
     var folded: [SequenceDiagramRow] = []
     for diagramRow in self {
       guard let fold = diagramRow.fold, let last = folded.last, var sum = last.fold else {

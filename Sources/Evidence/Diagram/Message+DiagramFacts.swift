@@ -1,0 +1,42 @@
+package import PBFT
+
+extension Message {
+  /// The digest of the request that it proposes, votes for or reports as decided.
+  package var requestDigest: Digest? {
+    switch self {
+    case .prePrepare, .prepare, .commit, .benign, .decided: digest
+    default: nil
+    }
+  }
+
+  /// The kind of a REPLY; nil for any other message.
+  package var replyKind: Reply.Kind? {
+    if case .reply(let reply) = self { reply.kind } else { nil }
+  }
+
+  /// Whether it is about a sequence number, or carries a proof about it.
+  package func concerns(_ n: SequenceNumber) -> Bool {
+    switch self {
+    case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }
+    case .newView(let message): message.prePrepares.contains { $0.sequence == n }
+    default: sequence == n
+    }
+  }
+
+  /// The requests that it proposes; nil if it is not a proposal.
+  package var proposedBatch: Batch? {
+    if case .prePrepare(_, let batch) = self { return batch }
+    guard case .benign(let message) = self else { return nil }
+    return switch message.content {
+    case .prepare(let batch, _, _), .accept(let batch, _, _): batch
+    default: nil
+    }
+  }
+}
+
+extension ViewChange {
+  /// The sequence numbers and digests in *P*, whether proved or claimed.
+  package var preparedDigests: [(sequence: SequenceNumber, digest: Digest)] {
+    claims?.prepared.map { ($0.sequence, $0.digest) } ?? prepared.map { ($0.sequence, $0.digest) }
+  }
+}

@@ -1,0 +1,64 @@
+package import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// The titles and labels of diagrams, on the screen and in exported files.
+extension EventFormatter {
+  package func title(of diagram: MessageDiagram) -> String {
+    if diagram.isRead, case .request(let client, let timestamp) = diagram.subject {
+      return "Read-only request \(timestamp.number) of \(client)"
+    }
+    return title(of: diagram.subject)
+      + (diagram.columns.first == .read ? ", after a failed read" : "")
+  }
+
+  package func title(of subject: MessageDiagram.Subject) -> String {
+    switch subject {
+    case .request(let client, let timestamp): "Request \(timestamp.number) of \(client)"
+    case .sequence(let n, let view): "Seq \(n.number) in \(terms.view) \(view.name)"
+    case .viewChange(let view): "Change to \(terms.view) \(view.name)"
+    case .checkpoint(let n): "Checkpoint \(n.number)"
+    case .retransmission(let client, let timestamp):
+      "Request \(timestamp.number) of \(client) again"
+    case .catchUp: "Catching up"
+    case .housekeeping: "Housekeeping"
+    }
+  }
+
+  /// The heading of each column.
+  package func headings(of diagram: MessageDiagram) -> [String] {
+    diagram.columns.map {
+      $0 == .commit && diagram.repliesDuringCommit ? "commit & reply" : $0.rawValue.lowercased()
+    }
+  }
+
+  /// The labels for an event that has a row in a sequence diagram, the longest first.
+  package func labels(of kind: TraceEvent.Kind, at node: Principal?) -> [String] {
+    let name: String = node?.description ?? ""
+    switch kind {
+    case .crash: return ["\(name) crashes"]
+    case .restart: return ["\(name) restarts"]
+    case .fault(.restartEmpty): return ["\(name) restarts with an empty disk", "\(name) restarts"]
+    case .fault(let command): return [command.text]
+    case .timerFired(_, let timer):
+      return [
+        "\(name) \(timer.word) timer expires", "\(name) \(timer.word) timer", "\(name) timer",
+      ]
+    case .observed(_, .view(let view, let active, _)):
+      return [
+        "\(name) \(active ? "enters" : "requests") \(terms.view) \(view.name)",
+        "\(active ? "enters" : "requests") \(short(view))",
+      ]
+    case .observed(.client(let client), .accepted(let timestamp, let result, _)):
+      let request: String = "\(client)/\(timestamp.number)"
+      return ["\(request) accepted: \(result)", "\(request) accepted", request]
+    case .observed(_, .rolledBack(let undone)):
+      let what: String = "rolls back \(undone.sequence.label)"
+      return ["\(name) \(what) \(self.name(of: undone.batch.digest))", what, "rolls back"]
+    case .violation(let violation):
+      return ["violated: \(sentence(violation))", "\(violation.invariant.name) violated"]
+    default: return [""]
+    }
+  }
+}

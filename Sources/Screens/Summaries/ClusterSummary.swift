@@ -1,0 +1,73 @@
+package import Cells
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// The text of the Cluster tab at one moment, for outputs that lay it out in their own way.
+package struct ClusterSummary: Sendable {
+  package struct Card: Hashable, Sendable {
+    package let title: Span
+    package let isCrashed: Bool
+    /// The view, the watermarks, the timer and the state of the links.
+    package let status: [[Span]]
+    package let sequences: [[Span]]
+    /// The latest events, the oldest first.
+    package let log: [[Span]]
+  }
+
+  /// The protocol, the size, the view, the faults and whether the cluster is safe.
+  package let heading: [Span]
+  package let cards: [Card]
+  /// A line for each client that has sent a request.
+  package let clients: [[Span]]
+  package let violation: String?
+}
+
+extension Scene {
+  private static let summaryCardSize: Size = Size(columns: 30, rows: 14)
+  private static let summaryLogLines: Int = 3
+
+  fileprivate var clusterSummary: ClusterSummary {
+    let size: Size = Self.summaryCardSize
+    let width: Int = size.columns - 2
+    let regions: [Region] = world.machines.map { _ in Region(size: size) }
+    let cards: [ClusterSummary.Card] = cards(in: regions).map { card in
+      let links: [Span] = linkLabel(card.id, width: width)
+      let log: [LogLine] = logLines(
+        of: .replica(card.id), width: width, atMost: Self.summaryLogLines)
+      return ClusterSummary.Card(
+        title: title(card.id, width: width), isCrashed: world.isCrashed(card.id),
+        status: statusLines(card.id, width: width - 6) + (links.isEmpty ? [] : [links]),
+        sequences: card.lines.map(\.spans), log: log.reversed().map(\.spans))
+    }
+    let labels: ViewLabels = views
+    // The label of a view names any protocol but PBFT.
+    let view: Substring = labels.change.trimmingPrefix(world.protocolName + " ")
+    return ClusterSummary(
+      heading: [
+        Span("\(world.protocolName): ", .plain.bold),
+        Span("\(sizes[0]), \(view), \(labels.leader), "),
+      ] + health(200),
+      cards: cards,
+      clients: world.clients.filter { $0.outstanding != nil || $0.accepted != nil }.map {
+        [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: true)
+      },
+      violation: world.gravestViolation.map { formatter.sentence($0) })
+  }
+}
+
+extension Model {
+  /// A summary for each of ``comparedHistories``.
+  package var clusterSummaries: [ClusterSummary] { exportedScenes.map(\.clusterSummary) }
+
+  /// The sentences about the last event and about what is awaited, without hints at keys or commands.
+  package var commentary: (lastEvent: String, awaited: String?) {
+    let awaited: [String] = Narrator(world, suggestsCommands: false).awaited
+    let sentences: [String] = Scene(self).lastEvent
+    return (
+      sentences[history.step == 0 ? sentences.count - 1 : 0],
+      (awaited.first { $0.count <= 100 } ?? awaited.last).map { "Waiting for \($0)" }
+    )
+  }
+}

@@ -1,0 +1,63 @@
+package import Cells
+package import Explanations
+internal import PBFT
+package import Simulation
+
+/// Moving through a finished run and reading the screen, as an export does.
+extension Model {
+  /// The history, followed by those of the protocols that the scenario compares it with.
+  package var comparedHistories: [History] {
+    [history] + (comparesProtocols ? compareTab.mirroredSimulations.map(\.history) : [])
+  }
+
+  /// A formatter for each of ``comparedHistories``; a request has the same letter in all.
+  package var comparedFormatters: [EventFormatter] { exportedScenes.map(\.formatter) }
+
+  /// A scene for each of ``comparedHistories``, which speaks only of its own cluster.
+  var exportedScenes: [Scene] {
+    var model: Model = self
+    model.tab = .cluster
+    return comparesProtocols ? Scene(model).comparedScenes : [Scene(model)]
+  }
+
+  /// Goes to a moment without preparing the tabs for drawing.
+  package mutating func seek(_ moment: Moment) {
+    if moment.branch == history.branch {
+      history.seek(moment.step)
+    } else {
+      history.go(to: moment.branch, step: moment.step)
+    }
+    before = nil
+    if comparesProtocols { synchroniseMirrors() }
+  }
+
+  /// Goes to a moment and draws it; at a lesson's stop, on the tab that the lesson shows.
+  package mutating func picture(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
+    seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
+    let previous: World = world
+    seek(moment)
+    (before, hasMotion) = (moment.step > 0 ? previous : nil, false)
+    if let stop {
+      lesson?.visited = stop
+      showLessonTab()
+    }
+    _ = update(.resize(size))
+    lookUpAll()
+    notice = nil
+    return draw(self, size)
+  }
+
+  /// The tab that the lesson shows at the present stop, unless the diagram and the cards replace it.
+  package func tabPicture(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
+    var model: Model = self
+    model.lesson?.visited = stop
+    model.showLessonTab()
+    guard ![.cluster, .network, .diagram, .compare].contains(model.tab) else { return nil }
+    _ = model.update(.resize(size))
+    model.lookUpAll()
+    let screen: CellBuffer = draw(model, size)
+    let body: Region = Scene(model).currentBodyLayout.rest
+    let last: Int = (body.y..<body.endY).last { !screen.row($0).allSatisfy(\.isBlank) } ?? body.y
+    return (model.tab.title, screen.rows(body.y..<last + 1))
+  }
+}

@@ -1,0 +1,23 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+
+extension StatusGroup {
+  /// How many there are, and from which replicas; the longest text first.
+  var texts: [String] {
+    let names = (statuses + answers == 0 ? owners : senders)
+      .map(\.description).joined(separator: " ")
+    let told = pluralised(answers, "response")
+    switch (statuses, answers) {
+    case (0, 0): return ["\(count) resend timers at \(names)", "\(count) resend timers", "timers"]
+    case (_, 0): return ["\(statuses) STATUS from \(names)", "\(statuses) STATUS", "\(statuses) S"]
+    case (0, _):
+      return ["\(told) to STATUS from \(names)", "\(told) to STATUS", told, "+\(answers)"]
+    default:
+      return [
+        "\(statuses) STATUS, \(told) from \(names)", "\(statuses) STATUS, \(told)",
+        "\(statuses) STATUS +\(answers)", "\(statuses) S +\(answers)",
+      ]
+    }
+  }
+}
