@@ -34,6 +34,15 @@ package enum JSON: Sendable, Equatable {
   /// The value on one line, with its keys in their original order.
   package var text: String { text(sortingKeys: false) }
 
+  /// The value as the content of an HTML `script` element, which no string in it can end.
+  package var textForScriptElement: String {
+    var bytes: [UInt8] = []
+    for byte in text.utf8 {
+      if byte == UInt8(ascii: "<") { bytes += "\\u003c".utf8 } else { bytes.append(byte) }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
   /// The value on one line with sorted keys, which is the same for all equal values.
   package var canonicalText: String { text(sortingKeys: true) }
 

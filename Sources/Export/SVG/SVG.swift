@@ -18,26 +18,39 @@ package enum SVG {
   package static func picture(
     _ buffer: CellBuffer, theme: Theme, title: String, description: String
   ) -> String {
-    var canvas = SVGCanvas(buffer, theme)
-    canvas.paint()
-    let (columns, rows) = (buffer.size.columns, buffer.size.rows)
+    let canvas: SVGCanvas = SVGCanvas(painting: buffer, theme)
+    return document(
+      buffer.size, theme: theme, title: title, description: description,
+      body: canvas.backgrounds + withFont(canvas.layers.flatMap(\.lines)))
+  }
+
+  /// The elements that draw some cells, given the font.
+  static func content(of buffer: CellBuffer, theme: Theme) -> [String] {
+    let canvas: SVGCanvas = SVGCanvas(painting: buffer, theme)
+    return canvas.backgrounds + canvas.layers.flatMap(\.lines)
+  }
+
+  static func withFont(_ elements: [String]) -> [String] {
+    ["<g font-family=\"\(fonts)\" font-size=\"\(CellMetrics.fontSize)\">"] + elements + ["</g>"]
+  }
+
+  /// A document with the background of a screen, and these elements on it.
+  static func document(
+    _ size: Size, theme: Theme, title: String, description: String, body: [String]
+  ) -> String {
+    let (columns, rows) = (size.columns, size.rows)
     let margin = CellMetrics.margin
     let width = columns * CellMetrics.width + 2 * margin
     let height = rows * CellMetrics.height + 2 * margin
     let origin = "-\(margin) -\(margin)"
-    var lines = [
+    let lines = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width / 2)\" height=\"\(height / 2)\" "
         + "viewBox=\"\(origin) \(width) \(height)\" role=\"img\" aria-labelledby=\"title desc\">",
       "<title id=\"title\">\(title.escapedForXML)</title>",
       "<desc id=\"desc\">\(description.escapedForXML)</desc>",
-      "<rect x=\"-\(margin)\" y=\"-\(margin)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(canvas.pageColour)\"/>",
+      "<rect x=\"-\(margin)\" y=\"-\(margin)\" width=\"\(width)\" height=\"\(height)\" fill=\"\(SVGCanvas.pageColour(of: theme))\"/>",
     ]
-    lines += canvas.backgrounds
-    lines.append(
-      "<g font-family=\"\(fonts)\" font-size=\"\(CellMetrics.fontSize)\">")
-    lines += canvas.layers.flatMap(\.lines)
-    lines += ["</g>", "</svg>"]
-    return lines.joined(separator: "\n") + "\n"
+    return (lines + body + ["</svg>"]).joined(separator: "\n") + "\n"
   }
 
   /// Fonts whose letters are six tenths as wide as they are high; any other is spread to the same width.

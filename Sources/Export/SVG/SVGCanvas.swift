@@ -5,16 +5,21 @@ struct SVGCanvas {
   private let buffer: CellBuffer
   private let theme: Theme
   /// The background colour of most of the picture.
-  let pageColour: String
+  private let pageColour: String
   /// Rectangles of other colours.
   private(set) var backgrounds: [String] = []
   /// The layers, in the order in which their styles first appear.
   private(set) var layers: [SVGLayer] = []
 
-  init(_ buffer: CellBuffer, _ theme: Theme) {
+  init(painting buffer: CellBuffer, _ theme: Theme) {
     self.buffer = buffer
     self.theme = theme
-    pageColour = Self.colours(theme.attributes(for: .plain, depth: .indexed256)).background
+    pageColour = Self.pageColour(of: theme)
+    paint()
+  }
+
+  static func pageColour(of theme: Theme) -> String {
+    colours(theme.attributes(for: .plain, depth: .indexed256)).background
   }
 
   /// The two colours of an ink, the reversed ones if it is reversed.
@@ -32,7 +37,7 @@ struct SVGCanvas {
     return ink.emphasis.contains(.reverse) ? (background, foreground) : (foreground, background)
   }
 
-  mutating func paint() {
+  private mutating func paint() {
     var looks: [Style: (ink: TextAttributes, foreground: String, background: String)] = [:]
     for cell in buffer.cells where looks[cell.style] == nil {
       let ink = theme.attributes(for: cell.style, depth: .indexed256)

@@ -1,0 +1,40 @@
+internal import Language
+
+extension String {
+  /// The text as one line of a Mermaid title, label or note.
+  ///
+  /// Mermaid reads `;` and `#` as syntax, and also looks for HTML, directives, formulas and `wrap:`
+  /// in a label, so all but the plainest punctuation becomes an entity code such as `#59;`.
+  package var escapedForMermaid: String {
+    escapingScalars(keeping: " .,-/()'!?=+", andNonASCII: true) { "#\($0.value);" }
+  }
+
+  /// The text as one line of a PlantUML title, label or note.
+  ///
+  /// PlantUML reads doubled punctuation as markup and `%` as a function. Older versions read files in
+  /// the system's encoding, so only ASCII is written.
+  package var escapedForPlantUML: String {
+    escapingScalars(keeping: " .,-/()", andNonASCII: false) {
+      "<U+\(String($0.value, radix: 16, uppercase: true).leftPadded(4, with: "0"))>"
+    }
+  }
+
+  /// Keeps letters and digits, and the given punctuation unless it comes first or is repeated.
+  private func escapingScalars(
+    keeping punctuation: String, andNonASCII keepsNonASCII: Bool,
+    code: (Unicode.Scalar) -> String
+  ) -> String {
+    var output: String = ""
+    var previous: Unicode.Scalar?
+    for scalar in visible.unicodeScalars {
+      let isWordPart: Bool = scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
+      let isPlain: Bool =
+        isWordPart
+        ? scalar.isASCII || keepsNonASCII
+        : punctuation.unicodeScalars.contains(scalar) && previous != nil && previous != scalar
+      if isPlain { output.unicodeScalars.append(scalar) } else { output += code(scalar) }
+      previous = scalar
+    }
+    return output
+  }
+}

@@ -1,0 +1,42 @@
+internal import Cells
+internal import Language
+
+extension Recording {
+  /// The recording as an SVG image that repeats for ever, without scripts.
+  ///
+  /// Each distinct row is drawn once, and shown when it is due. A viewer without animation shows the
+  /// last screen.
+  package func animatedSVG(description: String) -> String {
+    var body: [String] = []
+    for y in 0..<size.rows {
+      let changes: [(start: Int, cells: CellBuffer)] = frames.compactMap { frame in
+        frame.changedRows.first { $0.y == y }.map { (frame.start, $0.cells) }
+      }
+      var drawn: Set<CellBuffer> = []
+      for (_, cells) in changes where drawn.insert(cells).inserted {
+        let content: [String] = SVG.content(of: cells, theme: theme)
+        guard !content.isEmpty else { continue }
+        let schedule: [(start: Int, isShown: Bool)] = changes.map { ($0.start, $0.cells == cells) }
+        let hidden: String = schedule.last?.isShown == true ? "" : " display=\"none\""
+        body.append("<g transform=\"translate(0 \(y * CellMetrics.height))\"\(hidden)>")
+        body += (changes.count > 1 ? [animation(schedule)] : []) + content + ["</g>"]
+      }
+    }
+    return "<!-- \(exportSignature) -->\n"
+      + SVG.document(
+        size, theme: theme, title: title, description: description, body: SVG.withFont(body))
+  }
+
+  /// The element that shows and hides its parent.
+  private func animation(_ schedule: [(start: Int, isShown: Bool)]) -> String {
+    let switches: [(start: Int, isShown: Bool)] = schedule.indices
+      .filter { $0 == 0 || schedule[$0].isShown != schedule[$0 - 1].isShown }.map { schedule[$0] }
+    let values: [String] = switches.map { $0.isShown ? "inline" : "none" }
+    let times: [String] = switches.map {
+      "0." + "\($0.start * 100_000 / milliseconds)".leftPadded(5, with: "0")
+    }
+    return "<animate attributeName=\"display\" calcMode=\"discrete\" repeatCount=\"indefinite\" "
+      + "dur=\"\(milliseconds)ms\" values=\"\(values.joined(separator: ";"))\" "
+      + "keyTimes=\"\(times.joined(separator: ";"))\"/>"
+  }
+}

@@ -1,0 +1,49 @@
+internal import Cells
+internal import Language
+
+extension Recording {
+  /// The recording in asciicast v2: a header, then one JSON line for each output and marker.
+  package var asciicast: String {
+    let header: [(String, JSON)] = [
+      ("version", .number(2)), ("width", .number(size.columns)), ("height", .number(size.rows)),
+      ("generator", .string(exportSignature)), ("title", .string(title)),
+      ("env", .object([("TERM", .string("xterm-256color"))])),
+    ]
+    var lines: [String] = [JSON.object(header).text]
+    func add(_ time: Int, _ code: String, _ data: String) {
+      let seconds: String = "\(time / 1_000).\("\(time % 1_000)".leftPadded(3, with: "0"))"
+      lines.append("[\(seconds),\"\(code)\",\(JSON.string(data).text)]")
+    }
+    add(0, "o", "\u{1b}[?25l\u{1b}[2J")
+    for frame in frames {
+      add(frame.start, "o", frame.changedRows.map { output(of: $0.cells, row: $0.y) }.joined())
+      // After the output, so that a player that pauses at a marker shows its screen.
+      if let marker = frame.marker { add(frame.start, "m", marker) }
+    }
+    add(milliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")
+    return lines.joined(separator: "\n") + "\n"
+  }
+
+  /// The control sequences and text that paint one row.
+  private func output(of cells: CellBuffer, row y: Int) -> String {
+    var output: String = "\u{1b}[\(y + 1);1H"
+    var current: TextAttributes?
+    for cell in cells.portable.row(0) {
+      let attributes: TextAttributes = theme.attributes(for: cell.style, depth: .indexed256)
+      if attributes != current, !cell.isRightHalf {
+        output += Self.selectGraphicRendition(attributes)
+        current = attributes
+      }
+      cell.write(to: &output.unicodeScalars)
+    }
+    return output
+  }
+
+  private static func selectGraphicRendition(_ attributes: TextAttributes) -> String {
+    let emphases: [(Emphasis, String)] = [(.bold, "1"), (.underline, "4"), (.reverse, "7")]
+    var codes: [String] = ["0"] + emphases.filter { attributes.emphasis.contains($0.0) }.map(\.1)
+    if case .index(let index) = attributes.foreground { codes.append("38;5;\(index)") }
+    if case .index(let index) = attributes.background { codes.append("48;5;\(index)") }
+    return "\u{1b}[\(codes.joined(separator: ";"))m"
+  }
+}

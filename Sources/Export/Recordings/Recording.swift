@@ -1,0 +1,35 @@
+package import Cells
+
+/// A series of screens, each shown for some time.
+///
+/// It keeps only the rows that change, so a long recording stays small.
+package struct Recording: Sendable {
+  struct Frame: Sendable {
+    /// When it appears, in milliseconds.
+    let start: Int
+    let changedRows: [(y: Int, cells: CellBuffer)]
+    let marker: String?
+  }
+
+  let title: String
+  let size: Size
+  let theme: Theme
+  private(set) var frames: [Frame] = []
+  package private(set) var milliseconds: Int = 0
+  private var lastScreen: CellBuffer?
+
+  package init(title: String, size: Size, theme: Theme) {
+    (self.title, self.size, self.theme) = (title, size, theme)
+  }
+
+  /// Adds a screen of the recording's size; a player can jump to one that has a marker.
+  package mutating func append(_ screen: CellBuffer, milliseconds: Int, marker: String? = nil) {
+    let changed: [Int] = (0..<size.rows).filter { lastScreen?.row($0) != screen.row($0) }
+    frames.append(
+      Frame(
+        start: self.milliseconds, changedRows: changed.map { ($0, screen.rows($0..<$0 + 1)) },
+        marker: marker))
+    self.milliseconds += milliseconds
+    lastScreen = screen
+  }
+}
