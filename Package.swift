@@ -107,6 +107,14 @@ let package = Package(
         "Cells",
       ],
       swiftSettings: coldLibrary),
+    .target(
+      name: "Publishing",
+      dependencies: [
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Export",
+        "Cells",
+        "Screens",
+      ],
+      exclude: ["Assets"], swiftSettings: coldLibrary, plugins: ["EmbedFiles"]),
     // Homebrew keeps its ncurses off the default search path; pkg-config locates it.
     .systemLibrary(name: "CNcurses", pkgConfig: "ncursesw", providers: [.brew(["ncurses"])]),
     .target(
@@ -122,11 +130,12 @@ let package = Package(
       name: "pbftscope",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
-        "Teaching", "Export", "Cells", "Screens", "Terminal", "Platform", argumentParser,
+        "Teaching", "Export", "Cells", "Screens", "Publishing", "Terminal", "Platform",
+        argumentParser,
       ],
-      swiftSettings: executable, plugins: ["EmbedDemos"]),
-    // Embeds the scenarios in `demos` in the executable.
-    .plugin(name: "EmbedDemos", capability: .buildTool(), path: "Sources/EmbedDemos"),
+      swiftSettings: executable, plugins: ["EmbedFiles"]),
+    // Embeds the demos and the files of the exported web page.
+    .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
     .testTarget(
       name: "ReplicationTests", dependencies: ["Replication"], swiftSettings: common),
     .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: common),
@@ -156,10 +165,14 @@ let package = Package(
       name: "IntegrationTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
-        "Teaching", "Export", "Cells", "Screens", "SeedSupport", "GoldenSupport", "TmuxSupport",
+        "Teaching", "Export", "Cells", "Screens", "Publishing", "SeedSupport", "GoldenSupport",
+        "TmuxSupport",
         "pbftscope",
       ],
-      exclude: ["ScenarioFiles", "CustomProtocol/Golden", "Compatibility/engine-revision.txt"],
+      exclude: [
+        "ScenarioFiles", "CustomProtocol/Golden", "Exports/Golden",
+        "Compatibility/engine-revision.txt",
+      ],
       swiftSettings: common),
     .testTarget(
       name: "LanguageTests",

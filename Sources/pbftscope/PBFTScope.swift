@@ -28,6 +28,7 @@ struct PBFTScope: ParsableCommand {
         pbftscope demos                  List all demos by topic
         pbftscope --world "n=7"          Start with seven replicas
         pbftscope run my-scenario.pbft   Check a scenario's expected results
+        pbftscope export 2 -o run.html   Export a lesson as a web page
         pbftscope help open              Show the options of a subcommand
       """,
     version: fullVersion,
@@ -39,7 +40,7 @@ struct PBFTScope: ParsableCommand {
         name: "Teaching",
         subcommands: [
           QuizCommand.self, GradeCommand.self, CheckCommand.self, OutlineCommand.self,
-          NotesCommand.self,
+          NotesCommand.self, ExportCommand.self,
         ]),
       CommandGroup(name: "Scripting", subcommands: [Run.self, Shot.self, Diff.self, Soak.self]),
       CommandGroup(name: "Diagnostic", subcommands: [Doctor.self, Bench.self]),

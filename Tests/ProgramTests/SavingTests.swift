@@ -8,6 +8,15 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Saving and loading` {
+    @Test func `a run is exported from the prompt`() async throws {
+      var twin = try await MirroredTerminal.started(
+        demo: "2-primary-crash.pbft", columns: 100, rows: 30)
+      try twin.press(.character(" "), "Space")
+      let path = try twin.scratchFile("figure.svg")
+      try await twin.enter("export \"\(path)\" --seq 1", shows: "exported: ")
+      #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
+    }
+
     @Test func `saved in the palette, it is opened at the moment where it was saved`() async throws
     {
       var twin = try await MirroredTerminal.started(

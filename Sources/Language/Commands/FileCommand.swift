@@ -7,6 +7,8 @@ package enum FileCommand: Hashable, Sendable {
   /// `load "FILE"`, `load "FILE" to line 56`: a session comes from a file; of its lines only those before
   /// that one.
   case load(String, toLine: Int?)
+  /// `export "FILE" --seq 1`: the run goes into a figure, a web page or a recording.
+  case export(String, ExportOptions)
   /// `open "FILE"`, `open 2-primary-crash`: a page or a session, by its file or by the name of a demo.
   case open(String)
   /// `open again`: what is open, from its start.
@@ -23,7 +25,7 @@ package enum FileCommand: Hashable, Sendable {
     let word = line.prefix { $0 != " " && $0 != "\"" }
     let rest = line[word.endIndex...].drop { $0 == " " }
     switch String(word.prefix(8)).lowercased() {
-    case "save", "open", "world": return true
+    case "save", "export", "open", "world": return true
     case "load": return rest.first == "\""
     default: return false
     }
@@ -40,6 +42,8 @@ package enum FileCommand: Hashable, Sendable {
   package var text: String {
     switch self {
     case .save(let path): "save \(quoted(path))"
+    case .export(let path, let options):
+      (["export", quoted(path)] + options.words).joined(separator: " ")
     case .load(let path, nil): "load \(quoted(path))"
     case .open(let name):
       "open \(name.contains { $0 == "/" } || name.lowercased() == "again" ? quoted(name) : written(name))"
@@ -53,6 +57,7 @@ package enum FileCommand: Hashable, Sendable {
 extension Parser {
   fileprivate mutating func fileCommand() throws(LanguageError) -> FileCommand {
     if take("save") { return .save(try path()) }
+    if take("export") { return .export(try path(), try exportOptions()) }
     if take("open") { return try open() }
     if let first = next, take("world") {
       guard !isAtEnd else { throw unexpected("a setting such as n=7") }
@@ -104,7 +109,11 @@ extension Completer {
       let again = Completion("again", "restart the current scenario or session")
       return context.pages + [again, name]
     case ("open", _): return []
-    case ("save", nil): return [name]
+    case ("save", nil), ("export", nil): return [name]
+    case ("export", "--format"):
+      return ExportFormat.allCases.map { Completion($0.rawValue, "the format of the file") }
+    case ("export", let last?):
+      return last.hasPrefix("--") && last != "--housekeeping" ? [] : ExportOptions.completions
     case ("save", _): return []
     case ("load", let last?) where rest.first?.hasPrefix("\"") == true:
       if last == "to" { return [Completion("line", "load only the lines before this one")] }

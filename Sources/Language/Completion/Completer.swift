@@ -66,6 +66,7 @@ struct Completer {
       + timeWords.map { Completion($0, Self.explanation(ofTimeWord: $0)) }
       + [
         Completion("save", "save the session to a file"),
+        Completion("export", "write the run as a figure, a web page or a recording"),
         Completion("open", "open another demo, scenario or session"),
         Completion("world", "start a new cluster with these settings: world n=7 seed=3"),
       ] + ClassroomCommand.words

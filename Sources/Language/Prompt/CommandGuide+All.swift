@@ -136,6 +136,9 @@ extension CommandGuide {
     .init("world SETTING=VALUE ...", "world n=7 seed=3"),
     .init("open DEMO;open \"FILE\";open again", "open 2-primary-crash;open again"),
     .init("save \"FILE\"", "save \"lecture.pbft\""),
+    .init(
+      "export \"FILE\" [--seq N] [--view V] [--from STEP] [--to STEP]",
+      "export \"run.html\";export \"figure.svg\" --seq 1;export \"run.mmd\""),
     .init("picture", "picture", "save a screenshot as SVG and as text"),
     .init("help [COMMAND];help commands", "help crash", "explain a command, or list them all"),
     .init("quit", "quit", "quit"),

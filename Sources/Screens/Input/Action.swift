@@ -1,3 +1,4 @@
+package import Language
 package import Simulation
 
 /// An action that a key or a click can trigger.
@@ -84,6 +85,8 @@ package enum UpdateEffect: Hashable, Sendable {
   case redraw
   /// Save the session in this file.
   case save(String)
+  /// Export the run to this file.
+  case export(String, ExportOptions)
   /// Open the session in this file; of its lines only those before that one, if one is named.
   case load(String, toLine: Int?)
   /// Save what is on the screen, as a picture and as text.

@@ -68,6 +68,7 @@ extension EventLoop {
   private mutating func perform(_ response: UpdateEffect) {
     switch response {
     case .save(let path): save(path)
+    case .export(let path, let options): export(to: path, options)
     case .load(let path, let line): load(path, toLine: line, by: InterruptHandler.read)
     case .open(let path): open(path, by: InterruptHandler.read)
     case .begin(let configuration): begin(configuration)

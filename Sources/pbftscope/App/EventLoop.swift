@@ -141,6 +141,7 @@ struct EventLoop {
     case .none: break
     case .redraw: console.redraw()
     case .save(let path): save(path)
+    case .export(let path, let options): export(to: path, options)
     case .load(let path, let line):
       loadWithProgress(path, on: &console) { eventLoop, read in
         eventLoop.load(path, toLine: line, by: read)

@@ -43,6 +43,7 @@ struct Bench: ParsableCommand {
     try measureStateHash("state-hash-13", replicas: 13)
     try measureBranching("search")
     measureSoak("soak")
+    try measureExport("export")
   }
 
   func isWanted(_ name: String) -> Bool { only.isEmpty || name.contains(only) }

@@ -11,7 +11,7 @@ struct BuiltInScenario {
 
   /// Every one of them: the lessons first, then what each rule is for.
   static let all: [BuiltInScenario] = {
-    let pages = Embedded.pages.map { BuiltInScenario(file: $0.path, text: $0.text) }
+    let pages = Embedded.files.map { BuiltInScenario(file: $0.path, text: $0.text) }
       .sorted { comesBefore($0.file, $1.file) }
     return DemoFile.Kind.allCases.flatMap { kind in pages.filter { $0.kind == kind } }
   }()

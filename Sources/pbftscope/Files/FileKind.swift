@@ -3,13 +3,15 @@ internal import Platform
 
 /// What a file is that this program wrote and that is no page, told by how it begins.
 enum FileKind {
-  case trace, svg, picture
+  case trace, svg, picture, export
 
   /// Nil for a page, a session and whatever else there is.
   init?(_ bytes: [UInt8]) {
     guard let row = Self.firstLine(of: bytes) else { return nil }
     if row.hasPrefix("{"), row.contains("\"pbftscope-trace\"") {
       self = .trace
+    } else if isExport(bytes) {
+      self = .export
     } else if row.hasPrefix("<svg") || row.hasPrefix("<?xml") {
       self = .svg
     } else if row.hasPrefix(" "), row.contains(#/ faulty \d+/\d+| no guarantee\b/#) {
@@ -39,6 +41,7 @@ enum FileKind {
     case .trace: "a trace"
     case .svg: "an SVG screenshot"
     case .picture: "a text screenshot"
+    case .export: "an exported run"
     }
   }
 
@@ -47,6 +50,7 @@ enum FileKind {
     let way =
       switch self {
       case .trace: "compare it with `pbftscope diff \(shellWord(path)) OTHER`"
+      case .export: "open the scenario or session that it was made from"
       case .svg: "open it in a browser"
       case .picture: "view it with `cat \(shellWord(path))`"
       }

@@ -57,7 +57,7 @@ struct Shot: ParsableCommand {
 
   func run() throws {
     let format = try makeFormat()
-    let size = try makeSize()
+    let size = try Size(option: size)
     let chosen = try tab.map(Tab.init(option:))
     guard let theme = Themes.named(theme) else {
       throw fail(
@@ -86,19 +86,6 @@ struct Shot: ParsableCommand {
         "--output \(output): expected a name that ends in .svg or .txt, or --format svg or txt")
     }
     return format
-  }
-
-  private func makeSize() throws -> Size {
-    let sides = size.split(separator: "x", omittingEmptySubsequences: false).compactMap { Int($0) }
-    let (least, most) = (leastBigSize, Size(columns: 400, rows: 200))
-    guard sides.count == 2, (least.columns...most.columns).contains(sides[0]),
-      (least.rows...most.rows).contains(sides[1])
-    else {
-      throw fail(
-        "--size \(size): expected columns and rows like 100x28, from \(least.columns)x\(least.rows) "
-          + "to \(most.columns)x\(most.rows)")
-    }
-    return Size(columns: sides[0], rows: sides[1])
   }
 
   private func makeKeys() throws -> [Key] {
@@ -159,5 +146,21 @@ extension Tab {
       throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.words)")
     }
     self = page
+  }
+}
+
+extension Size {
+  /// The size that `--size` names.
+  init(option size: String) throws {
+    let sides = size.split(separator: "x", omittingEmptySubsequences: false).compactMap { Int($0) }
+    let (least, most) = (leastBigSize, Size(columns: 400, rows: 200))
+    guard sides.count == 2, (least.columns...most.columns).contains(sides[0]),
+      (least.rows...most.rows).contains(sides[1])
+    else {
+      throw fail(
+        "--size \(size): expected columns and rows like 100x28, from \(least.columns)x\(least.rows) "
+          + "to \(most.columns)x\(most.rows)")
+    }
+    self.init(columns: sides[0], rows: sides[1])
   }
 }

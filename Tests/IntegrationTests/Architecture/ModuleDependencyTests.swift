@@ -26,15 +26,19 @@ import Testing
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Teaching",
       "Cells",
     ],
+    "Publishing": [
+      "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Export", "Cells",
+      "Screens",
+    ],
     "Terminal": ["Cells", "CTerminal", "Glibc", "Musl", "Darwin"],
     "Platform": ["FoundationEssentials", "Foundation", "Glibc", "Musl"],
     "pbftscope": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
       "Teaching", "Export", "Cells",
-      "Screens", "Terminal", "Platform", "ArgumentParser",
+      "Screens", "Publishing", "Terminal", "Platform", "ArgumentParser",
     ],
     // A build plugin.
-    "EmbedDemos": ["Foundation", "PackagePlugin"],
+    "EmbedFiles": ["Foundation", "PackagePlugin"],
   ]
 
   /// The modules that come with the toolchain, which Package.swift does not declare.
@@ -140,7 +144,7 @@ import Testing
 
   @Test(arguments: [
     "Evidence", "Language", "Explanations", "Scenarios", "Search", "Export", "Teaching", "Screens",
-    "pbftscope",
+    "Publishing", "pbftscope",
   ])
   func `modules above Simulation read replicas through the checked accessors`(module: String) throws
   {

@@ -7,7 +7,7 @@ import Testing
 
 /// Pictures in files: of any moment, and those of the README and the manual.
 @Suite struct `Pictures` {
-  /// What `make pictures` reads: a name, and the arguments of `pbftscope shot`.
+  /// What `make pictures` reads: a name, and the arguments of `pbftscope shot` or `export`.
   static func list() throws -> [(name: String, arguments: String)] {
     try RepositoryFiles.text(of: "demos/pictures/list").split(separator: "\n")
       .filter { !$0.hasPrefix("#") }
@@ -22,7 +22,8 @@ import Testing
     let list = try Self.list()
     #expect(list.count >= 2)
     for (name, arguments) in list {
-      let result = try Program.run("shot \(arguments) -o \(scratch.path)/\(name).svg")
+      let command = arguments.hasPrefix("export ") ? arguments : "shot \(arguments)"
+      let result = try Program.run("\(command) -o \(scratch.path)/\(name).svg")
       #expect(result.status == 0, "\(result.output)")
       try expectGolden(scratch.text(of: "\(name).svg"), at: "demos/pictures/\(name).svg")
     }

@@ -18,6 +18,7 @@ import Testing
     ("kil primary", "crash R0"), ("put x hello world", "request alice put x \"hello world\""),
     ("set thme light", "theme light"), ("set primary R1", "force view change"),
     ("theme solarized", "theme light"), ("save", "save \"session.pbft\""),
+    ("export", "export \"run.html\""), ("export mermaid", "export \"run.mmd\""),
     ("R3 preprared 1", "expect R3 prepared 1"), ("frobnicate", "help commands"),
     ("rc", "back 1s"), ("until committed", "run until committed 1 at all correct"),
     ("break view-change", "break changing 1 at any correct"), ("hide checkpoints", "show ladder"),

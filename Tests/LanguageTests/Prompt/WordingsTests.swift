@@ -124,6 +124,13 @@ import Testing
     ("log R0", ["log primary", "show log of 0"]),
     ("focus R2", ["R2", "select 2"]),
     ("where", ["status", "who is primary"]),
+    (
+      "export \"a.svg\" --seq 2 --view 1.0 --housekeeping",
+      [
+        "export a.svg --seq 2 --view 1.0 --housekeeping",
+        "export to a.svg housekeeping view=v1.0 seq 2",
+      ]
+    ),
     ("save \"lecture.pbft\"", ["save lecture", "w lecture", "save as lecture.pbft"]),
     ("open 6", ["lesson 6", "open demo 6"]),
     ("help crash", ["man crash", "crash --help", "? crash"]),

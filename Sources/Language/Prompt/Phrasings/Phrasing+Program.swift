@@ -17,11 +17,29 @@ extension Phrasing {
       "save", leading: "wq", ["FILE": .unclear("save first, and then quit", "save $1")]),
   ]
 
+  private static let exportExamples: String = "export \"run.html\";export \"figure.svg\""
+
   private static let files: [Phrasing] = [
+    Phrasing(
+      "export", leading: "export",
+      [
+        "[as|to] svg": .unclear(
+          "this could be a figure or a screenshot", "export \"figure.svg\";picture")
+      ]),
     Phrasing(
       "picture", verbs: "picture screenshot snapshot shot capture svg",
       ignoring: "take save export",
       ["": "picture"]),
+    Phrasing(
+      "export", leading: "export",
+      [
+        "[run|session|lesson]": .unclear("name the file", exportExamples),
+        "[as|to] html": .unclear("name the file", "export \"run.html\""),
+        "[as|to] mermaid": .unclear("name the file", "export \"run.mmd\""),
+        "[as|to] plantuml": .unclear("name the file", "export \"run.puml\""),
+        "[as|to] cast": .unclear("name the file", "export \"run.cast\""),
+        "[as|to|-o] PATH": "export $1", "[as|to|-o] PATH REST": "export $1 $2",
+      ]),
     Phrasing("redraw", verbs: "redraw refresh cls clear-screen", ["": "redraw"]),
     Phrasing(
       "save", leading: "save w saveas",

@@ -161,6 +161,7 @@ extension Model {
   mutating func execute(_ command: FileCommand) -> UpdateEffect {
     switch command {
     case .save(let path): return .save(path)
+    case .export(let path, let options): return .export(path, options)
     case .load(let path, let line): return .load(path, toLine: line)
     case .world(let configuration): return .begin(configuration)
     case .openAgain: return openFile.map { .open($0) } ?? .begin(world.configuration)

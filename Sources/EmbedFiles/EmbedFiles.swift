@@ -1,0 +1,62 @@
+import Foundation
+import PackagePlugin
+
+/// A build plugin that embeds text files in a target, as `Embedded.files`.
+///
+/// The executable gets the scenarios in `demos` and the current commit. A library gets its `Assets`.
+@main
+struct EmbedFiles: BuildToolPlugin {
+  func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {
+    let project: URL = context.package.directoryURL
+    let isProgram: Bool = target.sourceModule?.kind == .executable
+    let folder: URL = project.appending(path: isProgram ? "demos" : "Sources/\(target.name)/Assets")
+    let endings: [String] = isProgram ? [".pbft"] : [".html", ".css", ".js"]
+    let files: [String] = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+      .filter { endings.contains(where: $0.hasSuffix) }.sorted()
+    let output: URL = context.pluginWorkDirectoryURL.appending(path: "Embedded.swift")
+    let journal: URL? = isProgram ? Self.journal(of: project) : nil
+    return [
+      .buildCommand(
+        displayName: "Embedding \(files.count) files in \(target.name)",
+        executable: URL(fileURLWithPath: "/bin/sh"),
+        arguments: [
+          "-c", Self.script, "sh", output.path, folder.path, isProgram ? project.path : "",
+        ]
+          + files,
+        inputFiles: files.map { folder.appending(path: $0) } + [journal].compactMap { $0 },
+        outputFiles: [output])
+    ]
+  }
+
+  /// What changes with every commit and checkout; nil where the project came without its history.
+  private static func journal(of project: URL) -> URL? {
+    var folder = project.appending(path: ".git")
+    // Of a worktree this is a file that says where its own part of the history is: `gitdir: /…`.
+    if let link = try? String(contentsOf: folder, encoding: .utf8), link.hasPrefix("gitdir: ") {
+      let path = link.dropFirst(8).trimmingCharacters(in: .newlines)
+      folder = URL(fileURLWithPath: path, relativeTo: project)
+    }
+    let journal = folder.appending(path: "logs/HEAD")
+    return FileManager.default.fileExists(atPath: journal.path) ? journal : nil
+  }
+
+  /// Writes the Swift file `$1` from the files in the folder `$2`, with the commit of `$3` if that is given.
+  private static let script = """
+    set -eu
+    output=$1; folder=$2; project=$3; shift 3
+    {
+      printf 'enum Embedded {\\n'
+      if [ -n "$project" ]; then
+        commit=$(git -C "$project" rev-parse --short=9 HEAD 2>/dev/null) || commit=
+        printf '  static let commit = "%s"\\n' "$commit"
+      fi
+      printf '  static let files: [(path: String, text: String)] = [\\n'
+      for file; do
+        printf '("%s", ####\"""\\n' "$file"
+        cat "$folder/$file"
+        printf '\\n\"""####),\\n'
+      done
+      printf '  ]\\n}\\n'
+    } > "$output"
+    """
+}

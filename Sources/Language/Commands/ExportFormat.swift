@@ -1,0 +1,46 @@
+/// A format that a run can be exported in.
+package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
+  /// The space-time diagram as a vector figure.
+  case svg
+  /// One page that steps through the run in a browser.
+  case html
+  case mermaid
+  /// The Mermaid diagram in a fenced block, as wikis expect it.
+  case markdown
+  case plantuml
+  /// A recording of the screen in asciicast v2.
+  case cast
+  /// The same recording as an animated SVG image.
+  case animation
+
+  /// The extensions that select it, the usual one first.
+  package var extensions: [String] {
+    switch self {
+    case .svg: ["svg"]
+    case .html: ["html", "htm"]
+    case .mermaid: ["mmd", "mermaid"]
+    case .markdown: ["md"]
+    case .plantuml: ["puml", "plantuml", "pu"]
+    case .cast: ["cast"]
+    case .animation: []
+    }
+  }
+
+  /// The format that a file's extension selects.
+  package init?(path: String) {
+    let name: String = path.lowercased()
+    guard
+      let format = Self.allCases.first(where: {
+        $0.extensions.contains { name.hasSuffix(".\($0)") }
+      })
+    else { return nil }
+    self = format
+  }
+
+  /// What to do about a file name that selects no format.
+  package static var extensionAdvice: String {
+    let all: [String] = allCases.compactMap(\.extensions.first).map { ".\($0)" }
+    return "expected a name that ends in \(all.dropLast().joined(separator: ", ")) or "
+      + "\(all[all.count - 1]), or the option --format"
+  }
+}

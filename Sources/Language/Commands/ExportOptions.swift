@@ -1,0 +1,82 @@
+package import PBFT
+
+/// The options of `export`, which are the same at the prompt and on the command line.
+package struct ExportOptions: Hashable, Sendable {
+  /// Nil leaves the choice to the file's extension.
+  package var format: ExportFormat?
+  package var firstStep: Int?
+  package var lastStep: Int?
+  package var sequence: SequenceNumber?
+  package var view: View?
+  package var branch: String?
+  package var includesHousekeeping: Bool = false
+
+  package init() {}
+
+  /// The view that `1`, `v1` or, in a later epoch, `1.2` names.
+  package static func view(named text: String) -> View? {
+    let hasLetter: Bool = ["v", "b"].contains(text.first?.lowercased())
+    return Parser.viewOfEpoch(text)
+      ?? naturalNumber(text.dropFirst(hasLetter ? 1 : 0)).flatMap {
+        $0 <= greatestNumber ? View($0) : nil
+      }
+  }
+
+  /// The options as they are typed.
+  package var words: [String] {
+    let values: [(name: String, value: String?)] = [
+      ("format", format?.rawValue), ("from", firstStep.map(String.init)),
+      ("to", lastStep.map(String.init)), ("seq", sequence.map { "\($0.number)" }),
+      ("view", view?.name), ("branch", branch),
+    ]
+    return values.compactMap { name, value in value.map { "--\(name) \($0)" } }
+      + (includesHousekeeping ? ["--housekeeping"] : [])
+  }
+
+  static let completions: [Completion] = [
+    Completion("--seq", "only the messages about this sequence number"),
+    Completion("--view", "only the messages of this view"),
+    Completion("--from", "start at this step"), Completion("--to", "end at this step"),
+    Completion("--branch", "export this branch"),
+    Completion("--format", "choose the format, whatever the extension"),
+    Completion("--housekeeping", "include STATUS messages and repeats"),
+  ]
+}
+
+extension Parser {
+  /// Reads options up to the end of the line; their dashes may be left out.
+  mutating func exportOptions() throws(LanguageError) -> ExportOptions {
+    let names: [String] = ExportOptions.completions.map(\.text)
+    let formats: [String] = ExportFormat.allCases.map(\.rawValue)
+    var options: ExportOptions = ExportOptions()
+    while !isAtEnd {
+      if take(option: "format") {
+        options.format = try word(as: "a format", formats.joined(separator: ", "), among: formats) {
+          ExportFormat(rawValue: $0.lowercased())
+        }
+      } else if take(option: "from") {
+        options.firstStep = try number(as: "a step", "a step number, such as 10")
+      } else if take(option: "to") {
+        options.lastStep = try number(as: "a step", "a step number, such as 90")
+      } else if take(option: "seq") {
+        options.sequence = SequenceNumber(
+          try number(as: "a sequence number", "a number from 1", in: 1...greatestNumber))
+      } else if take(option: "view") {
+        options.view = try word(as: "a view", "a view, such as 1", convert: ExportOptions.view)
+      } else if take(option: "branch") {
+        options.branch = try word("the name of a branch, such as main").text
+      } else if take(option: "housekeeping") {
+        options.includesHousekeeping = true
+      } else {
+        throw unexpected("an option: \(names.joined(separator: ", "))", among: names)
+      }
+    }
+    return options
+  }
+
+  private mutating func take(option name: String) -> Bool {
+    guard take("--\(name)") || take(name) else { return false }
+    _ = take(sign: "=")
+    return true
+  }
+}

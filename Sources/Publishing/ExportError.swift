@@ -1,0 +1,42 @@
+internal import Language
+internal import PBFT
+
+/// Why a run cannot be exported, and what to do about it.
+package struct ExportError: Error, CustomStringConvertible {
+  package let description: String
+
+  init(_ description: String) { self.description = description }
+
+  /// The run exceeds a limit of the format.
+  ///
+  /// - Parameters:
+  ///   - reason: The limit, and how far the run exceeds it.
+  ///   - steps: Steps that do fit; nil if even the first is too large.
+  init(tooLarge reason: String, fitting steps: ClosedRange<Int>?) {
+    let example: String =
+      steps.map { ", such as --from \($0.lowerBound) --to \($0.upperBound)" } ?? ""
+    description = "\(reason); narrow it with --seq N, --view V or a range of steps\(example)"
+  }
+
+  init(noMessagesIn steps: ClosedRange<Int>, _ options: ExportOptions) {
+    guard steps.upperBound > 0 else {
+      description = "nothing has happened yet at step 0; export a run that has sent a message"
+      return
+    }
+    let wanted: [String] = [
+      options.sequence.map { " about seq \($0.number)" },
+      options.view.map { " in view \($0.name)" },
+    ].compactMap { $0 }
+    description =
+      "there is no message\(wanted.joined()) in steps \(steps.lowerBound) to \(steps.upperBound); "
+      + (wanted.isEmpty
+        ? "choose other steps, or add --housekeeping" : "choose another --seq, --view or --branch")
+  }
+}
+
+extension ClosedRange<Int> {
+  /// The steps of this range before the given one; nil if there are none.
+  func before(_ step: Int) -> ClosedRange<Int>? {
+    step > lowerBound ? lowerBound...Swift.min(step - 1, upperBound) : nil
+  }
+}

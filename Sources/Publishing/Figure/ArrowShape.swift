@@ -1,0 +1,88 @@
+internal import Evidence
+internal import PBFT
+
+/// The drawing of one message; its pattern and its end say what happened, so colour is not needed.
+struct ArrowShape {
+  enum Ending: CaseIterable {
+    case delivered, notCounted, rejected, lost, held, inFlight
+
+    init(_ arrow: MessageDiagram.Arrow) {
+      self =
+        switch arrow.fate.mark {
+        case .lost, .withheld: .lost
+        case .held: .held
+        case .onItsWay: .inFlight
+        case .refused: .rejected
+        default: arrow.isVoteForOtherRequest ? .notCounted : .delivered
+        }
+    }
+
+    /// Its meaning in a legend.
+    var meaning: String {
+      switch self {
+      case .delivered: "delivered"
+      case .notCounted: "vote for another request"
+      case .rejected: "rejected"
+      case .lost: "lost"
+      case .held: "held back"
+      case .inFlight: "in flight"
+      }
+    }
+  }
+
+  let start: Point
+  let end: Point
+  let ending: Ending
+  /// 0 for the first request of a diagram, and above that for each request that conflicts with it.
+  var rival: Int = 0
+  /// How far a message in flight has come, from 0 to 1.
+  var progress: Double = 1
+
+  private static let rivalDashes: [String] = ["7 3", "9 3 2 3", "4 4"]
+
+  func markup(_ pen: SVGPen) -> String {
+    let dashes: String? = rival == 0 ? nil : Self.rivalDashes[(rival - 1) % Self.rivalDashes.count]
+    // Marks stand before the head, because several arrows share one end.
+    let mark: Point = start.moved(towards: end, by: min(1 - 24 / length, 0.74))
+    switch ending {
+    case .delivered: return arrow(dashes, pen)
+    case .notCounted:
+      return arrow(dashes, pen) + pen.ring(at: mark, radius: 6)
+        + "<path d=\"M\(mark.text)m-3.5 -1.4h7m0 2.8h-7m1.8 2.4l3.4 -7.6\" fill=\"none\" stroke-width=\"1\"/>"
+    case .rejected:
+      return arrow(dashes, pen) + pen.ring(at: mark, radius: 6)
+        + "<path d=\"M\(mark.text)m-4 0h8\" stroke-width=\"3\"/>"
+    case .lost:
+      return pen.line(from: start, to: mark, dashes: dashes ?? "1.5 3")
+        + pen.cross(at: mark, radius: 4, width: 2)
+    case .held:
+      return pen.line(from: start, to: mark, dashes: dashes)
+        + "<path d=\"M\(mark.text)m-1 -5v10m5 0v-10\" fill=\"none\" stroke-width=\"2.4\"/>"
+    case .inFlight:
+      let tip: Point = start.moved(towards: end, by: progress)
+      // The web page moves the tip, and adds the ring itself.
+      return pen.line(from: start, to: tip, dashes: dashes)
+        + (pen.isForWebPage ? "" : pen.ring(at: tip, radius: 3))
+    }
+  }
+
+  private var length: Double {
+    max(
+      ((end.x - start.x) * (end.x - start.x) + (end.y - start.y) * (end.y - start.y)).squareRoot(),
+      1)
+  }
+
+  /// The line with its head, which is hollow for a conflicting request.
+  private func arrow(_ dashes: String?, _ pen: SVGPen) -> String {
+    let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
+    let base: Point = start.moved(towards: end, by: 1 - 10 / length)
+    let (across, down): (Double, Double) = (
+      2.6 * (end.y - start.y) / length, -2.6 * (end.x - start.x) / length
+    )
+    let corners: [Point] = [
+      tip, Point(x: base.x + across, y: base.y + down), Point(x: base.x - across, y: base.y - down),
+    ]
+    return pen.line(from: start, to: base, dashes: dashes)
+      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(rival > 0 ? " " + pen.hollow : "")/>"
+  }
+}

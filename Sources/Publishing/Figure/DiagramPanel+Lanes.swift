@@ -1,0 +1,128 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The line of each node, with its name, its role, and its crashes and restarts.
+extension DiagramPanel {
+  /// The names and the lines, which lie below the arrows.
+  var laneMarkup: [String] {
+    lanes.flatMap { node -> [String] in
+      let name: String = pen.text(
+        "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
+      guard case .replica(let id) = node else {
+        return [name, segment(of: node, from: Self.left, to: right, isCrashed: false)]
+      }
+      return [name] + states(of: id) { lane(of: id, at: $0).line }
+    }
+  }
+
+  /// The crashes and restarts, which lie above the arrows.
+  var crashMarkup: [String] {
+    cluster.world.machines.flatMap { id in states(of: id) { lane(of: id, at: $0).marks } }
+  }
+
+  /// What `draw` gives at the last step; for the web page, at each step at which that changes.
+  private func states(of id: ReplicaID, draw: (Int) -> String) -> [String] {
+    let changes: [Int] = cluster.record.health(of: id).map(\.step) + [0, recorded.proposalStep]
+    let steps: [Int] =
+      pen.isForWebPage
+      ? changes.filter { $0 <= recorded.lastShownStep }.sorted() : [recorded.lastShownStep]
+    var states: [(step: Int, markup: String)] = []
+    for step in steps {
+      let markup: String = draw(step)
+      if markup != states.last?.markup { states.append((step, markup)) }
+    }
+    return states.indices.filter { !states[$0].markup.isEmpty }.map { index in
+      guard states.count > 1 else { return states[index].markup }
+      let end: Int? = index + 1 < states.count ? states[index + 1].step : nil
+      return "<g\(SVGPen.shown(from: states[index].step, until: end))>\(states[index].markup)</g>"
+    }
+  }
+
+  /// Whether any line is dashed because its replica is crashed.
+  var showsCrash: Bool {
+    cluster.world.machines.contains { id in
+      cluster.record.health(of: id, at: recorded.steps.lowerBound - 1).isCrashed
+        || cluster.record.health(of: id).contains {
+          $0.isCrashed && (recorded.steps.lowerBound...recorded.lastShownStep).contains($0.step)
+        }
+    }
+  }
+
+  /// A replica's line as it is at a step.
+  private func lane(of id: ReplicaID, at step: Int) -> (line: String, marks: String) {
+    let node: Principal = .replica(id)
+    let start: Int = min(recorded.steps.lowerBound - 1, step)
+    var isCrashed: Bool = cluster.record.health(of: id, at: start).isCrashed
+    let role: String = role(of: id, at: step, wasCrashed: isCrashed)
+    let isFaulty: Bool = isCrashed || cluster.record.health(of: id, at: step).isFaulty
+    var markup: String =
+      role.isEmpty
+      ? "" : pen.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .quiet, size: 11)
+    var (position, marks): (Double, String) = (Self.left, "")
+    for change in cluster.record.health(of: id)
+    where change.step > start && change.step <= step && change.isCrashed != isCrashed {
+      let next: Double = min(
+        max(x(of: change, at: node), position + (position == Self.left ? 0 : 16)), right)
+      markup += segment(of: node, from: position, to: next, isCrashed: isCrashed)
+      (position, isCrashed) = (next, change.isCrashed)
+      marks += mark(isCrash: isCrashed, at: Point(x: position, y: y(node)))
+    }
+    return (markup + segment(of: node, from: position, to: right, isCrashed: isCrashed), marks)
+  }
+
+  private func mark(isCrash: Bool, at point: Point) -> String {
+    let ink: Ink = isCrash ? .fault : .plain
+    let symbol: String =
+      isCrash
+      ? pen.cross(at: point, radius: 6, width: 4) : "<path d=\"M\(point.text)m-4 -6l10 6l-10 6z\"/>"
+    // A crash and a restart can be close together, so one word stands above the line and one below.
+    let baseline: Point = Point(x: point.x, y: point.y + (isCrash ? -11 : 19))
+    let backing: String =
+      "<path d=\"M\(baseline.text)m-19 -10h38v12h-38z\" stroke=\"none\" \(pen.hollow)/>"
+    return pen.group(ink, backing + symbol)
+      + pen.text(
+        isCrash ? "crash" : "restart", at: baseline, ink, size: 11, isBold: true, isCentred: true)
+  }
+
+  private func segment(of node: Principal, from start: Double, to end: Double, isCrashed: Bool)
+    -> String
+  {
+    pen.group(
+      isCrashed ? .fault : .plain,
+      pen.line(
+        from: Point(x: start, y: y(node)), to: Point(x: end, y: y(node)),
+        dashes: isCrashed ? "5 5" : nil))
+  }
+
+  /// Where a change stands: a crash after the replica's last arrow, and a restart before its next one.
+  private func x(of change: RunRecord.Health, at node: Principal) -> Double {
+    guard change.step <= recorded.steps.upperBound else { return right }
+    var ends: [(step: Int, x: Double)] = []
+    for track in recorded.tracks {
+      let column: Int = column(of: track[0].arrow)
+      if track[0].arrow.from == node { ends.append((track[0].step, x(column: column))) }
+      if track[0].arrow.to == node, let arrival = track.first(where: \.arrow.fate.hasArrived) {
+        ends.append((arrival.step, x(column: column + 1)))
+      }
+    }
+    return change.isCrashed
+      ? ends.filter { $0.step <= change.step }.map { $0.x + 16 }.max() ?? Self.left
+      : ends.filter { $0.step >= change.step }.map { $0.x - 16 }.min() ?? right
+  }
+
+  private func role(of id: ReplicaID, at step: Int, wasCrashed: Bool) -> String {
+    if wasCrashed { return "crashed" }
+    let settings: Settings = cluster.world.settings(of: recorded.view)
+    var words: [String] = cluster.record.health(of: id, at: step).isFaulty ? ["faulty"] : []
+    guard step >= recorded.proposalStep, diagram.subject.view != nil else { return words.joined() }
+    if !settings.members.contains(id) { return "not a member" }
+    if settings.primary(of: recorded.view) == id {
+      if case .viewChange = diagram.subject, words.isEmpty { words.append("new") }
+      words.append(cluster.formatter.terms.primary)
+    }
+    return words.joined(separator: " ")
+  }
+}

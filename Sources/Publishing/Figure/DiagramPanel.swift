@@ -1,0 +1,143 @@
+internal import Simulation
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Screens
+
+/// One space-time diagram in SVG: a line for each node, and a column for each phase.
+///
+/// A figure shows the last state of each arrow. The web page gets every state, with the steps at
+/// which to show it.
+struct DiagramPanel {
+  let recorded: RecordedDiagram
+  let cluster: RecordedCluster
+  let lanes: [Principal]
+  let pen: SVGPen
+  private let headings: [String]
+  private let columnWidth: Double
+
+  /// Where the lines begin; the names stand to the left.
+  static let left: Double = 84
+
+  init(_ recorded: RecordedDiagram, of cluster: RecordedCluster, lanes: [Principal], pen: SVGPen) {
+    (self.recorded, self.cluster, self.lanes, self.pen) = (recorded, cluster, lanes, pen)
+    headings = cluster.formatter.headings(of: recorded.diagram)
+    let widest: Double = headings.map { SVGPen.width(of: $0, size: 13) }.max() ?? 0
+    columnWidth = max(widest + 8, headings.count > 2 ? 92 : 124).rounded()
+  }
+
+  var diagram: MessageDiagram { recorded.diagram }
+  var title: String { cluster.formatter.title(of: diagram) }
+
+  /// The distance from the top to the first line.
+  private var top: Double { pen.isForWebPage ? 42 : 76 }
+  private var pitch: Double { lanes.count > 9 ? 32 : 48 }
+  var right: Double { x(column: headings.count) + 14 }
+  var width: Double { max(right + 22, SVGPen.width(of: title, size: 15)) }
+  var height: Double { top + pitch * Double(lanes.count - 1) + 24 }
+
+  func x(column: Int) -> Double { Self.left + 14 + columnWidth * Double(column) }
+  func y(_ node: Principal) -> Double { top + pitch * Double(lanes.firstIndex(of: node) ?? 0) }
+  func column(of arrow: MessageDiagram.Arrow) -> Int { diagram.column(of: arrow.message) ?? 0 }
+
+  /// The elements of the panel.
+  var markup: [String] {
+    (pen.isForWebPage ? [] : caption) + columns + laneMarkup + arrows + crashMarkup
+  }
+
+  private var caption: [String] {
+    let times: [Instant] = diagram.arrows.flatMap {
+      [$0.sent, $0.fate.mark.isPending ? $0.sent : $0.arrival ?? $0.sent]
+    }
+    let period: String = "\(times.min()?.rounded ?? "") to \(times.max()?.rounded ?? "") s"
+    let letters: [String] = diagram.digests.map(cluster.formatter.name)
+    let requests: String =
+      letters.count > 1
+      ? "\(letters.joined(separator: " conflicts with ")), "
+      : letters.map { "request \($0), " }.joined()
+    return [
+      pen.text(title, at: Point(x: 0, y: 15), size: 15, isBold: true),
+      pen.text(requests + period, at: Point(x: 0, y: 31), .quiet, size: 11),
+    ]
+  }
+
+  private var columns: [String] {
+    let borders: [String] = (0...headings.count).map {
+      pen.line(
+        from: Point(x: x(column: $0), y: top - 18), to: Point(x: x(column: $0), y: height - 10),
+        dashes: "2 3")
+    }
+    return [pen.group(.quiet, attributes: " stroke-width=\"0.5\"", borders.joined())]
+      + headings.indices.map { index in
+        pen.text(
+          headings[index], at: Point(x: x(column: index) + columnWidth / 2, y: top - 24),
+          diagram.digests.count > 1 ? .plain : Ink(Role(diagram.columns[index])), isBold: true,
+          isCentred: true)
+      }
+  }
+
+  private var arrows: [String] {
+    var copies: [[Int]: Int] = [:]
+    var drawn: [(isMarked: Bool, markup: String)] = []
+    for track in recorded.tracks {
+      // Copies on the same path start side by side, so that each can be seen.
+      let last: MessageDiagram.Arrow = track[track.count - 1].arrow
+      let path: [Int] = [column(of: last), Int(y(last.from)), Int(y(last.to))]
+      let offset: Double = Double(copies[path, default: 0] % 6) * 9
+      copies[path, default: 0] += 1
+      for index in pen.isForWebPage ? track.indices : track.indices.suffix(1) {
+        let arrow: MessageDiagram.Arrow = track[index].arrow
+        let shape: ArrowShape = shape(of: arrow, offset: offset)
+        let steps: String = SVGPen.shown(
+          from: track[index].step, until: index + 1 < track.count ? track[index + 1].step : nil)
+        let attributes: String =
+          " data-message=\"\(arrow.id)\"" + (pen.isForWebPage ? steps + flight(arrow) : "")
+        let letter: String = letter(on: arrow, shape)
+        drawn.append(
+          (
+            shape.ending != .delivered || !letter.isEmpty,
+            pen.group(ink(of: arrow), attributes: attributes, shape.markup(pen) + letter)
+          ))
+      }
+    }
+    return (drawn.filter { !$0.isMarked } + drawn.filter(\.isMarked)).map(\.markup)
+  }
+
+  /// When a message in flight left and when it is due, in milliseconds.
+  private func flight(_ arrow: MessageDiagram.Arrow) -> String {
+    arrow.fate.arrives.map {
+      " data-flight=\"\(arrow.sent.microseconds / 1_000) \($0.microseconds / 1_000)\""
+    } ?? ""
+  }
+
+  private func shape(of arrow: MessageDiagram.Arrow, offset: Double) -> ArrowShape {
+    let column: Int = column(of: arrow)
+    return ArrowShape(
+      start: Point(x: x(column: column) + offset, y: y(arrow.from)),
+      end: Point(x: x(column: column + 1), y: y(arrow.to)), ending: ArrowShape.Ending(arrow),
+      rival: diagram.side(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
+      progress: pen.isForWebPage ? 1 : min(max(arrow.extent(at: cluster.world.now), 0.2), 0.85))
+  }
+
+  /// In a conflict the colours stand for requests, and otherwise for phases.
+  private func ink(of arrow: MessageDiagram.Arrow) -> Ink {
+    if arrow.fate.mark == .refused { return .fault }
+    guard let side = diagram.side(of: arrow) else { return Ink(Role(arrow.message.kind)) }
+    return Ink(Role(request: cluster.formatter.digests.firstIndex(of: side)))
+  }
+
+  /// The letter of the request on a conflicting proposal.
+  private func letter(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
+    guard let side = diagram.side(of: arrow), shape.ending != .inFlight,
+      arrow.message.kind.role(in: cluster.formatter.protocol) == .propose
+    else { return "" }
+    let name: String = cluster.formatter.name(of: side)
+    let centre: Point = shape.start.moved(towards: shape.end, by: 0.55)
+    return pen.ring(at: centre, radius: max(7.5, SVGPen.width(of: name, size: 11) / 2))
+      + pen.text(
+        name, at: Point(x: centre.x, y: centre.y + 4), ink(of: arrow), size: 11, isBold: true,
+        isCentred: true)
+  }
+}

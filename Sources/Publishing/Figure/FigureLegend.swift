@@ -1,0 +1,46 @@
+internal import Evidence
+
+/// A sample and a few words for each unusual kind of line in some diagrams.
+struct FigureLegend {
+  struct Entry {
+    /// Drawn in a box of ``sampleWidth`` by 16.
+    let sample: String
+    let meaning: String
+  }
+
+  static let sampleWidth: Double = 50
+
+  let entries: [Entry]
+
+  init(of panels: [DiagramPanel], pen: SVGPen) {
+    let (start, end): (Point, Point) = (Point(x: 0, y: 8), Point(x: Self.sampleWidth - 4, y: 8))
+    func entry(_ ending: ArrowShape.Ending, rival: Int = 0, _ meaning: String) -> Entry {
+      let shape: ArrowShape = ArrowShape(
+        start: start, end: end, ending: ending, rival: rival, progress: 0.7)
+      let tip: String =
+        ending == .inFlight && pen.isForWebPage
+        ? pen.ring(at: start.moved(towards: end, by: 0.7), radius: 3) : ""
+      return Entry(
+        sample: pen.group(ending == .rejected ? .fault : .plain, shape.markup(pen) + tip),
+        meaning: meaning)
+    }
+    let arrows: [MessageDiagram.Arrow] = panels.flatMap {
+      pen.isForWebPage ? $0.recorded.tracks.joined().map(\.arrow) : $0.diagram.arrows
+    }
+    let endings: Set<ArrowShape.Ending> = Set(arrows.map(ArrowShape.Ending.init))
+    var entries: [Entry] = ArrowShape.Ending.allCases.filter(endings.contains).map {
+      entry($0, $0.meaning)
+    }
+    if panels.contains(where: { $0.diagram.digests.count > 1 }) {
+      entries.append(entry(.delivered, rival: 1, "conflicting request"))
+    }
+    if panels.contains(where: \.showsCrash) {
+      entries.append(
+        Entry(
+          sample: pen.group(.fault, pen.line(from: start, to: end, dashes: "5 5")),
+          meaning: "crashed replica"))
+    }
+    // Plain arrows need no legend.
+    self.entries = entries.count == 1 && endings == [.delivered] ? [] : entries
+  }
+}

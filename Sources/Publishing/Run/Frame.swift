@@ -1,0 +1,59 @@
+internal import Evidence
+internal import Language
+internal import Screens
+internal import Simulation
+
+/// A moment that a web page or a recording shows.
+struct Frame {
+  /// The place of its part in the route.
+  let part: Int
+  let moment: Moment
+  /// The lesson's stop at this moment; a step with several stops has a frame for each.
+  let stop: Int?
+}
+
+extension RunExporter {
+  /// The stops of the lesson, or none for a scenario that says nothing.
+  var stops: [StopSummary] {
+    let all: [StopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
+    return all.allSatisfy(\.isEmpty) ? [] : all
+  }
+
+  /// Calls `body` for each frame of a route, with the model at that moment.
+  ///
+  /// Housekeeping steps are passed over as the arrow keys do, unless the options ask for them.
+  func visitFrames(
+    of route: Route, _ clusters: [[RecordedCluster]], hasStops: Bool,
+    _ body: (Frame, Model) throws(ExportError) -> Void
+  ) throws(ExportError) {
+    var model: Model = model
+    for (place, part) in route.parts.enumerated() {
+      let ranges: [ClosedRange<Int>] =
+        options.selectsMessages ? clusters[place].compactMap(\.selectedSteps) : [part.steps]
+      guard let first = ranges.map(\.lowerBound).min(), let last = ranges.map(\.upperBound).max()
+      else { continue }
+      let selected: Set<Int>? = options.selectsMessages ? messageSteps(in: clusters[place]) : nil
+      for step in first...last {
+        let moment: Moment = Moment(branch: part.branch, step: step)
+        model.seek(moment)
+        let stops: [Route.Stop] = hasStops ? part.stops.filter { $0.step == step } : []
+        for stop in stops { try body(Frame(part: place, moment: moment, stop: stop.index), model) }
+        if stops.isEmpty, step == first || step == last || isShown(model.history, selected) {
+          try body(Frame(part: place, moment: moment, stop: nil), model)
+        }
+      }
+    }
+  }
+
+  private func messageSteps(in clusters: [RecordedCluster]) -> Set<Int> {
+    Set(clusters.flatMap(\.diagrams).flatMap { $0.tracks.joined().map(\.step) })
+  }
+
+  /// Whether the present step of a history gets a frame; `selected` has the steps of the chosen messages.
+  private func isShown(_ history: History, _ selected: Set<Int>?) -> Bool {
+    if history.note(at: history.step) != nil { return true }
+    let isDelivery: Bool = history.recent.last?.first?.kind.copy != nil
+    if isDelivery, selected?.contains(history.step) == false { return false }
+    return options.includesHousekeeping || !history.isAfterHousekeeping
+  }
+}

@@ -1,0 +1,125 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Screens
+internal import Simulation
+
+/// What one cluster did in one part of a route, sorted into the diagrams that the options select.
+struct RecordedCluster {
+  let record: RunRecord
+  let steps: ClosedRange<Int>
+  /// The cluster at the last of these steps.
+  let world: World
+  let formatter: EventFormatter
+  let options: ExportOptions
+  /// In the order in which they began.
+  let diagrams: [RecordedDiagram]
+  /// A diagram with lines and headings only, for a run without messages.
+  let emptyDiagram: RecordedDiagram
+  /// The requests behind each digest that was proposed.
+  let batches: [Digest: Batch]
+
+  /// The cluster of a model, and those that its scenario compares it with.
+  ///
+  /// With `keepingContext`, a diagram keeps the messages that arrived before the part began.
+  static func all(
+    in part: Route.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
+  ) -> [RecordedCluster] {
+    var model: Model = model
+    let start: Int = max(part.steps.lowerBound - MessageLog.window(for: model.world), 0)
+    model.seek(Moment(branch: part.branch, step: start))
+    var records: [RunRecord] = model.comparedHistories.map { RunRecord($0, at: start) }
+    for step in stride(from: start + 1, through: part.steps.upperBound, by: 1) {
+      model.seek(Moment(branch: part.branch, step: step))
+      for (index, history) in model.comparedHistories.enumerated() {
+        records[index].follow(history, at: step)
+      }
+    }
+    return zip(records, zip(model.comparedHistories, model.comparedFormatters)).map {
+      RecordedCluster($0, steps: part.steps, $1.0.world, $1.1, options, keepingContext)
+    }
+  }
+
+  private init(
+    _ record: RunRecord, steps: ClosedRange<Int>, _ world: World, _ formatter: EventFormatter,
+    _ options: ExportOptions, _ keepsContext: Bool
+  ) {
+    (self.record, self.steps, self.world) = (record, steps, world)
+    (self.formatter, self.options) = (formatter, options)
+    let index: DiagramIndex = DiagramIndex(record.log, in: world)
+    var view: View = index.subjects.lazy.compactMap(\.view).first ?? View(0)
+    if case .viewChange = index.subjects.first(where: { $0.view != nil }), view.place > 0 {
+      view = View(view.number - 1)
+    }
+    var all: [RecordedDiagram] = []
+    for subject in index.subjects {
+      view = subject.view ?? view
+      if case .housekeeping = subject, !options.includesHousekeeping { continue }
+      let diagram: MessageDiagram = index.diagram(
+        of: subject, in: world, since: keepsContext ? 0 : steps.lowerBound)
+      guard !diagram.arrows.isEmpty else { continue }
+      all.append(RecordedDiagram(diagram, in: record.log, view: view, emptyAt: steps.lowerBound))
+    }
+    var next: Int = steps.upperBound + 1
+    for place in all.indices.reversed() {
+      all[place].lastShownStep = max(all[place].lastShownStep, next - 1)
+      if !all[place].diagram.subject.isSecondary { next = min(next, all[place].proposalStep) }
+    }
+    diagrams = all.filter { recorded in
+      recorded.lastShownStep >= steps.lowerBound && options.sequence.map(recorded.concerns) != false
+        && options.view.map { $0 == recorded.view } != false
+    }
+    var empty: RecordedDiagram = RecordedDiagram(
+      index.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
+      in: record.log, view: view, emptyAt: steps.lowerBound)
+    empty.lastShownStep = steps.upperBound
+    emptyDiagram = empty
+    let proposals: [Batch] = record.rows.diagramRows.compactMap { $0.message?.proposedBatch }
+    batches = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first }
+  }
+
+  /// The clients that take part in any diagram, then all replicas.
+  var participants: [Principal] {
+    let clients: Set<Principal> = Set(diagrams.flatMap { $0.diagram.nodes })
+    return world.clients.map { Principal.client($0.id) }.filter(clients.contains)
+      + world.machines.map(Principal.replica)
+  }
+
+  /// The steps in which the selected messages are sent and received; nil if there are none.
+  var selectedSteps: ClosedRange<Int>? {
+    guard options.selectsMessages else { return steps }
+    guard let first = diagrams.map(\.steps.lowerBound).min(),
+      let last = diagrams.map(\.steps.upperBound).max()
+    else { return nil }
+    return (first...last).clamped(to: steps)
+  }
+
+  /// `A = alice: append x a`, for each request with a letter in the diagrams.
+  var requestKey: [String] {
+    diagrams.flatMap(\.diagram.digests).uniqued().compactMap { digest in
+      guard let requests = batches[digest]?.requests, !requests.isEmpty else { return nil }
+      return "\(formatter.name(of: digest)) = "
+        + requests.map { "\($0.client): \($0.operation.text)" }.joined(separator: "; ")
+    }
+  }
+
+  /// The place of the diagram to show at a step, chosen as the Diagram tab does; nil if there are none.
+  func shownDiagram(at step: Int) -> Int? {
+    func isDown(_ node: Principal) -> Bool {
+      if case .replica(let id) = node { record.health(of: id, at: step).isCrashed } else { false }
+    }
+    let traffic: [(place: Int, kinds: [Message.Kind])] = diagrams.indices
+      .filter { diagrams[$0].steps.contains(step) }
+      .map { ($0, diagrams[$0].traffic(at: step, excluding: isDown)) }.filter { !$0.1.isEmpty }
+    let agreeing: [MessageDiagram.Subject] = traffic.filter { place, kinds in
+      diagrams[place].proposalStep <= step && kinds.contains { $0 != .reply }
+    }.map { diagrams[$0.place].diagram.subject }.filter { !$0.isSecondary }
+    if let subject = DiagramIndex.choose(among: agreeing) {
+      return traffic.first { diagrams[$0.place].diagram.subject == subject }?.place
+    }
+    return traffic.first?.place
+      ?? diagrams.lastIndex { !$0.diagram.subject.isSecondary && $0.proposalStep <= step }
+      ?? diagrams.indices.first
+  }
+}

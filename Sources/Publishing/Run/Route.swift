@@ -1,0 +1,113 @@
+internal import Language
+internal import Screens
+internal import Simulation
+
+/// The steps that an export covers, in the order in which it shows them.
+///
+/// A lesson may go back in time and take another branch. Each time it does, a new part begins.
+struct Route {
+  /// Consecutive steps of one branch.
+  struct Part {
+    var branch: Int
+    var steps: ClosedRange<Int>
+    var stops: [Stop] = []
+  }
+
+  struct Stop {
+    /// Its place among the stops of the lesson, from 0.
+    let index: Int
+    let step: Int
+  }
+
+  /// Never empty.
+  private(set) var parts: [Part]
+
+  /// From the earliest step of any part to the latest.
+  var steps: ClosedRange<Int> {
+    (parts.map(\.steps.lowerBound).min() ?? 0)...(parts.map(\.steps.upperBound).max() ?? 0)
+  }
+
+  /// One branch from its start: the present one, unless the options name another.
+  init(alongBranchOf model: Model, _ options: ExportOptions) throws(ExportError) {
+    let history: History = model.history
+    guard let branch = options.branch.map(history.index(named:)) ?? history.branch else {
+      let names: [String] = history.branches.map(\.name)
+      throw ExportError(
+        "--branch: there is no branch \(quoted(options.branch ?? "")); expected "
+          + (names.prefix(8) + (names.count > 8 ? ["…"] : [])).joined(separator: ", "))
+    }
+    let stops: [Stop] = (model.lesson?.reachedMoments ?? []).enumerated()
+      .filter { history.branch(branch, passesThrough: $1) }.map { Stop(index: $0, step: $1.step) }
+    parts = [
+      Part(
+        branch: branch, steps: 0...history.branches[branch].end,
+        stops: stops.sorted { ($0.step, $0.index) < ($1.step, $1.index) })
+    ]
+    try narrow(options)
+  }
+
+  /// Through each stop that the lesson has reached, and on to the end of the present branch.
+  init(throughStopsOf model: Model, _ options: ExportOptions) throws(ExportError) {
+    guard options.branch == nil else {
+      parts = try Route(alongBranchOf: model, options).parts
+      return
+    }
+    let history: History = model.history
+    parts = []
+    for (index, moment) in (model.lesson?.reachedMoments ?? []).enumerated() {
+      extend(to: moment, in: history)
+      parts[parts.count - 1].stops.append(Stop(index: index, step: moment.step))
+    }
+    let end: Moment = Moment(branch: history.branch, step: history.end)
+    let isCovered: Bool = parts.contains {
+      $0.steps.contains(end.step) && history.branch($0.branch, passesThrough: end)
+    }
+    if !isCovered { extend(to: end, in: history) }
+    try narrow(options)
+  }
+
+  private mutating func extend(to moment: Moment, in history: History) {
+    guard let last = parts.last else {
+      return parts.append(Part(branch: moment.branch, steps: 0...moment.step))
+    }
+    let end: Int = last.steps.upperBound
+    if moment.step >= end,
+      history.branch(moment.branch, passesThrough: Moment(branch: last.branch, step: end))
+    {
+      parts[parts.count - 1].branch = moment.branch
+      parts[parts.count - 1].steps = last.steps.lowerBound...moment.step
+    } else {
+      let start: Int = min(history.lastCommonStep(last.branch, moment.branch), end, moment.step)
+      parts.append(Part(branch: moment.branch, steps: start...moment.step))
+    }
+  }
+
+  private mutating func narrow(_ options: ExportOptions) throws(ExportError) {
+    let end: Int = steps.upperBound
+    let (first, last): (Int, Int) = (options.firstStep ?? 0, options.lastStep ?? end)
+    for (option, step) in [("--from", first), ("--to", last)] where !(0...end).contains(step) {
+      throw ExportError("\(option) \(step): expected a step from 0 to \(end)")
+    }
+    guard first <= last else {
+      throw ExportError("--from \(first) is after --to \(last); expected the earlier step first")
+    }
+    parts = parts.filter { $0.steps.overlaps(first...last) }.map { part in
+      Part(
+        branch: part.branch, steps: part.steps.clamped(to: first...last),
+        stops: part.stops.filter { (first...last).contains($0.step) })
+    }
+    let count: Int = parts.reduce(0) { $0 + $1.steps.count - 1 }
+    guard count <= RunExporter.stepLimit else {
+      throw ExportError(
+        "the run has \(count) steps, and one export reads at most \(RunExporter.stepLimit); "
+          + "narrow it with --from STEP and --to STEP, such as --from \(first) --to \(first + 200)")
+    }
+  }
+}
+
+extension History {
+  fileprivate func branch(_ branch: Int, passesThrough moment: Moment) -> Bool {
+    moment.step <= branches[branch].end
+      && owner(of: Moment(branch: branch, step: moment.step)) == owner(of: moment)
+  }
+}

@@ -1,0 +1,143 @@
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The rows of the Ladder tab for a range of steps, from which Mermaid and PlantUML are written.
+struct SequenceListing {
+  enum Item {
+    /// One message to its recipients; a dashed one stands for a conflicting request.
+    case message(from: Principal, copies: [Copy], label: String, isDashed: Bool)
+    /// An event at one node, or with nil at all.
+    case note(String, at: Principal?)
+    case heading(String)
+  }
+
+  struct Copy {
+    let to: Principal
+    let ending: ArrowShape.Ending
+  }
+
+  /// A part of the output, with the step that it belongs to and its share of the reader's limit.
+  struct Entry {
+    let step: Int
+    let text: String
+    let size: Int
+  }
+
+  let title: String
+  let participants: [Principal]
+  private(set) var items: [(step: Int, item: Item)] = []
+  private let steps: ClosedRange<Int>
+
+  init(title: String, clusters: [RecordedCluster], notes: [Note]) {
+    (self.title, steps) = (title, clusters[0].steps)
+    let all: [Principal] = clusters.flatMap(\.participants).uniqued()
+    participants = all.filter(\.isClient) + all.filter { !$0.isClient }
+    for (index, cluster) in clusters.enumerated() {
+      guard let range = cluster.selectedSteps else { continue }
+      if clusters.count > 1 {
+        items.append((range.lowerBound, .heading(cluster.world.protocolName)))
+      }
+      let own: [(step: Int, item: Item)] =
+        Self.items(of: cluster, in: range)
+        + (index > 0 ? [] : notes).filter { range.contains($0.step) }.map {
+          ($0.step, .note($0.text, at: nil))
+        }
+      // The sort is stable, so a note follows the rows of its step.
+      items += own.sorted { $0.step < $1.step }
+    }
+    items.removeAll {
+      if case .note(_, let node?) = $0.item { !participants.contains(node) } else { false }
+    }
+  }
+
+  private static func items(of cluster: RecordedCluster, in range: ClosedRange<Int>)
+    -> [(step: Int, item: Item)]
+  {
+    var arrows: [Int: (arrow: MessageDiagram.Arrow, isRival: Bool)] = [:]
+    for diagram in cluster.diagrams.map(\.diagram) {
+      for arrow in diagram.arrows { arrows[arrow.id] = (arrow, diagram.isRival(arrow)) }
+    }
+    var items: [(step: Int, item: Item)] = []
+    for row in cluster.record.rows.diagramRows {
+      let shown: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = row.copies.compactMap {
+        arrows[$0.id]
+      }
+      // A copy that was altered on its way differs from the others.
+      for message in shown.map(\.arrow.message).uniqued() {
+        let alike: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = shown.filter {
+          $0.arrow.message == message
+        }
+        var label: String = cluster.formatter.short(message)
+        if case .repeated = row.content { label += " (duplicate)" }
+        if message != row.message { label += " (altered)" }
+        let copies: [Copy] = alike.map {
+          Copy(to: $0.arrow.to, ending: ArrowShape.Ending($0.arrow))
+        }
+        items.append(
+          (
+            row.place.step,
+            .message(
+              from: alike[0].arrow.from, copies: copies, label: label, isDashed: alike[0].isRival)
+          ))
+      }
+      if range.contains(row.place.step), let text = note(for: row, of: cluster) {
+        items.append((row.place.step, .note(text, at: row.from)))
+      }
+    }
+    return items
+  }
+
+  /// The text for a row that is an event; nil for a message, and for a timer that is housekeeping.
+  private static func note(for row: SequenceDiagramRow, of cluster: RecordedCluster) -> String? {
+    guard case .event(let kind) = row.content else { return nil }
+    switch kind {
+    case .timerFired(_, let timer)
+    where timer != .viewChange && timer != .retry && !cluster.options.includesHousekeeping:
+      return nil
+    case .fault:
+      let event: TraceEvent = TraceEvent(step: row.place.step, time: row.time, kind: kind)
+      return Narrator(cluster.world).sentences([event]).first
+    default: return cluster.formatter.labels(of: kind, at: row.from).first
+    }
+  }
+
+  func output(as format: ExportFormat) throws(ExportError) -> RunExporter.Output {
+    let count: Int = items.reduce(0) {
+      if case .message(_, let copies, _, _) = $1.item { $0 + copies.count } else { $0 }
+    }
+    let text: String = format == .plantuml ? try plantUML() : try mermaid()
+    return RunExporter.Output(
+      text: format == .markdown ? "```mermaid\n\(text)```\n" : text,
+      contents: pluralised(count, "message"))
+  }
+
+  /// Joins the entries, unless their sizes add up to more than a reader accepts.
+  func join(_ entries: [Entry], limit: Int, reason: (Int) -> String) throws(ExportError) -> String {
+    let total: Int = entries.reduce(0) { $0 + $1.size }
+    guard total > limit else { return entries.map(\.text).joined() }
+    // The margin is for the messages that a shorter run labels as in flight.
+    var room: Int = limit * 4 / 5
+    let excess: Entry? = entries.sorted { $0.step < $1.step }.first {
+      room -= $0.size
+      return room < 0
+    }
+    throw ExportError(tooLarge: reason(total), fitting: excess.flatMap { steps.before($0.step) })
+  }
+}
+
+extension Principal {
+  var isClient: Bool { if case .client = self { true } else { false } }
+}
+
+extension ArrowShape.Ending {
+  /// What a label adds, where the arrowhead does not say it.
+  var suffix: String {
+    switch self {
+    case .delivered, .notCounted: ""
+    case .rejected, .lost, .held, .inFlight: " (\(meaning))"
+    }
+  }
+}

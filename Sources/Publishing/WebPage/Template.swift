@@ -1,0 +1,26 @@
+/// A file from `Assets`, in which `{{name}}` stands for a value or for another such file.
+struct Template {
+  private let text: String
+
+  init(_ name: String) {
+    guard let file = Embedded.files.first(where: { $0.path == name }) else {
+      preconditionFailure("\(name) is not in Assets")
+    }
+    text = file.text
+  }
+
+  /// Replaces each name once, so that braces in a value stay as they are.
+  func filled(with values: [String: String]) -> String {
+    var output: String = ""
+    var rest: Substring = text[...]
+    while let opening = rest.firstRange(of: "{{"),
+      let closing = rest[opening.upperBound...].firstRange(of: "}}")
+    {
+      let name: String = String(rest[opening.upperBound..<closing.lowerBound])
+      output += rest[..<opening.lowerBound]
+      output += values[name] ?? Template(name).text
+      rest = rest[closing.upperBound...]
+    }
+    return output + rest
+  }
+}

@@ -1,0 +1,28 @@
+internal import Language
+internal import Publishing
+internal import Screens
+internal import Simulation
+
+extension EventLoop {
+  /// Performs `:export`.
+  mutating func export(to path: String, _ options: ExportOptions) {
+    guard let format = options.format ?? ExportFormat(path: path) else {
+      return model.refuse("\(path): \(ExportFormat.extensionAdvice)")
+    }
+    let place: String = SessionFile.place(of: path)
+    let name: String = model.openFile.map(runName) ?? "A run of \(model.world.protocolName)"
+    do {
+      try OutputFile.requireFreeOrExported(place)
+      let file: OutputFile = try OutputFile(exportingTo: place, sparing: [])
+      let exporter: RunExporter = RunExporter(
+        model.history, lesson: model.lesson, name: name, options: options)
+      let result: RunExporter.Output = try exporter.export(as: format)
+      file.write(result.text)
+      try file.finish()
+      model.showNotice(
+        "exported: \(path), \(result.contents)" + (result.remark.map { "; \($0)" } ?? ""))
+    } catch {
+      model.refuse((error as? FileError)?.line ?? "\(error)")
+    }
+  }
+}

@@ -1,0 +1,37 @@
+internal import Language
+internal import Publishing
+internal import Screens
+internal import Simulation
+
+/// The folder that `export --course` fills with the built-in lessons.
+struct CourseFolder {
+  let path: String
+
+  /// Writes a page for each lesson, and the index; returns the number of lessons.
+  ///
+  /// Nothing is written until every page is ready and every name is known to be free to use.
+  func write(_ options: ExportOptions) throws -> Int {
+    let site: CourseSite = CourseSite(
+      try BuiltInScenario.lessons.map {
+        CourseSite.Entry(
+          name: $0.name, scenario: try Scenario(parsing: $0.text), group: DemoFile($0).group)
+      })
+    let names: [String] = site.entries.map(\.file) + [CourseSite.indexFile]
+    for name in names { try OutputFile.requireFreeOrExported(inside(path, name)) }
+    try makeFolder(path)
+    let pages: [String] = try site.entries.enumerated().map { place, entry in
+      var model: Model = Model(
+        history: History(entry.scenario.configuration), lesson: Lesson(entry.scenario))
+      if let problem = model.playLesson() { throw fail("\(entry.name): \(problem)") }
+      return try site.page(
+        at: place,
+        RunExporter(model.history, lesson: model.lesson, name: entry.name, options: options))
+    }
+    for (name, text) in zip(names, pages + [site.index]) {
+      let file: OutputFile = try OutputFile(inside(path, name))
+      file.write(text)
+      try file.finish()
+    }
+    return pages.count
+  }
+}

@@ -1,0 +1,48 @@
+internal import Export
+internal import Language
+internal import Platform
+
+/// What an export may replace.
+extension OutputFile {
+  /// A file that replaces no scenario and no session, whatever that is called.
+  convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
+    try self.init(path, sparing: inputs)
+    guard replaced != nil, Self.beginsAsScenario(path) else { return }
+    throw FileError("\(path): this is a scenario or a session; choose another name")
+  }
+
+  /// Refuses to replace anything but an earlier export.
+  static func requireFreeOrExported(_ path: String) throws(FileError) {
+    var status: stat = stat()
+    guard stat(path, &status) == 0 else { return }
+    guard status.st_mode & S_IFMT == S_IFREG else {
+      throw FileError("\(path): this is not a regular file; choose another name")
+    }
+    guard status.st_size == 0 || isExport(readPiece(of: path, from: 0, count: 1_000) ?? []) else {
+      throw FileError(
+        "\(path): this file exists and is not an export; choose another name, or remove it")
+    }
+  }
+
+  /// Whether one of the first lines that are not comments is a line of a scenario.
+  private static func beginsAsScenario(_ path: String) -> Bool {
+    let bytes: [UInt8] = readPiece(of: path, from: 0, count: 100_000) ?? []
+    let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
+    // The added command lets a line such as `world n=4` parse alone.
+    return !isExport(bytes)
+      && TextLines(text).filter { !TextLines.isBlank($0) }.prefix(3).contains {
+        (try? Scenario(parsing: $0 + "\nstep")) != nil
+      }
+  }
+}
+
+/// Whether a file that begins with these bytes is a run that this program exported.
+func isExport(_ bytes: [UInt8]) -> Bool {
+  ["<", "{", "sequenceDiagram", "```mermaid", "@startuml"].contains { bytes.starts(with: $0.utf8) }
+    && bytes.prefix(1_000).contains(exportSignature.utf8)
+}
+
+/// The title for the export of a run that has none: the name of its file.
+func runName(of path: String) -> String {
+  URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
+}

@@ -1,0 +1,148 @@
+internal import ArgumentParser
+internal import Cells
+internal import Language
+internal import PBFT
+internal import Publishing
+internal import Scenarios
+internal import Screens
+internal import Simulation
+
+extension ExportFormat: ExpressibleByArgument {}
+
+/// `pbftscope export FILE -o OUT`: a run as a figure, a web page, a sequence diagram or a recording.
+struct ExportCommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "export",
+    abstract: "Export a run for slides, a wiki or a browser.",
+    discussion: """
+      The extension of the output picks the format:
+        .svg    The space-time diagram as a vector figure
+        .html   One offline page that steps through the run
+        .mmd    A Mermaid sequence diagram (.md: the same in Markdown)
+        .puml   A PlantUML sequence diagram
+        .cast   A recording of the screen for asciinema
+
+      EXAMPLES:
+        pbftscope export 4-equivocation -o lesson.html
+        pbftscope export 1-normal-case --seq 1 -o figure.svg
+        pbftscope export --course -o site
+      """)
+
+  @Argument(
+    help: "A scenario file, the name or number of a demo, or a saved session.", completion: .page,
+    transform: resolveScenarioPath)
+  var file: String?
+
+  @Option(
+    name: [.short, .long], help: "The file to write, or the folder for --course. Default: stdout.",
+    completion: .file())
+  var output: String?
+
+  @Option(help: "The format, whatever the extension. `animation` is a recording as an SVG image.")
+  var format: ExportFormat?
+
+  @Option(help: ArgumentHelp("Start at this step.", valueName: "step"))
+  var from: Int?
+
+  @Option(help: ArgumentHelp("End at this step.", valueName: "step"))
+  var to: Int?
+
+  @Option(
+    help: ArgumentHelp("Export only the messages about this sequence number.", valueName: "n"))
+  var seq: Int?
+
+  @Option(help: ArgumentHelp("Export only the messages of this view.", valueName: "v"))
+  var view: String?
+
+  @Option(help: ArgumentHelp("Export this branch of a run that has several.", valueName: "name"))
+  var branch: String?
+
+  @Flag(help: "Include STATUS messages, heartbeats and repeats that change nothing.")
+  var housekeeping: Bool = false
+
+  @Option(help: "The screen size of a recording, in columns and rows. Default: 100x30.")
+  var size: String?
+
+  @Flag(help: "Write a web page for every lesson, and an index.")
+  var course: Bool = false
+
+  func run() throws {
+    let options: ExportOptions = try makeOptions()
+    if course { return try exportCourse(options) }
+    guard let file else {
+      throw fail(
+        "expected a scenario, a demo or a session, as in `pbftscope export 1-normal-case -o run.html`; or --course"
+      )
+    }
+    guard let format = format ?? output.flatMap(ExportFormat.init(path:)) else {
+      throw fail(
+        output.map { "--output \($0): \(ExportFormat.extensionAdvice)" }
+          ?? "expected --output with a name such as run.html, or --format to print to stdout")
+    }
+    guard size == nil || format == .cast || format == .animation else {
+      throw fail("--size: only a recording has a screen size; leave it out for \(format.rawValue)")
+    }
+    let screenSize: Size? = try size.map(Size.init(option:))
+    // Before the scenario is played, which may take long.
+    let target: OutputFile? = try output.map { try OutputFile(exportingTo: $0, sparing: [file]) }
+    let model: Model = try Model(playing: file)
+    var exporter: RunExporter = RunExporter(
+      model.history, lesson: model.lesson, name: runName(of: file), options: options)
+    exporter.screenSize = screenSize ?? exporter.screenSize
+    let result: RunExporter.Output
+    do throws(ExportError) { result = try exporter.export(as: format) } catch {
+      throw fail("\(file): \(error)")
+    }
+    if let target {
+      target.write(result.text)
+      try target.finishAndReport()
+    } else {
+      try LineWriter.print(text: result.text.dropLast())
+    }
+    if let remark = result.remark { StandardStreams.writeMessage("pbftscope: \(file): \(remark)") }
+  }
+
+  private func makeOptions() throws -> ExportOptions {
+    var options: ExportOptions = ExportOptions()
+    (options.format, options.firstStep, options.lastStep) = (format, from, to)
+    (options.branch, options.includesHousekeeping) = (branch, housekeeping)
+    if let seq {
+      guard seq > 0 else { throw fail("--seq \(seq): expected a sequence number from 1") }
+      options.sequence = SequenceNumber(seq)
+    }
+    if let view {
+      guard let named = ExportOptions.view(named: view) else {
+        throw fail(
+          "--view \(view): expected a view such as 1, or 1.0 for the first view of epoch 1")
+      }
+      options.view = named
+    }
+    return options
+  }
+
+  private func exportCourse(_ options: ExportOptions) throws {
+    var allowed: ExportOptions = ExportOptions()
+    (allowed.format, allowed.includesHousekeeping) = (format == nil ? nil : .html, housekeeping)
+    guard file == nil, size == nil, options == allowed else {
+      throw fail(
+        "--course writes every lesson as HTML; expected only --output FOLDER and --housekeeping")
+    }
+    guard let folder = output, !folder.isEmpty else {
+      throw fail(
+        "--course: expected the folder to write, as in `pbftscope export --course -o site`")
+    }
+    let count: Int = try CourseFolder(path: folder).write(options)
+    try LineWriter.print(
+      text: "\(count) lessons written; open \(inside(folder, CourseSite.indexFile).visible)")
+  }
+}
+
+extension Model {
+  /// A session as it was saved, or a scenario played to its end.
+  fileprivate init(playing file: String) throws {
+    let opened: SessionFile.Opened = try SessionFile.whole(file)
+    for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
+    self.init(history: opened.history, lesson: opened.lesson)
+    if opened.session == nil, let problem = playLesson() { throw fail("\(file): \(problem)") }
+  }
+}

@@ -1,0 +1,183 @@
+import Cells
+import Evidence
+import Export
+import Foundation
+import GoldenSupport
+import Language
+import PBFT
+import Publishing
+import Screens
+import Search
+import SeedSupport
+import Simulation
+import Testing
+
+/// What the exports contain; `make check-exports` has them read by their real readers.
+@Suite struct `Exported runs` {
+  @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
+  func `a random run has one arrow for each copy that was sent`(seed: UInt64) throws {
+    let walk = RandomWalk.outcome(of: seed, mixed: true)
+    let known = ReplicationProtocol.allCases[seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
+    var history = History(walk.configuration.playing(known))
+    for command in walk.commands where history.step < 300 { _ = try? history.perform(command) }
+    let end = min(history.end, 300)
+    var sent: [Int: Message.Kind] = [:]
+    for event in history.traceEvents(in: 1...end).joined() {
+      switch event.kind.ofEither {
+      case .send(let id, let message, _, _, _), .duplicate(let id, _, let message, _, _, _):
+        sent[id] = message.kind
+      default: break
+      }
+    }
+    let run = ExportedRun(history)
+    #expect(
+      Set(try run.arrows(.html, "--to \(end) --housekeeping")) == Set(sent.keys), "seed \(seed)")
+    #expect(try run.page("--to \(end) --housekeeping").steps == Array(0...end), "seed \(seed)")
+    let usual = try run.arrows(.html, "--to \(end)")
+    #expect(!usual.isEmpty && !usual.contains { sent[$0] == .status }, "seed \(seed)")
+    for format in [ExportFormat.svg, .mermaid, .plantuml] {
+      #expect(try run.fittingText(format, "--to \(end)").contains(exportSignature), "seed \(seed)")
+    }
+  }
+
+  @Test(arguments: ["2-primary-crash", "13-falling-behind", "26-four-become-five", "35-why-macs"])
+  func `every format shows the same messages`(demo: String) throws {
+    let run = try ExportedRun(demo: demo)
+    for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
+    {
+      let arrows = try run.arrows(.svg, options)
+      #expect(Set(arrows).count == arrows.count && !arrows.isEmpty)
+      #expect(
+        try run.text(.mermaid, options).matches(of: #/\n  \w+--?(>>|x|\))\w+: /#).count
+          == arrows.count)
+      #expect(try run.text(.plantuml, options).matches(of: #/\w+ o--?>/#).count == arrows.count)
+      #expect(Set(try run.arrows(.html, options)).isSuperset(of: arrows))
+    }
+  }
+
+  @Test func `the options select diagrams`() throws {
+    let run = try ExportedRun(demo: "4-equivocation")
+    #expect(try run.titles("--seq 1 --view 0") == ["Seq 1 in view 0"])
+    #expect(
+      try run.titles("--seq 1") == [
+        "Seq 1 in view 0", "Change to view 1", "Seq 1 in view 1", "Catching up",
+      ])
+    #expect(
+      try run.titles("--view 0") == [
+        "Seq 1 in view 0", "Request 1 of alice again", "Request 1 of bob again",
+      ])
+    #expect(
+      try run.titles("--from 142").contains("Seq 3 in view 1")
+        && !run.titles("--from 142").contains("Seq 1 in view 0"))
+    #expect(
+      try !run.titles().contains("Housekeeping")
+        && run.titles("--housekeeping").contains("Housekeeping"))
+    #expect(
+      try !run.text(.mermaid).contains("STATUS")
+        && run.text(.mermaid, "--housekeeping").contains("STATUS"))
+    #expect(
+      try ExportedRun(demo: "26-four-become-five").titles("--view 1.0").allSatisfy {
+        !$0.hasSuffix("view 0")
+      })
+  }
+
+  @Test func `a crash, a loss, a rejection and a conflict are marked in each diagram format`()
+    throws
+  {
+    let run = try ExportedRun(
+      scenario: """
+        title "Faults"
+        world clients=2 latency=50ms
+        equivocate R0 alice/1>R1,R2 bob/1>R3
+        request alice "put x 1"
+        request bob "put x 2"
+        run 120ms
+        crash R2
+        note "R2 is down"
+        forge R0>R1 PREPARE v0 n1 alice/1
+        hold R1>*
+        run 60ms
+        """)
+    for format in [ExportFormat.svg, .mermaid, .plantuml] {
+      try expectGolden(
+        run.text(format), at: "Tests/IntegrationTests/Exports/Golden/faults.\(format.extensions[0])"
+      )
+    }
+    #expect(try run.text(.markdown) == "```mermaid\n" + run.text(.mermaid) + "```\n")
+  }
+
+  @Test(arguments: [
+    "5-what-if", "15-back-off", "27-the-primary-leaves", "33-no-lie-at-all", "37-a-stale-read",
+  ])
+  func `a lesson that changes branches shows each stop at its moment`(demo: String) throws {
+    let run = try ExportedRun(demo: demo)
+    let (page, moments) = (try run.page(), try #require(run.model.lesson?.reachedMoments))
+    #expect(page.stops == Array(moments.indices) && Set(page.branches).count > 1)
+    for frame in page.frames {
+      guard let stop = frame[3] as? Int, let event = frame[4] as? Int else { continue }
+      var model = run.model
+      model.seek(moments[stop])
+      #expect(
+        frame[1] as? Int == moments[stop].step && page.texts[event] == model.commentary.lastEvent)
+    }
+    #expect(
+      try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == moments.count + 1)
+    #expect(try run.page("--branch main").branches == ["main"])
+  }
+
+  @Test func `compared protocols are all exported`() throws {
+    let run = try ExportedRun(demo: "32-one-lie")
+    for format in [ExportFormat.svg, .mermaid, .plantuml] {
+      let text = try run.fittingText(format, "--branch main --to 31")
+      #expect(
+        ["PBFT", "VR", "Multi-Paxos", "agreement is violated"].allSatisfy(text.contains),
+        "\(format)")
+    }
+    #expect(try run.page().frames.allSatisfy { ($0[7] as? [Any])?.count == 3 })
+  }
+
+  @Test func `a page has the verdict on a buffered message, and none of the speaker's notes`()
+    throws
+  {
+    let run = try ExportedRun(demo: "4-equivocation")
+    #expect(
+      try run.page().texts.contains {
+        $0.contains("buffers the message under rule higher-view-kept")
+      })
+    var record = RunRecord(History(run.model.world.configuration), at: 0)
+    record.follow(run.model.history, at: 1)
+    let buffered = (1...run.model.world.copiesSent).map(record.log.states).filter {
+      $0.dropLast().last?.arrow.fate.mark == .kept
+    }
+    #expect(!buffered.isEmpty)
+    for track in buffered {
+      let id = track[0].arrow.id
+      let later = try #require(run.model.history.sentMessage(of: id)?.copy(id)?.judgedLater)
+      #expect(track.last?.arrow.fate == .judged(later.finding))
+    }
+    #expect(try !run.text(.html).contains("Have the class predict"))
+  }
+
+  @Test
+  func `a page of 1,000 steps is below 1 MB, and a larger run is refused with a range that fits`()
+    throws
+  {
+    let run = try ExportedRun(
+      scenario: "world clients=2 scheme=ideal\nload 300ms\nstep 300\ncrash R0\nstep 2500")
+    #expect(try run.text(.html, "--to 1000").utf8.count < 1_000_000)
+    for format in [ExportFormat.svg, .mermaid, .plantuml, .animation] {
+      let error = #expect(throws: ExportError.self) { try run.text(format) }
+      #expect(
+        error?.description.contains(
+          "narrow it with --seq N, --view V or a range of steps, such as --from 0 --to ") == true)
+      #expect(try run.fittingText(format).contains(exportSignature))
+    }
+    #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
+  }
+
+  @Test func `syntax in a text is escaped`() {
+    #expect("a; #1 <b> end: 值\n".escapedForMermaid == "a#59; #35;1 #60;b#62; end#58; 值#92;n")
+    #expect("-- a//b %x 值".escapedForPlantUML == "<U+002D><U+002D> a/<U+002F>b <U+0025>x <U+503C>")
+    #expect(JSON.string("</script><!--").textForScriptElement == #""\u003c/script>\u003c!--""#)
+  }
+}

@@ -1,0 +1,75 @@
+import Foundation
+import Language
+import Publishing
+import Screens
+import Simulation
+import Testing
+
+/// A run that has been played, and what tests read from its exports.
+struct ExportedRun {
+  var model: Model
+
+  init(_ history: History) { model = Model(history: history) }
+
+  init(scenario text: String) throws {
+    let scenario = try Scenario(parsing: text)
+    model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
+    let problem = model.playLesson()
+    #expect(problem == nil)
+  }
+
+  init(demo: String) throws {
+    try self.init(scenario: RepositoryFiles.text(of: "demos/\(demo).pbft"))
+  }
+
+  /// The export, with options as they are typed.
+  func text(_ format: ExportFormat, _ options: String = "") throws -> String {
+    guard
+      case .export(_, let options) = try FileCommand(
+        parsing: "export \"x\" \(options)", in: Vocabulary())
+    else { throw CancellationError() }
+    return try RunExporter(model.history, lesson: model.lesson, name: "run", options: options)
+      .export(as: format).text
+  }
+
+  /// The export, narrowed as the program suggests if it is too large.
+  func fittingText(_ format: ExportFormat, _ options: String = "") throws -> String {
+    do { return try text(format, options) } catch let error as ExportError {
+      let range = try #require(
+        error.description.components(separatedBy: "such as ").dropFirst().first, "\(error)")
+      return try text(format, options + " " + range)
+    }
+  }
+
+  /// The numbers of the messages that a figure or a web page draws.
+  func arrows(_ format: ExportFormat, _ options: String = "") throws -> [Int] {
+    try text(format, options).components(separatedBy: " data-message=\"").dropFirst()
+      .compactMap { Int($0.prefix(while: \.isNumber)) }
+  }
+
+  /// The titles of a figure's diagrams.
+  func titles(_ options: String = "") throws -> [String] {
+    let description = try text(.svg, options).components(separatedBy: "Space-time diagrams: ")[1]
+    return description.prefix { $0 != "<" }.components(separatedBy: "; ")
+  }
+
+  /// The JSON in a web page.
+  func page(_ options: String = "") throws -> PageContent {
+    let json = try text(.html, options).components(separatedBy: "id=\"data\">")[1].components(
+      separatedBy: "</script>")[0]
+    return PageContent(
+      data: try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]))
+  }
+}
+
+struct PageContent {
+  let data: [String: Any]
+
+  var frames: [[Any]] { data["frames"] as? [[Any]] ?? [] }
+  var texts: [String] { data["texts"] as? [String] ?? [] }
+  var steps: [Int] { frames.compactMap { $0[1] as? Int } }
+  var stops: [Int] { frames.compactMap { $0[3] as? Int } }
+  var branches: [String] {
+    (data["parts"] as? [[String: Any]] ?? []).compactMap { $0["branch"] as? String }
+  }
+}
