@@ -1,6 +1,6 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
-.PHONY: run test test-one dist install uninstall bench pictures format lint clean
+.PHONY: run test test-one check-exports dist install uninstall bench pictures format lint clean
 
 # `make run` is tuned for a short first build; Package.swift says which modules it optimises.
 QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope \
@@ -17,6 +17,9 @@ PREFIX = /usr/local
 
 SWIFT_FILES = Package.swift Sources Tests
 SCRIPTS = $(shell grep -rlE '^.!/bin/sh' .ci Tests) .ci/common.sh
+# Biome formats and lints the style sheet and the script of the exported web page.
+BIOME = PATH=".build/tools/biome/bin:$$PATH" biome
+WEB_FILES = --config-path=.ci/biome.json $(wildcard Sources/*/Assets/*.css Sources/*/Assets/*.js)
 
 run:
 	@.ci/set-up swift ncurses sodium
@@ -43,6 +46,10 @@ test-one:
 	@swift build --product pbftscopePackageTests
 	@SWIFT_BACKTRACE=interactive=no swift test --skip-build --disable-xctest --filter "$${FILTER:-.}"
 
+# Has each export format read by its real reader, and installs those readers.
+check-exports:
+	@.ci/check-exports
+
 # Builds a standalone program and packs it in .build/package.
 dist:
 	@.ci/set-up swift ncurses sodium binutils
@@ -61,20 +68,25 @@ bench:
 	@.ci/package build
 	@.build/package/build/release/pbftscope bench
 
-# Redraws the screenshots in demos/pictures.
+# Redraws the screenshots, the figure and the animation in demos/pictures.
 pictures:
 	@.ci/set-up swift ncurses sodium
 	@$(QUICK_BUILD)
 	@grep -v '^#' demos/pictures/list | while read -r name arguments; do \
 	  echo "demos/pictures/$$name.svg"; \
-	  eval ".build/release/pbftscope shot $$arguments -o demos/pictures/$$name.svg" || exit 1; \
+	  case $$arguments in "export "*) ;; *) arguments="shot $$arguments" ;; esac; \
+	  eval ".build/release/pbftscope $$arguments -o demos/pictures/$$name.svg" || exit 1; \
 	done
 
 format:
 	@swift format --in-place --recursive $(SWIFT_FILES)
+	@.ci/set-up biome
+	@$(BIOME) format --write $(WEB_FILES)
 
 lint:
-	@.ci/set-up swift shellcheck
+	@.ci/set-up swift shellcheck flake8 biome
+	@flake8 --max-line-length=130 Tests/Readers
+	@$(BIOME) ci --colors=off --error-on-warnings $(WEB_FILES)
 	@shellcheck -x --severity=warning $(SCRIPTS)
 	@swift format lint --strict --recursive $(SWIFT_FILES)
 
