@@ -1,5 +1,6 @@
 internal import Language
 internal import PBFT
+internal import Simulation
 
 /// Why a run cannot be exported, and what to do about it.
 package struct ExportError: Error, CustomStringConvertible {
@@ -18,6 +19,13 @@ package struct ExportError: Error, CustomStringConvertible {
     description = "\(reason); narrow it with --seq N, --view V or a range of steps\(example)"
   }
 
+  /// The run has more frames than the format holds.
+  init(tooLarge reason: String, _ frames: [Frame], limit: Int) {
+    let steps: [Int] = frames.map(\.moment.step).sorted()
+    self.init(
+      tooLarge: reason, fitting: (steps[0]...steps[steps.count - 1]).before(steps[limit * 3 / 4]))
+  }
+
   init(noMessagesIn steps: ClosedRange<Int>, _ options: ExportOptions) {
     guard steps.upperBound > 0 else {
       description = "nothing has happened yet at step 0; export a run that has sent a message"
@@ -30,7 +38,7 @@ package struct ExportError: Error, CustomStringConvertible {
     description =
       "there is no message\(wanted.joined()) in steps \(steps.lowerBound) to \(steps.upperBound); "
       + (wanted.isEmpty
-        ? "choose other steps, or add --housekeeping" : "choose another --seq, --view or --branch")
+        ? "export steps in which a message is sent" : "choose another --seq, --view or --branch")
   }
 }
 

@@ -1,4 +1,3 @@
-package import Cells
 package import Language
 internal import PBFT
 package import Screens
@@ -21,34 +20,54 @@ package struct RunExporter {
   let model: Model
   let options: ExportOptions
   let title: String
-  /// The size of the screen in a recording.
-  package var screenSize: Size = Size(columns: 100, rows: 30)
 
   /// Exports a history with the stops that its lesson has reached; `name` serves if it has no title.
   package init(_ history: History, lesson: Lesson?, name: String, options: ExportOptions) {
     model = Model(history: history, lesson: lesson)
-    title = lesson?.scenario.title ?? name
+    title = lesson?.scenario.title.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : $0 } ?? name
     self.options = options
   }
 
+  /// The steps of all branches.
+  package var stepCount: Int { model.history.stepCount }
+
   package func export(as format: ExportFormat) throws(ExportError) -> Output {
-    switch format {
-    case .html: return try webPage()
-    case .cast, .animation: return try recording(isAnimation: format == .animation)
-    case .svg, .mermaid, .markdown, .plantuml:
-      let route: Route = try Route(alongBranchOf: model, options)
-      let clusters: [RecordedCluster] = try record(route, keepingContext: false)[0]
-      guard clusters.contains(where: { !$0.diagrams.isEmpty }) else {
-        throw ExportError(noMessagesIn: route.steps, options)
-      }
-      let notes: [Note] = notes(in: route.parts[0])
-      var output: Output =
-        format == .svg
-        ? try Figure(title: title, clusters: clusters, notes: notes).output()
-        : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
-      output.remark = remarkOnBranches(shown: route.parts[0].branch)
-      return output
+    guard options.size == nil || format == .cast || format == .animation else {
+      throw ExportError(
+        "--size: only a recording has a screen size; leave it out for \(format.rawValue)")
     }
+    let route: Route =
+      format.followsLesson
+      ? try Route(throughStopsOf: model, options) : try Route(alongBranchOf: model, options)
+    var output: Output =
+      switch format {
+      case .html: try webPage(route)
+      case .cast, .animation: try recording(route, isAnimation: format == .animation)
+      case .svg, .mermaid, .markdown, .plantuml: try diagrams(route, as: format)
+      }
+    if options.branch == nil, let other = route.omittedBranches.first {
+      let more: Int = route.omittedBranches.count - 1
+      output.remark =
+        (more == 0 ? "branch \(other) is" : "branch \(other) and \(more) more are")
+        + " left out; --branch \(other) exports it"
+    }
+    return output
+  }
+
+  private func diagrams(_ route: Route, as format: ExportFormat) throws(ExportError) -> Output {
+    let clusters: [RecordedCluster] = try record(route, keepingContext: false)[0]
+    guard clusters.contains(where: { !$0.diagrams.isEmpty }) else {
+      throw ExportError(noMessagesIn: route.steps, options)
+    }
+    let (part, history): (Route.Part, History) = (route.parts[0], model.history)
+    let notes: [Note] = history.notes(along: history.line(of: part.branch)).filter {
+      part.steps.contains($0.step)
+    }
+    let title: String =
+      title + (history.branches.count > 1 ? " (branch \(history.branches[part.branch].name))" : "")
+    return format == .svg
+      ? try Figure(title: title, clusters: clusters, notes: notes).output()
+      : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
   /// The clusters of each part of a route.
@@ -62,20 +81,6 @@ package struct RunExporter {
       throw ExportError(noMessagesIn: route.steps, options)
     }
     return parts
-  }
-
-  private func notes(in part: Route.Part) -> [Note] {
-    model.history.notes(along: model.history.line(of: part.branch)).filter {
-      part.steps.contains($0.step)
-    }
-  }
-
-  private func remarkOnBranches(shown: Int) -> String? {
-    let names: [String] = model.history.branches.map(\.name)
-    guard options.branch == nil, names.count > 1 else { return nil }
-    let other: String = names[shown == 0 ? 1 : 0]
-    return
-      "this is branch \(names[shown]) of \(names.count) branches; --branch \(other) exports another"
   }
 }
 

@@ -52,6 +52,7 @@ class MermaidTest(BrowserTest):
             with self.subTest(demo):
                 path = export(demo, f"{demo}.mmd", "--branch", "main")
                 self.render(path)
+                self.assertGreater(self.arrow_count(), 20)
                 self.assertEqual(self.arrow_count(), len(re.findall(r"(?m)^  \w+--?(?:>>|x|\))\w+: ", path.read_text())))
 
     def test_arrows_match_the_trace(self):

@@ -111,9 +111,9 @@ class WebPageTest(BrowserTest):
             self.assertNotIn(reason, self.find("body").text)
             self.assertEqual((self.find_all(".right"), self.find("#awaited").text), ([], ""))
             self.press(Keys.SPACE)
-        self.press(Keys.PAGE_UP)
+        self.press(Keys.PAGE_UP, Keys.PAGE_UP)
         self.find(".choices button").click()
-        for words in ("Not quite. R3 just ignores", "Answer: Requests had waited too long", reason):
+        for words in ("Stop 8 of", "Not quite. R3 just ignores", "Answer: Requests had waited too long", reason):
             self.assertIn(words, self.find("#lesson").text)
 
     def test_both_themes_fit_a_phone_and_a_projector(self):

@@ -77,16 +77,23 @@ package struct DiagramIndex: Sendable {
         where: replying.contains) ?? subjects.last
   }
 
-  /// Gives messages one subject until they pause for a while.
+  /// Gives messages one subject until they pause for a while, or there are too many for one diagram.
   private struct Burst {
+    static let longest: Int = 200
+
     let pause: Duration
     let named: (Instant) -> Subject
     var times: ClosedRange<Instant>?
+    var count: Int = 0
 
     mutating func subject(_ record: MessageLog.Record) -> Subject {
-      let start: Instant =
-        times.flatMap { record.sent <= $0.upperBound + pause ? $0.lowerBound : nil } ?? record.sent
-      times = start...record.sent
+      var start: Instant = record.sent
+      if let times, record.sent <= times.upperBound + (count < Self.longest ? pause : .seconds(0)) {
+        start = times.lowerBound
+      } else {
+        count = 0
+      }
+      (times, count) = (start...record.sent, count + 1)
       return named(start)
     }
   }
@@ -122,6 +129,14 @@ package struct DiagramIndex: Sendable {
       if subject.isSecondary { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
+    // The first request is drawn as the normal one, so it must not be one that every receiver rejected.
+    let rejected: [Digest] =
+      digests.count < 2
+      ? []
+      : digests.filter { digest in
+        arrows.allSatisfy { $0.message.requestDigest != digest || $0.fate.mark == .refused }
+      }
+    digests = digests.filter { !rejected.contains($0) } + rejected
     let clients: [Principal] = world.clients.map { Principal.client($0.id) }.filter { client in
       arrows.contains { $0.from == client || $0.to == client }
     }

@@ -19,6 +19,15 @@ extension Message {
     switch self {
     case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }
     case .newView(let message): message.prePrepares.contains { $0.sequence == n }
+    case .benign(let message):
+      switch message.content {
+      case .doViewChange(let log, _), .startView(let log), .newState(let log),
+        .recoveryResponse(_, let log?):
+        log.start < n && n <= log.end
+      case .promise(let entries), .learn(let entries): entries.contains { $0.sequence == n }
+      case .ask: false
+      default: sequence == n
+      }
     default: sequence == n
     }
   }

@@ -72,7 +72,7 @@ package struct MessageDiagram: Hashable, Sendable {
   package let nodes: [Principal]
   package let columns: [Message.Kind]
   package let arrows: [Arrow]
-  /// The requests proposed or voted for, in order of appearance; more than one is a conflict.
+  /// The requests proposed or voted for, in order of appearance but rejected ones last; more than one is a conflict.
   package let digests: [Digest]
   /// What the time axis covers; never empty.
   package let times: ClosedRange<Instant>

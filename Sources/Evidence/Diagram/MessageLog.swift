@@ -56,14 +56,6 @@ package struct MessageLog: Sendable {
     return log
   }
 
-  /// How many earlier steps are needed to draw the diagrams of a moment.
-  ///
-  /// A request takes about 2n² steps in PBFT, and 3n elsewhere.
-  package static func window(for world: World) -> Int {
-    let count: Int = world.settings.machineCount
-    return world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
-  }
-
   /// Adds the events of one step to a complete log.
   mutating func append(_ events: [TraceEvent], at step: Int, in known: ReplicationProtocol) {
     self.step = step
@@ -82,8 +74,10 @@ package struct MessageLog: Sendable {
   /// Catches up with the present step of a history.
   package mutating func follow(_ history: History) {
     step = history.step
-    // Between one and two windows are kept.
-    let window: Int = Self.window(for: history.world)
+    // Between one and two windows are kept; a request takes about 2n² steps in PBFT, and 3n elsewhere.
+    let count: Int = history.world.settings.machineCount
+    let window: Int =
+      history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
     let first: Int = max(step / window - 1, 0) * window + 1
     if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
       (records, covered, ledger) = ([], first..<first, CostLedger())

@@ -26,6 +26,9 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
+  /// Whether it goes through a lesson's stops, whatever their branches; the others show one branch.
+  package var followsLesson: Bool { self == .html || self == .cast || self == .animation }
+
   /// The format that a file's extension selects.
   package init?(path: String) {
     let name: String = path.lowercased()

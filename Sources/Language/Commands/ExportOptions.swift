@@ -9,6 +9,8 @@ package struct ExportOptions: Hashable, Sendable {
   package var sequence: SequenceNumber?
   package var view: View?
   package var branch: String?
+  /// The screen size of a recording, as in `80x24`.
+  package var size: String?
   package var includesHousekeeping: Bool = false
 
   package init() {}
@@ -27,7 +29,7 @@ package struct ExportOptions: Hashable, Sendable {
     let values: [(name: String, value: String?)] = [
       ("format", format?.rawValue), ("from", firstStep.map(String.init)),
       ("to", lastStep.map(String.init)), ("seq", sequence.map { "\($0.number)" }),
-      ("view", view?.name), ("branch", branch),
+      ("view", view?.name), ("branch", branch), ("size", size),
     ]
     return values.compactMap { name, value in value.map { "--\(name) \($0)" } }
       + (includesHousekeeping ? ["--housekeeping"] : [])
@@ -39,6 +41,7 @@ package struct ExportOptions: Hashable, Sendable {
     Completion("--from", "start at this step"), Completion("--to", "end at this step"),
     Completion("--branch", "export this branch"),
     Completion("--format", "choose the format, whatever the extension"),
+    Completion("--size", "the screen size of a recording, such as 80x24"),
     Completion("--housekeeping", "include STATUS messages and repeats"),
   ]
 }
@@ -65,6 +68,8 @@ extension Parser {
         options.view = try word(as: "a view", "a view, such as 1", convert: ExportOptions.view)
       } else if take(option: "branch") {
         options.branch = try word("the name of a branch, such as main").text
+      } else if take(option: "size") {
+        options.size = try word("columns and rows, such as 80x24").text
       } else if take(option: "housekeeping") {
         options.includesHousekeeping = true
       } else {

@@ -57,7 +57,7 @@ package enum FileCommand: Hashable, Sendable {
 extension Parser {
   fileprivate mutating func fileCommand() throws(LanguageError) -> FileCommand {
     if take("save") { return .save(try path()) }
-    if take("export") { return .export(try path(), try exportOptions()) }
+    if take("export") { return .export(try exportPath(), try exportOptions()) }
     if take("open") { return try open() }
     if let first = next, take("world") {
       guard !isAtEnd else { throw unexpected("a setting such as n=7") }
@@ -79,6 +79,13 @@ extension Parser {
     skip()
     if name.text.lowercased() == "again" { return .openAgain }
     return .open(name.text)
+  }
+
+  /// A file name, which needs no quotation marks if it is one word with an extension.
+  private mutating func exportPath() throws(LanguageError) -> String {
+    guard let name = next, name.kind == .word, name.text.contains(".") else { return try path() }
+    skip()
+    return name.text
   }
 
   private mutating func path() throws(LanguageError) -> String {

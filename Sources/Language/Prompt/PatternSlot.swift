@@ -28,8 +28,6 @@ enum PatternSlot: String {
   case sentence = "SENTENCE"
   /// One token as a file name: in quotation marks, and with `.pbft` if it has no extension.
   case file = "FILE"
-  /// One token as a file name in quotation marks, with no extension added.
-  case path = "PATH"
   /// The rest of the line as the groups of a partition.
   case groups = "GROUPS"
 
@@ -58,7 +56,6 @@ extension PatternMatcher {
     case .quotation: return token(at: start) { $0.kind == .quoted ? quoted($0.text) : nil }
     case .key: return token(at: start) { Self.isKey($0.text) ? written($0.text) : nil }
     case .file: return token(at: start, Self.fileName)
-    case .path: return token(at: start) { quoted($0.text) }
     case .rest: return rest(from: start).map { ([$0], terms.count) }
     case .sentence: return rest(from: start).map { ([quoted($0)], terms.count) }
     case .groups: return groups(from: start).map { ([$0], terms.count) }

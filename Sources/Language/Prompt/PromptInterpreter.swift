@@ -109,7 +109,10 @@ extension PromptCommand {
   package static func interpreting(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
-    guard let interpreter = PromptInterpreter(line, in: context) else { throw error }
+    guard let interpreter = PromptInterpreter(line, in: context) else {
+      // The usual reason is a quotation mark that is not closed.
+      throw PromptInterpreter(line + "\"", in: context)?.advising(error, at: error) ?? error
+    }
     switch interpreter.outcome {
     case .commands(let commands): return commands
     case .problem(let problem): throw interpreter.advising(problem, at: error)

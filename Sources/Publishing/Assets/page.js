@@ -4,7 +4,7 @@
 //   line     [[string, CSS classes], ...]
 //   card     [title line, is crashed, status lines, sequence lines, log lines]
 //   content  [name text, [[field text, value text, meaning text], ...]]
-//   part     {branch, clusters: [{name, messages: {id: message}}]}; a new part begins where a lesson goes back
+//   part     {branch, clusters: [{id: message}]}; a new part begins where a lesson goes back
 //   message  [sender text, recipient text, [[step, content, verdict text], ...]]
 //   frame    [part, step, milliseconds, stop, event text, awaited text, note text, [state of each cluster]]
 //   state    [diagram, heading line, cards, client lines, violation text]
@@ -60,10 +60,8 @@ const rows = (lines) => lines.map((line) => element("div", "", ...spans(line)));
 const views = data.parts[0].clusters.map((_, index) => {
   const root = byId("cluster").content.firstElementChild.cloneNode(true);
   const view = { index, root, template: null, select: root.querySelector("select") };
-  view.select.addEventListener("change", () => {
-    showDiagram(view, Number(view.select.value));
-    view.select.blur();
-  });
+  root.querySelector(".legend").append(byId(`legend-${index}`).content);
+  view.select.addEventListener("change", () => showDiagram(view, Number(view.select.value)));
   root
     .querySelector(".drawing")
     .addEventListener("click", (event) => chooseMessage(view, nearestArrow(view, event)));
@@ -208,7 +206,7 @@ function markChosenArrow(view) {
 /** A message with its states up to the present step. */
 function message(cluster, id) {
   const { part, step } = frames[position];
-  const [from, to, states] = data.parts[part].clusters[cluster].messages[id];
+  const [from, to, states] = data.parts[part].clusters[cluster][id];
   return { from: text(from), to: text(to), states: states.filter(([since]) => since <= step) };
 }
 
@@ -278,7 +276,7 @@ function showLesson() {
       element(
         "p",
         "",
-        "This lesson pauses at stops to explain the run. Choose Next stop to begin, or Play to watch each step.",
+        "This lesson pauses at stops to explain the run. Choose Next stop to begin, or Play to watch each step. Other keys and tabs that it mentions are those of the PBFTScope program.",
       ),
     );
     return;
@@ -293,18 +291,22 @@ function question(stop) {
   const { id, choices, answer } = stop.question;
   const reveal = (guess) => {
     guesses.set(id, guess);
-    show(position);
+    // The answer describes the run as it is at the stop that reveals it.
+    const revealing = stopPositions.find((index) => {
+      const other = data.stops[frames[index].stop];
+      return other.revealsAnswer && other.question.id === id;
+    });
+    go(Math.max(revealing ?? 0, position));
   };
   const buttons = choices.map((choice, index) => button(choice, () => reveal(index)));
-  if (isQuestionOpen())
+  if (isQuestionOpen()) {
+    const giveUp = button("Show the answer", () => reveal(-1));
+    const reminder = "This stop explains the answer, once you ask for it.";
     return [
-      element(
-        "div",
-        "choices",
-        ...buttons,
-        button("Show the answer", () => reveal(-1)),
-      ),
+      element("div", "choices", ...buttons, giveUp),
+      element("p", "quiet", stop.revealsAnswer ? reminder : ""),
     ];
+  }
   for (const node of buttons) node.disabled = true;
   const list = element("div", "choices", ...buttons);
   if (!answer) return [list, element("p", "quiet", "This run ends before the answer.")];
@@ -358,8 +360,9 @@ function show(index) {
   views.forEach(showCluster);
   showMessage();
   byId("note").textContent = frame.note === null ? "" : `Note: ${text(frame.note)}`;
+  // With several clusters, the sentence is about the first, whose heading starts with its name.
   byId("event").textContent =
-    (views.length > 1 ? `${data.parts[0].clusters[0].name}: ` : "") + text(frame.event);
+    (views.length > 1 ? data.lines[frame.states[0][1]][0][0] : "") + text(frame.event);
   // What is awaited could give away the answer.
   byId("awaited").textContent = isQuestionOpen() ? "" : text(frame.awaited);
   const branch = data.parts.some((part) => part.branch !== data.parts[0].branch)
@@ -377,6 +380,7 @@ function show(index) {
 function go(index) {
   pause();
   show(index);
+  if (frames[position].stop !== null) byId("lesson").scrollIntoView({ block: "nearest" });
   // Browsers limit how often a page may change its address.
   clearTimeout(addressTimer);
   addressTimer = setTimeout(() => history.replaceState(null, "", address(frames[position])), 400);
@@ -391,7 +395,9 @@ const address = (frame) =>
 function followAddress() {
   const exact = frames.findIndex((frame) => address(frame) === location.hash);
   const step = Number(/^#step-(\d+)/.exec(location.hash)?.[1] ?? 0);
-  show(exact >= 0 ? exact : frames.findIndex((frame) => frame.step >= step));
+  const later = frames.findIndex((frame) => frame.step >= step);
+  pause();
+  show(exact >= 0 ? exact : later >= 0 ? later : frames.length - 1);
 }
 
 function pause() {
@@ -444,7 +450,7 @@ for (const [id, action] of Object.entries(actions)) {
   });
 }
 document.addEventListener("keydown", (event) => {
-  const isOwnKey = event.target.matches?.(event.key === " " ? "button, select, summary" : "select");
+  const isOwnKey = event.key === " " && event.target.matches?.("button, select, summary");
   if (!Object.hasOwn(keys, event.key) || isOwnKey || event.ctrlKey || event.altKey || event.metaKey)
     return;
   event.preventDefault();

@@ -1,49 +1,28 @@
-internal import Evidence
-internal import PBFT
-
 /// The drawing of one message; its pattern and its end say what happened, so colour is not needed.
 struct ArrowShape {
-  enum Ending: CaseIterable {
-    case delivered, notCounted, rejected, lost, held, inFlight
-
-    init(_ arrow: MessageDiagram.Arrow) {
-      self =
-        switch arrow.fate.mark {
-        case .lost, .withheld: .lost
-        case .held: .held
-        case .onItsWay: .inFlight
-        case .refused: .rejected
-        default: arrow.isVoteForOtherRequest ? .notCounted : .delivered
-        }
-    }
-
-    /// Its meaning in a legend.
-    var meaning: String {
-      switch self {
-      case .delivered: "delivered"
-      case .notCounted: "vote for another request"
-      case .rejected: "rejected"
-      case .lost: "lost"
-      case .held: "held back"
-      case .inFlight: "in flight"
-      }
-    }
-  }
-
   let start: Point
   let end: Point
-  let ending: Ending
+  let ending: ArrowEnding
   /// 0 for the first request of a diagram, and above that for each request that conflicts with it.
   var rival: Int = 0
+  /// Whether it was altered on its way.
+  var isAltered: Bool = false
   /// How far a message in flight has come, from 0 to 1.
   var progress: Double = 1
 
   private static let rivalDashes: [String] = ["7 3", "9 3 2 3", "4 4"]
 
   func markup(_ pen: SVGPen) -> String {
+    guard isAltered else { return line(pen) }
+    let centre: Point = start.moved(towards: end, by: min(0.35, progress))
+    return line(pen) + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(pen.hollow)/>"
+  }
+
+  private func line(_ pen: SVGPen) -> String {
     let dashes: String? = rival == 0 ? nil : Self.rivalDashes[(rival - 1) % Self.rivalDashes.count]
     // Marks stand before the head, because several arrows share one end.
-    let mark: Point = start.moved(towards: end, by: min(1 - 24 / length, 0.74))
+    let mark: Point = start.moved(
+      towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch ending {
     case .delivered: return arrow(dashes, pen)
     case .notCounted:

@@ -11,21 +11,18 @@ extension DiagramPanel {
     lanes.flatMap { node -> [String] in
       let name: String = pen.text(
         "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
-      guard case .replica(let id) = node else {
-        return [name, segment(of: node, from: Self.left, to: right, isCrashed: false)]
-      }
-      return [name] + states(of: id) { lane(of: id, at: $0).line }
+      return [name] + states(of: node) { lane(of: node, at: $0).line }
     }
   }
 
   /// The crashes and restarts, which lie above the arrows.
   var crashMarkup: [String] {
-    cluster.world.machines.flatMap { id in states(of: id) { lane(of: id, at: $0).marks } }
+    lanes.flatMap { node in states(of: node) { lane(of: node, at: $0).marks } }
   }
 
   /// What `draw` gives at the last step; for the web page, at each step at which that changes.
-  private func states(of id: ReplicaID, draw: (Int) -> String) -> [String] {
-    let changes: [Int] = cluster.record.health(of: id).map(\.step) + [0, recorded.proposalStep]
+  private func states(of node: Principal, draw: (Int) -> String) -> [String] {
+    let changes: [Int] = cluster.record.health(of: node).map(\.step) + [0, recorded.proposalStep]
     let steps: [Int] =
       pen.isForWebPage
       ? changes.filter { $0 <= recorded.lastShownStep }.sorted() : [recorded.lastShownStep]
@@ -43,26 +40,25 @@ extension DiagramPanel {
 
   /// Whether any line is dashed because its replica is crashed.
   var showsCrash: Bool {
-    cluster.world.machines.contains { id in
-      cluster.record.health(of: id, at: recorded.steps.lowerBound - 1).isCrashed
-        || cluster.record.health(of: id).contains {
+    lanes.contains { node in
+      cluster.record.health(of: node, at: recorded.steps.lowerBound - 1)?.isCrashed == true
+        || cluster.record.health(of: node).contains {
           $0.isCrashed && (recorded.steps.lowerBound...recorded.lastShownStep).contains($0.step)
         }
     }
   }
 
-  /// A replica's line as it is at a step.
-  private func lane(of id: ReplicaID, at step: Int) -> (line: String, marks: String) {
-    let node: Principal = .replica(id)
+  /// A node's line as it is at a step.
+  private func lane(of node: Principal, at step: Int) -> (line: String, marks: String) {
     let start: Int = min(recorded.steps.lowerBound - 1, step)
-    var isCrashed: Bool = cluster.record.health(of: id, at: start).isCrashed
-    let role: String = role(of: id, at: step, wasCrashed: isCrashed)
-    let isFaulty: Bool = isCrashed || cluster.record.health(of: id, at: step).isFaulty
+    var isCrashed: Bool = cluster.record.health(of: node, at: start)?.isCrashed == true
+    let role: String = isCrashed ? "crashed" : role(of: node, at: step)
+    let isFaulty: Bool = isCrashed || cluster.record.health(of: node, at: step)?.isFaulty == true
     var markup: String =
       role.isEmpty
       ? "" : pen.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .quiet, size: 11)
     var (position, marks): (Double, String) = (Self.left, "")
-    for change in cluster.record.health(of: id)
+    for change in cluster.record.health(of: node)
     where change.step > start && change.step <= step && change.isCrashed != isCrashed {
       let next: Double = min(
         max(x(of: change, at: node), position + (position == Self.left ? 0 : 16)), right)
@@ -98,7 +94,7 @@ extension DiagramPanel {
   }
 
   /// Where a change stands: a crash after the replica's last arrow, and a restart before its next one.
-  private func x(of change: RunRecord.Health, at node: Principal) -> Double {
+  private func x(of change: DiagramSource.Health, at node: Principal) -> Double {
     guard change.step <= recorded.steps.upperBound else { return right }
     var ends: [(step: Int, x: Double)] = []
     for track in recorded.tracks {
@@ -113,11 +109,13 @@ extension DiagramPanel {
       : ends.filter { $0.step >= change.step }.map { $0.x - 16 }.min() ?? right
   }
 
-  private func role(of id: ReplicaID, at step: Int, wasCrashed: Bool) -> String {
-    if wasCrashed { return "crashed" }
+  private func role(of node: Principal, at step: Int) -> String {
+    let health: DiagramSource.Health? = cluster.record.health(of: node, at: step)
+    if health?.hasTwin == true { return "two copies" }
+    var words: [String] = health?.isFaulty == true ? ["faulty"] : []
+    guard case .replica(let id) = node, step >= recorded.proposalStep, diagram.subject.view != nil
+    else { return words.joined() }
     let settings: Settings = cluster.world.settings(of: recorded.view)
-    var words: [String] = cluster.record.health(of: id, at: step).isFaulty ? ["faulty"] : []
-    guard step >= recorded.proposalStep, diagram.subject.view != nil else { return words.joined() }
     if !settings.members.contains(id) { return "not a member" }
     if settings.primary(of: recorded.view) == id {
       if case .viewChange = diagram.subject, words.isEmpty { words.append("new") }

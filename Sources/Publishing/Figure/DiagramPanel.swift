@@ -25,7 +25,9 @@ struct DiagramPanel {
     (self.recorded, self.cluster, self.lanes, self.pen) = (recorded, cluster, lanes, pen)
     headings = cluster.formatter.headings(of: recorded.diagram)
     let widest: Double = headings.map { SVGPen.width(of: $0, size: 13) }.max() ?? 0
-    columnWidth = max(widest + 8, headings.count > 2 ? 92 : 124).rounded()
+    // All-to-all arrows of many replicas need wider columns.
+    let least: Double = (headings.count > 2 ? 92 : 124) + 9 * Double(max(lanes.count - 7, 0))
+    columnWidth = max(widest + 8, least).rounded()
   }
 
   var diagram: MessageDiagram { recorded.diagram }
@@ -33,7 +35,8 @@ struct DiagramPanel {
 
   /// The distance from the top to the first line.
   private var top: Double { pen.isForWebPage ? 42 : 76 }
-  private var pitch: Double { lanes.count > 9 ? 32 : 48 }
+  private var isDense: Bool { lanes.count > 9 }
+  private var pitch: Double { isDense ? 36 : 48 }
   var right: Double { x(column: headings.count) + 14 }
   var width: Double { max(right + 22, SVGPen.width(of: title, size: 15)) }
   var height: Double { top + pitch * Double(lanes.count - 1) + 24 }
@@ -65,11 +68,11 @@ struct DiagramPanel {
 
   private var columns: [String] {
     let borders: [String] = (0...headings.count).map {
-      pen.line(
-        from: Point(x: x(column: $0), y: top - 18), to: Point(x: x(column: $0), y: height - 10),
-        dashes: "2 3")
+      "M\(Point(x: x(column: $0), y: top - 18).text)V\((height - 10).svgText)"
     }
-    return [pen.group(.quiet, attributes: " stroke-width=\"0.5\"", borders.joined())]
+    let path: String =
+      "<path d=\"\(borders.joined())\" stroke-width=\"0.5\" stroke-dasharray=\"2 3\"/>"
+    return [pen.group(.quiet, path)]
       + headings.indices.map { index in
         pen.text(
           headings[index], at: Point(x: x(column: index) + columnWidth / 2, y: top - 24),
@@ -89,15 +92,18 @@ struct DiagramPanel {
       copies[path, default: 0] += 1
       for index in pen.isForWebPage ? track.indices : track.indices.suffix(1) {
         let arrow: MessageDiagram.Arrow = track[index].arrow
-        let shape: ArrowShape = shape(of: arrow, offset: offset)
+        var shape: ArrowShape = shape(of: arrow, offset: offset)
+        shape.isAltered = arrow.message != track[0].arrow.message
         let steps: String = SVGPen.shown(
           from: track[index].step, until: index + 1 < track.count ? track[index + 1].step : nil)
+        let letter: String = letter(on: arrow, shape)
+        let isMarked: Bool = shape.ending != .delivered || shape.isAltered || !letter.isEmpty
         let attributes: String =
           " data-message=\"\(arrow.id)\"" + (pen.isForWebPage ? steps + flight(arrow) : "")
-        let letter: String = letter(on: arrow, shape)
+          + (isDense && !isMarked && !pen.isForWebPage ? " stroke-width=\"0.4\"" : "")
         drawn.append(
           (
-            shape.ending != .delivered || !letter.isEmpty,
+            isMarked,
             pen.group(ink(of: arrow), attributes: attributes, shape.markup(pen) + letter)
           ))
       }
@@ -116,7 +122,7 @@ struct DiagramPanel {
     let column: Int = column(of: arrow)
     return ArrowShape(
       start: Point(x: x(column: column) + offset, y: y(arrow.from)),
-      end: Point(x: x(column: column + 1), y: y(arrow.to)), ending: ArrowShape.Ending(arrow),
+      end: Point(x: x(column: column + 1), y: y(arrow.to)), ending: ArrowEnding(arrow),
       rival: diagram.side(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
       progress: pen.isForWebPage ? 1 : min(max(arrow.extent(at: cluster.world.now), 0.2), 0.85))
   }

@@ -53,7 +53,7 @@ struct Figure {
 
   private var document: String {
     let panels: [[DiagramPanel]] = clusters.map { cluster in
-      let lanes: [Principal] = cluster.participants
+      let lanes: [Principal] = [cluster].participants
       return Self.inSequenceOrder(cluster.diagrams).map {
         DiagramPanel($0, of: cluster, lanes: lanes, pen: pen)
       }

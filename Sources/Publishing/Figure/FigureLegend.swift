@@ -1,4 +1,5 @@
 internal import Evidence
+internal import PBFT
 
 /// A sample and a few words for each unusual kind of line in some diagrams.
 struct FigureLegend {
@@ -14,9 +15,11 @@ struct FigureLegend {
 
   init(of panels: [DiagramPanel], pen: SVGPen) {
     let (start, end): (Point, Point) = (Point(x: 0, y: 8), Point(x: Self.sampleWidth - 4, y: 8))
-    func entry(_ ending: ArrowShape.Ending, rival: Int = 0, _ meaning: String) -> Entry {
+    func entry(_ ending: ArrowEnding, rival: Int = 0, isAltered: Bool = false, _ meaning: String)
+      -> Entry
+    {
       let shape: ArrowShape = ArrowShape(
-        start: start, end: end, ending: ending, rival: rival, progress: 0.7)
+        start: start, end: end, ending: ending, rival: rival, isAltered: isAltered, progress: 0.7)
       let tip: String =
         ending == .inFlight && pen.isForWebPage
         ? pen.ring(at: start.moved(towards: end, by: 0.7), radius: 3) : ""
@@ -27,12 +30,17 @@ struct FigureLegend {
     let arrows: [MessageDiagram.Arrow] = panels.flatMap {
       pen.isForWebPage ? $0.recorded.tracks.joined().map(\.arrow) : $0.diagram.arrows
     }
-    let endings: Set<ArrowShape.Ending> = Set(arrows.map(ArrowShape.Ending.init))
-    var entries: [Entry] = ArrowShape.Ending.allCases.filter(endings.contains).map {
+    let endings: Set<ArrowEnding> = Set(arrows.map(ArrowEnding.init))
+    var entries: [Entry] = ArrowEnding.allCases.filter(endings.contains).map {
       entry($0, $0.meaning)
     }
     if panels.contains(where: { $0.diagram.digests.count > 1 }) {
       entries.append(entry(.delivered, rival: 1, "conflicting request"))
+    }
+    if panels.flatMap(\.recorded.tracks).contains(where: {
+      $0[0].arrow.message != $0[$0.count - 1].arrow.message
+    }) {
+      entries.append(entry(.delivered, isAltered: true, "altered on its way"))
     }
     if panels.contains(where: \.showsCrash) {
       entries.append(

@@ -24,7 +24,7 @@ extension Double {
 
 /// Writes SVG elements for a figure, or for the web page, whose style sheet colours them.
 struct SVGPen {
-  /// Attributes that everything in a drawing inherits.
+  /// Attributes that everything in a figure inherits; `page.css` has the same.
   static let defaults: String =
     "font-family=\"Helvetica,Arial,'Liberation Sans',sans-serif\" font-size=\"13\" stroke-width=\"1.2\""
 

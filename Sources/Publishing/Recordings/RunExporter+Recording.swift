@@ -23,30 +23,30 @@ extension RunExporter {
   private static let castFrameLimit: Int = 5_000
   private static let animationFrameLimit: Int = 200
 
-  func recording(isAnimation: Bool) throws(ExportError) -> Output {
-    let route: Route = try Route(throughStopsOf: model, options)
+  func recording(_ route: Route, isAnimation: Bool) throws(ExportError) -> Output {
+    guard let size = Size(ofScreen: options.size ?? "100x30") else {
+      throw ExportError("--size \(options.size ?? ""): \(Size.screenAdvice)")
+    }
     let stops: [StopSummary] = stops
-    var frames: [Frame] = []
-    try visitFrames(
-      of: route, options.selectsMessages ? try record(route, keepingContext: true) : [],
-      hasStops: !stops.isEmpty
-    ) { frame, _ in frames.append(frame) }
+    let frames: [Frame] = try frames(of: route, hasStops: !stops.isEmpty)
     let schedule: [(frame: Frame, milliseconds: Int)] = Self.schedule(frames, stops)
     let limit: Int = isAnimation ? Self.animationFrameLimit : Self.castFrameLimit
     guard schedule.count <= limit else {
       throw ExportError(
         tooLarge:
           "the recording would have \(schedule.count) screens, and this format holds \(limit)",
-        fitting: route.steps.before(route.steps.lowerBound + limit / (2 * route.parts.count)))
+        frames,
+        limit: limit)
     }
     var screen: Model = stops.isEmpty ? Model(history: model.history) : model
-    var recording: Recording = Recording(title: title, size: screenSize, theme: screen.theme)
+    var recording: Recording = Recording(title: title, size: size, theme: screen.theme)
     for (frame, milliseconds) in schedule {
-      let cells: CellBuffer = screen.picture(at: frame.moment, stop: frame.stop, size: screenSize)
-      let note: String? = screen.history.note(at: frame.moment.step)
+      let labels: [String] = [
+        frame.stop.map { Self.marker(for: stops[$0], number: $0 + 1) }, frame.note,
+      ].compactMap { $0 }
       recording.append(
-        cells, milliseconds: max(milliseconds, note.map(Self.readingTime) ?? 0),
-        marker: frame.stop.map { Self.marker(for: stops[$0], number: $0 + 1) } ?? note)
+        screen.picture(at: frame.moment, stop: frame.stop, size: size), milliseconds: milliseconds,
+        marker: labels.isEmpty ? nil : labels.joined(separator: " Note: "))
     }
     let seconds: Int = (recording.milliseconds + 500) / 1_000
     let narration: String = frames.compactMap(\.stop).map { stops[$0].text }.joined(separator: " ")
@@ -62,15 +62,18 @@ extension RunExporter {
     var schedule: [(frame: Frame, milliseconds: Int)] = []
     var run: [Frame] = []
     for frame in frames {
-      guard let stop = frame.stop else {
+      guard frame.stop != nil || frame.note != nil else {
         run.append(frame)
         continue
       }
-      let count: Int = min(run.count, Pace.longestRun / Pace.shortestScreen)
+      let isHurried: Bool = !stops.isEmpty && run.count * Pace.event > Pace.longestRun
+      let count: Int = isHurried ? min(run.count, Pace.longestRun / Pace.shortestScreen) : run.count
       schedule += (0..<count).map {
-        (run[$0 * run.count / count], min(Pace.event, Pace.longestRun / count))
+        (run[$0 * run.count / count], isHurried ? Pace.longestRun / count : Pace.event)
       }
-      schedule.append((frame, pause(at: stops[stop])))
+      schedule.append(
+        (frame, (frame.stop.map { pause(at: stops[$0]) } ?? 0) + (frame.note.map(readingTime) ?? 0))
+      )
       run = []
     }
     schedule += run.map { ($0, Pace.event) }

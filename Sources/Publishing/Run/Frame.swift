@@ -10,6 +10,7 @@ struct Frame {
   let moment: Moment
   /// The lesson's stop at this moment; a step with several stops has a frame for each.
   let stop: Int?
+  let note: String?
 }
 
 extension RunExporter {
@@ -19,13 +20,22 @@ extension RunExporter {
     return all.allSatisfy(\.isEmpty) ? [] : all
   }
 
+  /// The frames of a route, found without computing their contents.
+  func frames(of route: Route, hasStops: Bool) throws(ExportError) -> [Frame] {
+    var frames: [Frame] = []
+    let clusters: [[RecordedCluster]] =
+      options.selectsMessages ? try record(route, keepingContext: true) : []
+    visitFrames(of: route, clusters, hasStops: hasStops) { frame, _ in frames.append(frame) }
+    return frames
+  }
+
   /// Calls `body` for each frame of a route, with the model at that moment.
   ///
   /// Housekeeping steps are passed over as the arrow keys do, unless the options ask for them.
   func visitFrames(
     of route: Route, _ clusters: [[RecordedCluster]], hasStops: Bool,
-    _ body: (Frame, Model) throws(ExportError) -> Void
-  ) throws(ExportError) {
+    _ body: (Frame, Model) -> Void
+  ) {
     var model: Model = model
     for (place, part) in route.parts.enumerated() {
       let ranges: [ClosedRange<Int>] =
@@ -36,10 +46,15 @@ extension RunExporter {
       for step in first...last {
         let moment: Moment = Moment(branch: part.branch, step: step)
         model.seek(moment)
-        let stops: [Route.Stop] = hasStops ? part.stops.filter { $0.step == step } : []
-        for stop in stops { try body(Frame(part: place, moment: moment, stop: stop.index), model) }
-        if stops.isEmpty, step == first || step == last || isShown(model.history, selected) {
-          try body(Frame(part: place, moment: moment, stop: nil), model)
+        let note: String? = model.history.note(at: step)
+        var stops: [Int?] = hasStops ? part.stops.filter { $0.step == step }.map(\.index) : []
+        if stops.isEmpty,
+          step == first || step == last || note != nil || isShown(model.history, selected)
+        {
+          stops = [nil]
+        }
+        for stop in stops {
+          body(Frame(part: place, moment: moment, stop: stop, note: note), model)
         }
       }
     }
@@ -51,7 +66,6 @@ extension RunExporter {
 
   /// Whether the present step of a history gets a frame; `selected` has the steps of the chosen messages.
   private func isShown(_ history: History, _ selected: Set<Int>?) -> Bool {
-    if history.note(at: history.step) != nil { return true }
     let isDelivery: Bool = history.recent.last?.first?.kind.copy != nil
     if isDelivery, selected?.contains(history.step) == false { return false }
     return options.includesHousekeeping || !history.isAfterHousekeeping

@@ -7,7 +7,10 @@ internal import Simulation
 
 /// What one cluster did in one part of a route, sorted into the diagrams that the options select.
 struct RecordedCluster {
-  let record: RunRecord
+  /// How many steps before a part are read, for the messages that are still in flight or held.
+  private static let lookBack: Int = 20_000
+
+  let record: DiagramSource
   let steps: ClosedRange<Int>
   /// The cluster at the last of these steps.
   let world: World
@@ -27,9 +30,9 @@ struct RecordedCluster {
     in part: Route.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
   ) -> [RecordedCluster] {
     var model: Model = model
-    let start: Int = max(part.steps.lowerBound - MessageLog.window(for: model.world), 0)
+    let start: Int = max(part.steps.lowerBound - lookBack, 0)
     model.seek(Moment(branch: part.branch, step: start))
-    var records: [RunRecord] = model.comparedHistories.map { RunRecord($0, at: start) }
+    var records: [DiagramSource] = model.comparedHistories.map { DiagramSource($0, at: start) }
     for step in stride(from: start + 1, through: part.steps.upperBound, by: 1) {
       model.seek(Moment(branch: part.branch, step: step))
       for (index, history) in model.comparedHistories.enumerated() {
@@ -42,16 +45,13 @@ struct RecordedCluster {
   }
 
   private init(
-    _ record: RunRecord, steps: ClosedRange<Int>, _ world: World, _ formatter: EventFormatter,
+    _ record: DiagramSource, steps: ClosedRange<Int>, _ world: World, _ formatter: EventFormatter,
     _ options: ExportOptions, _ keepsContext: Bool
   ) {
     (self.record, self.steps, self.world) = (record, steps, world)
     (self.formatter, self.options) = (formatter, options)
     let index: DiagramIndex = DiagramIndex(record.log, in: world)
-    var view: View = index.subjects.lazy.compactMap(\.view).first ?? View(0)
-    if case .viewChange = index.subjects.first(where: { $0.view != nil }), view.place > 0 {
-      view = View(view.number - 1)
-    }
+    var view: View = record.firstView
     var all: [RecordedDiagram] = []
     for subject in index.subjects {
       view = subject.view ?? view
@@ -68,7 +68,7 @@ struct RecordedCluster {
     }
     diagrams = all.filter { recorded in
       recorded.lastShownStep >= steps.lowerBound && options.sequence.map(recorded.concerns) != false
-        && options.view.map { $0 == recorded.view } != false
+        && options.view.map { recorded.isIn($0, of: world.settings.protocol) } != false
     }
     var empty: RecordedDiagram = RecordedDiagram(
       index.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
@@ -77,13 +77,6 @@ struct RecordedCluster {
     emptyDiagram = empty
     let proposals: [Batch] = record.rows.diagramRows.compactMap { $0.message?.proposedBatch }
     batches = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first }
-  }
-
-  /// The clients that take part in any diagram, then all replicas.
-  var participants: [Principal] {
-    let clients: Set<Principal> = Set(diagrams.flatMap { $0.diagram.nodes })
-    return world.clients.map { Principal.client($0.id) }.filter(clients.contains)
-      + world.machines.map(Principal.replica)
   }
 
   /// The steps in which the selected messages are sent and received; nil if there are none.
@@ -107,7 +100,7 @@ struct RecordedCluster {
   /// The place of the diagram to show at a step, chosen as the Diagram tab does; nil if there are none.
   func shownDiagram(at step: Int) -> Int? {
     func isDown(_ node: Principal) -> Bool {
-      if case .replica(let id) = node { record.health(of: id, at: step).isCrashed } else { false }
+      record.health(of: node, at: step)?.isCrashed == true
     }
     let traffic: [(place: Int, kinds: [Message.Kind])] = diagrams.indices
       .filter { diagrams[$0].steps.contains(step) }
@@ -121,5 +114,15 @@ struct RecordedCluster {
     return traffic.first?.place
       ?? diagrams.lastIndex { !$0.diagram.subject.isSecondary && $0.proposalStep <= step }
       ?? diagrams.indices.first
+  }
+}
+
+extension [RecordedCluster] {
+  /// The clients that take part in any diagram, then all replicas.
+  var participants: [Principal] {
+    let active: Set<Principal> = Set(flatMap(\.diagrams).flatMap { $0.diagram.nodes })
+    return flatMap(\.world.clients).map { Principal.client($0.id) }.uniqued().filter(
+      active.contains)
+      + flatMap(\.world.machines).uniqued().map(Principal.replica)
   }
 }

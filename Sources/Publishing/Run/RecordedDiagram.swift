@@ -25,8 +25,13 @@ struct RecordedDiagram {
   }
 
   func concerns(_ n: SequenceNumber) -> Bool {
-    if case .sequence(let own, _) = diagram.subject { return own == n }
+    if case .sequence(n, _) = diagram.subject { return true }
     return diagram.arrows.contains { $0.message.concerns(n) }
+  }
+
+  /// In Multi-Paxos a plain number also selects every ballot of that round, such as 1.2.
+  func isIn(_ wanted: View, of known: ReplicationProtocol) -> Bool {
+    view == wanted || known == .paxos && wanted.epoch == 0 && view.epoch == wanted.place
   }
 
   /// The step of the first message that is not a request; until then nothing has a sequence number.

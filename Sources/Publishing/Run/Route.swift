@@ -21,6 +21,8 @@ struct Route {
 
   /// Never empty.
   private(set) var parts: [Part]
+  /// The names of the branches that it does not follow to their ends.
+  private(set) var omittedBranches: [String] = []
 
   /// From the earliest step of any part to the latest.
   var steps: ClosedRange<Int> {
@@ -36,14 +38,16 @@ struct Route {
         "--branch: there is no branch \(quoted(options.branch ?? "")); expected "
           + (names.prefix(8) + (names.count > 8 ? ["…"] : [])).joined(separator: ", "))
     }
-    let stops: [Stop] = (model.lesson?.reachedMoments ?? []).enumerated()
-      .filter { history.branch(branch, passesThrough: $1) }.map { Stop(index: $0, step: $1.step) }
+    let stops: [Stop] = model.stopMoments.filter {
+      history.branch(branch, passesThrough: $0.moment)
+    }
+    .map { Stop(index: $0.index, step: $0.moment.step) }
     parts = [
       Part(
         branch: branch, steps: 0...history.branches[branch].end,
         stops: stops.sorted { ($0.step, $0.index) < ($1.step, $1.index) })
     ]
-    try narrow(options)
+    try narrow(options, in: history)
   }
 
   /// Through each stop that the lesson has reached, and on to the end of the present branch.
@@ -54,16 +58,19 @@ struct Route {
     }
     let history: History = model.history
     parts = []
-    for (index, moment) in (model.lesson?.reachedMoments ?? []).enumerated() {
+    for (index, moment) in model.stopMoments {
       extend(to: moment, in: history)
       parts[parts.count - 1].stops.append(Stop(index: index, step: moment.step))
     }
     let end: Moment = Moment(branch: history.branch, step: history.end)
-    let isCovered: Bool = parts.contains {
-      $0.steps.contains(end.step) && history.branch($0.branch, passesThrough: end)
+    if !covers(end, in: history) { extend(to: end, in: history) }
+    try narrow(options, in: history)
+  }
+
+  private func covers(_ moment: Moment, in history: History) -> Bool {
+    parts.contains {
+      moment.step <= $0.steps.upperBound && history.branch($0.branch, passesThrough: moment)
     }
-    if !isCovered { extend(to: end, in: history) }
-    try narrow(options)
   }
 
   private mutating func extend(to moment: Moment, in history: History) {
@@ -82,7 +89,10 @@ struct Route {
     }
   }
 
-  private mutating func narrow(_ options: ExportOptions) throws(ExportError) {
+  private mutating func narrow(_ options: ExportOptions, in history: History) throws(ExportError) {
+    omittedBranches = history.branches.indices
+      .filter { !covers(Moment(branch: $0, step: history.branches[$0].end), in: history) }
+      .map { history.branches[$0].name }
     let end: Int = steps.upperBound
     let (first, last): (Int, Int) = (options.firstStep ?? 0, options.lastStep ?? end)
     for (option, step) in [("--from", first), ("--to", last)] where !(0...end).contains(step) {
@@ -109,5 +119,14 @@ extension History {
   fileprivate func branch(_ branch: Int, passesThrough moment: Moment) -> Bool {
     moment.step <= branches[branch].end
       && owner(of: Moment(branch: branch, step: moment.step)) == owner(of: moment)
+  }
+}
+
+extension Model {
+  /// The stops that the lesson has reached on branches that still exist.
+  fileprivate var stopMoments: [(index: Int, moment: Moment)] {
+    (lesson?.stopMoments ?? []).enumerated().compactMap { index, moment in
+      moment.map { (index, $0) }
+    }
   }
 }

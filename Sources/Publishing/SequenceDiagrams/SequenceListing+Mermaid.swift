@@ -46,7 +46,7 @@ extension SequenceListing {
           case .held, .inFlight: ")"
           }
         return
-          "\(sender)\(isDashed ? "--" : "-")\(head)\(copy.to): \(label(text + copy.ending.suffix))"
+          "\(sender)\(isDashed ? "--" : "-")\(head)\(copy.to): \(label(text + copy.suffix))"
       }
     }
   }

@@ -46,20 +46,26 @@ extension SequenceListing {
     case .note(let text, let node?):
       return [entry(text, columns: min(columns, 32), padding: 18) { "rnote over \(node) : \($0)" }]
     case .message(let sender, let copies, let text, let isDashed):
-      func suffix(_ copy: Copy) -> String { copy.ending == .lost ? "" : copy.ending.suffix }
+      func suffix(_ copy: Copy) -> String { copy.ending == .lost ? "" : copy.suffix }
       func distance(_ copy: Copy) -> Int {
         abs(
           (participants.firstIndex(of: copy.to) ?? 0) - (participants.firstIndex(of: sender) ?? 0))
       }
-      return copies.map(suffix).uniqued().map { remark in
+      // Dashed lines in one row would fill each other's gaps.
+      let rows: [[Copy]] =
+        isDashed
+        ? copies.map { [$0] }
+        : copies.map(suffix).uniqued().map { remark in copies.filter { suffix($0) == remark } }
+      return rows.map { row in
         // The label stands on the first arrow, so the shortest one keeps it beside the sender.
-        let arrows: [String] = copies.filter { suffix($0) == remark }
+        let arrows: [String] =
+          row
           .sorted { distance($0) < distance($1) }.map { copy in
             let head: String =
               copy.ending == .lost ? ">x" : [.held, .inFlight].contains(copy.ending) ? ">>" : ">"
             return "\(sender) o\(isDashed ? "--" : "-")\(head) \(copy.to)"
           }
-        return entry(text + remark, columns: columns, padding: 14) { label in
+        return entry(text + suffix(row[0]), columns: columns, padding: 14) { label in
           (["\(arrows[0]) : \(label)"] + arrows.dropFirst()).joined(separator: "\n& ")
         }
       }

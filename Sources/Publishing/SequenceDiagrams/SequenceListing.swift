@@ -16,7 +16,15 @@ struct SequenceListing {
 
   struct Copy {
     let to: Principal
-    let ending: ArrowShape.Ending
+    let ending: ArrowEnding
+    /// Whether it was held back for a while, and then released.
+    let wasHeld: Bool
+
+    /// What its label adds.
+    var suffix: String {
+      (wasHeld ? " (held, then released)" : "")
+        + ([.delivered, .notCounted].contains(ending) ? "" : " (\(ending.meaning))")
+    }
   }
 
   /// A part of the output, with the step that it belongs to and its share of the reader's limit.
@@ -33,8 +41,7 @@ struct SequenceListing {
 
   init(title: String, clusters: [RecordedCluster], notes: [Note]) {
     (self.title, steps) = (title, clusters[0].steps)
-    let all: [Principal] = clusters.flatMap(\.participants).uniqued()
-    participants = all.filter(\.isClient) + all.filter { !$0.isClient }
+    participants = clusters.participants
     for (index, cluster) in clusters.enumerated() {
       guard let range = cluster.selectedSteps else { continue }
       if clusters.count > 1 {
@@ -74,7 +81,10 @@ struct SequenceListing {
         if case .repeated = row.content { label += " (duplicate)" }
         if message != row.message { label += " (altered)" }
         let copies: [Copy] = alike.map {
-          Copy(to: $0.arrow.to, ending: ArrowShape.Ending($0.arrow))
+          Copy(
+            to: $0.arrow.to, ending: ArrowEnding($0.arrow),
+            wasHeld: $0.arrow.fate != .held
+              && cluster.record.log.states(of: $0.arrow.id).contains { $0.arrow.fate == .held })
         }
         items.append(
           (
@@ -130,14 +140,4 @@ struct SequenceListing {
 
 extension Principal {
   var isClient: Bool { if case .client = self { true } else { false } }
-}
-
-extension ArrowShape.Ending {
-  /// What a label adds, where the arrowhead does not say it.
-  var suffix: String {
-    switch self {
-    case .delivered, .notCounted: ""
-    case .rejected, .lost, .held, .inFlight: " (\(meaning))"
-    }
-  }
 }

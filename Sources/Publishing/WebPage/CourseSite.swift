@@ -37,7 +37,9 @@ package struct CourseSite {
       + neighbours.filter { entries.indices.contains($0.place) }.map {
         "<a href=\"\(entries[$0.place].file)\" title=\"\(entries[$0.place].title)\">\($0.label)</a>"
       }
-    return try exporter.webPage(links: links.joined()).text
+    return try exporter.webPage(
+      Route(throughStopsOf: exporter.model, exporter.options), links: links.joined()
+    ).text
   }
 
   package var index: String {

@@ -42,9 +42,7 @@ struct PageData {
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.tracks).map {
         ("\($0[0].arrow.id)", message($0, in: cluster))
       }
-      return .object([
-        ("name", .string(cluster.world.protocolName)), ("messages", .object(messages)),
-      ])
+      return .object(messages)
     }
     parts.append(.object([("branch", .string(branch)), ("clusters", .array(described))]))
   }
@@ -63,7 +61,7 @@ struct PageData {
       .array([
         .number(frame.part), .number(step), .number(model.world.now.microseconds / 1_000),
         frame.stop.map(JSON.number) ?? .null, text(commentary.lastEvent), text(commentary.awaited),
-        text(model.history.note(at: step)), .array(states),
+        text(frame.note), .array(states),
       ]))
   }
 

@@ -14,26 +14,27 @@ extension RunExporter {
   private static let tabPictureSize: Size = Size(columns: 100, rows: 36)
 
   /// The page; `links` is the markup that leads to the other pages of a course.
-  func webPage(links: String = "") throws(ExportError) -> Output {
-    let route: Route = try Route(throughStopsOf: model, options)
-    let clusters: [[RecordedCluster]] = try record(route, keepingContext: true)
+  func webPage(_ route: Route, links: String = "") throws(ExportError) -> Output {
     let stops: [StopSummary] = stops
+    if route.parts.reduce(0, { $0 + $1.steps.count }) > Self.pageFrameLimit {
+      let frames: [Frame] = try frames(of: route, hasStops: !stops.isEmpty)
+      guard frames.count <= Self.pageFrameLimit else {
+        throw ExportError(
+          tooLarge:
+            "the page would have \(frames.count) steps, and it holds at most \(Self.pageFrameLimit)",
+          frames, limit: Self.pageFrameLimit)
+      }
+    }
+    let clusters: [[RecordedCluster]] = try record(route, keepingContext: true)
     var data: PageData = PageData()
     var templates: [String] = []
     for (place, part) in route.parts.enumerated() {
       data.addPart(branch: model.history.branches[part.branch].name, clusters[place])
-      for (index, cluster) in clusters[place].enumerated() {
-        templates += Self.diagramTemplates(of: cluster, prefix: "diagram-\(place)-\(index)")
-      }
     }
-    try visitFrames(of: route, clusters, hasStops: !stops.isEmpty) {
-      frame, model throws(ExportError) in
-      guard data.frameCount < Self.pageFrameLimit else {
-        throw ExportError(
-          tooLarge: "a web page holds at most \(Self.pageFrameLimit) steps",
-          fitting: route.steps.before(
-            route.steps.lowerBound + Self.pageFrameLimit / (2 * route.parts.count)))
-      }
+    for index in clusters[0].indices {
+      templates += Self.diagramTemplates(ofCluster: index, clusters.map { $0[index] })
+    }
+    visitFrames(of: route, clusters, hasStops: !stops.isEmpty) { frame, model in
       data.add(frame, of: model, clusters[frame.part])
       if let stop = frame.stop, let tab = model.tabPicture(ofStop: stop, size: Self.tabPictureSize)
       {
@@ -59,27 +60,35 @@ extension RunExporter {
         + (stops.isEmpty ? "" : ", \(shown.count) of \(pluralised(total, "stop"))"))
   }
 
-  /// A template for each diagram of a cluster, with every state of every arrow.
-  private static func diagramTemplates(of cluster: RecordedCluster, prefix: String) -> [String] {
+  /// A cluster's legend, and each diagram of each part with every state of every arrow.
+  private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
+  {
     let pen: SVGPen = SVGPen(isForWebPage: true)
-    let lanes: [Principal] = cluster.participants
-    let diagrams: [RecordedDiagram] =
-      cluster.diagrams.isEmpty ? [cluster.emptyDiagram] : cluster.diagrams
-    return diagrams.enumerated().map { index, recorded in
-      let panel: DiagramPanel = DiagramPanel(recorded, of: cluster, lanes: lanes, pen: pen)
-      let legend: [String] = FigureLegend(of: [panel], pen: pen).entries.map {
-        "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sample)</svg>\($0.meaning)</li>"
+    // All diagrams have the same lines, so that the page keeps its layout.
+    let lanes: [Principal] = parts.participants
+    let panels: [[DiagramPanel]] = parts.map { part in
+      (part.diagrams.isEmpty ? [part.emptyDiagram] : part.diagrams).map {
+        DiagramPanel($0, of: part, lanes: lanes, pen: pen)
       }
-      // Until a request is proposed, its sequence number and view are not known.
-      let earlyTitle: String =
-        recorded.diagram.arrows.first.map { "Request of \($0.from)" } ?? "No messages"
-      let title: String = recorded.tracks.isEmpty ? earlyTitle : panel.title
-      let width: Double = max(panel.width, 520)
-      return
-        "<template id=\"\(prefix)-\(index)\" data-first=\"\(recorded.steps.lowerBound)\" data-title-step=\"\(recorded.proposalStep)\""
-        + " data-title=\"\(title.escapedForXML)\" data-early-title=\"\(earlyTitle.escapedForXML)\">"
-        + "<svg class=\"diagram\" viewBox=\"0 0 \(width.svgText) \(panel.height.svgText)\" \(SVGPen.defaults)>"
-        + panel.markup.joined() + "</svg><ul class=\"legend\">\(legend.joined())</ul></template>"
     }
+    let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, pen: pen).entries.map {
+      "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sample)</svg>\($0.meaning)</li>"
+    }
+    return ["<template id=\"legend-\(index)\">\(legend.joined())</template>"]
+      + panels.enumerated().flatMap { part, panels in
+        panels.enumerated().map { template(for: $1, id: "diagram-\(part)-\(index)-\($0)") }
+      }
+  }
+
+  private static func template(for panel: DiagramPanel, id: String) -> String {
+    // Until a request is proposed, its sequence number and view are not known.
+    let earlyTitle: String =
+      panel.diagram.arrows.first.map { "Request of \($0.from)" } ?? "No messages"
+    let title: String = panel.diagram.arrows.isEmpty ? earlyTitle : panel.title
+    return "<template id=\"\(id)\" data-first=\"\(panel.recorded.steps.lowerBound)\" "
+      + "data-title-step=\"\(panel.recorded.proposalStep)\" data-title=\"\(title.escapedForXML)\" "
+      + "data-early-title=\"\(earlyTitle.escapedForXML)\">"
+      + "<svg class=\"diagram\" viewBox=\"0 0 \(max(panel.width, 520).svgText) \(panel.height.svgText)\">"
+      + panel.markup.joined() + "</svg></template>"
   }
 }

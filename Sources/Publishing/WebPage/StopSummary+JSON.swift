@@ -31,7 +31,9 @@ extension StopSummary {
   private static func json(_ assignment: Assignment) -> JSON {
     .object([
       ("goals", strings(assignment.goals.map { $0.text ?? $0.condition.text })),
-      ("hints", strings(assignment.hints)), ("solution", strings(assignment.solution.map(\.text))),
+      ("hints", strings(assignment.hints)),
+      // A task may be graded, and the program too shows its solution only once it is solved.
+      ("solution", strings(assignment.isTask ? [] : assignment.solution.map(\.text))),
     ])
   }
 

@@ -25,7 +25,8 @@ extension Scene {
       let passed = lesson.lastPassed(in: model.history)
       let text =
         passed.map { told(at: $0, of: lesson) }
-        ?? "\(Self.sentence(lesson.scenario.title ?? "A lesson")) \(model.keys.translated("Press space to begin."))"
+        ?? Self.sentence(lesson.scenario.title?.onOneLine ?? "A lesson")
+        + (model.isRecorded ? "" : " " + model.keys.translated("Press space to begin."))
       let number = passed.map { min($0 + 1, lesson.total) } ?? 0
       return Narration(
         text: text, place: "\(number)/\(lesson.total)", all: lesson.narrations,

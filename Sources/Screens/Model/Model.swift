@@ -107,6 +107,8 @@ package struct Model: Sendable {
 
   /// Whether the program runs in plain mode, where hints name commands instead of keys.
   package var isPlainMode = false
+  /// Whether the screen is drawn for a recording, whose viewer has no key to start the lesson.
+  var isRecorded: Bool = false
 
   package internal(set) var theme: Theme
   /// The theme follows the background of the terminal until the user chooses one.

@@ -38,7 +38,7 @@ extension Scene {
         of: .replica(card.id), width: width, atMost: Self.summaryLogLines)
       return ClusterSummary.Card(
         title: title(card.id, width: width), isCrashed: world.isCrashed(card.id),
-        status: statusLines(card.id, width: width - 6) + (links.isEmpty ? [] : [links]),
+        status: statusLines(card.id, width: width - 10) + (links.isEmpty ? [] : [links]),
         sequences: card.lines.map(\.spans), log: log.reversed().map(\.spans))
     }
     let labels: ViewLabels = views
@@ -48,7 +48,7 @@ extension Scene {
       heading: [
         Span("\(world.protocolName): ", .plain.bold),
         Span("\(sizes[0]), \(view), \(labels.leader), "),
-      ] + health(200),
+      ] + health(100),
       cards: cards,
       clients: world.clients.filter { $0.outstanding != nil || $0.accepted != nil }.map {
         [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: true)

@@ -20,6 +20,16 @@ extension Model {
     return comparesProtocols ? Scene(model).comparedScenes : [Scene(model)]
   }
 
+  /// Plays a scenario to its end, past any line that fails; returns what failed.
+  package mutating func playWholeLesson() -> [String] {
+    var problems: [String] = []
+    while let reached = lesson?.reached.count, let problem = playLesson() {
+      problems.append(problem)
+      if lesson?.reached.count == reached { break }
+    }
+    return problems
+  }
+
   /// Goes to a moment without preparing the tabs for drawing.
   package mutating func seek(_ moment: Moment) {
     if moment.branch == history.branch {
@@ -36,7 +46,7 @@ extension Model {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previous: World = world
     seek(moment)
-    (before, hasMotion) = (moment.step > 0 ? previous : nil, false)
+    (before, hasMotion, isRecorded) = (moment.step > 0 ? previous : nil, false, true)
     if let stop {
       lesson?.visited = stop
       showLessonTab()

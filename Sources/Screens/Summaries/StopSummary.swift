@@ -18,15 +18,20 @@ package struct StopSummary: Sendable {
 }
 
 extension Lesson {
-  /// A summary for each of ``reachedMoments``.
+  /// The moment of each stop that has been reached; nil where its branch was forgotten.
+  package var stopMoments: [Moment?] {
+    reached.map { stop in stop.branch.map { Moment(branch: $0, step: stop.step) } }
+  }
+
+  /// A summary for each stop that has been reached.
   package func stopSummaries(in history: History) -> [StopSummary] {
-    let moments: [Moment] = reachedMoments
+    let moments: [Moment?] = stopMoments
     func solution(of asked: Scenario.QuestionBlock) -> Solution? {
       if let known = answers[asked.ask]?.solution { return known }
-      guard let stop = asked.reveal.flatMap(stops.firstIndex), stop < moments.count else {
-        return nil
-      }
-      return try? asked.solution(in: history.world(at: moments[stop]))
+      guard let stop = asked.reveal.flatMap(stops.firstIndex), stop < moments.count,
+        let moment = moments[stop]
+      else { return nil }
+      return try? asked.solution(in: history.world(at: moment))
     }
     return moments.indices.map { stop in
       let question: Scenario.QuestionBlock? = asked(at: stop)

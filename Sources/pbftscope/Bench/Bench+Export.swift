@@ -1,7 +1,5 @@
 internal import Language
 internal import Publishing
-internal import Screens
-internal import Simulation
 
 /// What it costs to play a lesson and export it as a web page.
 extension Bench {
@@ -11,7 +9,7 @@ extension Bench {
     let bytes: Int
   }
 
-  /// The built-in lessons of up to 1,000 steps, and a view change under load of 1,000 and 10,000 steps.
+  /// The built-in lessons of up to 1,000 steps, and a crash of the primary under load in several clusters.
   func measureExport(_ name: String) throws {
     if isWanted("\(name)-lessons") {
       let costs: [PageCost] = try BuiltInScenario.lessons.map { try pageCost(of: $0.text) }
@@ -20,11 +18,18 @@ extension Bench {
         "\(name)-lessons", medianOf: costs.map(\.milliseconds), "ms",
         more: "\"lessons\":\(costs.count),\"mostBytes\":\(costs.map(\.bytes).max() ?? 0)")
     }
-    for steps in [1_000, 10_000] where isWanted("\(name)-\(steps)") {
+    let runs: [(name: String, settings: String, steps: Int)] = [
+      ("1000", "n=4", 1_000), ("10000", "n=4", 10_000), ("vr", "protocol=vr", 1_000),
+      ("n7", "n=7", 1_000),
+      ("n16", "n=16", 1_000),
+    ]
+    for run in runs where isWanted("\(name)-\(run.name)") {
       let cost: PageCost = try pageCost(
-        of: "world clients=2\nload 300ms\nstep 297\nstop\ncrash R0\nstep \(steps - 299)\nstop")
+        of:
+          "world \(run.settings) clients=2\nload 300ms\nstep 298\nstop\ncrash R0\nstep \(run.steps - 300)\nstop"
+      )
       Self.print(
-        "\(name)-\(steps)", cost.milliseconds, "ms",
+        "\(name)-\(run.name)", cost.milliseconds, "ms",
         more: "\"steps\":\(cost.steps),\"bytes\":\(cost.bytes)")
     }
   }
@@ -33,14 +38,11 @@ extension Bench {
   private func pageCost(of text: String) throws -> PageCost {
     let costs: [PageCost] = try (0..<3).map { _ in
       let start: ContinuousClock.Instant = ContinuousClock.now
-      let scenario: Scenario = try Scenario(parsing: text)
-      var model: Model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
-      if let problem = model.playLesson() { throw fail(problem) }
-      let page: String = try RunExporter(
-        model.history, lesson: model.lesson, name: "", options: ExportOptions()
-      ).export(as: .html).text
+      let exporter: RunExporter = try RunExporter(
+        playing: Scenario(parsing: text), name: "lesson", options: ExportOptions())
+      let page: String = try exporter.export(as: .html).text
       return PageCost(
-        steps: model.history.stepCount, milliseconds: Self.seconds(since: start) * 1_000,
+        steps: exporter.stepCount, milliseconds: Self.seconds(since: start) * 1_000,
         bytes: page.utf8.count)
     }
     return costs.sorted { $0.milliseconds < $1.milliseconds }[1]

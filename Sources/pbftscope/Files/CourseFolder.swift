@@ -1,7 +1,6 @@
 internal import Language
 internal import Publishing
 internal import Screens
-internal import Simulation
 
 /// The folder that `export --course` fills with the built-in lessons.
 struct CourseFolder {
@@ -18,15 +17,11 @@ struct CourseFolder {
       })
     let names: [String] = site.entries.map(\.file) + [CourseSite.indexFile]
     for name in names { try OutputFile.requireFreeOrExported(inside(path, name)) }
-    try makeFolder(path)
     let pages: [String] = try site.entries.enumerated().map { place, entry in
-      var model: Model = Model(
-        history: History(entry.scenario.configuration), lesson: Lesson(entry.scenario))
-      if let problem = model.playLesson() { throw fail("\(entry.name): \(problem)") }
-      return try site.page(
-        at: place,
-        RunExporter(model.history, lesson: model.lesson, name: entry.name, options: options))
+      try site.page(
+        at: place, RunExporter(playing: entry.scenario, name: entry.name, options: options))
     }
+    try makeFolder(path)
     for (name, text) in zip(names, pages + [site.index]) {
       let file: OutputFile = try OutputFile(inside(path, name))
       file.write(text)

@@ -41,8 +41,3 @@ func isExport(_ bytes: [UInt8]) -> Bool {
   ["<", "{", "sequenceDiagram", "```mermaid", "@startuml"].contains { bytes.starts(with: $0.utf8) }
     && bytes.prefix(1_000).contains(exportSignature.utf8)
 }
-
-/// The title for the export of a run that has none: the name of its file.
-func runName(of path: String) -> String {
-  URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
-}

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Cells
 internal import Language
 internal import PBFT
 internal import Publishing
@@ -74,21 +73,17 @@ struct ExportCommand: ParsableCommand {
         "expected a scenario, a demo or a session, as in `pbftscope export 1-normal-case -o run.html`; or --course"
       )
     }
+    let output: String? = output == "-" ? nil : output
     guard let format = format ?? output.flatMap(ExportFormat.init(path:)) else {
       throw fail(
         output.map { "--output \($0): \(ExportFormat.extensionAdvice)" }
           ?? "expected --output with a name such as run.html, or --format to print to stdout")
     }
-    guard size == nil || format == .cast || format == .animation else {
-      throw fail("--size: only a recording has a screen size; leave it out for \(format.rawValue)")
-    }
-    let screenSize: Size? = try size.map(Size.init(option:))
     // Before the scenario is played, which may take long.
     let target: OutputFile? = try output.map { try OutputFile(exportingTo: $0, sparing: [file]) }
-    let model: Model = try Model(playing: file)
-    var exporter: RunExporter = RunExporter(
+    let model: Model = try play(file, for: format)
+    let exporter: RunExporter = RunExporter(
       model.history, lesson: model.lesson, name: runName(of: file), options: options)
-    exporter.screenSize = screenSize ?? exporter.screenSize
     let result: RunExporter.Output
     do throws(ExportError) { result = try exporter.export(as: format) } catch {
       throw fail("\(file): \(error)")
@@ -105,7 +100,7 @@ struct ExportCommand: ParsableCommand {
   private func makeOptions() throws -> ExportOptions {
     var options: ExportOptions = ExportOptions()
     (options.format, options.firstStep, options.lastStep) = (format, from, to)
-    (options.branch, options.includesHousekeeping) = (branch, housekeeping)
+    (options.branch, options.size, options.includesHousekeeping) = (branch, size, housekeeping)
     if let seq {
       guard seq > 0 else { throw fail("--seq \(seq): expected a sequence number from 1") }
       options.sequence = SequenceNumber(seq)
@@ -123,7 +118,7 @@ struct ExportCommand: ParsableCommand {
   private func exportCourse(_ options: ExportOptions) throws {
     var allowed: ExportOptions = ExportOptions()
     (allowed.format, allowed.includesHousekeeping) = (format == nil ? nil : .html, housekeeping)
-    guard file == nil, size == nil, options == allowed else {
+    guard file == nil, options == allowed else {
       throw fail(
         "--course writes every lesson as HTML; expected only --output FOLDER and --housekeeping")
     }
@@ -135,14 +130,17 @@ struct ExportCommand: ParsableCommand {
     try LineWriter.print(
       text: "\(count) lessons written; open \(inside(folder, CourseSite.indexFile).visible)")
   }
-}
 
-extension Model {
   /// A session as it was saved, or a scenario played to its end.
-  fileprivate init(playing file: String) throws {
+  private func play(_ file: String, for format: ExportFormat) throws -> Model {
     let opened: SessionFile.Opened = try SessionFile.whole(file)
-    for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
-    self.init(history: opened.history, lesson: opened.lesson)
-    if opened.session == nil, let problem = playLesson() { throw fail("\(file): \(problem)") }
+    var model: Model = Model(history: opened.history, lesson: opened.lesson)
+    let problems: [String] = opened.session == nil ? model.playWholeLesson() : opened.report.lines
+    for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
+    // A lesson's first branch is its subject, and the later ones are variations.
+    if opened.session == nil, !opened.page.stops.isEmpty, !format.followsLesson {
+      model.seek(Moment(branch: 0, step: 0))
+    }
+    return model
   }
 }

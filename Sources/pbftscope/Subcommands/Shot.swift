@@ -57,7 +57,9 @@ struct Shot: ParsableCommand {
 
   func run() throws {
     let format = try makeFormat()
-    let size = try Size(option: size)
+    guard let size = Size(ofScreen: size) else {
+      throw fail("--size \(size): \(Size.screenAdvice)")
+    }
     let chosen = try tab.map(Tab.init(option:))
     guard let theme = Themes.named(theme) else {
       throw fail(
@@ -146,21 +148,5 @@ extension Tab {
       throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.words)")
     }
     self = page
-  }
-}
-
-extension Size {
-  /// The size that `--size` names.
-  init(option size: String) throws {
-    let sides = size.split(separator: "x", omittingEmptySubsequences: false).compactMap { Int($0) }
-    let (least, most) = (leastBigSize, Size(columns: 400, rows: 200))
-    guard sides.count == 2, (least.columns...most.columns).contains(sides[0]),
-      (least.rows...most.rows).contains(sides[1])
-    else {
-      throw fail(
-        "--size \(size): expected columns and rows like 100x28, from \(least.columns)x\(least.rows) "
-          + "to \(most.columns)x\(most.rows)")
-    }
-    self.init(columns: sides[0], rows: sides[1])
   }
 }

@@ -73,6 +73,25 @@ import Testing
     #expect(try scratch.text(of: name) == text && files == [name])
   }
 
+  @Test
+  func `a failed expectation and a branch that is left out are reported, and the run is exported`()
+    throws
+  {
+    _ = try scratch.file(
+      "request alice get x\nexpect executed 1\nstop \"a\"\nrun 1s\nback 20\ncrash R1\nname other\nrun 1s\n",
+      "a.pbft")
+    let page = try run("export a.pbft -o a.html")
+    #expect(
+      page.status == 0 && page.output.contains("line 2: expected executed 1")
+        && page.output.contains("branch main is left out"))
+    let diagram = try run("export a.pbft --format mermaid -o -").output
+    #expect(
+      diagram.contains("title a (branch main)") && diagram.contains("--branch other exports it")
+        && !diagram.contains("R1 crashes"))
+    #expect(try run("export a.pbft --format mermaid --branch other").output.contains("R1 crashes"))
+    #expect(try files == ["a.html", "a.pbft"])
+  }
+
   @Test func `the course replaces only its own pages`() throws {
     _ = try scratch.file("<p>My page</p>", "index.html")
     let result = try run("export --course -o .")

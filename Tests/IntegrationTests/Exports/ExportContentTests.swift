@@ -96,6 +96,7 @@ import Testing
         note "R2 is down"
         forge R0>R1 PREPARE v0 n1 alice/1
         hold R1>*
+        alter PREPARE R0>R1 n 5
         run 60ms
         """)
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
@@ -144,7 +145,7 @@ import Testing
       try run.page().texts.contains {
         $0.contains("buffers the message under rule higher-view-kept")
       })
-    var record = RunRecord(History(run.model.world.configuration), at: 0)
+    var record = DiagramSource(History(run.model.world.configuration), at: 0)
     record.follow(run.model.history, at: 1)
     let buffered = (1...run.model.world.copiesSent).map(record.log.states).filter {
       $0.dropLast().last?.arrow.fate.mark == .kept
@@ -159,12 +160,12 @@ import Testing
   }
 
   @Test
-  func `a page of 1,000 steps is below 1 MB, and a larger run is refused with a range that fits`()
+  func `a run that is too large is refused with a range that fits`()
     throws
   {
     let run = try ExportedRun(
       scenario: "world clients=2 scheme=ideal\nload 300ms\nstep 300\ncrash R0\nstep 2500")
-    #expect(try run.text(.html, "--to 1000").utf8.count < 1_000_000)
+    #expect(try run.fittingText(.animation, "--view 1").contains(exportSignature))
     for format in [ExportFormat.svg, .mermaid, .plantuml, .animation] {
       let error = #expect(throws: ExportError.self) { try run.text(format) }
       #expect(
@@ -173,6 +174,96 @@ import Testing
       #expect(try run.fittingText(format).contains(exportSignature))
     }
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
+  }
+
+  @Test func `stops and notes survive a forgotten branch and a hurried recording`() throws {
+    let run = try ExportedRun(
+      scenario: """
+        title ""
+        world scheme=ideal
+        load 300ms
+        stop "one"
+        step 20
+        goto 5
+        crash R1
+        name other
+        stop "two"
+        goto main
+        forget other
+        step 200
+        note "on the way"
+        step 200
+        note "at the stop"
+        stop "three"
+        """)
+    #expect(try run.page().stops == [0, 2])
+    let cast = try run.text(.cast)
+    #expect(
+      cast.contains(#""m","on the way""#) && cast.contains("Stop 3: three Note: at the stop")
+        && !cast.contains("space to begin"))
+    #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
+  }
+
+  @Test func `a late range keeps its view and the messages that were held before it`() throws {
+    let run = try ExportedRun(
+      scenario: """
+        world scheme=ideal clients=2
+        crash R0
+        request alice get x
+        run until alice/1 accepted
+        restart R0
+        run 2s
+        hold every COMMIT R1>R2
+        load 300ms
+        step 900
+        load off
+        run 2s
+        heal
+        run 1s
+        """)
+    let end = run.model.history.end
+    let first = try #require((1...end).last { run.model.history.marks(of: $0).contains(.fault) })
+    func released(_ options: String) throws -> Int {
+      try run.text(.mermaid, options).components(separatedBy: "held, then released").count - 1
+    }
+    let held = run.model.history.world(at: first - 1).inFlight.count(where: \.isHeld)
+    #expect(first > 1_000 && held > 20)
+    #expect(try released("--from \(first)") == held && released("--from \(first) --view 1") == held)
+    #expect(throws: ExportError.self) { try run.text(.svg, "--from \(first) --view 0") }
+  }
+
+  @Test func `the options mean the same in VR and Multi-Paxos`() throws {
+    for (name, change) in [("vr", "Change to view 1"), ("paxos", "Change to ballot 1.")] {
+      let run = try ExportedRun(
+        scenario:
+          "world protocol=\(name)\ncut R1>R0\ncut R2>R0\nrequest alice get x\nrun 500ms\ncrash R0\nrun until alice/1 accepted"
+      )
+      for options in ["--seq 1", "--view 1"] {
+        #expect(try run.titles(options).contains { $0.hasPrefix(change) }, "\(name) \(options)")
+      }
+      #expect(try !run.titles("--view 1").contains { $0.hasSuffix(" 0") })
+    }
+  }
+
+  @Test
+  func
+    `a rejected forgery is the conflicting request, and an exercise does not give away its solution`()
+    throws
+  {
+    let forged = try ExportedRun(
+      scenario:
+        "world clients=2\nhold bob>*\nrequest bob get y\nforge R2>R1 PRE-PREPARE v0 n1 bob/1\nrun 200ms\nrequest alice get x\nrun 600ms"
+    )
+    let dashed = try forged.text(.mermaid).split(separator: "\n").filter { $0.contains("-->>") }
+    #expect(dashed.count == 1 && dashed[0].hasSuffix("(rejected)"))
+    #expect(
+      try ExportedRun(demo: "exercises/03-who-is-first").text(.html).contains(#""solution":[]"#))
+  }
+
+  @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
+  func `a page of 1,000 steps is below 1 MB`(settings: String) throws {
+    let run = try ExportedRun(scenario: "world \(settings) scheme=ideal\nload 300ms\nstep 999")
+    #expect(try run.text(.html).utf8.count < 1_000_000)
   }
 
   @Test func `syntax in a text is escaped`() {

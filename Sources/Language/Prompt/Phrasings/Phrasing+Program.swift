@@ -38,7 +38,7 @@ extension Phrasing {
         "[as|to] mermaid": .unclear("name the file", "export \"run.mmd\""),
         "[as|to] plantuml": .unclear("name the file", "export \"run.puml\""),
         "[as|to] cast": .unclear("name the file", "export \"run.cast\""),
-        "[as|to|-o] PATH": "export $1", "[as|to|-o] PATH REST": "export $1 $2",
+        "as|to|-o REST": "export $1",
       ]),
     Phrasing("redraw", verbs: "redraw refresh cls clear-screen", ["": "redraw"]),
     Phrasing(

@@ -5,17 +5,19 @@ internal import PBFT
 extension StatusGroup {
   /// How many there are, and from which replicas; the longest text first.
   var texts: [String] {
-    let names = (statuses + answers == 0 ? owners : senders)
-      .map(\.description).joined(separator: " ")
-    let told = pluralised(answers, "response")
+    let names: String = (statuses + answers == 0 ? owners : senders).map(\.description).joined(
+      separator: " ")
+    let responses: String = pluralised(answers, "response")
     switch (statuses, answers) {
     case (0, 0): return ["\(count) resend timers at \(names)", "\(count) resend timers", "timers"]
     case (_, 0): return ["\(statuses) STATUS from \(names)", "\(statuses) STATUS", "\(statuses) S"]
     case (0, _):
-      return ["\(told) to STATUS from \(names)", "\(told) to STATUS", told, "+\(answers)"]
+      return [
+        "\(responses) to STATUS from \(names)", "\(responses) to STATUS", responses, "+\(answers)",
+      ]
     default:
       return [
-        "\(statuses) STATUS, \(told) from \(names)", "\(statuses) STATUS, \(told)",
+        "\(statuses) STATUS, \(responses) from \(names)", "\(statuses) STATUS, \(responses)",
         "\(statuses) STATUS +\(answers)", "\(statuses) S +\(answers)",
       ]
     }

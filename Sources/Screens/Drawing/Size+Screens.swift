@@ -1,0 +1,23 @@
+package import Cells
+
+/// The sizes of a screen that is drawn without a terminal.
+extension Size {
+  private static let largestScreen: Size = Size(columns: 400, rows: 200)
+
+  /// What to do about a text that names no such size.
+  package static var screenAdvice: String {
+    "expected columns and rows like 100x28, from \(leastBigSize.columns)x\(leastBigSize.rows) "
+      + "to \(largestScreen.columns)x\(largestScreen.rows)"
+  }
+
+  /// Reads a size such as `80x24`.
+  package init?(ofScreen text: String) {
+    let sides: [Int] = text.split(separator: "x", omittingEmptySubsequences: false).compactMap {
+      Int($0)
+    }
+    guard sides.count == 2, (leastBigSize.columns...Self.largestScreen.columns).contains(sides[0]),
+      (leastBigSize.rows...Self.largestScreen.rows).contains(sides[1])
+    else { return nil }
+    self.init(columns: sides[0], rows: sides[1])
+  }
+}

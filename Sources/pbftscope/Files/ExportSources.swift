@@ -1,0 +1,19 @@
+internal import Language
+internal import Platform
+internal import Publishing
+internal import Screens
+internal import Simulation
+
+/// The title for the export of a run that has none: the name of its file.
+func runName(of path: String) -> String {
+  URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
+}
+
+extension RunExporter {
+  /// Plays a scenario that is part of the program, and so must not fail.
+  init(playing scenario: Scenario, name: String, options: ExportOptions) throws {
+    var model: Model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
+    if let problem = model.playLesson() { throw fail("\(name): \(problem)") }
+    self.init(model.history, lesson: model.lesson, name: name, options: options)
+  }
+}
