@@ -9,6 +9,10 @@ struct WaitAnalyser {
   let world: World
   let inFlight: [Envelope]
   let pendingTimers: [PendingTimer]
+  /// The replicas that decide now.
+  let members: [Replica]
+  /// The members that are not down.
+  let running: [Replica]
   var asked: Set<Question> = []
   /// The request whose waiting is explained, if it is one.
   var request: Request?
@@ -26,6 +30,8 @@ struct WaitAnalyser {
     self.world = world
     inFlight = world.inFlight
     pendingTimers = world.pendingTimers
+    members = world.pbftReplicas.filter { world.members.contains($0.id) }
+    running = members.filter { !world.isCrashed($0.id) }
   }
 
   /// For the PBFT explanations only, which `progress` and `whyNot` choose by protocol.
@@ -33,11 +39,6 @@ struct WaitAnalyser {
     guard let replica = world.pbft(id) else { preconditionFailure("\(id) is not a PBFT replica") }
     return replica
   }
-
-  /// The replicas that are not down.
-  var running: [Replica] { members.filter { !world.isCrashed($0.id) } }
-  /// The replicas that decide now.
-  var members: [Replica] { world.pbftReplicas.filter { world.members.contains($0.id) } }
 
   // MARK: Messages
 

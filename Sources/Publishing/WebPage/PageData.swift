@@ -49,18 +49,19 @@ struct PageData {
 
   mutating func add(_ frame: Frame, of model: Model, _ clusters: [RecordedCluster]) {
     let step: Int = frame.moment.step
-    let states: [JSON] = zip(model.clusterSummaries, clusters).map { summary, cluster in
+    let screen: StepSummary = StepSummary(model)
+    let states: [JSON] = zip(screen.clusters, clusters).map { summary, cluster in
       .array([
         .number(cluster.shownDiagram(at: step) ?? 0), line(summary.heading),
         .array(summary.cards.map { card($0) }), .array(summary.clients.map { line($0) }),
         text(summary.violation),
       ])
     }
-    let commentary: (lastEvent: String, awaited: String?) = model.commentary
+
     frames.append(
       .array([
         .number(frame.part), .number(step), .number(model.world.now.microseconds / 1_000),
-        frame.stop.map(JSON.number) ?? .null, text(commentary.lastEvent), text(commentary.awaited),
+        frame.stop.map(JSON.number) ?? .null, text(screen.lastEvent), text(screen.awaited),
         text(frame.note), .array(states),
       ]))
   }

@@ -30,7 +30,7 @@ struct Scene {
     formatter = EventFormatter(world, rounds: true)
     inFlight = world.inFlight
     pendingTimers = world.pendingTimers
-    pendingTimersBefore = before.pendingTimers
+    pendingTimersBefore = model.before?.pendingTimers ?? pendingTimers
     (net, linkConditions) = (NetworkSummary(world), world.linkConditions)
     now = model.shownInstant ?? world.now
   }

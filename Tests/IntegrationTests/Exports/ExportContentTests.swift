@@ -119,7 +119,7 @@ import Testing
       var model = run.model
       model.seek(moments[stop])
       #expect(
-        frame[1] as? Int == moments[stop].step && page.texts[event] == model.commentary.lastEvent)
+        frame[1] as? Int == moments[stop].step && page.texts[event] == StepSummary(model).lastEvent)
     }
     #expect(
       try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == moments.count + 1)

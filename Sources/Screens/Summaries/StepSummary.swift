@@ -57,17 +57,19 @@ extension Scene {
   }
 }
 
-extension Model {
-  /// A summary for each of ``comparedHistories``.
-  package var clusterSummaries: [ClusterSummary] { exportedScenes.map(\.clusterSummary) }
+/// What the screen says at one moment, without hints at keys or commands.
+package struct StepSummary: Sendable {
+  /// One for each of ``Model/comparedHistories``.
+  package let clusters: [ClusterSummary]
+  package let lastEvent: String
+  package let awaited: String?
 
-  /// The sentences about the last event and about what is awaited, without hints at keys or commands.
-  package var commentary: (lastEvent: String, awaited: String?) {
-    let awaited: [String] = Narrator(world, suggestsCommands: false).awaited
-    let sentences: [String] = Scene(self).lastEvent
-    return (
-      sentences[history.step == 0 ? sentences.count - 1 : 0],
-      (awaited.first { $0.count <= 100 } ?? awaited.last).map { "Waiting for \($0)" }
-    )
+  package init(_ model: Model) {
+    let scenes: [Scene] = model.exportedScenes
+    clusters = scenes.map(\.clusterSummary)
+    let sentences: [String] = scenes[0].lastEvent
+    lastEvent = sentences[model.history.step == 0 ? sentences.count - 1 : 0]
+    let things: [String] = Narrator(model.world, suggestsCommands: false).awaited
+    awaited = (things.first { $0.count <= 100 } ?? things.last).map { "Waiting for \($0)" }
   }
 }
