@@ -38,12 +38,12 @@ package enum SVG {
   static func document(
     _ size: Size, theme: Theme, title: String, description: String, body: [String]
   ) -> String {
-    let (columns, rows) = (size.columns, size.rows)
+    let (columns, rows): (Int, Int) = (size.columns, size.rows)
     let margin = CellMetrics.margin
     let width = columns * CellMetrics.width + 2 * margin
     let height = rows * CellMetrics.height + 2 * margin
     let origin = "-\(margin) -\(margin)"
-    let lines = [
+    let lines: [String] = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width / 2)\" height=\"\(height / 2)\" "
         + "viewBox=\"\(origin) \(width) \(height)\" role=\"img\" aria-labelledby=\"title desc\">",
       "<title id=\"title\">\(title.escapedForXML)</title>",
