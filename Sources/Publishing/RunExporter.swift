@@ -36,17 +36,18 @@ package struct RunExporter {
       throw ExportError(
         "--size: only a recording has a screen size; leave it out for \(format.rawValue)")
     }
-    let route: Route =
+    let plan: ExportPlan =
       format.followsLesson
-      ? try Route(throughStopsOf: model, options) : try Route(alongBranchOf: model, options)
+      ? try ExportPlan(throughStopsOf: model, options)
+      : try ExportPlan(alongBranchOf: model, options)
     var output: Output =
       switch format {
-      case .html: try webPage(route)
-      case .cast, .animation: try recording(route, isAnimation: format == .animation)
-      case .svg, .mermaid, .markdown, .plantuml: try diagrams(route, as: format)
+      case .html: try webPage(plan)
+      case .cast, .animation: try recording(plan, isAnimation: format == .animation)
+      case .svg, .mermaid, .markdown, .plantuml: try diagrams(plan, as: format)
       }
-    if options.branch == nil, let other = route.omittedBranches.first {
-      let more: Int = route.omittedBranches.count - 1
+    if options.branch == nil, let other = plan.omittedBranches.first {
+      let more: Int = plan.omittedBranches.count - 1
       output.remark =
         (more == 0 ? "branch \(other) is" : "branch \(other) and \(more) more are")
         + " left out; --branch \(other) exports it"
@@ -54,12 +55,12 @@ package struct RunExporter {
     return output
   }
 
-  private func diagrams(_ route: Route, as format: ExportFormat) throws(ExportError) -> Output {
-    let clusters: [RecordedCluster] = try record(route, keepingContext: false)[0]
+  private func diagrams(_ plan: ExportPlan, as format: ExportFormat) throws(ExportError) -> Output {
+    let clusters: [RecordedCluster] = try record(plan, keepingContext: false)[0]
     guard clusters.contains(where: { !$0.diagrams.isEmpty }) else {
-      throw ExportError(noMessagesIn: route.steps, options)
+      throw ExportError(noMessagesIn: plan.steps, options)
     }
-    let (part, history): (Route.Part, History) = (route.parts[0], model.history)
+    let (part, history): (ExportPlan.Part, History) = (plan.parts[0], model.history)
     let notes: [Note] = history.notes(along: history.line(of: part.branch)).filter {
       part.steps.contains($0.step)
     }
@@ -70,15 +71,15 @@ package struct RunExporter {
       : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
-  /// The clusters of each part of a route.
+  /// The clusters of each part of a plan.
   ///
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
-  func record(_ route: Route, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {
-    let parts: [[RecordedCluster]] = route.parts.map {
+  func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {
+    let parts: [[RecordedCluster]] = plan.parts.map {
       RecordedCluster.all(in: $0, of: model, options, keepingContext: keepingContext)
     }
     if options.selectsMessages, parts.joined().allSatisfy(\.diagrams.isEmpty) {
-      throw ExportError(noMessagesIn: route.steps, options)
+      throw ExportError(noMessagesIn: plan.steps, options)
     }
     return parts
   }

@@ -25,7 +25,7 @@ extension Message {
         .recoveryResponse(_, let log?):
         log.start < n && n <= log.end
       case .promise(let entries), .learn(let entries): entries.contains { $0.sequence == n }
-      case .ask: false
+
       default: sequence == n
       }
     default: sequence == n

@@ -120,7 +120,7 @@ package struct MessageDiagram: Hashable, Sendable {
 }
 
 extension MessageDiagram.Subject {
-  /// Nil for the messages that no diagram shows: STATUS, state transfer and recovery.
+  /// Nil for the messages that the Diagram tab does not show: STATUS, state transfer and recovery.
   init?(_ message: Message, in known: ReplicationProtocol) {
     switch (message, message.kind.role(in: known), message.view, message.sequence) {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)

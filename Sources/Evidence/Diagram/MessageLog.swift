@@ -4,6 +4,7 @@ package import Simulation
 /// The recent messages of a run and what became of them: the input of a ``MessageDiagram``.
 ///
 /// It is a cache. What it answers depends on the history's present step alone, not on the way there.
+/// A complete log, which a ``DiagramSource`` fills, keeps a whole range of steps instead.
 package struct MessageLog: Sendable {
   /// One copy of a message.
   struct Record: Sendable {
@@ -23,7 +24,7 @@ package struct MessageLog: Sendable {
     let sent: Instant
     /// Nil for the messages that only a complete log keeps.
     let subject: MessageDiagram.Subject?
-    /// Sent by a resend timer or in answer to a STATUS.
+    /// Sent by a resend timer or in answer to a STATUS; in a complete log, also a heartbeat.
     let isRepeat: Bool
     var states: [State]
 

@@ -150,20 +150,14 @@ function labelArrow(view, arrow) {
 /** Draws a message in flight as far as it has come at a time. */
 function moveTip(arrow, time) {
   const line = arrow.querySelector("line");
-  if (!arrow.dataset.end) {
-    arrow.dataset.end = `${line.x2.baseVal.value} ${line.y2.baseVal.value}`;
-    const ring = document.createElementNS(line.namespaceURI, "circle");
-    ring.setAttribute("r", "3");
-    ring.setAttribute("class", "hollow");
-    arrow.append(ring);
-  }
+  arrow.dataset.end ??= `${line.x2.baseVal.value} ${line.y2.baseVal.value}`;
   const [sent, due] = numbers(arrow.dataset.flight);
   const fraction = Math.min(Math.max((time - sent) / Math.max(due - sent, 1), 0.2), 0.9);
   numbers(arrow.dataset.end).forEach((end, index) => {
     const axis = "xy"[index];
     const start = line[`${axis}1`].baseVal.value;
     line.setAttribute(`${axis}2`, start + (end - start) * fraction);
-    arrow.lastElementChild.setAttribute(`c${axis}`, start + (end - start) * fraction);
+    arrow.querySelector("circle").setAttribute(`c${axis}`, start + (end - start) * fraction);
   });
 }
 
@@ -362,7 +356,8 @@ function show(index) {
   byId("note").textContent = frame.note === null ? "" : `Note: ${text(frame.note)}`;
   // With several clusters, the sentence is about the first, whose heading starts with its name.
   byId("event").textContent =
-    (views.length > 1 ? data.lines[frame.states[0][1]][0][0] : "") + text(frame.event);
+    (views.length > 1 ? document.querySelector(".heading span").textContent : "") +
+    text(frame.event);
   // What is awaited could give away the answer.
   byId("awaited").textContent = isQuestionOpen() ? "" : text(frame.awaited);
   const branch = data.parts.some((part) => part.branch !== data.parts[0].branch)

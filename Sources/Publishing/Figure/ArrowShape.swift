@@ -12,36 +12,34 @@ struct ArrowShape {
 
   private static let rivalDashes: [String] = ["7 3", "9 3 2 3", "4 4"]
 
-  func markup(_ pen: SVGPen) -> String {
-    guard isAltered else { return line(pen) }
+  func markup(_ writer: SVGWriter) -> String {
+    guard isAltered else { return line(writer) }
     let centre: Point = start.moved(towards: end, by: min(0.35, progress))
-    return line(pen) + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(pen.hollow)/>"
+    return line(writer) + "<path d=\"M\(centre.text)m-6 0l6 -6l6 6l-6 6z\" \(writer.hollow)/>"
   }
 
-  private func line(_ pen: SVGPen) -> String {
+  private func line(_ writer: SVGWriter) -> String {
     let dashes: String? = rival == 0 ? nil : Self.rivalDashes[(rival - 1) % Self.rivalDashes.count]
     // Marks stand before the head, because several arrows share one end.
     let mark: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch ending {
-    case .delivered: return arrow(dashes, pen)
+    case .delivered: return arrow(dashes, writer)
     case .notCounted:
-      return arrow(dashes, pen) + pen.ring(at: mark, radius: 6)
+      return arrow(dashes, writer) + writer.ring(at: mark, radius: 6)
         + "<path d=\"M\(mark.text)m-3.5 -1.4h7m0 2.8h-7m1.8 2.4l3.4 -7.6\" fill=\"none\" stroke-width=\"1\"/>"
     case .rejected:
-      return arrow(dashes, pen) + pen.ring(at: mark, radius: 6)
+      return arrow(dashes, writer) + writer.ring(at: mark, radius: 6)
         + "<path d=\"M\(mark.text)m-4 0h8\" stroke-width=\"3\"/>"
     case .lost:
-      return pen.line(from: start, to: mark, dashes: dashes ?? "1.5 3")
-        + pen.cross(at: mark, radius: 4, width: 2)
+      return writer.line(from: start, to: mark, dashes: dashes ?? "1.5 3")
+        + writer.cross(at: mark, radius: 4, width: 2)
     case .held:
-      return pen.line(from: start, to: mark, dashes: dashes)
+      return writer.line(from: start, to: mark, dashes: dashes)
         + "<path d=\"M\(mark.text)m-1 -5v10m5 0v-10\" fill=\"none\" stroke-width=\"2.4\"/>"
     case .inFlight:
       let tip: Point = start.moved(towards: end, by: progress)
-      // The web page moves the tip, and adds the ring itself.
-      return pen.line(from: start, to: tip, dashes: dashes)
-        + (pen.isForWebPage ? "" : pen.ring(at: tip, radius: 3))
+      return writer.line(from: start, to: tip, dashes: dashes) + writer.ring(at: tip, radius: 3)
     }
   }
 
@@ -52,7 +50,7 @@ struct ArrowShape {
   }
 
   /// The line with its head, which is hollow for a conflicting request.
-  private func arrow(_ dashes: String?, _ pen: SVGPen) -> String {
+  private func arrow(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
     let base: Point = start.moved(towards: end, by: 1 - 10 / length)
     let (across, down): (Double, Double) = (
@@ -61,7 +59,7 @@ struct ArrowShape {
     let corners: [Point] = [
       tip, Point(x: base.x + across, y: base.y + down), Point(x: base.x - across, y: base.y - down),
     ]
-    return pen.line(from: start, to: base, dashes: dashes)
-      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(rival > 0 ? " " + pen.hollow : "")/>"
+    return writer.line(from: start, to: base, dashes: dashes)
+      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(rival > 0 ? " " + writer.hollow : "")/>"
   }
 }

@@ -9,7 +9,7 @@ extension DiagramPanel {
   /// The names and the lines, which lie below the arrows.
   var laneMarkup: [String] {
     lanes.flatMap { node -> [String] in
-      let name: String = pen.text(
+      let name: String = writer.text(
         "\(node)", at: Point(x: 0, y: y(node) + 4), size: 14, isBold: true)
       return [name] + states(of: node) { lane(of: node, at: $0).line }
     }
@@ -22,9 +22,9 @@ extension DiagramPanel {
 
   /// What `draw` gives at the last step; for the web page, at each step at which that changes.
   private func states(of node: Principal, draw: (Int) -> String) -> [String] {
-    let changes: [Int] = cluster.record.health(of: node).map(\.step) + [0, recorded.proposalStep]
+    let changes: [Int] = cluster.source.health(of: node).map(\.step) + [0, recorded.proposalStep]
     let steps: [Int] =
-      pen.isForWebPage
+      writer.isForWebPage
       ? changes.filter { $0 <= recorded.lastShownStep }.sorted() : [recorded.lastShownStep]
     var states: [(step: Int, markup: String)] = []
     for step in steps {
@@ -34,15 +34,16 @@ extension DiagramPanel {
     return states.indices.filter { !states[$0].markup.isEmpty }.map { index in
       guard states.count > 1 else { return states[index].markup }
       let end: Int? = index + 1 < states.count ? states[index + 1].step : nil
-      return "<g\(SVGPen.shown(from: states[index].step, until: end))>\(states[index].markup)</g>"
+      return
+        "<g\(SVGWriter.shown(from: states[index].step, until: end))>\(states[index].markup)</g>"
     }
   }
 
   /// Whether any line is dashed because its replica is crashed.
   var showsCrash: Bool {
     lanes.contains { node in
-      cluster.record.health(of: node, at: recorded.steps.lowerBound - 1)?.isCrashed == true
-        || cluster.record.health(of: node).contains {
+      cluster.source.health(of: node, at: recorded.steps.lowerBound - 1)?.isCrashed == true
+        || cluster.source.health(of: node).contains {
           $0.isCrashed && (recorded.steps.lowerBound...recorded.lastShownStep).contains($0.step)
         }
     }
@@ -51,14 +52,15 @@ extension DiagramPanel {
   /// A node's line as it is at a step.
   private func lane(of node: Principal, at step: Int) -> (line: String, marks: String) {
     let start: Int = min(recorded.steps.lowerBound - 1, step)
-    var isCrashed: Bool = cluster.record.health(of: node, at: start)?.isCrashed == true
+    var isCrashed: Bool = cluster.source.health(of: node, at: start)?.isCrashed == true
     let role: String = isCrashed ? "crashed" : role(of: node, at: step)
-    let isFaulty: Bool = isCrashed || cluster.record.health(of: node, at: step)?.isFaulty == true
+    let isFaulty: Bool = isCrashed || cluster.source.health(of: node, at: step)?.isFaulty == true
     var markup: String =
       role.isEmpty
-      ? "" : pen.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .quiet, size: 11)
+      ? ""
+      : writer.text(role, at: Point(x: 0, y: y(node) + 17), isFaulty ? .fault : .quiet, size: 11)
     var (position, marks): (Double, String) = (Self.left, "")
-    for change in cluster.record.health(of: node)
+    for change in cluster.source.health(of: node)
     where change.step > start && change.step <= step && change.isCrashed != isCrashed {
       let next: Double = min(
         max(x(of: change, at: node), position + (position == Self.left ? 0 : 16)), right)
@@ -70,25 +72,27 @@ extension DiagramPanel {
   }
 
   private func mark(isCrash: Bool, at point: Point) -> String {
-    let ink: Ink = isCrash ? .fault : .plain
+    let colour: FigureColour = isCrash ? .fault : .plain
     let symbol: String =
       isCrash
-      ? pen.cross(at: point, radius: 6, width: 4) : "<path d=\"M\(point.text)m-4 -6l10 6l-10 6z\"/>"
+      ? writer.cross(at: point, radius: 6, width: 4)
+      : "<path d=\"M\(point.text)m-4 -6l10 6l-10 6z\"/>"
     // A crash and a restart can be close together, so one word stands above the line and one below.
     let baseline: Point = Point(x: point.x, y: point.y + (isCrash ? -11 : 19))
     let backing: String =
-      "<path d=\"M\(baseline.text)m-19 -10h38v12h-38z\" stroke=\"none\" \(pen.hollow)/>"
-    return pen.group(ink, backing + symbol)
-      + pen.text(
-        isCrash ? "crash" : "restart", at: baseline, ink, size: 11, isBold: true, isCentred: true)
+      "<path d=\"M\(baseline.text)m-19 -10h38v12h-38z\" stroke=\"none\" \(writer.hollow)/>"
+    return writer.group(colour, backing + symbol)
+      + writer.text(
+        isCrash ? "crash" : "restart", at: baseline, colour, size: 11, isBold: true, isCentred: true
+      )
   }
 
   private func segment(of node: Principal, from start: Double, to end: Double, isCrashed: Bool)
     -> String
   {
-    pen.group(
+    writer.group(
       isCrashed ? .fault : .plain,
-      pen.line(
+      writer.line(
         from: Point(x: start, y: y(node)), to: Point(x: end, y: y(node)),
         dashes: isCrashed ? "5 5" : nil))
   }
@@ -110,7 +114,7 @@ extension DiagramPanel {
   }
 
   private func role(of node: Principal, at step: Int) -> String {
-    let health: DiagramSource.Health? = cluster.record.health(of: node, at: step)
+    let health: DiagramSource.Health? = cluster.source.health(of: node, at: step)
     if health?.hasTwin == true { return "two copies" }
     var words: [String] = health?.isFaulty == true ? ["faulty"] : []
     guard case .replica(let id) = node, step >= recorded.proposalStep, diagram.subject.view != nil

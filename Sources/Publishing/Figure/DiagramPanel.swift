@@ -14,17 +14,19 @@ struct DiagramPanel {
   let recorded: RecordedDiagram
   let cluster: RecordedCluster
   let lanes: [Principal]
-  let pen: SVGPen
+  let writer: SVGWriter
   private let headings: [String]
   private let columnWidth: Double
 
   /// Where the lines begin; the names stand to the left.
   static let left: Double = 84
 
-  init(_ recorded: RecordedDiagram, of cluster: RecordedCluster, lanes: [Principal], pen: SVGPen) {
-    (self.recorded, self.cluster, self.lanes, self.pen) = (recorded, cluster, lanes, pen)
+  init(
+    _ recorded: RecordedDiagram, of cluster: RecordedCluster, lanes: [Principal], writer: SVGWriter
+  ) {
+    (self.recorded, self.cluster, self.lanes, self.writer) = (recorded, cluster, lanes, writer)
     headings = cluster.formatter.headings(of: recorded.diagram)
-    let widest: Double = headings.map { SVGPen.width(of: $0, size: 13) }.max() ?? 0
+    let widest: Double = headings.map { SVGWriter.width(of: $0, size: 13) }.max() ?? 0
     // All-to-all arrows of many replicas need wider columns.
     let least: Double = (headings.count > 2 ? 92 : 124) + 9 * Double(max(lanes.count - 7, 0))
     columnWidth = max(widest + 8, least).rounded()
@@ -34,11 +36,11 @@ struct DiagramPanel {
   var title: String { cluster.formatter.title(of: diagram) }
 
   /// The distance from the top to the first line.
-  private var top: Double { pen.isForWebPage ? 42 : 76 }
+  private var top: Double { writer.isForWebPage ? 42 : 76 }
   private var isDense: Bool { lanes.count > 9 }
   private var pitch: Double { isDense ? 36 : 48 }
   var right: Double { x(column: headings.count) + 14 }
-  var width: Double { max(right + 22, SVGPen.width(of: title, size: 15)) }
+  var width: Double { max(right + 22, SVGWriter.width(of: title, size: 15)) }
   var height: Double { top + pitch * Double(lanes.count - 1) + 24 }
 
   func x(column: Int) -> Double { Self.left + 14 + columnWidth * Double(column) }
@@ -47,7 +49,7 @@ struct DiagramPanel {
 
   /// The elements of the panel.
   var markup: [String] {
-    (pen.isForWebPage ? [] : caption) + columns + laneMarkup + arrows + crashMarkup
+    (writer.isForWebPage ? [] : caption) + columns + laneMarkup + arrows + crashMarkup
   }
 
   private var caption: [String] {
@@ -61,8 +63,8 @@ struct DiagramPanel {
       ? "\(letters.joined(separator: " conflicts with ")), "
       : letters.map { "request \($0), " }.joined()
     return [
-      pen.text(title, at: Point(x: 0, y: 15), size: 15, isBold: true),
-      pen.text(requests + period, at: Point(x: 0, y: 31), .quiet, size: 11),
+      writer.text(title, at: Point(x: 0, y: 15), size: 15, isBold: true),
+      writer.text(requests + period, at: Point(x: 0, y: 31), .quiet, size: 11),
     ]
   }
 
@@ -72,11 +74,12 @@ struct DiagramPanel {
     }
     let path: String =
       "<path d=\"\(borders.joined())\" stroke-width=\"0.5\" stroke-dasharray=\"2 3\"/>"
-    return [pen.group(.quiet, path)]
+    return [writer.group(.quiet, path)]
       + headings.indices.map { index in
-        pen.text(
+        writer.text(
           headings[index], at: Point(x: x(column: index) + columnWidth / 2, y: top - 24),
-          diagram.digests.count > 1 ? .plain : Ink(Role(diagram.columns[index])), isBold: true,
+          diagram.digests.count > 1 ? .plain : FigureColour(Role(diagram.columns[index])),
+          isBold: true,
           isCentred: true)
       }
   }
@@ -90,21 +93,21 @@ struct DiagramPanel {
       let path: [Int] = [column(of: last), Int(y(last.from)), Int(y(last.to))]
       let offset: Double = Double(copies[path, default: 0] % 6) * 9
       copies[path, default: 0] += 1
-      for index in pen.isForWebPage ? track.indices : track.indices.suffix(1) {
+      for index in writer.isForWebPage ? track.indices : track.indices.suffix(1) {
         let arrow: MessageDiagram.Arrow = track[index].arrow
         var shape: ArrowShape = shape(of: arrow, offset: offset)
         shape.isAltered = arrow.message != track[0].arrow.message
-        let steps: String = SVGPen.shown(
+        let steps: String = SVGWriter.shown(
           from: track[index].step, until: index + 1 < track.count ? track[index + 1].step : nil)
         let letter: String = letter(on: arrow, shape)
         let isMarked: Bool = shape.ending != .delivered || shape.isAltered || !letter.isEmpty
         let attributes: String =
-          " data-message=\"\(arrow.id)\"" + (pen.isForWebPage ? steps + flight(arrow) : "")
-          + (isDense && !isMarked && !pen.isForWebPage ? " stroke-width=\"0.4\"" : "")
+          " data-message=\"\(arrow.id)\"" + (writer.isForWebPage ? steps + flight(arrow) : "")
+          + (isDense && !isMarked && !writer.isForWebPage ? " stroke-width=\"0.4\"" : "")
         drawn.append(
           (
             isMarked,
-            pen.group(ink(of: arrow), attributes: attributes, shape.markup(pen) + letter)
+            writer.group(colour(of: arrow), attributes: attributes, shape.markup(writer) + letter)
           ))
       }
     }
@@ -124,14 +127,14 @@ struct DiagramPanel {
       start: Point(x: x(column: column) + offset, y: y(arrow.from)),
       end: Point(x: x(column: column + 1), y: y(arrow.to)), ending: ArrowEnding(arrow),
       rival: diagram.side(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
-      progress: pen.isForWebPage ? 1 : min(max(arrow.extent(at: cluster.world.now), 0.2), 0.85))
+      progress: writer.isForWebPage ? 1 : min(max(arrow.extent(at: cluster.world.now), 0.2), 0.85))
   }
 
   /// In a conflict the colours stand for requests, and otherwise for phases.
-  private func ink(of arrow: MessageDiagram.Arrow) -> Ink {
+  private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.fate.mark == .refused { return .fault }
-    guard let side = diagram.side(of: arrow) else { return Ink(Role(arrow.message.kind)) }
-    return Ink(Role(request: cluster.formatter.digests.firstIndex(of: side)))
+    guard let side = diagram.side(of: arrow) else { return FigureColour(Role(arrow.message.kind)) }
+    return FigureColour(Role(request: cluster.formatter.digests.firstIndex(of: side)))
   }
 
   /// The letter of the request on a conflicting proposal.
@@ -141,9 +144,9 @@ struct DiagramPanel {
     else { return "" }
     let name: String = cluster.formatter.name(of: side)
     let centre: Point = shape.start.moved(towards: shape.end, by: 0.55)
-    return pen.ring(at: centre, radius: max(7.5, SVGPen.width(of: name, size: 11) / 2))
-      + pen.text(
-        name, at: Point(x: centre.x, y: centre.y + 4), ink(of: arrow), size: 11, isBold: true,
+    return writer.ring(at: centre, radius: max(7.5, SVGWriter.width(of: name, size: 11) / 2))
+      + writer.text(
+        name, at: Point(x: centre.x, y: centre.y + 4), colour(of: arrow), size: 11, isBold: true,
         isCentred: true)
   }
 }

@@ -16,7 +16,7 @@ struct Figure {
   let title: String
   let clusters: [RecordedCluster]
   let notes: [Note]
-  private let pen: SVGPen = SVGPen(isForWebPage: false)
+  private let writer: SVGWriter = SVGWriter(isForWebPage: false)
 
   /// The elements so far, and where the next ones go.
   private struct Page {
@@ -55,7 +55,7 @@ struct Figure {
     let panels: [[DiagramPanel]] = clusters.map { cluster in
       let lanes: [Principal] = [cluster].participants
       return Self.inSequenceOrder(cluster.diagrams).map {
-        DiagramPanel($0, of: cluster, lanes: lanes, pen: pen)
+        DiagramPanel($0, of: cluster, lanes: lanes, writer: writer)
       }
     }
     let widest: Double = panels.map { $0.reduce(-16) { $0 + $1.width + 16 } }.max() ?? 0
@@ -73,13 +73,13 @@ struct Figure {
         within: Self.rowWidth)
     }
     let legend: [(width: Double, markup: String)] = FigureLegend(
-      of: panels.flatMap { $0 }, pen: pen
+      of: panels.flatMap { $0 }, writer: writer
     )
     .entries.map {
       (
-        FigureLegend.sampleWidth + SVGPen.width(of: $0.meaning, size: 12),
+        FigureLegend.sampleWidth + SVGWriter.width(of: $0.meaning, size: 12),
         $0.sample
-          + pen.text($0.meaning, at: Point(x: FigureLegend.sampleWidth + 2, y: 12), size: 12)
+          + writer.text($0.meaning, at: Point(x: FigureLegend.sampleWidth + 2, y: 12), size: 12)
       )
     }
     let textWidth: Double = max(page.width, 420)
@@ -117,11 +117,11 @@ struct Figure {
   private func write(
     _ text: String, on page: inout Page, width: Double, size: Int, isBold: Bool = false
   ) {
-    for line in text.lines(ofAtMost: Int(width / SVGPen.width(of: "x", size: size))) {
+    for line in text.lines(ofAtMost: Int(width / SVGWriter.width(of: "x", size: size))) {
       page.y += Double(size + 5)
       page.elements.append(
-        pen.text(line, at: Point(x: 0, y: page.y - 5), size: size, isBold: isBold))
-      page.width = max(page.width, SVGPen.width(of: line, size: size))
+        writer.text(line, at: Point(x: 0, y: page.y - 5), size: size, isBold: isBold))
+      page.width = max(page.width, SVGWriter.width(of: line, size: size))
     }
   }
 
@@ -130,7 +130,7 @@ struct Figure {
     let height: String = (page.y + 2 * Self.margin).rounded().svgText
     let lines: [String] = [
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" "
-        + "viewBox=\"0 0 \(width) \(height)\" role=\"img\" \(SVGPen.defaults)>",
+        + "viewBox=\"0 0 \(width) \(height)\" role=\"img\" \(SVGWriter.defaults)>",
       "<!-- \(exportSignature) -->", "<title>\(title.escapedForXML)</title>",
       "<desc>Space-time diagrams: \(description.escapedForXML)</desc>",
       "<rect width=\"\(width)\" height=\"\(height)\" fill=\"#fff\"/>",

@@ -13,22 +13,19 @@ struct FigureLegend {
 
   let entries: [Entry]
 
-  init(of panels: [DiagramPanel], pen: SVGPen) {
+  init(of panels: [DiagramPanel], writer: SVGWriter) {
     let (start, end): (Point, Point) = (Point(x: 0, y: 8), Point(x: Self.sampleWidth - 4, y: 8))
     func entry(_ ending: ArrowEnding, rival: Int = 0, isAltered: Bool = false, _ meaning: String)
       -> Entry
     {
       let shape: ArrowShape = ArrowShape(
         start: start, end: end, ending: ending, rival: rival, isAltered: isAltered, progress: 0.7)
-      let tip: String =
-        ending == .inFlight && pen.isForWebPage
-        ? pen.ring(at: start.moved(towards: end, by: 0.7), radius: 3) : ""
       return Entry(
-        sample: pen.group(ending == .rejected ? .fault : .plain, shape.markup(pen) + tip),
+        sample: writer.group(ending == .rejected ? .fault : .plain, shape.markup(writer)),
         meaning: meaning)
     }
     let arrows: [MessageDiagram.Arrow] = panels.flatMap {
-      pen.isForWebPage ? $0.recorded.tracks.joined().map(\.arrow) : $0.diagram.arrows
+      writer.isForWebPage ? $0.recorded.tracks.joined().map(\.arrow) : $0.diagram.arrows
     }
     let endings: Set<ArrowEnding> = Set(arrows.map(ArrowEnding.init))
     var entries: [Entry] = ArrowEnding.allCases.filter(endings.contains).map {
@@ -45,7 +42,7 @@ struct FigureLegend {
     if panels.contains(where: \.showsCrash) {
       entries.append(
         Entry(
-          sample: pen.group(.fault, pen.line(from: start, to: end, dashes: "5 5")),
+          sample: writer.group(.fault, writer.line(from: start, to: end, dashes: "5 5")),
           meaning: "crashed replica"))
     }
     // Plain arrows need no legend.

@@ -8,9 +8,9 @@ internal import Simulation
 /// How long a recording shows each screen, in milliseconds.
 private enum Pace {
   static let event: Int = 600
-  /// The events between two stops are hurried to fit into this time.
+  /// The events between two stops are sped up to fit into this time.
   static let longestRun: Int = 20_000
-  /// A hurried run leaves out screens rather than show one for less than this.
+  /// A shortened run leaves out screens rather than show one for less than this.
   static let shortestScreen: Int = 200
   static let shortestStop: Int = 2_500
   /// 150 words a minute, at six characters a word.
@@ -23,12 +23,12 @@ extension RunExporter {
   private static let castFrameLimit: Int = 5_000
   private static let animationFrameLimit: Int = 200
 
-  func recording(_ route: Route, isAnimation: Bool) throws(ExportError) -> Output {
+  func recording(_ plan: ExportPlan, isAnimation: Bool) throws(ExportError) -> Output {
     guard let size = Size(ofScreen: options.size ?? "100x30") else {
       throw ExportError("--size \(options.size ?? ""): \(Size.screenAdvice)")
     }
     let stops: [StopSummary] = stops
-    let frames: [Frame] = try frames(of: route, hasStops: !stops.isEmpty)
+    let frames: [Frame] = try frames(of: plan, hasStops: !stops.isEmpty)
     let schedule: [(frame: Frame, milliseconds: Int)] = Self.schedule(frames, stops)
     let limit: Int = isAnimation ? Self.animationFrameLimit : Self.castFrameLimit
     guard schedule.count <= limit else {
@@ -66,10 +66,11 @@ extension RunExporter {
         run.append(frame)
         continue
       }
-      let isHurried: Bool = !stops.isEmpty && run.count * Pace.event > Pace.longestRun
-      let count: Int = isHurried ? min(run.count, Pace.longestRun / Pace.shortestScreen) : run.count
+      let isShortened: Bool = !stops.isEmpty && run.count * Pace.event > Pace.longestRun
+      let count: Int =
+        isShortened ? min(run.count, Pace.longestRun / Pace.shortestScreen) : run.count
       schedule += (0..<count).map {
-        (run[$0 * run.count / count], isHurried ? Pace.longestRun / count : Pace.event)
+        (run[$0 * run.count / count], isShortened ? Pace.longestRun / count : Pace.event)
       }
       schedule.append(
         (frame, (frame.stop.map { pause(at: stops[$0]) } ?? 0) + (frame.note.map(readingTime) ?? 0))

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// A moment that a web page or a recording shows.
 struct Frame {
-  /// The place of its part in the route.
+  /// The place of its part in the plan.
   let part: Int
   let moment: Moment
   /// The lesson's stop at this moment; a step with several stops has a frame for each.
@@ -20,24 +20,24 @@ extension RunExporter {
     return all.allSatisfy(\.isEmpty) ? [] : all
   }
 
-  /// The frames of a route, found without computing their contents.
-  func frames(of route: Route, hasStops: Bool) throws(ExportError) -> [Frame] {
+  /// The frames of a plan, found without computing their contents.
+  func frames(of plan: ExportPlan, hasStops: Bool) throws(ExportError) -> [Frame] {
     var frames: [Frame] = []
     let clusters: [[RecordedCluster]] =
-      options.selectsMessages ? try record(route, keepingContext: true) : []
-    visitFrames(of: route, clusters, hasStops: hasStops) { frame, _ in frames.append(frame) }
+      options.selectsMessages ? try record(plan, keepingContext: true) : []
+    visitFrames(of: plan, clusters, hasStops: hasStops) { frame, _ in frames.append(frame) }
     return frames
   }
 
-  /// Calls `body` for each frame of a route, with the model at that moment.
+  /// Calls `body` for each frame of a plan, with the model at that moment.
   ///
   /// Housekeeping steps are passed over as the arrow keys do, unless the options ask for them.
   func visitFrames(
-    of route: Route, _ clusters: [[RecordedCluster]], hasStops: Bool,
+    of plan: ExportPlan, _ clusters: [[RecordedCluster]], hasStops: Bool,
     _ body: (Frame, Model) -> Void
   ) {
     var model: Model = model
-    for (place, part) in route.parts.enumerated() {
+    for (place, part) in plan.parts.enumerated() {
       let ranges: [ClosedRange<Int>] =
         options.selectsMessages ? clusters[place].compactMap(\.selectedSteps) : [part.steps]
       guard let first = ranges.map(\.lowerBound).min(), let last = ranges.map(\.upperBound).max()

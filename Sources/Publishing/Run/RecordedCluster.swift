@@ -5,12 +5,12 @@ internal import PBFT
 internal import Screens
 internal import Simulation
 
-/// What one cluster did in one part of a route, sorted into the diagrams that the options select.
+/// What one cluster did in one part of a plan, sorted into the diagrams that the options select.
 struct RecordedCluster {
   /// How many steps before a part are read, for the messages that are still in flight or held.
   private static let lookBack: Int = 20_000
 
-  let record: DiagramSource
+  let source: DiagramSource
   let steps: ClosedRange<Int>
   /// The cluster at the last of these steps.
   let world: World
@@ -20,38 +20,36 @@ struct RecordedCluster {
   let diagrams: [RecordedDiagram]
   /// A diagram with lines and headings only, for a run without messages.
   let emptyDiagram: RecordedDiagram
-  /// The requests behind each digest that was proposed.
-  let batches: [Digest: Batch]
 
   /// The cluster of a model, and those that its scenario compares it with.
   ///
   /// With `keepingContext`, a diagram keeps the messages that arrived before the part began.
   static func all(
-    in part: Route.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
+    in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
   ) -> [RecordedCluster] {
     var model: Model = model
     let start: Int = max(part.steps.lowerBound - lookBack, 0)
     model.seek(Moment(branch: part.branch, step: start))
-    var records: [DiagramSource] = model.comparedHistories.map { DiagramSource($0, at: start) }
+    var sources: [DiagramSource] = model.comparedHistories.map { DiagramSource($0, at: start) }
     for step in stride(from: start + 1, through: part.steps.upperBound, by: 1) {
       model.seek(Moment(branch: part.branch, step: step))
       for (index, history) in model.comparedHistories.enumerated() {
-        records[index].follow(history, at: step)
+        sources[index].follow(history, at: step)
       }
     }
-    return zip(records, zip(model.comparedHistories, model.comparedFormatters)).map {
+    return zip(sources, zip(model.comparedHistories, model.comparedFormatters)).map {
       RecordedCluster($0, steps: part.steps, $1.0.world, $1.1, options, keepingContext)
     }
   }
 
   private init(
-    _ record: DiagramSource, steps: ClosedRange<Int>, _ world: World, _ formatter: EventFormatter,
+    _ source: DiagramSource, steps: ClosedRange<Int>, _ world: World, _ formatter: EventFormatter,
     _ options: ExportOptions, _ keepsContext: Bool
   ) {
-    (self.record, self.steps, self.world) = (record, steps, world)
+    (self.source, self.steps, self.world) = (source, steps, world)
     (self.formatter, self.options) = (formatter, options)
-    let index: DiagramIndex = DiagramIndex(record.log, in: world)
-    var view: View = record.firstView
+    let index: DiagramIndex = DiagramIndex(source.log, in: world)
+    var view: View = source.firstView
     var all: [RecordedDiagram] = []
     for subject in index.subjects {
       view = subject.view ?? view
@@ -59,7 +57,7 @@ struct RecordedCluster {
       let diagram: MessageDiagram = index.diagram(
         of: subject, in: world, since: keepsContext ? 0 : steps.lowerBound)
       guard !diagram.arrows.isEmpty else { continue }
-      all.append(RecordedDiagram(diagram, in: record.log, view: view, emptyAt: steps.lowerBound))
+      all.append(RecordedDiagram(diagram, in: source.log, view: view, emptyAt: steps.lowerBound))
     }
     var next: Int = steps.upperBound + 1
     for place in all.indices.reversed() {
@@ -72,11 +70,9 @@ struct RecordedCluster {
     }
     var empty: RecordedDiagram = RecordedDiagram(
       index.diagram(of: .sequence(world.sequenceInProgress, view), in: world, since: .max),
-      in: record.log, view: view, emptyAt: steps.lowerBound)
+      in: source.log, view: view, emptyAt: steps.lowerBound)
     empty.lastShownStep = steps.upperBound
     emptyDiagram = empty
-    let proposals: [Batch] = record.rows.diagramRows.compactMap { $0.message?.proposedBatch }
-    batches = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first }
   }
 
   /// The steps in which the selected messages are sent and received; nil if there are none.
@@ -90,7 +86,10 @@ struct RecordedCluster {
 
   /// `A = alice: append x a`, for each request with a letter in the diagrams.
   var requestKey: [String] {
-    diagrams.flatMap(\.diagram.digests).uniqued().compactMap { digest in
+    let proposals: [Batch] = source.rows.diagramRows.compactMap { $0.message?.proposedBatch }
+    let batches: [Digest: Batch] = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first
+    }
+    return diagrams.flatMap(\.diagram.digests).uniqued().compactMap { digest in
       guard let requests = batches[digest]?.requests, !requests.isEmpty else { return nil }
       return "\(formatter.name(of: digest)) = "
         + requests.map { "\($0.client): \($0.operation.text)" }.joined(separator: "; ")
@@ -100,7 +99,7 @@ struct RecordedCluster {
   /// The place of the diagram to show at a step, chosen as the Diagram tab does; nil if there are none.
   func shownDiagram(at step: Int) -> Int? {
     func isDown(_ node: Principal) -> Bool {
-      record.health(of: node, at: step)?.isCrashed == true
+      source.health(of: node, at: step)?.isCrashed == true
     }
     let traffic: [(place: Int, kinds: [Message.Kind])] = diagrams.indices
       .filter { diagrams[$0].steps.contains(step) }

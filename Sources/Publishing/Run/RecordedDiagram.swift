@@ -46,8 +46,7 @@ struct RecordedDiagram {
 
   /// The kinds of the messages that are in flight at a step, or to which something happens at it.
   func traffic(at step: Int, excluding isDown: (Principal) -> Bool) -> [Message.Kind] {
-    guard steps.lowerBound <= step else { return [] }
-    return tracks.compactMap { track in
+    tracks.compactMap { track in
       guard let state = track.last(where: { $0.step <= step }),
         state.step == step || state.arrow.fate.mark == .onItsWay, !isDown(state.arrow.to)
       else { return nil }

@@ -6,14 +6,14 @@ extension SequenceListing {
   /// Mermaid's default `maxTextSize`; a longer diagram is replaced by an error message.
   private static let mermaidCharacterLimit: Int = 50_000
 
-  /// A Mermaid `sequenceDiagram`, in the syntax that GitHub and GitLab accept.
+  /// A Mermaid `sequenceDiagram`, without the arrow types of recent versions.
   func mermaid() throws(ExportError) -> String {
     let head: [String] =
       [
         "%% \(exportSignature)",
         "title \(title.onOneLine.escapedForMermaid)",
       ]
-      + participants.map { "\($0.isClient ? "actor" : "participant") \($0)" }
+      + declarations
     let blocks: [(step: Int, lines: [String])] =
       [(0, head)] + items.map { ($0.step, mermaidLines($0.item)) }
     let entries: [Entry] = blocks.enumerated().map { index, block in

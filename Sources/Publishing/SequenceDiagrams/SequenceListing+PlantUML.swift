@@ -15,7 +15,7 @@ extension SequenceListing {
         "@startuml", "' \(exportSignature)", "!pragma teoz true", "skinparam monochrome true",
         "skinparam shadowing false", "hide footbox",
       ] + (titleLines.isEmpty ? [] : ["title \(Self.label(titleLines))"])
-      + participants.map { "\($0.isClient ? "actor" : "participant") \($0)" }
+      + declarations
     let entries: [Entry] =
       [Entry(step: 0, text: head.map { $0 + "\n" }.joined(), size: 130 + 22 * titleLines.count)]
       + items.flatMap { plantUMLEntries($0.item, at: $0.step) }

@@ -68,7 +68,7 @@ struct SequenceListing {
       for arrow in diagram.arrows { arrows[arrow.id] = (arrow, diagram.isRival(arrow)) }
     }
     var items: [(step: Int, item: Item)] = []
-    for row in cluster.record.rows.diagramRows {
+    for row in cluster.source.rows.diagramRows {
       let shown: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = row.copies.compactMap {
         arrows[$0.id]
       }
@@ -84,7 +84,7 @@ struct SequenceListing {
           Copy(
             to: $0.arrow.to, ending: ArrowEnding($0.arrow),
             wasHeld: $0.arrow.fate != .held
-              && cluster.record.log.states(of: $0.arrow.id).contains { $0.arrow.fate == .held })
+              && cluster.source.log.states(of: $0.arrow.id).contains { $0.arrow.fate == .held })
         }
         items.append(
           (
@@ -114,6 +114,11 @@ struct SequenceListing {
     }
   }
 
+  /// A line for each participant, which is the same in both formats.
+  var declarations: [String] {
+    participants.map { if case .client = $0 { "actor \($0)" } else { "participant \($0)" } }
+  }
+
   func output(as format: ExportFormat) throws(ExportError) -> RunExporter.Output {
     let count: Int = items.reduce(0) {
       if case .message(_, let copies, _, _) = $1.item { $0 + copies.count } else { $0 }
@@ -136,8 +141,4 @@ struct SequenceListing {
     }
     throw ExportError(tooLarge: reason(total), fitting: excess.flatMap { steps.before($0.step) })
   }
-}
-
-extension Principal {
-  var isClient: Bool { if case .client = self { true } else { false } }
 }

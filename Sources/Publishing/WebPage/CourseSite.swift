@@ -38,7 +38,7 @@ package struct CourseSite {
         "<a href=\"\(entries[$0.place].file)\" title=\"\(entries[$0.place].title)\">\($0.label)</a>"
       }
     return try exporter.webPage(
-      Route(throughStopsOf: exporter.model, exporter.options), links: links.joined()
+      ExportPlan(throughStopsOf: exporter.model, exporter.options), links: links.joined()
     ).text
   }
 

@@ -36,7 +36,7 @@ struct PageData {
     ])
   }
 
-  /// Adds a part of the route, with the messages in each cluster's diagrams.
+  /// Adds a part of the plan, with the messages in each cluster's diagrams.
   mutating func addPart(branch: String, _ clusters: [RecordedCluster]) {
     let described: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.tracks).map {
@@ -57,7 +57,6 @@ struct PageData {
         text(summary.violation),
       ])
     }
-
     frames.append(
       .array([
         .number(frame.part), .number(step), .number(model.world.now.microseconds / 1_000),
@@ -114,7 +113,7 @@ struct PageData {
   }
 
   private static func classes(of style: Style) -> String {
-    Ink(style.role).name + (style.emphasis.contains(.bold) ? " bold" : "")
+    FigureColour(style.role).name + (style.emphasis.contains(.bold) ? " bold" : "")
       + (style.emphasis.contains(.reverse) ? " badge" : "")
   }
 }

@@ -9,15 +9,15 @@ internal import Simulation
 
 /// The run as one HTML file that needs no network.
 extension RunExporter {
-  /// A browser takes several seconds to open a page with more steps.
+  /// This keeps a page to about 15 MB.
   private static let pageFrameLimit: Int = 20_000
   private static let tabPictureSize: Size = Size(columns: 100, rows: 36)
 
   /// The page; `links` is the markup that leads to the other pages of a course.
-  func webPage(_ route: Route, links: String = "") throws(ExportError) -> Output {
+  func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
     let stops: [StopSummary] = stops
-    if route.parts.reduce(0, { $0 + $1.steps.count }) > Self.pageFrameLimit {
-      let frames: [Frame] = try frames(of: route, hasStops: !stops.isEmpty)
+    if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.pageFrameLimit {
+      let frames: [Frame] = try frames(of: plan, hasStops: !stops.isEmpty)
       guard frames.count <= Self.pageFrameLimit else {
         throw ExportError(
           tooLarge:
@@ -25,16 +25,16 @@ extension RunExporter {
           frames, limit: Self.pageFrameLimit)
       }
     }
-    let clusters: [[RecordedCluster]] = try record(route, keepingContext: true)
+    let clusters: [[RecordedCluster]] = try record(plan, keepingContext: true)
     var data: PageData = PageData()
     var templates: [String] = []
-    for (place, part) in route.parts.enumerated() {
+    for (place, part) in plan.parts.enumerated() {
       data.addPart(branch: model.history.branches[part.branch].name, clusters[place])
     }
     for index in clusters[0].indices {
       templates += Self.diagramTemplates(ofCluster: index, clusters.map { $0[index] })
     }
-    visitFrames(of: route, clusters, hasStops: !stops.isEmpty) { frame, model in
+    visitFrames(of: plan, clusters, hasStops: !stops.isEmpty) { frame, model in
       data.add(frame, of: model, clusters[frame.part])
       if let stop = frame.stop, let tab = model.tabPicture(ofStop: stop, size: Self.tabPictureSize)
       {
@@ -46,7 +46,7 @@ extension RunExporter {
       }
     }
     // A narrowed page does not carry the stops that it never shows.
-    let shown: Set<Int> = Set(route.parts.flatMap(\.stops).map(\.index))
+    let shown: Set<Int> = Set(plan.parts.flatMap(\.stops).map(\.index))
     let json: JSON = data.json(
       stops: stops.indices.map { shown.contains($0) ? stops[$0].json : .null })
     let text: String = Template("page.html").filled(with: [
@@ -63,15 +63,15 @@ extension RunExporter {
   /// A cluster's legend, and each diagram of each part with every state of every arrow.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
   {
-    let pen: SVGPen = SVGPen(isForWebPage: true)
+    let writer: SVGWriter = SVGWriter(isForWebPage: true)
     // All diagrams have the same lines, so that the page keeps its layout.
     let lanes: [Principal] = parts.participants
     let panels: [[DiagramPanel]] = parts.map { part in
       (part.diagrams.isEmpty ? [part.emptyDiagram] : part.diagrams).map {
-        DiagramPanel($0, of: part, lanes: lanes, pen: pen)
+        DiagramPanel($0, of: part, lanes: lanes, writer: writer)
       }
     }
-    let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, pen: pen).entries.map {
+    let legend: [String] = FigureLegend(of: panels.flatMap { $0 }, writer: writer).entries.map {
       "<li><svg viewBox=\"0 0 \(FigureLegend.sampleWidth.svgText) 16\">\($0.sample)</svg>\($0.meaning)</li>"
     }
     return ["<template id=\"legend-\(index)\">\(legend.joined())</template>"]

@@ -47,7 +47,7 @@ package struct Lesson: Sendable {
 
   /// The moments of the stops reached so far, for the session file; a stop on a forgotten branch ends them.
   package var reachedMoments: [Moment] {
-    reached.prefix { $0.branch != nil }.map { Moment(branch: $0.branch ?? 0, step: $0.step) }
+    stopMoments.prefix { $0 != nil }.compactMap { $0 }
   }
 
   /// A stop has been reached for the first time; its lines end before this one.

@@ -13,7 +13,7 @@ extension EventLoop {
     let name: String = model.openFile.map(runName) ?? "A run of \(model.world.protocolName)"
     do {
       try OutputFile.requireFreeOrExported(place)
-      let file: OutputFile = try OutputFile(exportingTo: place, sparing: [])
+      let file: OutputFile = try OutputFile(place)
       let exporter: RunExporter = RunExporter(
         model.history, lesson: model.lesson, name: name, options: options)
       let result: RunExporter.Output = try exporter.export(as: format)

@@ -76,9 +76,10 @@ import Testing
       try !run.text(.mermaid).contains("STATUS")
         && run.text(.mermaid, "--housekeeping").contains("STATUS"))
     #expect(
-      try ExportedRun(demo: "26-four-become-five").titles("--view 1.0").allSatisfy {
-        !$0.hasSuffix("view 0")
-      })
+      try Set(
+        ExportedRun(demo: "26-four-become-five").titles("--view 1.0").compactMap {
+          $0.firstMatch(of: #/view (\S+)/#)?.1
+        }) == ["1.0"])
   }
 
   @Test func `a crash, a loss, a rejection and a conflict are marked in each diagram format`()
@@ -124,6 +125,31 @@ import Testing
     #expect(
       try run.text(.cast).components(separatedBy: ",\"m\",\"Stop ").count == moments.count + 1)
     #expect(try run.page("--branch main").branches == ["main"])
+  }
+
+  @Test(arguments: [
+    "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
+  ])
+  func `at each stop a page shows the diagram of the Diagram tab`(demo: String) throws {
+    let run = try ExportedRun(demo: demo)
+    let titles = try run.text(.html).components(separatedBy: "<template id=\"diagram-0-0-")
+      .dropFirst().map {
+        $0.components(separatedBy: "data-title=\"")[1].prefix { $0 != "\"" }
+      }
+    var compared = 0
+    for frame in try run.page().frames where frame[3] is Int {
+      var model = run.model
+      model.goTo(step: try #require(frame[1] as? Int))
+      model.show(.diagram, at: Size(columns: 100, rows: 36))
+      let title = titles[try #require((frame[7] as? [[Any]])?[0][0] as? Int)]
+      let screen = draw(model, Size(columns: 100, rows: 36)).text
+      // The tab has no diagram of a retransmission or a state transfer, and none yet of a request's number.
+      guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request ")
+      else { continue }
+      #expect(screen.contains("\n \(title)"), "step \(frame[1]): \(title)")
+      compared += 1
+    }
+    #expect(compared > 4)
   }
 
   @Test func `compared protocols are all exported`() throws {
@@ -176,7 +202,7 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `stops and notes survive a forgotten branch and a hurried recording`() throws {
+  @Test func `stops and notes survive a forgotten branch and a shortened recording`() throws {
     let run = try ExportedRun(
       scenario: """
         title ""

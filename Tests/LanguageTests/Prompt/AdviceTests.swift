@@ -59,6 +59,8 @@ import Testing
       try canonical("kill " + String(repeating: "the ", count: 70) + "R0", in: world) == "crash R0")
     let long = try rejection(of: "kill " + String(repeating: "the ", count: 200) + "R0", in: world)
     #expect(long.suggestions.isEmpty)
+    #expect(
+      try rejection(of: "export \"a.svg", in: world).suggestions.first == "export \"run.html\"")
     // Each comma can be read in two ways, so this ends only if matches are cached.
     let list = try rejection(of: "kill " + String(repeating: "0 , ", count: 38) + "x", in: world)
     #expect(list.suggestions == ["crash R1"])

@@ -5,7 +5,7 @@ internal import Simulation
 /// The steps that an export covers, in the order in which it shows them.
 ///
 /// A lesson may go back in time and take another branch. Each time it does, a new part begins.
-struct Route {
+struct ExportPlan {
   /// Consecutive steps of one branch.
   struct Part {
     var branch: Int
@@ -53,7 +53,7 @@ struct Route {
   /// Through each stop that the lesson has reached, and on to the end of the present branch.
   init(throughStopsOf model: Model, _ options: ExportOptions) throws(ExportError) {
     guard options.branch == nil else {
-      parts = try Route(alongBranchOf: model, options).parts
+      parts = try ExportPlan(alongBranchOf: model, options).parts
       return
     }
     let history: History = model.history

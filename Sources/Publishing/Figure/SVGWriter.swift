@@ -23,7 +23,7 @@ extension Double {
 }
 
 /// Writes SVG elements for a figure, or for the web page, whose style sheet colours them.
-struct SVGPen {
+struct SVGWriter {
   /// Attributes that everything in a figure inherits; `page.css` has the same.
   static let defaults: String =
     "font-family=\"Helvetica,Arial,'Liberation Sans',sans-serif\" font-size=\"13\" stroke-width=\"1.2\""
@@ -34,18 +34,19 @@ struct SVGPen {
   static func width(of text: String, size: Int) -> Double { Double(text.columns * size) * 0.58 }
 
   /// A group whose lines and shapes have one colour.
-  func group(_ ink: Ink, attributes: String = "", _ content: String) -> String {
+  func group(_ colour: FigureColour, attributes: String = "", _ content: String) -> String {
     let paint: String =
-      isForWebPage ? "class=\"\(ink.name)\"" : "stroke=\"\(ink.colour)\" fill=\"\(ink.colour)\""
+      isForWebPage ? "class=\"\(colour.name)\"" : "stroke=\"\(colour.hex)\" fill=\"\(colour.hex)\""
     return "<g \(paint)\(attributes)>\(content)</g>"
   }
 
   func text(
-    _ text: String, at point: Point, _ ink: Ink = .plain, size: Int = 13, isBold: Bool = false,
+    _ text: String, at point: Point, _ colour: FigureColour = .plain, size: Int = 13,
+    isBold: Bool = false,
     isCentred: Bool = false
   ) -> String {
     "<text x=\"\(point.x.svgText)\" y=\"\(point.y.svgText)\" "
-      + (isForWebPage ? "class=\"\(ink.name)\"" : "fill=\"\(ink.colour)\" stroke=\"none\"")
+      + (isForWebPage ? "class=\"\(colour.name)\"" : "fill=\"\(colour.hex)\" stroke=\"none\"")
       + (size == 13 ? "" : " font-size=\"\(size)\"") + (isBold ? " font-weight=\"bold\"" : "")
       + (isCentred ? " text-anchor=\"middle\"" : "") + ">\(text.escapedForXML)</text>"
   }

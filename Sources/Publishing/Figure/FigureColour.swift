@@ -1,0 +1,30 @@
+internal import Cells
+internal import Screens
+
+/// The name of a role in a style sheet, and its colour on white paper.
+struct FigureColour: Hashable {
+  let name: String
+  /// Dark enough to print in greyscale.
+  let hex: String
+
+  static let plain: FigureColour = FigureColour("plain", "#1a1a1a")
+  static let quiet: FigureColour = FigureColour("quiet", "#5f5f5f")
+  static let fault: FigureColour = FigureColour("fault", "#b71c1c")
+
+  private static let byRole: [Role: FigureColour] = [
+    .quiet: quiet, .label: quiet, .frame: quiet, .fault: fault,
+    .alarm: FigureColour("alarm", fault.hex),
+    .prePrepare: FigureColour("pre-prepare", "#0b57b0"),
+    .prepare: FigureColour("prepare", "#9a5b00"),
+    .commit: FigureColour("commit", "#006b54"), .done: FigureColour("commit", "#006b54"),
+    .viewChange: FigureColour("view-change", "#7b2aa0"), .client: FigureColour("client", "#404040"),
+    .upkeep: FigureColour("upkeep", "#55558c"), .leader: FigureColour("leader", "#7a5200"),
+    .notice: FigureColour("leader", "#7a5200"), .digestA: FigureColour("request-a", "#0b57b0"),
+    .digestB: FigureColour("request-b", "#b04a00"), .digestC: FigureColour("request-c", "#7b2aa0"),
+    .digestD: FigureColour("request-d", "#006b54"),
+  ]
+
+  private init(_ name: String, _ hex: String) { (self.name, self.hex) = (name, hex) }
+
+  init(_ role: Role) { self = Self.byRole[role] ?? .plain }
+}
