@@ -1,7 +1,7 @@
 package import PBFT
 
 /// Many random walks, one seed each, and what came of them.
-package struct Campaign: Sendable {
+package struct Campaign: SearchTotals {
   package let rulesOff: RuleSet
   /// Whether other members take over again and again.
   package let changesMembers: Bool
@@ -35,6 +35,23 @@ package struct Campaign: Sendable {
         of: seed, rulesOff: off, changingMembers: campaign.changesMembers, mixed: campaign.isMixed,
         until: isOver)
   }
+
+  /// Runs walks in parallel until one fails, `count` seeds are used or `isOver` returns true.
+  ///
+  /// The walks and the failure, which has the lowest seed, are the same for any number of jobs.
+  package mutating func search(
+    from first: UInt64, count: Int = .max, shard: Shard = .whole, jobs: Int,
+    until isOver: @escaping (Campaign) -> Bool = { _ in false }
+  ) {
+    let kind: Campaign = self
+    // The seeds end at the largest that there is.
+    let total: Int = min(count - 1, Int(clamping: .max - first)) + 1
+    run(shard.units(below: total), jobs: jobs, until: isOver) { unit, isNeedless in
+      Self.outcome(of: first + UInt64(unit), like: kind, until: isNeedless)
+    }
+  }
+
+  static func endsSearch(_ outcome: WalkOutcome) -> Bool { !outcome.isFine }
 
   mutating func take(_ outcome: WalkOutcome) {
     tally.add(outcome.tally)

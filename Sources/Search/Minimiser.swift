@@ -1,9 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Finds a short way to the same mishap: it leaves commands out for as long as it still happens.
-///
-/// Zeller and Hildebrandt's delta debugging: first halves are left out, then quarters, at last single commands.
+/// Shortens a failing random walk by leaving out commands for as long as it fails in the same way.
 package struct Minimiser: Sendable {
   private let outcome: WalkOutcome
   private let limit: Int
@@ -33,22 +31,14 @@ package struct Minimiser: Sendable {
     guard var best = play(described, until: isOver) ?? play(faults, until: isOver) else {
       return outcome
     }
-    var size = max(1, kept(best).count / 2)
-    while plays < limit, !isOver() {
-      var start = 0
-      var isShorter = false
-      while start < kept(best).count, plays < limit, !isOver() {
-        var candidate = kept(best)
-        candidate.removeSubrange(start..<min(start + size, candidate.count))
-        if let trial = play(candidate, until: isOver) {
-          best = trial
-          isShorter = true
-        } else {
-          start += size
-        }
+    var debugger: DeltaDebugger<Command> = DeltaDebugger(kept(best))
+    while plays < limit, !isOver(), let candidate = debugger.candidate {
+      if let trial = play(candidate, until: isOver) {
+        best = trial
+        debugger.accept(kept(trial))
+      } else {
+        debugger.reject()
       }
-      if size == 1, !isShorter { break }
-      size = max(1, size / 2)
     }
     return WalkOutcome(best, seed: outcome.seed)
   }

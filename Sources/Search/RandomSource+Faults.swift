@@ -8,8 +8,12 @@ extension RandomSource {
 
   /// Any misbehaviour of the catalogue, with whatever it needs to know, directed at whomever.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
+    faultSpecification(one(of: FaultKind.all(under: world.settings)), in: world)
+  }
+
+  /// A misbehaviour of one kind, with a random parameter and target.
+  mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
-    let kind = one(of: FaultKind.all(under: world.settings))
     let optional: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
       Message.Kind.optional.contains)
     let parameter: FaultSpecification.Parameter? =
@@ -32,6 +36,26 @@ extension RandomSource {
         to: chance(40) && !recipients.isEmpty ? recipients : nil,
         numbers: chance(15) ? SequenceNumber(n)...SequenceNumber(n + 4) : nil,
         views: chance(15) ? View(v)...View(v + 3) : nil))
+  }
+
+  /// Any fault of a client that the settings allow.
+  mutating func clientFault(in world: World) -> ClientFault {
+    let replicas: [ReplicaID] = world.machines
+    if world.settings.requestsUseMACs, chance(40) {
+      let receivers: [ReplicaID] = replicas.filter { _ in chance(50) }
+      return receivers.isEmpty || chance(30) ? .badMACToBackups : .badMAC(receivers)
+    }
+    if world.settings.hasFastReads, chance(15) { return .writeAsRead }
+    return switch below(8) {
+    case 0: .onlyTo(one(of: replicas))
+    case 1: .mute
+    case 2: .slow(.milliseconds(number(1...4_000)))
+    case 3: .oldTimestamps
+    case 4: .twoOperations
+    case 5: .hugeTimestamp
+    case 6: .impatient
+    default: .unsigned
+    }
   }
 }
 

@@ -10,6 +10,16 @@ package struct RandomSource: Hashable, Sendable {
   /// A number from 0 to `bound` − 1.
   package mutating func below(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
 
+  /// The seed of another generator.
+  mutating func seed() -> UInt64 { source.next() }
+
+  /// Up to `count` different elements, in their original order.
+  mutating func some<Element>(_ count: Int, of choices: [Element]) -> [Element] {
+    var chosen: [Element] = choices
+    while chosen.count > max(count, 0) { chosen.remove(at: below(chosen.count)) }
+    return chosen
+  }
+
   package mutating func one<Element>(of choices: some RandomAccessCollection<Element>) -> Element {
     choices[choices.index(choices.startIndex, offsetBy: below(choices.count))]
   }

@@ -58,7 +58,9 @@ package struct RandomWalk: Sendable {
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
       behave(replica)
     }
-    if let faultyClient { attempt(.misbehaveClient(faultyClient, randomClientFault())) }
+    if let faultyClient {
+      attempt(.misbehaveClient(faultyClient, randomSource.clientFault(in: world)))
+    }
   }
 
   private static func configuration(
@@ -164,25 +166,7 @@ extension RandomWalk {
     switch randomSource.below(10) {
     case 0: attempt(.honestClient(client))
     case 1..<4: alter(messagesOf: .client(client))
-    default: attempt(.misbehaveClient(client, randomClientFault()))
-    }
-  }
-
-  mutating func randomClientFault() -> ClientFault {
-    if world.settings.requestsUseMACs, randomSource.chance(40) {
-      let receivers: [ReplicaID] = replicas.filter { _ in randomSource.chance(50) }
-      return receivers.isEmpty || randomSource.chance(30) ? .badMACToBackups : .badMAC(receivers)
-    }
-    if world.settings.hasFastReads, randomSource.chance(15) { return .writeAsRead }
-    return switch randomSource.below(8) {
-    case 0: .onlyTo(randomSource.one(of: replicas))
-    case 1: .mute
-    case 2: .slow(.milliseconds(randomSource.number(1...4_000)))
-    case 3: .oldTimestamps
-    case 4: .twoOperations
-    case 5: .hugeTimestamp
-    case 6: .impatient
-    default: .unsigned
+    default: attempt(.misbehaveClient(client, randomSource.clientFault(in: world)))
     }
   }
 }

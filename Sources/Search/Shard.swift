@@ -1,0 +1,28 @@
+/// One of several equal parts of a search, for running on separate machines.
+///
+/// The units of work are numbered from 0 and dealt out in turn, so the parts are disjoint and
+/// together cover the whole search.
+package struct Shard: Hashable, Sendable, CustomStringConvertible {
+  /// From 1 to ``count``.
+  package let number: Int
+  package let count: Int
+
+  package static let whole: Shard = Shard(number: 1, count: 1)
+  package static let mostParts: Int = 1_000_000
+
+  private init(number: Int, count: Int) { (self.number, self.count) = (number, count) }
+
+  /// Reads `2/4`.
+  package init?(_ text: String) {
+    let parts: [Int?] = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
+    guard parts.count == 2, let number = parts[0], let count = parts[1], 1 <= number,
+      number <= count, count <= Self.mostParts
+    else { return nil }
+    self.init(number: number, count: count)
+  }
+
+  package var description: String { "\(number)/\(count)" }
+
+  /// Its units among the first `total`.
+  func units(below total: Int) -> StrideTo<Int> { stride(from: number - 1, to: total, by: count) }
+}
