@@ -14,17 +14,6 @@ extension World {
     return settings.primary(of: asked)
   }
 
-  /// The highest view that a correct replica has asked for, and the highest that one is active in.
-  package var highestViews: (asked: View, entered: View?) {
-    var stands: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
-    // A replica that has not reached the current epoch is in none of its views.
-    if settings.protocol.hasReconfiguration { stands.removeAll { $0.view.epoch != members.epoch } }
-    return (
-      stands.map(\.view).max() ?? View(0, in: members.epoch),
-      stands.filter(\.isActive).map(\.view).max()
-    )
-  }
-
   /// The replicas that act as leader and have not crashed.
   package var runningLeaders: [ReplicaID] {
     machines.filter { summary(of: $0).leads && !isCrashed($0) }

@@ -10,7 +10,7 @@ public struct Replica: Hashable, Sendable {
   /// Its private key.
   public internal(set) var signer: Signer
   /// What it reports about itself, beside its actions.
-  public let tells: ReportingOptions
+  public package(set) var tells: ReportingOptions
 
   /// The view, the log and all votes: replaced whole when an epoch begins.
   var epochState: EpochState

@@ -60,7 +60,7 @@ extension World {
   var nextDue: Instant? { mutating get { eventQueue.next()?.due } }
 
   /// Time passes without an event.
-  mutating func wait(until instant: Instant) { now = max(now, instant) }
+  package mutating func wait(until instant: Instant) { now = max(now, instant) }
 
   /// Carries out a command that is one event.
   mutating func performOne(

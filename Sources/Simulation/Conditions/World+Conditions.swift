@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// Conditions: sentences about a world, and whether they are true.
 extension World {
@@ -133,7 +133,8 @@ extension World {
     return record.executions.contains { $0.digest == wanted && $0.replicas & bit != 0 }
   }
 
-  func digest(of name: DigestName) -> Digest? {
+  /// The digest that a name stands for; nil if it names nothing yet.
+  package func digest(of name: DigestName) -> Digest? {
     try? resolve(name).digest
   }
 

@@ -127,6 +127,9 @@ struct EventQueue: Sendable {
   /// Whether a message lies at this place, rather than a timer.
   func isMessage(_ place: Int) -> Bool { place >= timers.count }
 
+  /// Whether a message arrives at or before an instant.
+  func hasMessage(dueBy instant: Instant) -> Bool { messages.hasMessage(dueBy: instant) }
+
   /// Takes out the copy of a message that `next` has found at this place.
   mutating func takeNextMessage(at place: Int) -> Envelope {
     heap.removeFirst()

@@ -92,6 +92,13 @@ struct InFlight: Sendable {
   /// The places where something lies.
   var places: some Sequence<Int> { (0..<count).lazy.filter { ticket(at: $0) > 0 } }
 
+  /// Whether a message arrives at or before an instant.
+  func hasMessage(dueBy instant: Instant) -> Bool {
+    groups.contains { entries in
+      entries.contains { $0.envelope?.due.map { $0 <= instant } ?? false }
+    }
+  }
+
   /// Where the copy with this number lies, or nil.
   func place(of id: Int) -> Int? {
     for (group, entries) in groups.enumerated() {

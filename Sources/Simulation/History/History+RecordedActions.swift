@@ -30,6 +30,13 @@ extension History {
     return recorded
   }
 
+  /// The actions on the present line from step 0 up to a step.
+  package func recordedActions(upTo last: Int) -> [RecordedAction] {
+    line(of: branch).filter { $0.first <= min($0.last, last) }.flatMap {
+      recordedActions(of: $0.branch, after: $0.first - 1, upTo: min($0.last, last))
+    }
+  }
+
   /// What was done next on this line; nil at its end.
   public var nextRecordedAction: RecordedAction? { recordedAction(after: step) }
 

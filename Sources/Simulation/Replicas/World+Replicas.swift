@@ -18,6 +18,17 @@ extension World {
     replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
   }
 
+  /// The highest view that a correct replica has asked for, and the highest that one is active in.
+  package var highestViews: (asked: View, entered: View?) {
+    var stands: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
+    // A replica that has not reached the current epoch is in none of its views.
+    if settings.protocol.hasReconfiguration { stands.removeAll { $0.view.epoch != members.epoch } }
+    return (
+      stands.map(\.view).max() ?? View(0, in: members.epoch),
+      stands.filter(\.isActive).map(\.view).max()
+    )
+  }
+
   /// All PBFT replicas, or none under another protocol; the type allows no subscript by number.
   package var pbftReplicas: some BidirectionalCollection<Replica> { replicas }
 

@@ -46,7 +46,7 @@ public struct World: Sendable {
   var pendingEffects: [Effect] = []
 
   /// What a world records beyond the protocol itself.
-  let records: Records
+  var records: Records
 
   /// How much of a run is observed; less costs less.
   public struct Records: OptionSet, Hashable, Sendable {

@@ -1,0 +1,101 @@
+package import Simulation
+
+/// Searches for faults that lead from a given step to a goal, and minimises what it finds.
+///
+/// It can advance in small pieces, with ``proceed()``, or run on several processors. Both give the
+/// same result for the same seed and number of plans.
+package struct AttackSearch: SearchTotals {
+  /// The shortest attack so far; it is final once ``isOver`` is true.
+  package private(set) var attack: Attack?
+
+  private let space: SearchSpace
+  private let total: Int
+  private var finished: (plans: Int, steps: Int) = (0, 0)
+  /// The batch in progress, if the search advances in pieces.
+  private var batch: PlanBatch?
+  /// The successful plans that are still to be minimised.
+  private var successes: [(number: Int, plan: Plan)] = []
+  private var minimiser: PlanMinimiser?
+  private var isOutOfTime: Bool = false
+
+  /// A search that has not begun.
+  ///
+  /// - Throws: `CommandError` if the goal or a limit makes no sense in this simulation.
+  package init(for goal: Condition, from world: World, limits: SearchLimits) throws(CommandError) {
+    try world.require(.faultInjection)
+    try world.resolve(goal)
+    try limits.check(in: world)
+    guard !world.holds(goal) else {
+      throw CommandError("the goal is already true at this step, so there is nothing to search for")
+    }
+    space = SearchSpace(for: goal, from: world, limits: limits)
+    total = limits.plans ?? .max
+  }
+
+  package var goal: Condition { space.goal }
+  package var planCount: Int { finished.plans + (batch?.planCount ?? 0) }
+  /// How many events and commands the plans have simulated.
+  package var stepCount: Int { finished.steps + (batch?.stepCount ?? 0) }
+  package var isMinimising: Bool { minimiser != nil || !successes.isEmpty }
+  package var isOver: Bool {
+    !isMinimising && (attack != nil || finished.plans >= total || isOutOfTime)
+  }
+
+  /// Tries one plan, or one shorter form of a successful plan.
+  package mutating func proceed() {
+    guard !isOver else { return }
+    guard !isMinimising else { return minimise() }
+    var current: PlanBatch =
+      batch ?? PlanBatch(finished.plans / PlanBatch.size, of: total, seed: space.seed)
+    current.tryNextPlan(in: space)
+    batch = current.isOver ? nil : current
+    if current.isOver { take(current) }
+  }
+
+  /// Tries no more plans; ``proceed()`` still minimises those that have succeeded.
+  package mutating func stopTryingPlans() {
+    if let batch { take(batch) }
+    (batch, isOutOfTime) = (nil, true)
+  }
+
+  /// Runs a search that has not begun to its end, or until `isOutOfTime` returns true.
+  package mutating func finish(
+    shard: Shard = .whole, jobs: Int = 1,
+    until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }
+  ) {
+    let (space, total): (SearchSpace, Int) = (space, total)
+    let batches: StrideTo<Int> = shard.units(below: (total - 1) / PlanBatch.size + 1)
+    run(batches, jobs: jobs, until: isOutOfTime) { index, isNeedless in
+      var batch: PlanBatch = PlanBatch(index, of: total, seed: space.seed)
+      repeat {
+        batch.tryNextPlan(in: space)
+      } while !batch.isOver && !(batch.planCount.isMultiple(of: 10) && isNeedless())
+      return batch
+    }
+    stopTryingPlans()
+    while !isOver { proceed() }
+  }
+
+  static func endsSearch(_ batch: PlanBatch) -> Bool { !batch.successes.isEmpty }
+
+  mutating func take(_ batch: PlanBatch) {
+    finished = (finished.plans + batch.planCount, finished.steps + batch.stepCount)
+    successes += batch.successes
+  }
+
+  private mutating func minimise() {
+    guard var current = minimiser else {
+      let (number, plan): (Int, Plan) = successes.removeFirst()
+      minimiser = PlanMinimiser(plan, number: number, in: space)
+      return
+    }
+    current.tryShorterPlan(in: space)
+    minimiser = current.isOver ? nil : current
+    guard current.isOver else { return }
+    let found: Attack = current.attack
+    if attack.map({ (found.moveCount, found.steps.count) < ($0.moveCount, $0.steps.count) }) ?? true
+    {
+      attack = found
+    }
+  }
+}

@@ -1,0 +1,115 @@
+internal import PBFT
+internal import Simulation
+
+/// A state from which plans start, and the preparations that lead to it.
+///
+/// The current step is always one. Others first let pending requests finish or new ones execute,
+/// because some attacks need an unused sequence number, an earlier reply or a checkpoint.
+struct Opening: Sendable {
+  let preparations: Plan
+  /// The run after the preparations; each plan continues in a copy of it.
+  let run: PlanRun
+  /// How many of the allowed moves the preparations take.
+  let moveCount: Int
+  let members: [ReplicaID]
+  /// The requests that can compete for a sequence number.
+  let rivals: [Rival]
+  /// The lowest sequence number that some correct replica has not executed, and the lowest unused one.
+  let openSequences: [SequenceNumber]
+  private let view: View
+
+  /// A request that a client is waiting for, or would send next.
+  struct Rival: Sendable {
+    let name: RequestName
+    let isSent: Bool
+  }
+
+  private init(_ preparations: Plan, after start: PlanRun) {
+    var run: PlanRun = start
+    run.play(preparations)
+    let world: World = run.world
+    (self.preparations, self.run, members) = (preparations, run, world.members.replicas)
+    moveCount = run.performed.moves.count(where: \.isCounted)
+    view = world.highestViews.entered ?? world.highestViews.asked
+    rivals = Self.rivals(in: world)
+    let summaries: [ReplicaSummary] = world.correct.map(world.summary)
+    openSequences = [
+      summaries.map(\.lastExecuted).min(),
+      summaries.map { max($0.lastUsed, $0.lastExecuted) }.max(),
+    ].map { ($0 ?? .zero).next }
+  }
+
+  /// The view of a plan's stage, where stage 0 is the current view.
+  func view(at stage: Int) -> View {
+    guard run.world.settings.protocol.hasBallots else {
+      return View(view.place + stage, in: view.epoch)
+    }
+    // Each ballot has the next round and the next replica as its owner.
+    return View((view.place + stage) % members.count, in: view.epoch + stage)
+  }
+
+  func primary(at stage: Int) -> ReplicaID { run.world.settings.primary(of: view(at: stage)) }
+
+  /// Up to three requests, pending ones first; a single client's next request is its own rival.
+  private static func rivals(in world: World) -> [Rival] {
+    let clients: [Client] = world.clients.filter { !$0.id.isAdministrator }
+    func next(of client: Client, skipping count: Int = 0) -> Rival {
+      let number: Int = client.lastTimestamp.number + client.queue.count + count + 1
+      return Rival(name: RequestName(client.id, Timestamp(number)), isSent: false)
+    }
+    var rivals: [Rival] = clients.compactMap(\.outstanding).map {
+      Rival(name: RequestName($0), isSent: true)
+    }
+    rivals += clients.filter { $0.outstanding == nil }.map { next(of: $0) }
+    if clients.count == 1 {
+      rivals.append(next(of: clients[0], skipping: rivals[0].isSent ? 0 : 1))
+    }
+    return Array(rivals.prefix(3))
+  }
+}
+
+extension Opening {
+  /// The openings for a search, with how often each is drawn.
+  static func all(after start: PlanRun, mostMoves: Int) -> [RandomSource.WeightedChoice<Opening>] {
+    let world: World = start.world
+    let repairs: Plan.Stage = repairs(in: world)
+    var choices: [(weight: Int, stages: [Plan.Stage])] = [(40, [])]
+    if !repairs.actions.isEmpty {
+      choices += [(10, [Plan.Stage(actions: repairs.actions, end: .atTick(0))]), (30, [repairs])]
+    }
+    if world.clients.contains(where: { $0.outstanding != nil }) {
+      choices.append((15, [Plan.Stage(end: .whenAnswered)]))
+    }
+    choices.append((2, [repairs] + requests(1, in: world)))
+    if world.supports(.checkpoints) {
+      // The next request will complete a checkpoint.
+      let interval: Int = world.settings.checkpointInterval
+      let executed: Int = Opening(Plan(stages: [repairs]), after: start).openSequences[1].number - 1
+      let count: Int = interval - 1 - executed % interval
+      if count > 1, count <= 20 { choices.append((2, [repairs] + requests(count, in: world))) }
+    }
+    return choices.map { .init($0.weight, Opening(Plan(stages: $0.stages), after: start)) }
+      .filter { $0.act.moveCount <= mostMoves }
+  }
+
+  /// Stages in each of which the first client sends a request and gets its result.
+  static func requests(_ count: Int, in world: World) -> [Plan.Stage] {
+    let request: Plan.Action = Plan.Action(
+      move: Plan.Move(id: -1, isCounted: false), tick: 0,
+      command: .request(world.clients[0].id, .add(key: "count", amount: 1)))
+    return Array(repeating: Plan.Stage(actions: [request], end: .whenAnswered), count: count)
+  }
+
+  /// A stage that ends the load, the network faults and the crashes, and lets pending requests finish.
+  private static func repairs(in world: World) -> Plan.Stage {
+    var commands: [Command] = world.loadInterval == nil ? [] : [.load(every: nil)]
+    if !world.networkFaults.isEmpty { commands.append(.heal(nil)) }
+    commands += world.members.replicas.filter(world.isCrashed).map { .restart($0) }
+    let actions: [Plan.Action] = commands.enumerated().map { index, command in
+      Plan.Action(
+        move: Plan.Move(id: -2 - index, isCounted: command != .load(every: nil)), tick: 0,
+        command: command)
+    }
+    return Plan.Stage(actions: actions, end: .whenAnswered)
+  }
+}

@@ -1,0 +1,74 @@
+internal import PBFT
+internal import Simulation
+
+/// Messages of one view that are lost, late or duplicated.
+extension PlanGenerator {
+  /// Returns the replicas that still get all votes, if some others do not.
+  mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
+    // The last view is mostly left alone, so that it can commit something.
+    let isLast: Bool = stage == viewChanges && stage > 0
+    var random: RandomSource = seeds[.proposalLoss, stage]
+    let backups: [ReplicaID] = opening.members.filter { $0 != opening.primary(at: stage) }
+    if random.chance(isLast ? 5 : 35), !backups.isEmpty {
+      let count: Int = random.number(1...max(1, settings.members.cluster.faultsTolerated + 1))
+      let missing: [ReplicaID] = random.some(random.chance(70) ? 1 : count, of: backups)
+      block(settings.protocol.proposalKind, to: missing, in: stage, &random)
+    }
+    addOtherLinkFault(in: stage)
+    random = seeds[.voteLoss, stage]
+    guard random.chance(isLast ? 5 : 70) else { return [] }
+    let kinds: [Message.Kind] =
+      settings.protocol.hasCertificates
+      ? [.prepare, .commit] : [settings.protocol.voteKind, .commit]
+    let count: Int = random.chance(50) ? 1 : random.number(0...opening.members.count / 2)
+    let informed: [ReplicaID] = random.some(count, of: opening.members)
+    let others: [ReplicaID] = opening.members.filter { !informed.contains($0) }
+    block(random.one(of: kinds), to: others, in: stage, &random)
+    return informed
+  }
+
+  /// Loses one kind of message to some replicas, or holds it back until the next view change.
+  private mutating func block(
+    _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
+  ) {
+    let only: MessageFilter = MessageFilter(
+      kind, views: opening.view(at: stage)...opening.view(at: stage))
+    let ends: [Principal?] =
+      receivers.count == opening.members.count ? [nil] : receivers.map { .replica($0) }
+    let links: [LinkPattern] = ends.map { LinkPattern(from: nil, to: $0, only: only) }
+    guard stage < viewChanges, random.chance(20) else {
+      return add(links.map { .cut($0) }, in: stage, at: 0)
+    }
+    let release: TimedCommand = (
+      stage + 1, random.chance(60) ? 0 : anyTick(in: stage + 1, &random),
+      .heal(LinkPattern(from: nil, to: nil, only: only))
+    )
+    add(links.map { (stage, 0, .holdLink($0)) } + [release])
+  }
+
+  /// Any kind of message from or to one node is lost, delayed or duplicated.
+  private mutating func addOtherLinkFault(in stage: Int) {
+    var random: RandomSource = seeds[.otherLinkFault, stage]
+    guard random.chance(viewChanges == 0 ? 50 : 15) else { return }
+    let kind: Message.Kind = random.one(
+      of: random.chance(70)
+        ? settings.protocol.normalCaseKinds + settings.protocol.viewChangeKinds
+        : Message.Kind.all(under: settings))
+    let sequence: SequenceNumber = random.one(of: opening.openSequences)
+    let isVote: Bool = settings.protocol.normalCaseKinds.dropFirst().dropLast().contains(kind)
+    let only: MessageFilter = MessageFilter(
+      kind, numbers: isVote && random.chance(50) ? sequence...sequence : nil)
+    let replica: Principal = .replica(random.one(of: opening.members))
+    let isOutgoing: Bool = kind == .reply || random.chance(40)
+    let links: LinkPattern = LinkPattern(
+      from: isOutgoing ? replica : nil, to: isOutgoing ? nil : replica, only: only)
+    let latency: Int = opening.run.world.configuration.mostLatency.microseconds
+    let command: Command =
+      switch random.below(3) {
+      case 0: .cut(links)
+      case 1: .delay(links, by: Duration(microseconds: latency * random.number(1...6)))
+      default: .duplicateLink(links, percent: 100)
+      }
+    add([command], in: stage, at: Plan.Action.beforeTimeouts)
+  }
+}

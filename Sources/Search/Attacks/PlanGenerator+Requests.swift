@@ -1,0 +1,61 @@
+internal import PBFT
+internal import Simulation
+
+/// Rival requests, so that successive primaries have different requests to propose first.
+extension PlanGenerator {
+  mutating func addRequests() {
+    var random: RandomSource = seeds[.requests]
+    let first: Opening.Rival = opening.rivals[0]
+    let believed: View = opening.run.world.clients[first.name.client.index].view
+    let isMisdirected: Bool = settings.primary(of: believed) != opening.primary(at: 0)
+    let commands: [Command] = send(0, toAll: isMisdirected || (first.isSent && random.chance(20)))
+    addMove(commands.map { (0, Plan.Action.timeouts, $0) }, isCounted: false)
+    for index in opening.rivals.indices.dropFirst() where index == 1 || viewChanges > 1 {
+      addMove(rival(index, &random), isCounted: false)
+    }
+    for _ in 0..<2 where random.chance(settings.hasFastReads ? 60 : 5) {
+      let client: ClientID = random.one(of: opening.rivals).name.client
+      let stage: Int = random.number(0...viewChanges)
+      let request: Command = .request(
+        client, settings.hasFastReads ? .get(key: "x") : .append(key: "x", value: "z"))
+      addMove([(stage, anyTick(in: stage, &random), request)], isCounted: false)
+    }
+    if random.chance(3) {
+      let client: ClientID = random.one(of: opening.rivals).name.client
+      let fault: Command = .misbehaveClient(client, random.clientFault(in: opening.run.world))
+      add([fault], in: 0, at: Plan.Action.beforeTimeouts)
+    }
+  }
+
+  /// The commands that bring a rival to the primary of a later view.
+  private func rival(_ index: Int, _ random: inout RandomSource) -> [TimedCommand] {
+    let stage: Int = min(index, viewChanges)
+    var commands: [Command] = send(index, toAll: true)
+    let way: Int = random.below(100)
+    if stage > 0, way < 25 || index > 1 {
+      let tick: Int = random.chance(50) ? Plan.Action.beforeTimeouts : anyTick(in: stage, &random)
+      return commands.map { (stage, tick, $0) }
+    }
+    if stage > 0 {
+      let client: Principal = .client(opening.rivals[index].name.client)
+      let next: Principal = .replica(opening.primary(at: stage))
+      commands.append(
+        .deliver(.described(.request, from: client, to: next, view: nil, sequence: nil)))
+    }
+    if stage > 0, way < 80 {
+      let current: Principal = .replica(opening.primary(at: 0))
+      commands.insert(
+        .cut(LinkPattern(from: nil, to: current, only: MessageFilter(.request))), at: 0)
+    }
+    return commands.map { (0, Plan.Action.timeouts, $0) }
+  }
+
+  /// A client sends a request to all replicas when its timer expires (section 4.1).
+  private func send(_ index: Int, toAll: Bool) -> [Command] {
+    let rival: Opening.Rival = opening.rivals[index]
+    // The result of `append` shows the order of execution.
+    let operation: Operation = .append(key: "x", value: ["a", "b", "c"][index])
+    return (rival.isSent ? [] : [.request(rival.name.client, operation)])
+      + (toAll ? [.fire(.client(rival.name.client), .retry)] : [])
+  }
+}

@@ -1,0 +1,72 @@
+internal import Simulation
+
+/// Shortens a successful plan, one trial at a time.
+struct PlanMinimiser: Sendable {
+  /// What is left out in one pass.
+  private enum Pass: Sendable { case moves, commands }
+
+  private let number: Int
+  private var plan: Plan
+  private var best: PlanRun
+  /// Without some commands, another whole move may be unnecessary.
+  private var passes: [Pass] = [.moves, .commands, .moves]
+  /// Each element is the actions of one move, or one action.
+  private var debugger: DeltaDebugger<[Plan.Action]> = DeltaDebugger([])
+  private let goal: Condition
+
+  init(_ plan: Plan, number: Int, in space: SearchSpace) {
+    (self.plan, self.number, goal) = (plan, number, space.goal)
+    best = space.play(plan)
+    debugger = DeltaDebugger(parts)
+  }
+
+  /// The shortest attack so far.
+  var attack: Attack {
+    let counted: Int = best.performed.moves.count(where: \.isCounted)
+    // Blocking a rival request is not counted, unless it is the only fault.
+    let isBlocking: Bool = best.performed.contains {
+      if case .cut = $0.command { true } else { false }
+    }
+    return Attack(
+      goal: goal, steps: best.steps, moveCount: max(counted, isBlocking ? 1 : 0), plan: number)
+  }
+
+  var isOver: Bool { passes.isEmpty }
+
+  mutating func tryShorterPlan(in space: SearchSpace) {
+    guard let candidate = debugger.candidate else {
+      passes.removeFirst()
+      debugger = DeltaDebugger(parts)
+      return
+    }
+    let kept: Set<Plan.Action> = Set(candidate.joined())
+    let isCommandPass: Bool = passes.first == .commands
+    let shorter: Plan = plan.filter { kept.contains($0) || isCommandPass && $0.command.definesMove }
+    let run: PlanRun = space.play(shorter)
+    guard run.isSuccess else { return debugger.reject() }
+    (plan, best) = (shorter, run)
+    debugger.accept(parts)
+  }
+
+  /// The performed actions, divided into the units that this pass leaves out.
+  private var parts: [[Plan.Action]] {
+    let actions: [Plan.Action] = best.performed
+    guard passes.first == .commands else {
+      return actions.moves.map { move in actions.filter { $0.move == move } }
+    }
+    // Equal actions, such as the requests of an opening, stay or go together.
+    var seen: Set<Plan.Action> = []
+    return actions.filter { !$0.command.definesMove && seen.insert($0).inserted }.map { [$0] }
+  }
+}
+
+extension Command {
+  /// Whether it goes only with its whole move, which would be harder to follow without it.
+  fileprivate var definesMove: Bool {
+    switch self {
+    case .misbehave, .crash, .restart, .restartEmpty: true
+    case .forge(let forgery): if case .prePrepare = forgery.content { true } else { false }
+    default: false
+    }
+  }
+}

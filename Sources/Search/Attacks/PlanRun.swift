@@ -1,0 +1,120 @@
+internal import PBFT
+internal import Simulation
+
+/// Plays plans in a copy of a simulation, and stops as soon as the goal holds.
+///
+/// It skips commands that are invalid, and those that would make too many replicas faulty.
+struct PlanRun: Sendable {
+  private(set) var world: World
+  /// What was done, including the passing of time.
+  private(set) var steps: [Attack.Step] = []
+  /// The actions that were not skipped.
+  private(set) var performed: [Plan.Action] = []
+  private(set) var hasReachedGoal: Bool = false
+
+  private let goal: Condition
+  /// How many replicas may be faulty at once, if that is more than the cluster tolerates.
+  private let mostFaulty: Int
+  /// The run ends at this step, because a disabled rule can cause an endless stream of messages.
+  private var lastStep: Int = .max
+
+  /// Enough for a view change and a request after it.
+  private static let mostTicksUntilQuiet: Int = 24
+
+  init(from world: World, goal: Condition, mostFaulty: Int) {
+    self.world = world.trialCopy(for: goal)
+    (self.goal, self.mostFaulty) = (goal, mostFaulty)
+  }
+
+  /// Whether the goal holds, and a reconfiguration has not left too many faulty members.
+  var isSuccess: Bool { hasReachedGoal && world.faultCount <= faultLimit }
+
+  private var faultLimit: Int { max(mostFaulty, world.cluster.faultsTolerated) }
+  private var isOver: Bool { hasReachedGoal || world.step >= lastStep }
+  private var tickLength: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
+
+  /// Continues with the stages of a plan.
+  mutating func play(_ plan: Plan) {
+    let size: Int = world.cluster.replicaCount
+    lastStep = world.step + 100 * size * size * (plan.stages.count + 1)
+    for stage in plan.stages where !isOver { play(stage) }
+  }
+
+  private mutating func play(_ stage: Plan.Stage) {
+    var tick: Int = 0
+    for action in stage.actions {
+      run(microseconds: (action.tick - tick) * tickLength)
+      tick = max(tick, action.tick)
+      perform(action)
+    }
+    let timeout: Int = world.settings.viewChangeTimeout.microseconds
+    switch stage.end {
+    case .whenQuiet: runUntilQuiet()
+    case .atTick(let last): run(microseconds: (last - tick) * tickLength)
+    case .afterTimeouts(let count): run(microseconds: count * timeout)
+    case .whenAnswered:
+      runUntilQuiet()
+      for _ in 0..<16 where world.clients.contains(where: { $0.outstanding != nil }) {
+        run(microseconds: timeout / 2)
+        runUntilQuiet()
+      }
+    }
+  }
+
+  private mutating func perform(_ action: Plan.Action) {
+    guard !isOver, isAllowed(action), (try? world.perform(action.command)) != nil else { return }
+    performed.append(action)
+    steps.append(Attack.Step(action.command, move: action.move.id))
+    hasReachedGoal = world.holds(goal)
+  }
+
+  private func isAllowed(_ action: Plan.Action) -> Bool {
+    if let view = action.unlessInView, case .fire(.replica(let replica), _) = action.command {
+      return world.viewStatus(of: replica).map { $0.view < view } ?? false
+    }
+    guard let replica = action.command.faultyReplica else { return true }
+    let correct: [ReplicaID] = world.correct
+    return !correct.contains(replica) || world.cluster.replicaCount - correct.count < faultLimit
+  }
+
+  private mutating func runUntilQuiet() {
+    for _ in 0..<Self.mostTicksUntilQuiet {
+      guard !isOver, world.hasImminentMessage else { return }
+      run(microseconds: tickLength)
+    }
+  }
+
+  /// Lets time pass, and records that as one command with any time that passed just before.
+  private mutating func run(microseconds: Int) {
+    guard microseconds > 0, !isOver else { return }
+    var total: Duration = Duration(microseconds: microseconds)
+    let end: Instant = world.now + total
+    let result: World.StopReason = world.processEvents(
+      dueBy: end, orUntil: goal, mostEvents: lastStep - world.step)
+    if result == .noEventDue { world.wait(until: end) }
+    if case .run(let earlier)? = steps.last?.command {
+      total = Duration(microseconds: earlier.microseconds + microseconds)
+      steps.removeLast()
+    }
+    if result == .reachedGoal {
+      hasReachedGoal = true
+      steps.append(Attack.Step(.runUntil(goal, within: total > World.patience ? total : nil)))
+    } else {
+      hasReachedGoal = result == .noEventDue && world.holds(goal)
+      steps.append(Attack.Step(.run(total)))
+    }
+  }
+}
+
+extension Command {
+  /// The replica that counts against f after this command, of those that plans contain.
+  fileprivate var faultyReplica: ReplicaID? {
+    switch self {
+    case .crash(let replica), .silence(let replica), .equivocate(let replica, _),
+      .misbehave(let replica, _), .twin(let replica, _):
+      replica
+    case .forge(let forgery): forgery.from
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,44 @@
+internal import PBFT
+package import Simulation
+
+/// What an ``AttackSearch`` may do, and how many plans it tries.
+package struct SearchLimits: Hashable, Sendable {
+  /// How many replicas may be Byzantine, including those that are already; nil for the default.
+  package var byzantine: Int?
+  /// The most faults and view changes in one plan.
+  package var moves: Int
+  /// Nil if only the caller's clock ends the search.
+  package var plans: Int?
+  package var seed: UInt64
+
+  package static let defaultMoves: Int = 6
+  package static let mostMoves: Int = 30
+
+  package init(byzantine: Int? = nil, moves: Int? = nil, plans: Int? = nil, seed: UInt64? = nil) {
+    (self.byzantine, self.plans) = (byzantine, plans)
+    (self.moves, self.seed) = (moves ?? Self.defaultMoves, seed ?? 1)
+  }
+
+  /// How many replicas may be Byzantine; by default as many as the protocol tolerates, or as already are.
+  package func byzantineReplicas(in world: World) -> Int {
+    let tolerated: Int =
+      world.settings.protocol.toleratesOnlyCrashes ? 0 : world.cluster.faultsTolerated
+    return byzantine ?? max(tolerated, world.members.replicas.count(where: world.isFaulty))
+  }
+
+  func check(in world: World) throws(CommandError) {
+    if let plans, plans < 1 {
+      throw CommandError(
+        "a search of \(plans) plans cannot find anything", help: "allow at least 1")
+    }
+    guard (1...Self.mostMoves).contains(moves) else {
+      throw CommandError(
+        "a plan cannot have \(moves) moves", help: "allow 1 to \(Self.mostMoves)")
+    }
+    let size: Int = world.cluster.replicaCount
+    if let byzantine, !(0...size).contains(byzantine) {
+      throw CommandError(
+        "\(byzantine) of \(size) replicas cannot be Byzantine", help: "allow 0 to \(size)")
+    }
+  }
+}

@@ -1,0 +1,47 @@
+internal import PBFT
+internal import Simulation
+
+/// The plans of one search: where they start, what they may do and what they should reach.
+struct SearchSpace: Sendable {
+  let goal: Condition
+  /// A run that has not begun.
+  let start: PlanRun
+  let seed: UInt64
+  private let mostMoves: Int
+  private let mostByzantine: Int
+  private let openings: [RandomSource.WeightedChoice<Opening>]
+
+  init(for goal: Condition, from world: World, limits: SearchLimits) {
+    (self.goal, seed, mostMoves) = (goal, limits.seed, limits.moves)
+    mostByzantine = limits.byzantineReplicas(in: world)
+    start = PlanRun(from: world, goal: goal, mostFaulty: max(mostByzantine, world.faultCount))
+    openings = Opening.all(after: start, mostMoves: mostMoves)
+  }
+
+  static let countWithoutFaults: Int = 2
+
+  /// The first plans, which contain no faults: the goal may only need time, or many requests.
+  var plansWithoutFaults: [Plan] {
+    [
+      Plan(stages: [Plan.Stage(end: .afterTimeouts(30))]),
+      Plan(stages: Opening.requests(50, in: start.world)),
+    ]
+  }
+
+  /// Draws a plan and plays it; the plan that is returned includes the preparations.
+  func play(_ seeds: PlanSeeds) -> (plan: Plan, run: PlanRun) {
+    var random: RandomSource = seeds[.opening]
+    let opening: Opening = random.draw(from: openings)
+    let plan: Plan = PlanGenerator.plan(
+      from: seeds, after: opening, mostMoves: mostMoves, mostByzantine: mostByzantine)
+    var run: PlanRun = opening.run
+    run.play(plan)
+    return (Plan(stages: opening.preparations.stages + plan.stages), run)
+  }
+
+  func play(_ plan: Plan) -> PlanRun {
+    var run: PlanRun = start
+    run.play(plan)
+    return run
+  }
+}

@@ -1,0 +1,107 @@
+internal import PBFT
+internal import Simulation
+
+/// Replays a recorded run without some of its faults, in increments, and checks a condition.
+struct PartialReplay: Sendable {
+  /// What was done, with a `step` for each event.
+  private(set) var commands: [Command] = []
+  /// The indices of the entries whose faults were performed.
+  private(set) var usedFaults: [Int] = []
+  /// Whether the condition was met; nil until the replay is over.
+  private(set) var result: Bool?
+
+  private var world: World
+  private let entries: [RecordedRun.Entry]
+  private let keptFaults: Set<Int>
+  private let condition: Condition
+  /// A condition that holds at step 0 counts only at the end of the run.
+  private let countsOnlyAtEnd: Bool
+  /// How long the replay goes on after the last entry, because other faults mean other timing.
+  private let grace: Duration
+  private var index: Int = 0
+  private var hasLeftOutFault: Bool = false
+
+  init(
+    _ entries: [RecordedRun.Entry], keeping faults: [Int], from start: World,
+    until condition: Condition, grace: Duration
+  ) {
+    (self.entries, keptFaults, world) = (entries, Set(faults), start)
+    (self.condition, countsOnlyAtEnd, self.grace) = (condition, start.holds(condition), grace)
+  }
+
+  /// Continues for about `steps` steps.
+  mutating func proceed(for steps: Int) {
+    let last: Int = commands.count + steps
+    while result == nil, commands.count < last {
+      guard index < entries.count else { return finish(mostEvents: last - commands.count) }
+      let entry: RecordedRun.Entry = entries[index]
+      let bound: Instant =
+        entry.eventsBefore == 0 && entry.time > world.now
+        ? entry.time : Instant(microseconds: entry.time.microseconds - 1)
+      guard run(to: bound, mostEvents: last - commands.count) == .noEventDue else { return }
+      guard run(to: entry.time, mostEvents: entry.eventsBefore) != .reachedGoal else { return }
+      wait(until: entry.time)
+      if result == nil { perform(entry) }
+      index += 1
+    }
+  }
+
+  private mutating func finish(mostEvents: Int) {
+    guard !countsOnlyAtEnd, grace > .seconds(0), let end = entries.last?.time else {
+      result = world.holds(condition)
+      return
+    }
+    if run(to: end + grace, mostEvents: mostEvents) == .noEventDue { result = false }
+  }
+
+  private mutating func perform(_ entry: RecordedRun.Entry) {
+    guard let command = hasLeftOutFault ? entry.described : entry.command else { return }
+    guard !command.isFault || keptFaults.contains(index) else {
+      hasLeftOutFault = true
+      return
+    }
+    guard !hasLeftOutFault || !command.isNeedlessHealing(in: world),
+      (try? world.perform(command)) != nil
+    else { return }
+    commands.append(command)
+    if command.isFault { usedFaults.append(index) }
+    checkCondition()
+  }
+
+  private mutating func run(to end: Instant, mostEvents: Int) -> World.StopReason {
+    let before: Int = world.step
+    let reason: World.StopReason = world.processEvents(
+      dueBy: end, orUntil: countsOnlyAtEnd ? nil : condition, mostEvents: mostEvents)
+    commands += Array(repeating: .step, count: world.step - before)
+    if reason == .reachedGoal { result = true }
+    return reason
+  }
+
+  private mutating func wait(until time: Instant) {
+    guard time > world.now else { return }
+    commands.append(.run(Duration(microseconds: time.microseconds - world.now.microseconds)))
+    world.wait(until: time)
+    checkCondition()
+  }
+
+  private mutating func checkCondition() {
+    if !countsOnlyAtEnd, world.holds(condition) { result = true }
+  }
+}
+
+extension Command {
+  /// Whether it disturbs a run; requests do not, and neither does the end of a fault.
+  var isFault: Bool {
+    switch self {
+    case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .honest,
+      .honestClient, .rule(_, isOn: true):
+      false
+    case .ifAny(let inner), .among(_, let inner): inner.isFault
+    default: true
+    }
+  }
+
+  fileprivate func isNeedlessHealing(in world: World) -> Bool {
+    if case .heal = self { world.networkFaults.isEmpty } else { false }
+  }
+}

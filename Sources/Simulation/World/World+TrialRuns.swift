@@ -1,0 +1,57 @@
+package import PBFT
+
+/// Fast trial runs in a copy of a simulation, of which only the outcome matters.
+extension World {
+  /// Why ``processEvents(dueBy:orUntil:mostEvents:)`` has stopped.
+  package enum StopReason: Sendable {
+    case noEventDue, reachedGoal, usedAllEvents
+  }
+
+  /// A copy that behaves the same, but signs ideally and records no more than a condition needs.
+  package func trialCopy(for condition: Condition) -> World {
+    var copy: World = snapshot
+    copy.use(.ideal)
+    guard !condition.needsTraceEvents else { return copy }
+    copy.records.remove(.traceEvents)
+    copy.recentDeliveries = RecentDeliveries()
+    for index in copy.replicas.indices { copy.replicas[index].tells = copy.records.tells }
+    return copy
+  }
+
+  /// Processes the events up to an instant, and stops early at the first after which the goal holds.
+  ///
+  /// The clock stays at the last event.
+  package mutating func processEvents(
+    dueBy end: Instant, orUntil goal: Condition?, mostEvents: Int
+  ) -> StopReason {
+    var traceEvents: [TraceEvent] = []
+    var counts: SentMessageCounts = SentMessageCounts()
+    var eventsLeft: Int = mostEvents
+    while let due = nextDue, due <= end {
+      guard eventsLeft > 0 else { return .usedAllEvents }
+      eventsLeft -= 1
+      _ = processNextEvent(&traceEvents)
+      if let goal, holds(goal, &counts) { return .reachedGoal }
+      if !traceEvents.isEmpty { traceEvents.removeAll(keepingCapacity: true) }
+    }
+    return .noEventDue
+  }
+
+  /// Whether a message arrives within the longest normal latency; delayed and held ones do not count.
+  package var hasImminentMessage: Bool {
+    eventQueue.hasMessage(dueBy: now + configuration.mostLatency + configuration.voteWait)
+  }
+}
+
+extension Condition {
+  /// Whether it asks about rule results, which are counted from the trace events.
+  fileprivate var needsTraceEvents: Bool {
+    switch self {
+    case .refused, .notYet, .nothingNew, .acceptedRule: true
+    case .among(_, let inner), .not(let inner): inner.needsTraceEvents
+    case .and(let one, let other), .or(let one, let other):
+      one.needsTraceEvents || other.needsTraceEvents
+    default: false
+    }
+  }
+}
