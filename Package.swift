@@ -40,7 +40,7 @@ let library: [SwiftSetting] =
 
 /// Settings for a library that `make run` leaves unoptimised, to shorten the first build.
 ///
-/// Only the simulator and the cell buffer are hot enough to need optimisation there.
+/// Only the simulator, the search and the cell buffer are hot enough to need optimisation there.
 let coldLibrary: [SwiftSetting] = library + flags(["-Onone"], in: "run")
 
 /// Settings for the executable, which neither `make run` nor `make test` optimises.
@@ -78,7 +78,7 @@ let package = Package(
     .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: coldLibrary),
     .target(
       name: "Explanations",
-      dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
+      dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
       swiftSettings: coldLibrary),
     .target(
       name: "Scenarios",
@@ -90,8 +90,7 @@ let package = Package(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
       swiftSettings: coldLibrary),
     .target(
-      name: "Search", dependencies: ["PBFT", "Simulation"],
-      swiftSettings: coldLibrary),
+      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: library),
     .target(
       name: "Teaching",
       dependencies: [
@@ -103,8 +102,8 @@ let package = Package(
     .target(
       name: "Screens",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Teaching",
-        "Cells",
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
+        "Teaching", "Cells",
       ],
       swiftSettings: coldLibrary),
     .target(
@@ -149,7 +148,8 @@ let package = Package(
     .testTarget(
       name: "SearchTests",
       dependencies: [
-        "PBFT", "Simulation", "Language", "Scenarios", "Search", "SeedSupport", "pbftscope",
+        "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SeedSupport",
+        "pbftscope",
       ],
       swiftSettings: common),
     .testTarget(

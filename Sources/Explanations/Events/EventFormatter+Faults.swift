@@ -5,8 +5,12 @@ internal import Simulation
 extension EventFormatter {
   /// A misbehaviour that begins: `from now on R0 withholds every COMMIT (withhold), towards R1 and R2`.
   func sentence(_ replica: ReplicaID, _ misconduct: FaultSpecification) -> String {
-    var sentence =
-      "from now on \(replica) \(faultDescription(misconduct)) (\(misconduct.kind.word))"
+    "from now on \(replica) \(behaviour(misconduct))"
+  }
+
+  /// The same without its subject.
+  func behaviour(_ misconduct: FaultSpecification) -> String {
+    var sentence: String = "\(faultDescription(misconduct)) (\(misconduct.kind.word))"
     let target = misconduct.target
     if let recipients = target.recipients {
       sentence += ", towards \(Self.list(recipients.map(\.description)))"

@@ -19,14 +19,10 @@ package struct Narrator {
   }
 
   package func sentences(_ event: [TraceEvent]) -> [String] {
-    clauses(event).map { clause in
-      // The names of clients stay in lower case.
-      let isName: Bool = world.clients.contains { clause.hasPrefix($0.id.description) }
-      return (isName ? clause : clause.sentenceCased) + "."
-    }
+    clauses(event).map(world.asSentence)
   }
 
-  private func clauses(_ event: [TraceEvent]) -> [String] {
+  func clauses(_ event: [TraceEvent]) -> [String] {
     guard var cause = event.first else { return ["time passes"] }
     // What follows a command says what it did.
     if case .command = cause.kind, event.count > 1 { cause = event[1] }
@@ -227,5 +223,13 @@ package struct Narrator {
     let ends: [String] = [links.from, links.to].map { $0?.description ?? "any node" }
     return links.bothWays
       ? "messages between \(ends[0]) and \(ends[1])" : "messages from \(ends[0]) to \(ends[1])"
+  }
+}
+
+extension World {
+  /// A clause with a capital and a full stop; the names of clients stay in lower case.
+  func asSentence(_ clause: String) -> String {
+    let isName: Bool = clients.contains { clause.hasPrefix($0.id.description) }
+    return (isName ? clause : clause.sentenceCased) + "."
   }
 }

@@ -79,7 +79,8 @@ extension Parser {
     return options
   }
 
-  private mutating func take(option name: String) -> Bool {
+  /// Passes over the name of an option if it comes next, with or without its dashes.
+  mutating func take(option name: String) -> Bool {
     guard take("--\(name)") || take(name) else { return false }
     _ = take(sign: "=")
     return true

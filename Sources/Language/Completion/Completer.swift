@@ -19,7 +19,8 @@ struct Completer {
         return [Completion("until", "run until a condition becomes true")] + durations
       }
       return second.lowercased() == "until" ? condition(Array(rest.dropFirst()), isRun: true) : []
-    case "expect", "control": return condition(rest, isRun: false)
+    case "expect", "control", "needed": return condition(rest, isRun: false)
+    case "search": return search(rest)
     case "deliver", "drop", "release": return message(rest)
     case "duplicate":
       return rest.isEmpty ? message(rest) + links : message(rest) { self.traffic(rest, shares) }
@@ -65,6 +66,8 @@ struct Completer {
     commandWords.map { Completion($0, Self.explanation(ofCommand: $0)) }
       + timeWords.map { Completion($0, Self.explanation(ofTimeWord: $0)) }
       + [
+        Completion("search", "search for faults that make a condition true"),
+        Completion("needed", "find the faults on this branch that a condition needs"),
         Completion("save", "save the session to a file"),
         Completion("export", "write the run as a figure, a web page or a recording"),
         Completion("open", "open another demo, scenario or session"),

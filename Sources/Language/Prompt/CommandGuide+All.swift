@@ -48,6 +48,10 @@ extension CommandGuide {
     .init(
       "why [CLIENT];why REPLICA PHASE NUMBER", "why;why $replica prepared 1",
       "explain why a request is waiting, or why a phase is or is not reached"),
+    .init(
+      "search [CONDITION] [--byzantine N] [--moves N] [--seconds S] [--plans N] [--seed N]",
+      "search view 3;search violated agreement --byzantine 2"),
+    .init("needed [CONDITION]", "needed view 1"),
     .init("in PROTOCOLS COMMAND", "in pbft crash $replica"),
   ]
 

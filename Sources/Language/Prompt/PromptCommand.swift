@@ -8,6 +8,7 @@ package enum PromptCommand: Hashable, Sendable {
   /// With the line that it was read from.
   case classroom(ClassroomCommand, String)
   case screen(ScreenCommand)
+  case search(SearchCommand)
 
   /// Reads a line by the strict grammar.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
@@ -19,6 +20,8 @@ package enum PromptCommand: Hashable, Sendable {
       self = .classroom(try ClassroomCommand(parsing: text), text)
     } else if let command = try ScreenCommand(parsing: text, in: vocabulary) {
       self = .screen(command)
+    } else if let command = try SearchCommand(parsing: text, in: vocabulary) {
+      self = .search(command)
     } else {
       self = .statement(try Scenario.Statement(parsing: text, in: vocabulary))
     }
@@ -35,6 +38,7 @@ package enum PromptCommand: Hashable, Sendable {
     case .file(let command): command.text
     case .classroom(_, let line): line
     case .screen(let command): command.text
+    case .search(let command): command.text
     }
   }
 
@@ -49,7 +53,7 @@ package enum PromptCommand: Hashable, Sendable {
   var fitsInFile: Bool {
     switch self {
     case .statement, .file(.world): true
-    case .query, .file, .classroom, .screen: false
+    case .query, .file, .classroom, .screen, .search: false
     }
   }
 }

@@ -30,3 +30,16 @@ extension String {
     String(repeating: filler, count: max(length - count, 0)) + self
   }
 }
+
+extension Int {
+  /// With a comma between thousands.
+  package var grouped: String {
+    let digits = String(magnitude)
+    var text = self < 0 ? "-" : ""
+    for (index, digit) in digits.enumerated() {
+      if index > 0, (digits.count - index) % 3 == 0 { text += "," }
+      text.append(digit)
+    }
+    return text
+  }
+}

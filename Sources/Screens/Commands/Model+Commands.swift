@@ -76,6 +76,7 @@ extension Model {
     case .query(let query): ask(query)
     case .file(let command): return execute(command)
     case .screen(let command): return execute(command)
+    case .search(let command): beginSearch(command)
     case .classroom(let command, _):
       do throws(LanguageError) {
         let response: UpdateEffect = try execute(command)

@@ -38,7 +38,7 @@ extension Model {
 
   /// Enters lines until one takes longer, cannot be done, or leaves something to the program.
   mutating func enterPasted() -> UpdateEffect {
-    while work == nil, var lines = pasted {
+    while work == nil, search == nil, var lines = pasted {
       if lines.done > 0, let trouble = trouble {
         tell(trouble, at: lines)
         return .none

@@ -26,6 +26,8 @@ package enum Action: Hashable, Sendable {
   case places
   /// The window of all that must never happen.
   case invariants
+  /// Searches for a violation of agreement.
+  case search
   /// The window of all that can be watched of the focused replica.
   case watchExpressions
   /// A question about this moment, or the line for the answer to the one that is asked.

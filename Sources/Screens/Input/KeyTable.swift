@@ -224,6 +224,11 @@ package enum KeyTable {
       [.character(":")], ":", .palette, "cmd", "open the command prompt",
       in: .program, rank: 6),
     KeyBinding(
+      [.character("F")], "F", .search, "find attack",
+      "search for faults that violate agreement, starting from this step", "Esc stops the search",
+      in: .program, command: "search violated agreement", rank: 17
+    ).optional,
+    KeyBinding(
       [.character("A")], "A", .ask, "ask",
       "get a quiz question about the current step, or answer the open question", in: .program,
       rank: 9),

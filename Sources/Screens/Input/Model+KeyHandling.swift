@@ -1,4 +1,5 @@
 package import Cells
+internal import Language
 internal import PBFT
 internal import Simulation
 
@@ -167,6 +168,7 @@ extension Model {
     case .compare: toggleBranchComparison()
     case .places: toggle(.places(choice: 0))
     case .invariants: toggle(.invariants(choice: 0))
+    case .search: beginSearch(.search(SearchCommand.fork, [:]))
     case .watchExpressions: toggle(.watchExpressions(choice: askedWatchExpression))
     case .foldStatus:
       foldsStatus.toggle()

@@ -92,6 +92,8 @@ package struct Model: Sendable {
   var undoLog: UndoLog = UndoLog()
   /// What is done piece by piece, while it lasts.
   var work: PendingWork?
+  /// The `search` or `needed` command in progress.
+  var search: SearchWork?
   /// The lines that were pasted, until all are done.
   var pasted: PastedLines?
   /// How many steps have been gone since something began that lasts.

@@ -57,7 +57,7 @@ extension Model {
   private static let stepsAtOnce = 16
 
   /// Whether something is under way that takes long; ``proceed(until:clock:)`` goes on with it.
-  package var isWorking: Bool { work != nil || pasted != nil }
+  package var isWorking: Bool { work != nil || search != nil || pasted != nil }
 
   /// Begins something; false if it is known already that it cannot be done.
   @discardableResult
@@ -160,11 +160,17 @@ extension Model {
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var start = start
+    if search != nil {
+      repeat { continueSearch(at: clock()) } while search != nil && clock() < limit
+      progress = search.map { Notice("\($0.progress); Esc stops") }
+      refreshDerivedState(start)
+      return .none
+    }
     var response = UpdateEffect.none
     repeat {
       response = work == nil ? enterPasted() : .none
       if response == .none { _ = carryOn(for: Self.stepsAtOnce) }
-    } while isWorking && response == .none && clock() < limit
+    } while isWorking && search == nil && response == .none && clock() < limit
     if isWorking, response == .none {
       // The picture shows what the last step has changed, so the world before it must be known.
       start = self.start
@@ -192,6 +198,7 @@ extension Model {
 
   private mutating func stopWorking() {
     progress = nil
+    stopSearch()
     if let work {
       self.work = nil
       notice = Notice(stop(work))
@@ -248,18 +255,5 @@ extension Model {
     }
     let rate = effort * 1_000 / max(time.microseconds / 1_000, 1)
     return told + ", \(rate.grouped) steps/s; Esc stops"
-  }
-}
-
-extension Int {
-  /// With a comma between thousands.
-  package var grouped: String {
-    let digits = String(magnitude)
-    var text = self < 0 ? "-" : ""
-    for (index, digit) in digits.enumerated() {
-      if index > 0, (digits.count - index) % 3 == 0 { text += "," }
-      text.append(digit)
-    }
-    return text
   }
 }

@@ -59,7 +59,7 @@ extension Model {
     case .query(let query):
       answer(query).forEach(say)
       return .none
-    case .file: return enter(line, say)
+    case .file, .search: return enter(line, say)
     case .screen(let command): return executeAndPrint(command, say)
     case .classroom(.goOn, _) where lesson == nil:
       return executeAndPrint(ScreenCommand.word(.play), say)

@@ -1,5 +1,6 @@
 internal import Cells
 internal import Language
+internal import PBFT
 internal import Platform
 internal import Screens
 
@@ -7,6 +8,9 @@ internal import Screens
 extension EventLoop {
   /// How large a page is that is asked for as text, unless another size is named.
   private static let pageSize = Size(columns: 80, rows: 24)
+
+  /// A screen reader needs time to speak each progress report.
+  private static let secondsBetweenReports: Double = 4
 
   /// Takes lines until one says quit, or there are no more; each is answered before the next is read.
   ///
@@ -44,6 +48,7 @@ extension EventLoop {
   private mutating func answer(_ line: String, _ output: inout LineWriter) -> Bool {
     var answer: [String] = []
     let response = model.handleLine(line) { answer.append($0) }
+    finishSearch { answer.append($0) }
     // Whatever has been answered is in the journal, however the program ends.
     writeJournal()
     // What was stopped at once has a short answer.
@@ -62,6 +67,20 @@ extension EventLoop {
     model.printNotice { output.write($0) }
     output.flush()
     return true
+  }
+
+  /// Runs the search that a line has begun, if any; on a terminal it reports its progress now and then.
+  private mutating func finishSearch(tell: (String) -> Void) {
+    guard model.isWorking else { return }
+    let start: ContinuousClock.Instant = ContinuousClock.now
+    var nextReport: Double = isatty(STDIN_FILENO) == 1 ? 1 : .infinity
+    model.finishSearch(
+      clock: { Duration(microseconds: Int(Bench.seconds(since: start) * 1e6)) },
+      showProgress: { progress in
+        guard Bench.seconds(since: start) >= nextReport else { return }
+        nextReport += Self.secondsBetweenReports
+        StandardStreams.send("\(progress); Ctrl-C stops\n", on: STDOUT_FILENO)
+      }, tell: tell)
   }
 
   /// Performs the file operation, if any, that a line has asked for.

@@ -1,3 +1,4 @@
+internal import Language
 internal import Cells
 internal import Platform
 internal import Scenarios

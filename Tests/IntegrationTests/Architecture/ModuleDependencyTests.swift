@@ -14,7 +14,7 @@ import Testing
     "Evidence": ["PBFT", "CrashTolerant", "Simulation"],
     "Language": ["PBFT", "Simulation"],
     "Search": ["PBFT", "Simulation", "Dispatch"],
-    "Explanations": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language"],
+    "Explanations": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
     "Scenarios": ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations"],
     "Export": ["PBFT", "Simulation", "Language", "Cells"],
     "Teaching": [
@@ -23,8 +23,8 @@ import Testing
     ],
     "Cells": [],
     "Screens": [
-      "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Teaching",
-      "Cells",
+      "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
+      "Teaching", "Cells",
     ],
     "Publishing": [
       "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Export", "Cells",

@@ -1,0 +1,102 @@
+internal import Evidence
+internal import Language
+internal import PBFT
+package import Search
+package import Simulation
+
+/// An attack in numbered sentences: its moves, what they lead to, and the goal.
+package struct AttackExplanation: Sendable {
+  /// Each with its number, as in `2. R1 and R2 time out.`, and the step at which it becomes true.
+  package let sentences: [BranchBuilder.StepNote]
+  /// Says so if the attack takes more faulty replicas than the cluster tolerates.
+  package let caveat: String?
+
+  /// One step of the attack as it was replayed.
+  struct ReplayedStep {
+    let command: Command
+    /// The simulation's step before the command.
+    let start: Int
+    let events: [TraceEvent]
+    let hadImminentMessage: Bool
+  }
+
+  /// Explains an attack that starts in this state.
+  package init(_ attack: Attack, from start: World) {
+    var world: World = start
+    world.use(.ideal)
+    let steps: [ReplayedStep] = attack.commands.map { command in
+      let (before, isBusy): (Int, Bool) = (world.step, world.hasImminentMessage)
+      let events: [TraceEvent] = (try? world.perform(command)) ?? []
+      return ReplayedStep(
+        command: command, start: before, events: events, hadImminentMessage: isBusy)
+    }
+    let violation: Violation? = world.violations.dropFirst(start.violations.count)
+      .last(where: attack.goal.asks)
+    let writer: AttackSentences = AttackSentences(world: world, contested: violation?.sequence)
+    var clauses: [(text: String, command: Int, offset: Int)] = []
+    let (last, lastOffset): (Int, Int) = (
+      steps.count - 1, max(world.step - steps[steps.count - 1].start, 1)
+    )
+    for range in Self.ranges(of: attack.steps) {
+      let end: Int = range.upperBound - 1
+      let commands: [ReplayedStep] = range.filter { attack.steps[$0].move != nil }.map { steps[$0] }
+      if commands.isEmpty {
+        clauses += writer.outcomes(of: steps[end].events).map {
+          ($0.text, end, $0.step - steps[end].start)
+        }
+      } else {
+        clauses.append((writer.move(commands), end, 1))
+      }
+    }
+    let ending: String =
+      violation.map(world.formatter.sentence) ?? "now `\(attack.goal.text)` is true"
+    sentences = (clauses + [(ending, last, lastOffset)]).enumerated().map { index, clause in
+      BranchBuilder.StepNote(
+        "\(index + 1). \(world.asSentence(clause.text))", command: clause.command,
+        offset: clause.offset)
+    }
+    caveat = Self.caveat(in: world)
+  }
+
+  private static func caveat(in world: World) -> String? {
+    guard world.guarantee.isVoid else { return nil }
+    let byzantine: Int = world.members.replicas.count(where: world.isFaulty)
+    return world.settings.protocol.toleratesOnlyCrashes && byzantine > 0
+      ? "This run has \(pluralised(byzantine, "Byzantine replica")), but \(world.protocolName) tolerates only crashes."
+      : "This run has \(pluralised(world.faultCount, "faulty replica")), but the cluster tolerates "
+        + "\(world.cluster.faultsTolerated)."
+  }
+
+  package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
+
+  /// Divides steps into moves and the times between them; a series of requests stays together.
+  private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {
+    var ranges: [Range<Int>] = []
+    for (index, step) in steps.enumerated() {
+      if let last = ranges.last, steps[last.lowerBound].move == step.move {
+        ranges[ranges.count - 1] = last.lowerBound..<index + 1
+      } else if ranges.count > 1, steps[index - 1].move == nil,
+        steps[ranges[ranges.count - 2].lowerBound] == step
+      {
+        ranges.removeLast()
+        ranges[ranges.count - 1] = ranges[ranges.count - 1].lowerBound..<index + 1
+      } else {
+        ranges.append(index..<index + 1)
+      }
+    }
+    return ranges
+  }
+}
+
+extension Condition {
+  /// Whether a violation is what this condition, or a part of it, asks for.
+  fileprivate func asks(for violation: Violation) -> Bool {
+    switch self {
+    case .violated(let invariant): invariant == nil || invariant == violation.invariant
+    case .among(_, let inner): inner.asks(for: violation)
+    case .and(let one, let other), .or(let one, let other):
+      one.asks(for: violation) || other.asks(for: violation)
+    default: false
+    }
+  }
+}

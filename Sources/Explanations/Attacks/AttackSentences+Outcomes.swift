@@ -1,0 +1,99 @@
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// What the moves of an attack lead to.
+extension AttackSentences {
+  /// A clause, and the step at which it has become true.
+  typealias Outcome = (text: String, step: Int)
+
+  /// Timeouts, new views, and the progress at the contested sequence number, in order of time.
+  func outcomes(of events: [TraceEvent]) -> [Outcome] {
+    (timeouts(in: events) + newViews(in: events) + progress(in: events)).sorted {
+      $0.step < $1.step
+    }
+  }
+
+  /// `R1 and R2 time out and ask for view 1`, for each view that is asked for.
+  func timeouts(in events: [TraceEvent]) -> [Outcome] {
+    var expired: [(replica: ReplicaID, view: View?, step: Int)] = []
+    for event in events {
+      switch event.kind {
+      case .timerFired(.replica(let replica), .viewChange):
+        expired.append((replica, nil, event.step))
+      case .observed(_, .view(let view, active: false, _)) where event.step == expired.last?.step:
+        expired[expired.count - 1].view = view
+      default: break
+      }
+    }
+    return grouped(expired, by: \.view).map { view, timers in
+      let replicas: [ReplicaID] = timers.map(\.replica)
+      let request: String =
+        view.map { " and \(verb("ask", for: replicas)) for \(formatter.label($0))" } ?? ""
+      return ("\(clause(replicas, "time")) out\(request)", timers[timers.count - 1].step)
+    }
+  }
+
+  /// `R1 becomes the primary in view 1 and proposes B at seq 1`.
+  private func newViews(in events: [TraceEvent]) -> [Outcome] {
+    events.compactMap { event in
+      guard case .observed(.replica(let replica), .view(let view, active: true, _)) = event.kind,
+        world.settings.primary(of: view) == replica
+      else { return nil }
+      let proposed: Digest? = events.lazy.compactMap {
+        guard case .observed(.replica(replica), .phase(_, view, contested, let digest, _)) = $0.kind
+        else { return nil }
+        return digest
+      }.first
+      // What a Byzantine primary logs need not be what it sends.
+      let proposal: String =
+        world.isFaulty(replica) ? "" : proposed.map { " and proposes \(request($0))" } ?? ""
+      return (
+        "\(replica) becomes the \(formatter.terms.primary) in \(formatter.label(view))\(proposal)",
+        event.step
+      )
+    }
+  }
+
+  /// `R1, R2 and R3 prepare A at seq 1, and R3 executes it`, for each request; only correct replicas count.
+  private func progress(in events: [TraceEvent]) -> [Outcome] {
+    var reached: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
+    for event in events {
+      guard case .observed(.replica(let replica), let observation) = event.kind,
+        !world.isFaulty(replica)
+      else { continue }
+      switch observation {
+      case .phase(.prepared, _, contested, let digest, _):
+        reached.append((digest, replica, false, event.step))
+      case .executedBatch(contested, let digest):
+        reached.append((digest, replica, true, event.step))
+      default: break
+      }
+    }
+    return grouped(reached, by: \.digest).map { digest, steps in
+      let executed: [ReplicaID] = steps.filter(\.isExecuted).map(\.replica)
+      let prepared: [ReplicaID] = steps.filter { !$0.isExecuted }.map(\.replica)
+      let text: String =
+        prepared.allSatisfy(executed.contains)
+        ? "\(clause(executed, "execute")) \(request(digest))"
+        : "\(clause(prepared, "prepare")) \(request(digest))"
+          + (executed.isEmpty ? "" : ", and \(clause(executed, "execute")) it")
+      return (text, steps[steps.count - 1].step)
+    }
+  }
+
+  /// `A at seq 1`.
+  private func request(_ digest: Digest) -> String {
+    (digest == Batch.null.digest ? "the null request" : formatter.name(of: digest))
+      + (contested.map { " at \($0.label)" } ?? "")
+  }
+
+  /// `R1 and R2 prepare`.
+  private func clause(_ replicas: [ReplicaID], _ action: String) -> String {
+    "\(EventFormatter.list(Set(replicas).sorted())) \(verb(action, for: replicas))"
+  }
+
+  private func verb(_ action: String, for replicas: [ReplicaID]) -> String {
+    action + (Set(replicas).count == 1 ? "s" : "")
+  }
+}

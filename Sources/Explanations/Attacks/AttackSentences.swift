@@ -1,0 +1,163 @@
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The clauses for the moves of an attack.
+struct AttackSentences {
+  /// The state at the end of the attack, in which all requests have their letters.
+  let world: World
+  /// The sequence number at which an invariant is violated, if the goal is a violation.
+  let contested: SequenceNumber?
+
+  typealias Step = AttackExplanation.ReplayedStep
+
+  var formatter: EventFormatter { world.formatter }
+
+  /// What the commands of one move do.
+  func move(_ steps: [Step]) -> String {
+    let commands: [Command] = steps.map(\.command)
+    if let clause = request(steps) ?? forgeries(commands) { return clause }
+    let links: [LinkPattern] = commands.compactMap(\.affectedLinks)
+    return switch commands[0] {
+    case .fire(.replica, _):
+      timeouts(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
+        + (steps[0].hadImminentMessage ? " while messages are still in flight" : "")
+    case .cut(let first) where first.bothWays:
+      "\(end(first.from)) is cut off from all messages\(scope(first.only))"
+    case .cut: "every \(messages(links)) is lost"
+    case .holdLink: "every \(messages(links)) is held back"
+    case .heal(let link?): "every held \(messages([link])) is released"
+    case .delay(_, let delay): "every \(messages(links)) takes \(delay.text) longer"
+    case .duplicateLink: "every \(messages(links)) arrives twice"
+    case .crash(let replica) where commands.count > 1:
+      "\(replica) crashes and restarts "
+        + (commands[1] == .restart(replica) ? "from its disk" : "with an empty disk")
+    case .misbehave(let replica, let fault):
+      "from now on, Byzantine \(replica) \(formatter.behaviour(fault))"
+    case .equivocate(let replica, _):
+      "Byzantine \(replica) will propose different requests for one sequence number"
+    case .load: "the automatic requests stop"
+    default: Narrator(world).clauses(steps[0].events)[0]
+    }
+  }
+
+  // MARK: Requests
+
+  /// `bob sends request B to all replicas, and from now on every REQUEST to R0 is lost`.
+  private func request(_ steps: [Step]) -> String? {
+    var (client, operations): (ClientID?, [Operation]) = (nil, [])
+    var (isToAll, details): (Bool, [String]) = (false, [])
+    for step in steps {
+      switch step.command {
+      case .request(let sender, let operation):
+        (client, operations) = (sender, operations + [operation])
+      case .fire(.client(let sender), _): (client, isToAll) = (sender, true)
+      case .deliver(.described(let link)): details.insert("it reaches \(end(link.to)) first", at: 0)
+      case .cut(let link): details.append("from now on every \(messages([link])) is lost")
+      default: return nil
+      }
+    }
+    guard let client else { return nil }
+    guard operations.count < 2 else {
+      return "\(client) sends \(operations.count) requests, one after the other"
+    }
+    let sent: Request? = steps.flatMap(\.events).lazy.compactMap { event in
+      if case .send(_, .request(let request), _, _, _) = event.kind { request } else { nil }
+    }.first
+    let operation: String = (operations.first ?? sent?.operation).map { " `\($0.text)`" } ?? ""
+    let name: String = sent.flatMap(letter).map { "request \($0)" } ?? "the request\(operation)"
+    let start: String =
+      "\(client) \(operations.isEmpty ? "resends" : "sends") \(name)\(isToAll ? " to all replicas" : "")"
+    return details.isEmpty
+      ? start
+      : ([start] + details.dropLast()).joined(separator: ", ")
+        + ", and \(details[details.count - 1])"
+  }
+
+  /// The letter of a request that has been proposed on its own.
+  private func letter(of request: Request) -> String? {
+    let digest: Digest = Batch([request]).digest
+    return world.letters.contains(digest) ? formatter.name(of: digest) : nil
+  }
+
+  // MARK: Faults
+
+  /// `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0, seq 1)`.
+  private func forgeries(_ commands: [Command]) -> String? {
+    var sent: [(kind: Message.Kind, request: String, to: Principal)] = []
+    var (sender, place): (ReplicaID?, String) = (nil, "")
+    for case .forge(let forgery) in commands {
+      guard let (kind, view, sequence, digest) = forgery.content.vote else { return nil }
+      sent.append((kind, name(digest), forgery.to))
+      (sender, place) = (forgery.from, "\(formatter.label(view)), \(sequence.label)")
+    }
+    guard let sender else { return nil }
+    let parts: [String] = grouped(sent, by: \.kind).map { kind, copies in
+      let targets: [String] = grouped(copies, by: \.request).map { request, copies in
+        "for \(request) to \(copies.map(\.to.description).listed())"
+      }
+      return "a \(kind.rawValue) \(targets.listed())"
+    }
+    let start: String =
+      sent.count < commands.count ? "withholds its own proposals and sends" : "sends"
+    return "Byzantine \(sender) \(start) \(parts.joined(separator: ", then ")) (\(place))"
+  }
+
+  private func name(_ digest: DigestName) -> String {
+    world.digest(of: digest).flatMap { world.letters.contains($0) ? formatter.name(of: $0) : nil }
+      ?? (digest == .null ? "the null request" : digest.text)
+  }
+
+  /// `COMMIT of view 0 to R0 and R1`, for patterns that differ only in their receiver.
+  private func messages(_ links: [LinkPattern]) -> String {
+    let receivers: [String] = links.compactMap(\.to?.description)
+    return (links[0].only.kind?.rawValue ?? "message") + scope(links[0].only)
+      + (links[0].from.map { " from \($0)" } ?? "")
+      + (receivers.isEmpty ? "" : " to \(receivers.listed())")
+  }
+
+  private func scope(_ only: MessageFilter) -> String {
+    (only.views.map { " of \(formatter.label($0.lowerBound))" } ?? "")
+      + (only.numbers.map { " for \($0.lowerBound.label)" } ?? "")
+  }
+
+  private func end(_ principal: Principal?) -> String { principal?.description ?? "every node" }
+
+  /// The elements with the same key, in order of first appearance.
+  func grouped<Element, Key: Equatable>(
+    _ elements: [Element], by key: (Element) -> Key
+  ) -> [(key: Key, elements: [Element])] {
+    var groups: [(key: Key, elements: [Element])] = []
+    for element in elements {
+      if let index = groups.firstIndex(where: { $0.key == key(element) }) {
+        groups[index].elements.append(element)
+      } else {
+        groups.append((key(element), [element]))
+      }
+    }
+    return groups
+  }
+}
+
+extension Command {
+  /// The links of a network fault that plans contain.
+  fileprivate var affectedLinks: LinkPattern? {
+    switch self {
+    case .cut(let links), .holdLink(let links), .delay(let links, _), .duplicateLink(let links, _):
+      links
+    default: nil
+    }
+  }
+}
+
+extension Forgery.Content {
+  /// The fields of a PRE-PREPARE, PREPARE or COMMIT.
+  fileprivate var vote: (Message.Kind, View, SequenceNumber, DigestName)? {
+    switch self {
+    case .prePrepare(let view, let sequence, let digest): (.prePrepare, view, sequence, digest)
+    case .prepare(let view, let sequence, let digest): (.prepare, view, sequence, digest)
+    case .commit(let view, let sequence, let digest): (.commit, view, sequence, digest)
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package import Language
+internal import PBFT
+package import Search
+package import Simulation
+
+extension SearchLimits {
+  /// The limits that the options of `search` ask for.
+  package init(_ options: [SearchCommand.Option: Int]) {
+    self.init(
+      byzantine: options[.byzantine], moves: options[.moves], plans: options[.plans],
+      seed: options[.seed].map(UInt64.init))
+  }
+}
+
+extension AttackSearch {
+  /// The result in one sentence without a full stop; a miss never claims that there is no attack.
+  package func summary(from world: World, limits: SearchLimits) -> String {
+    let plans: String = "\(planCount.grouped) plan\(planCount == 1 ? "" : "s")"
+    guard let attack else {
+      let byzantine: String = pluralised(limits.byzantineReplicas(in: world), "Byzantine replica")
+      return "none among \(plans) reaches `\(goal.text)` "
+        + "(at most \(pluralised(limits.moves, "move")) and \(byzantine))"
+    }
+    return attack.moveCount == 0
+      ? "`\(goal.text)` becomes true without any fault"
+      : "found `\(goal.text)` in \(pluralised(attack.moveCount, "move")), after trying \(plans)"
+  }
+}
+
+extension NeededFaults {
+  /// The result in one sentence without a full stop.
+  package var summary: String {
+    let (needed, all): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
+    guard all > 0 else {
+      return "`\(condition.text)` becomes true without any fault on this branch"
+    }
+    let count: String =
+      all == 1
+      ? "\(needed == 1 ? "needs" : "does not need") the only fault"
+      : "needs \(needed == all ? "all" : needed == 0 ? "none" : "\(needed)") of the \(all) faults"
+    return "`\(condition.text)` \(count) on this branch"
+  }
+
+  /// The needed faults, and then the others, with their steps.
+  package var lines: [String] {
+    [("Needed:", true), ("Not needed:", false)].flatMap { (heading: String, isNeeded: Bool) in
+      let rows: [String] = faults.filter { $0.isNeeded == isNeeded }.map {
+        "  step \($0.step): \($0.command.text)"
+      }
+      return rows.isEmpty ? [] : [heading] + rows
+    }
+  }
+}

@@ -1,0 +1,90 @@
+internal import PBFT
+package import Simulation
+
+/// A prompt command that tries out other runs and adds the result as a branch.
+package enum SearchCommand: Hashable, Sendable {
+  /// `search view 3 --moves 4`: find faults that make a condition true.
+  case search(Condition, [Option: Int])
+  /// `needed violated agreement`: find out which faults of this branch a condition needs.
+  case needed(Condition)
+
+  /// An option of `search`; each takes a number.
+  package enum Option: String, Sendable, CaseIterable {
+    case byzantine, moves, seconds, plans, seed
+
+    var explanation: String {
+      switch self {
+      case .byzantine: "how many replicas may be Byzantine"
+      case .moves: "the most faults and view changes"
+      case .seconds: "the time limit"
+      case .plans: "how many plans to try"
+      case .seed: "another seed tries other plans"
+      }
+    }
+  }
+
+  /// The goal where none is given.
+  package static let fork: Condition = .violated(.agreement)
+  package static let defaultSeconds: Int = 10
+
+  /// Reads such a command; nil if the line begins with another word.
+  init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
+    let parser: Parser = try Parser(text, in: vocabulary)
+    guard parser.nextIs("search") || parser.nextIs("needed") else { return nil }
+    self = try parser.whole { parser throws(LanguageError) in try parser.searchCommand() }
+  }
+
+  /// The canonical line.
+  package var text: String {
+    switch self {
+    case .search(let goal, let options):
+      "search \(goal.text)"
+        + Option.allCases.compactMap { option in options[option].map { " --\(option) \($0)" } }
+        .joined()
+    case .needed(let condition): "needed \(condition.text)"
+    }
+  }
+}
+
+extension Parser {
+  fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
+    if take("needed") { return .needed(isAtEnd ? SearchCommand.fork : try condition()) }
+    skip()
+    // A condition can end in an optional word, so it must not see the options.
+    let all: [Token] = tokens
+    let end: Int = all.indices.first { Self.startsOption(all[$0...]) } ?? all.count
+    tokens = Array(all[..<end])
+    let goal: Condition = isAtEnd ? SearchCommand.fork : try condition()
+    tokens = all
+    let names: [String] = SearchCommand.Option.allCases.map { "--\($0)" }
+    var options: [SearchCommand.Option: Int] = [:]
+    while !isAtEnd {
+      guard let option = SearchCommand.Option.allCases.first(where: { take(option: $0.rawValue) })
+      else { throw unexpected("an option: \(names.joined(separator: ", "))", among: names) }
+      options[option] = try number(as: "a whole number", "a number after --\(option)")
+    }
+    return .search(goal, options)
+  }
+
+  /// Whether tokens begin with dashes, or with the bare name of an option and then its number.
+  private static func startsOption(_ tokens: ArraySlice<Token>) -> Bool {
+    guard let first = tokens.first, first.kind == .word else { return false }
+    let value: Token? = tokens.dropFirst().first
+    return first.text.hasPrefix("--")
+      || SearchCommand.Option(rawValue: first.text.lowercased()) != nil
+        && value.map { $0.text == "=" || naturalNumber($0.text) != nil } ?? false
+  }
+}
+
+extension Completer {
+  /// What may follow `search`.
+  func search(_ rest: [String]) -> [Completion] {
+    let options: [Completion] = SearchCommand.Option.allCases.map {
+      Completion("--\($0)", $0.explanation)
+    }.filter { !rest.contains($0.text) }
+    if rest.last?.hasPrefix("--") == true { return [] }
+    if rest.contains(where: { $0.hasPrefix("--") }) { return options }
+    let words: [Completion] = condition(rest, isRun: false)
+    return rest.isEmpty || words.contains { $0.text == "and" } ? words + options : words
+  }
+}

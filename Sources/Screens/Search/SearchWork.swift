@@ -1,0 +1,98 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Search
+internal import Simulation
+
+/// A `search` or `needed` command in progress.
+///
+/// It works on copies, so stopping it at any time leaves the history as it was.
+struct SearchWork: Sendable {
+  private enum Stage: Sendable {
+    case searching(AttackSearch, SearchLimits, seconds: Int?)
+    case reducing(NeededFaults)
+    case building(BranchBuilder, Report)
+  }
+
+  /// What the user is told at the end.
+  struct Report: Sendable {
+    let summary: String
+    var lines: [String] = []
+    /// Whether the lines describe an attack, and are also notes on its branch.
+    var isAttack: Bool = false
+  }
+
+  let command: SearchCommand
+  private var stage: Stage
+  /// The clock's latest reading, and the time since its first.
+  private var lastReading: Duration?
+  private var elapsed: Duration = .seconds(0)
+
+  /// The steps of one increment, which take a few milliseconds with and without real signatures.
+  private static let (trialSteps, recordedSteps): (Int, Int) = (1_000, 16)
+
+  init(_ command: SearchCommand, in history: History) throws(CommandError) {
+    self.command = command
+    switch command {
+    case .search(let goal, let options):
+      guard options[.seconds] != 0 else {
+        throw CommandError("a search of 0 seconds cannot find anything", help: "allow at least 1")
+      }
+      let limits: SearchLimits = SearchLimits(options)
+      let seconds: Int? =
+        options[.seconds] ?? (limits.plans == nil ? SearchCommand.defaultSeconds : nil)
+      stage = .searching(
+        try AttackSearch(for: goal, from: history.world, limits: limits), limits, seconds: seconds)
+    case .needed(let condition):
+      stage = .reducing(try NeededFaults(for: condition, in: history))
+    }
+  }
+
+  /// Does one increment; when it is done, returns the report and any changed history.
+  mutating func proceed(in history: History, at time: Duration) throws(CommandError)
+    -> (report: Report, history: History?)?
+  {
+    let passed: Int = time.microseconds - (lastReading ?? time).microseconds
+    (lastReading, elapsed) = (time, Duration(microseconds: elapsed.microseconds + max(passed, 0)))
+    switch stage {
+    case .searching(var search, let limits, let seconds):
+      if let seconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
+      search.proceed()
+      stage = .searching(search, limits, seconds: seconds)
+      guard search.isOver else { return nil }
+      let summary: String = search.summary(from: history.world, limits: limits)
+      guard let attack = search.attack else { return (Report(summary: summary), nil) }
+      let explanation: AttackExplanation = AttackExplanation(attack, from: history.world)
+      stage = .building(
+        BranchBuilder(
+          attack.commands, notes: explanation.sentences, named: "attack", from: history.step,
+          of: history), Report(summary: summary, lines: explanation.lines, isAttack: true))
+    case .reducing(var needed):
+      try needed.proceed(for: Self.trialSteps)
+      stage = .reducing(needed)
+      guard needed.isOver else { return nil }
+      let report: Report = Report(summary: needed.summary, lines: needed.lines)
+      guard needed.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
+      stage = .building(
+        BranchBuilder(needed.commands, named: "needed", from: 0, of: history), report)
+    case .building(var builder, let report):
+      if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
+      stage = .building(builder, report)
+    }
+    return nil
+  }
+
+  /// How far it is, such as `searching: 12,400 plans tried, 3 of 10 s`.
+  var progress: String {
+    switch stage {
+    case .searching(let search, _, _) where search.isMinimising:
+      "found an attack after \(search.planCount.grouped) plans; shortening it"
+    case .searching(let search, let limits, let seconds):
+      "searching: \(search.planCount.grouped)\(limits.plans.map { " of \($0.grouped)" } ?? "") "
+        + "plans tried, \(elapsed.microseconds / 1_000_000)\(seconds.map { " of \($0)" } ?? "") s"
+    case .reducing(let needed):
+      "replaying the branch with fewer faults: \(pluralised(needed.replayCount, "replay")) so far"
+    case .building(let builder, _): "recording the branch: step \(builder.history.step.grouped)"
+    }
+  }
+}
