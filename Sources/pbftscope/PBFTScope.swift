@@ -42,7 +42,9 @@ struct PBFTScope: ParsableCommand {
           QuizCommand.self, GradeCommand.self, CheckCommand.self, OutlineCommand.self,
           NotesCommand.self, ExportCommand.self,
         ]),
-      CommandGroup(name: "Scripting", subcommands: [Run.self, Shot.self, Diff.self, Soak.self]),
+      CommandGroup(
+        name: "Scripting",
+        subcommands: [Run.self, Shot.self, Diff.self, SearchSubcommand.self, Soak.self]),
       CommandGroup(name: "Diagnostic", subcommands: [Doctor.self, Bench.self]),
     ],
     defaultSubcommand: OpenCommand.self)

@@ -49,7 +49,7 @@ extension Bench {
   /// Random worlds a second, with one job, two, and so on up to the number of processors.
   func measureSoak(_ name: String) {
     var jobs = 1
-    while jobs <= Soak.processors {
+    while jobs <= ParallelOptions.processors {
       if isWanted("\(name)-\(jobs)") {
         var campaign = Campaign()
         let start = ContinuousClock.now

@@ -43,6 +43,7 @@ struct Bench: ParsableCommand {
     try measureStateHash("state-hash-13", replicas: 13)
     try measureBranching("search")
     measureSoak("soak")
+    try measureAttacks("attack")
     try measureExport("export")
   }
 

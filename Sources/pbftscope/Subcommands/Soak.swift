@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Export
 internal import Language
 internal import PBFT
 internal import Platform
@@ -38,9 +39,10 @@ struct Soak: ParsableCommand {
     completion: .rule)
   var without: [String] = []
 
-  @Option(
-    help: "The number of parallel simulations. Default: one per processor.")
-  var jobs: Int?
+  @Option(help: "Stop after this many seeds, counted over all shards.")
+  var simulations: Int?
+
+  @OptionGroup var parallel: ParallelOptions
 
   @Option(
     name: .customLong("protocol"),
@@ -64,10 +66,10 @@ struct Soak: ParsableCommand {
     guard (1...1_000_000).contains(seconds) else {
       throw fail("--seconds \(seconds): expected a number from 1 to 1000000")
     }
-    let jobs = jobs ?? Self.processors
-    guard (1...Self.mostJobs).contains(jobs) else {
-      throw fail("--jobs \(jobs): expected a number from 1 to \(Self.mostJobs)")
+    if let simulations, simulations < 1 {
+      throw fail("--simulations \(simulations): expected a number from 1")
     }
+    let (jobs, shard): (Int, Shard) = try parallel.checked()
     guard let known = ReplicationProtocol(rawValue: protocolName.lowercased()) else {
       throw fail("--protocol \(protocolName): expected pbft, vr or paxos")
     }
@@ -85,97 +87,49 @@ struct Soak: ParsableCommand {
     let rulesOff = configuration.settings.rulesOff
     let start = ContinuousClock.now
     var campaign = Campaign(of: known, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
-    var progress = Progress()
-    campaign.search(from: seed, jobs: jobs) { campaign in
-      let elapsed = Bench.seconds(since: start)
-      progress.show(campaign.tally, Int(elapsed), of: seconds)
+    var progress: ProgressLine = ProgressLine()
+    campaign.search(from: seed, count: simulations ?? .max, shard: shard, jobs: jobs) { campaign in
+      let (elapsed, tally): (Double, WalkStatistics) = (Bench.seconds(since: start), campaign.tally)
+      progress.show(
+        "\(Int(elapsed)) of \(seconds) s: \(tally.worlds) simulations, \(tally.steps) steps",
+        atSecond: Int(elapsed))
       return elapsed >= Double(seconds)
     }
     progress.clear()
-    var output = LineWriter()
-    let elapsed = Bench.rounded(Bench.seconds(since: start))
-    output.write("soak: \(elapsed) s, first seed \(seed)")
-    for line in SoakReport.lines(campaign.tally, configuration.settings.takenAway) {
-      output.write(line)
-    }
+    var report: SoakReport = SoakReport(
+      campaign, firstSeed: seed, shard: shard, seconds: Bench.seconds(since: start),
+      rulesOff: configuration.settings.takenAway)
+    var output: LineWriter = LineWriter()
+    if !parallel.json { for line in report.statistics { output.write(line) } }
+    var problem: (any Error)?
     if let failure = campaign.failure {
-      progress.say("a simulation failed; reducing it to a short scenario")
-      let found = ContinuousClock.now
-      let shortest = Minimiser.minimised(failure) { Bench.seconds(since: found) >= Double(seconds) }
+      progress.show("a simulation failed; reducing it to a short scenario")
+      let found: ContinuousClock.Instant = ContinuousClock.now
+      let shortest: WalkOutcome = Minimiser.minimised(failure) {
+        Bench.seconds(since: found) >= Double(seconds)
+      }
       progress.clear()
-      try report(failure, shortest, to: &output)
+      report.shortest = shortest
+      // The failure is reported even if no file can be written, and the other way round.
+      do { report.path = print ? nil : try save(shortest) } catch { problem = error }
+    }
+    if parallel.json {
+      output.write(report.json.text)
+    } else {
+      for line in report.failureLines { output.write(line) }
+      if print, let shortest = report.shortest {
+        output.write(lines: String(shortest.scenario.text.dropLast()))
+      }
     }
     try output.finish()
+    if let problem {
+      let reason: String = (problem as? FileError)?.line ?? "\(problem)"
+      throw fail("\(reason); run the same seed with --print to get the scenario on stdout")
+    }
     guard campaign.failure == nil else { throw ExitCode(1) }
   }
 
-  /// How many processors this process may use.
-  static var processors: Int { ProcessInfo.processInfo.activeProcessorCount }
-  private static let mostJobs = 1_000
-
-  /// Says what went wrong, and keeps the shortest way to it that was found.
-  private func report(
-    _ failure: WalkOutcome, _ shortest: WalkOutcome, to output: inout LineWriter
-  ) throws {
-    for complaint in shortest.complaints { output.write("seed \(failure.seed): \(complaint)") }
-    output.write(
-      "seed \(failure.seed): \(shortest.commands.count) of \(failure.commands.count) "
-        + "commands reproduce the failure")
-    if print { return output.write(lines: String(shortest.scenario.text.dropLast())) }
-    // It reports the find even where it can write no file, and writes the file even where nobody reads the report.
-    let page = Result {
-      try OutputFile.create("soak-\(failure.seed)", in: ".", [(".pbft", shortest.scenario.text)])[0]
-    }
-    if let path = try? page.get() {
-      output.write("saved the scenario as \(path); open it with: pbftscope \(path)")
-    }
-    try output.finish()
-    if case .failure(let error) = page {
-      let reason = (error as? FileError)?.line ?? "\(error)"
-      throw fail("\(reason); run the same seed with --print to get the scenario on stdout")
-    }
-  }
-}
-
-/// One line on a terminal that says how far a search is; none where nobody watches.
-private struct Progress {
-  private let isShown = isatty(STDERR_FILENO) == 1
-  private var last = -1
-
-  mutating func show(_ tally: WalkStatistics, _ elapsed: Int, of seconds: Int) {
-    guard isShown, elapsed != last else { return }
-    last = elapsed
-    say("\(elapsed) of \(seconds) s: \(tally.worlds) simulations, \(tally.steps) steps")
-  }
-
-  func say(_ text: String) { if isShown { StandardStreams.send("\r\(text)\u{1b}[K") } }
-
-  func clear() { if isShown { StandardStreams.send("\r\u{1b}[K") } }
-}
-
-/// The figures of a search, one line each.
-enum SoakReport {
-  static func lines(_ tally: WalkStatistics, _ rulesOff: [Rule]) -> [String] {
-    var figures: [(String, String)] = []
-    if !rulesOff.isEmpty {
-      figures.append(("without", rulesOff.map(\.name).joined(separator: ", ")))
-    }
-    figures += [
-      ("simulations", "\(tally.worlds)"), ("steps", "\(tally.steps)"),
-      ("deliveries", "\(tally.deliveries)"), ("executions", "\(tally.executions)"),
-      ("views entered", "\(tally.viewsEntered), the highest \(tally.highestView)"),
-      ("violations", "\(tally.violations)"), ("liveness failures", "\(tally.unsettled)"),
-    ]
-    figures += [
-      ("replica behind after an unnoticed loss", "\(tally.apartByLoss)"),
-      ("replica behind, alone in a view change", "\(tally.apartAlone)"),
-    ]
-    if tally.givenUp > 0 { figures.append(("abandoned", "\(tally.givenUp)")) }
-    let refusals = tally.refusals
-    figures.append(
-      ("rejections", "\(refusals.reduce(0) { $0 + $1.count }) by \(refusals.count) rules"))
-    figures += refusals.map { ("  \($0.rule.name)", "\($0.count)") }
-    let width = (figures.map(\.0.count).max() ?? 0) + 2
-    return figures.map { $0.padded(width) + $1 }
+  private func save(_ failure: WalkOutcome) throws -> String {
+    try OutputFile.create("soak-\(failure.seed)", in: ".", [(".pbft", failure.scenario.text)])[0]
   }
 }

@@ -1,0 +1,108 @@
+internal import Language
+internal import PBFT
+internal import Search
+internal import Simulation
+
+/// The speed of `search`, and what it finds.
+extension Bench {
+  /// The rules of the normal case, the view change and stable storage without which PBFT forks.
+  private static let forkingRules: [Rule] = [
+    .proofsInViewChange, .committed, .active, .highestView, .durablePrepared, .durablePrePrepared,
+    .durableView, .onePrePrepare, .prepared, .newViewQuorum, .newViewComputed, .notFromPrimary,
+    .preparedProofs, .oneVote,
+  ]
+
+  func measureAttacks(_ name: String) throws {
+    try measureForks("\(name)-fork")
+    try measurePlanRate("\(name)-plans")
+    try measureOtherRules("\(name)-rules")
+  }
+
+  /// The time to a minimised fork with one rule off, for five seeds of each rule.
+  private func measureForks(_ name: String) throws {
+    guard isWanted(name) else { return }
+    var (times, moves): ([Double], [Int]) = ([], [])
+    for rule in Self.forkingRules {
+      var configuration: Configuration = Configuration()
+      configuration.settings.rulesOff.insert(rule)
+      for seed: UInt64 in 1...5 {
+        let (search, seconds): (AttackSearch, Double) = try Self.search(
+          for: SearchCommand.fork, configuration, SearchLimits(plans: 200_000, seed: seed))
+        times.append(seconds)
+        if let attack = search.attack { moves.append(attack.moveCount) }
+      }
+    }
+    Self.print(
+      name, medianOf: times, "s",
+      more: "\"searches\":\(times.count),\"found\":\(moves.count),\"mostMoves\":\(moves.max() ?? 0)"
+    )
+  }
+
+  /// Plans a second with every rule on, for one and two jobs alternately, and the memory that
+  /// 100,000 more plans add.
+  private func measurePlanRate(_ name: String) throws {
+    guard isWanted(name) else { return }
+    func rate(plans: Int, jobs: Int) throws -> Double {
+      let (search, seconds): (AttackSearch, Double) = try Self.search(
+        for: .violated(nil), Configuration(), SearchLimits(plans: plans), jobs: jobs)
+      guard search.attack == nil else {
+        throw fail("\(name): an invariant was violated with every rule on")
+      }
+      return Double(search.planCount) / seconds
+    }
+    var rates: [[Double]] = [[], []]
+    for _ in 0..<5 {
+      for jobs in 1...2 { rates[jobs - 1].append(try rate(plans: 10_000, jobs: jobs)) }
+    }
+    let (one, two): (Double, Double) = (Self.median(rates[0]), Self.median(rates[1]))
+    let before: Int = MemoryUsage.resident ?? 0
+    _ = try rate(plans: 100_000, jobs: 2)
+    Self.print(
+      name, one, "plans/s",
+      more: "\"twoJobs\":\(Self.rounded(two)),\"ratio\":\(Self.rounded(two / one)),"
+        + "\"memoryGrowth\":\((MemoryUsage.resident ?? 0) - before)")
+  }
+
+  /// For each other rule demo that ends in a violation, whether a search from its `world` line
+  /// alone violates the same invariant.
+  private func measureOtherRules(_ name: String) throws {
+    guard isWanted(name) else { return }
+    for rule in Rule.allCases where !Self.forkingRules.contains(rule) {
+      guard let demo = BuiltInScenario(named: "rules/\(rule.name)"),
+        let scenario = try? Scenario(parsing: demo.text), let goal = scenario.expectedViolation
+      else { continue }
+      let (search, seconds): (AttackSearch, Double) = try Self.search(
+        for: goal, scenario.configuration, SearchLimits(plans: 20_000))
+      Self.print(
+        "\(name)-\(rule.name)", Double(search.planCount), "plans",
+        more: "\"goal\":\"\(goal.text)\",\"found\":\(search.attack != nil),"
+          + "\"moves\":\(search.attack?.moveCount ?? 0),\"seconds\":\(Self.rounded(seconds))")
+    }
+  }
+
+  private static func search(
+    for goal: Condition, _ configuration: Configuration, _ limits: SearchLimits, jobs: Int = 2
+  ) throws -> (search: AttackSearch, seconds: Double) {
+    let start: ContinuousClock.Instant = ContinuousClock.now
+    var search: AttackSearch = try AttackSearch(
+      for: goal, from: World(configuration), limits: limits)
+    search.finish(jobs: jobs)
+    return (search, seconds(since: start))
+  }
+}
+
+extension Scenario {
+  /// The last violation that it expects.
+  fileprivate var expectedViolation: Condition? {
+    func violation(in condition: Condition) -> Condition? {
+      switch condition {
+      case .violated: condition
+      case .and(let one, let other): violation(in: one) ?? violation(in: other)
+      default: nil
+      }
+    }
+    return statements.compactMap {
+      if case .expect(let condition) = $0 { violation(in: condition) } else { nil }
+    }.last
+  }
+}

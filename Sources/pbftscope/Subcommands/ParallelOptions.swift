@@ -1,0 +1,36 @@
+internal import ArgumentParser
+internal import Platform
+internal import Search
+
+/// The options with which `search` and `soak` use several processors or machines.
+struct ParallelOptions: ParsableArguments {
+  @Option(help: "The number of parallel simulations. Default: one per processor.")
+  var jobs: Int?
+
+  @Option(
+    help: ArgumentHelp(
+      "Do only part I of N, counted from 1. The N parts together cover the whole search.",
+      valueName: "I/N"))
+  var shard: String?
+
+  @Flag(help: "Print the result as one line of JSON.")
+  var json: Bool = false
+
+  /// How many processors this process may use.
+  static var processors: Int { ProcessInfo.processInfo.activeProcessorCount }
+  private static let mostJobs: Int = 1_000
+
+  func checked() throws -> (jobs: Int, shard: Shard) {
+    let jobs: Int = jobs ?? Self.processors
+    guard (1...Self.mostJobs).contains(jobs) else {
+      throw fail("--jobs \(jobs): expected a number from 1 to \(Self.mostJobs)")
+    }
+    guard let shard else { return (jobs, .whole) }
+    guard let part = Shard(shard) else {
+      throw fail(
+        "--shard \(shard): expected I/N with I from 1 to N, such as 2/4, and N up to \(Shard.mostParts)"
+      )
+    }
+    return (jobs, part)
+  }
+}

@@ -1,0 +1,109 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Search
+internal import Simulation
+
+/// The state from which `pbftscope search` starts, and the lines of a scenario that lead to it.
+struct SearchStart {
+  private(set) var world: World
+  private var statements: [Scenario.Statement] = []
+
+  /// The end of a file, or else a new cluster.
+  init(file: String?, settings: String?, rulesOff: [String]) throws {
+    guard let file else {
+      var configuration: Configuration = Configuration()
+      do throws(LanguageError) {
+        if let settings {
+          configuration = try Configuration(parsing: settings, base: configuration)
+        }
+      } catch { throw fail("--world: \(error.message)") }
+      try configuration.disableRules(rulesOff)
+      world = World(configuration)
+      return
+    }
+    guard settings == nil else {
+      throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
+    }
+    let opened: SessionFile.Opened = try SessionFile.whole(file)
+    let history: History =
+      opened.session == nil ? try Self.play(opened.page, of: file) : opened.history
+    for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
+    world = history.world
+    statements = Self.statements(leadingTo: history, of: opened.page)
+    try disable(rulesOff)
+  }
+
+  /// A failed expectation is only reported, because the scenarios that `soak` saves end in one.
+  private static func play(_ scenario: Scenario, of file: String) throws -> History {
+    var player: ScenarioPlayer = ScenarioPlayer(scenario)
+    do throws(LanguageError) { try player.play() } catch {
+      throw fail("\(file): line \(error.line): \(error.message)")
+    }
+    for outcome in player.outcomes {
+      guard let failure = outcome.failure else { continue }
+      StandardStreams.writeMessage(
+        "pbftscope: \(file): line \(outcome.line): \(outcome.text): \(failure)")
+    }
+    return player.history
+  }
+
+  private mutating func disable(_ names: [String]) throws {
+    var configuration: Configuration = world.configuration
+    configuration.settings.rulesOff = world.rulesOff
+    try configuration.disableRules(names)
+    for rule in configuration.settings.rulesOff.rules where !world.rulesOff.contains(rule) {
+      let command: Command = .rule(rule, isOn: false)
+      do throws(CommandError) { _ = try world.perform(command) } catch {
+        throw fail("--without: \(error.description)")
+      }
+      statements.append(.command(command))
+    }
+  }
+
+  /// The file's own commands if they lead to the same state, and otherwise its recorded steps.
+  private static func statements(leadingTo history: History, of scenario: Scenario)
+    -> [Scenario.Statement]
+  {
+    var replay: History = History(withoutPast: history.world.configuration)
+    if scenario.session == nil, history.branches.count == 1,
+      scenario.commands.allSatisfy({ (try? replay.perform($0) { _ in }) != nil }),
+      replay.step == history.step, replay.world.stateHash == history.world.stateHash
+    {
+      return scenario.commands.map { .command($0) }
+    }
+    return history.recordedActions(upTo: history.step).compactMap { action in
+      switch action {
+      case .steps(let count): .time(.forward(count))
+      case .wait(let duration): .command(.run(duration))
+      case .command(let command): .command(command)
+      case .skipped: nil
+      }
+    }
+  }
+
+  /// A scenario that leads here, stops at each sentence of the attack, and expects its goal.
+  func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
+    var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
+    for (index, command) in attack.commands.enumerated() {
+      lines.append(.command(command))
+      if index == attack.commands.count - 1 { lines.append(.expect(attack.goal)) }
+      let texts: [String] = explanation.sentences.filter { $0.command == index }.map(\.text)
+      lines += texts.dropLast().map { .say($0) } + texts.suffix(1).map { .stop($0) }
+    }
+    func scenario(_ lines: [Scenario.Statement]) -> Scenario {
+      Scenario(
+        title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
+        statements: lines)
+    }
+    // The control shows that the disabled rules are to blame.
+    let place: Int = (lines.lastIndex(of: .expect(attack.goal)) ?? 0) + 1
+    let controlled: Scenario = scenario(
+      lines[..<place] + [.control(.not(attack.goal))] + lines[place...])
+    var player: ScenarioPlayer = ScenarioPlayer(controlled, withRules: true, keepingPast: false)
+    let isPrevented: Bool =
+      !world.settings.takenAway.isEmpty && (try? player.play()) != nil && player.passed
+    return isPrevented ? controlled : scenario(lines)
+  }
+}

@@ -1,0 +1,144 @@
+internal import ArgumentParser
+internal import Explanations
+internal import Export
+internal import Language
+internal import PBFT
+internal import Search
+internal import Simulation
+
+/// `pbftscope search FILE --goal CONDITION`: searches for an attack without a screen.
+struct SearchSubcommand: ParsableCommand {
+  static let configuration: CommandConfiguration = CommandConfiguration(
+    commandName: "search",
+    abstract: "Search for faults that lead from the end of a scenario to a goal.",
+    discussion: """
+      The search tries plans of a few moves, such as lost votes, view changes, restarts and Byzantine \
+      behaviour. It minimises the result, explains it, and can save it as a scenario. The same seed and \
+      number of plans give the same result with any number of jobs.
+
+      The exit code is 0 if an attack was found, 1 if not, and 2 for an invalid file or argument.
+
+      EXAMPLES:
+        pbftscope search --without committed -o found.pbft
+        pbftscope search 1-normal-case --byzantine 2
+        pbftscope search my.pbft --goal "view 3" --plans 5000
+      """)
+
+  @Argument(
+    help:
+      "A scenario file, the name or number of a demo, or a saved session. Default: a new cluster.",
+    completion: .page, transform: resolveScenarioPath)
+  var file: String?
+
+  @Option(help: ArgumentHelp("The condition to make true.", valueName: "condition"))
+  var goal: String = SearchCommand.fork.text
+
+  @Option(help: "The settings of the new cluster, such as \"protocol=vr n=5\".")
+  var world: String?
+
+  @Option(
+    help: "Protocol rules to disable for the search, separated by commas.", completion: .rule)
+  var without: [String] = []
+
+  @Option(help: "How many replicas may be Byzantine. Default: as many as the protocol tolerates.")
+  var byzantine: Int?
+
+  @Option(help: "The most faults and view changes in one plan.")
+  var moves: Int = SearchLimits.defaultMoves
+
+  @Option(help: "The time limit. Default: \(SearchCommand.defaultSeconds), or none with --plans.")
+  var seconds: Int?
+
+  @Option(help: "How many plans to try, counted over all shards.")
+  var plans: Int?
+
+  @Option(help: "The seed from which the plans are drawn.")
+  var seed: UInt64 = 1
+
+  @OptionGroup var parallel: ParallelOptions
+
+  @Option(
+    name: [.short, .long], help: "Save the attack as this scenario file.", completion: .file())
+  var output: String?
+
+  func run() throws {
+    let (jobs, shard): (Int, Shard) = try parallel.checked()
+    if let seconds, seconds < 1 {
+      throw fail("a search of \(seconds) seconds cannot find anything; allow at least 1")
+    }
+    // Before the search, which may take long.
+    let target: OutputFile? = try output.map(outputFile)
+    let start: SearchStart = try SearchStart(file: file, settings: world, rulesOff: without)
+    let limits: SearchLimits = SearchLimits(
+      byzantine: byzantine, moves: moves, plans: plans, seed: seed)
+    var search: AttackSearch = try makeSearch(from: start.world, limits)
+    let elapsed: Double = finish(&search, shard: shard, jobs: jobs)
+    let explanation: AttackExplanation? = search.attack.map {
+      AttackExplanation($0, from: start.world)
+    }
+    var scenario: String?
+    if let attack = search.attack, let explanation {
+      scenario = start.scenario(with: attack, explanation).text
+    }
+    var lines: [String] =
+      [search.summary(from: start.world, limits: limits)] + (explanation?.lines ?? [])
+    var saved: String?
+    if let target, let scenario {
+      target.write(scenario)
+      try target.finishAndReport()
+      saved = target.path
+      lines.append(
+        "saved the scenario as \(target.path); open it with: pbftscope \(shellWord(target.path))")
+    }
+    if parallel.json {
+      let found: JSON? = search.attack.map { attack in
+        .object([
+          ("plan", .number(attack.plan)), ("moves", .number(attack.moveCount)),
+          ("explanation", .array((explanation?.lines ?? []).map(JSON.string))),
+          ("file", saved.map(JSON.string) ?? .null),
+          ("scenario", scenario.map(JSON.string) ?? .null),
+        ])
+      }
+      let result: JSON = .object([
+        ("goal", .string(search.goal.text)), ("seed", .string("\(seed)")),
+        ("shard", .string(shard.description)), ("plans", .number(search.planCount)),
+        ("steps", .number(search.stepCount)), ("milliseconds", .number(Int(elapsed * 1_000))),
+        ("attack", found ?? .null),
+      ])
+      lines = [result.text]
+    }
+    var writer: LineWriter = LineWriter()
+    for line in lines { writer.write(line) }
+    try writer.finish()
+    guard search.attack != nil else { throw ExitCode(1) }
+  }
+
+  private func outputFile(_ path: String) throws -> OutputFile {
+    try OutputFile(path, isSession: true, sparing: [file].compactMap { $0 })
+  }
+
+  private func makeSearch(from start: World, _ limits: SearchLimits) throws -> AttackSearch {
+    let condition: Condition
+    do throws(LanguageError) {
+      condition = try Condition(parsing: goal, in: Vocabulary(start.configuration))
+    } catch { throw fail("--goal: \(error.message)") }
+    do throws(CommandError) {
+      return try AttackSearch(for: condition, from: start, limits: limits)
+    } catch { throw fail(error.description) }
+  }
+
+  /// Runs the search with a progress line, and returns how many seconds it took.
+  private func finish(_ search: inout AttackSearch, shard: Shard, jobs: Int) -> Double {
+    let limit: Int? = seconds ?? (plans == nil ? SearchCommand.defaultSeconds : nil)
+    let start: ContinuousClock.Instant = ContinuousClock.now
+    var progress: ProgressLine = ProgressLine()
+    search.finish(shard: shard, jobs: jobs) { search in
+      let second: Int = Int(Bench.seconds(since: start))
+      progress.show(
+        "searching: \(search.planCount.grouped) plans tried, \(second) s", atSecond: second)
+      return second >= limit ?? .max
+    }
+    progress.clear()
+    return Bench.seconds(since: start)
+  }
+}
