@@ -59,7 +59,7 @@ package struct RandomWalk: Sendable {
       behave(replica)
     }
     if let faultyClient {
-      attempt(.misbehaveClient(faultyClient, randomSource.clientFault(in: world)))
+      attempt(.misbehaveClient(faultyClient, self.randomSource.clientFault(in: world)))
     }
   }
 
