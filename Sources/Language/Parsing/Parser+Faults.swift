@@ -56,12 +56,22 @@ extension Parser {
       recipients = named
     }
     let numbers = take("n") ? try range("sequence numbers") : nil
-    let views = take("v") ? try range("views") : nil
+    let views = take("v") ? try viewRange() : nil
     if !isAtEnd { throw unexpected("`to`, `n` or `v`, in this order") }
     return FaultTarget(
       to: recipients,
       numbers: numbers.map { SequenceNumber($0.lowerBound)...SequenceNumber($0.upperBound) },
-      views: views.map { View($0.lowerBound)...View($0.upperBound) })
+      views: views)
+  }
+
+  /// `0..2`, or `1.0` for one view of a later epoch.
+  private mutating func viewRange() throws(LanguageError) -> ClosedRange<View> {
+    if let view = next.flatMap({ Self.viewOfEpoch($0.text) }) {
+      skip()
+      return view...view
+    }
+    let numbers: ClosedRange<Int> = try range("views")
+    return View(numbers.lowerBound)...View(numbers.upperBound)
   }
 }
 

@@ -33,7 +33,11 @@ extension FaultTarget {
     if let numbers {
       text += " n " + Self.range(numbers.lowerBound.number, numbers.upperBound.number)
     }
-    if let views { text += " v " + Self.range(views.lowerBound.number, views.upperBound.number) }
+    if let views {
+      // A view of a later epoch is written singly, as in a link filter.
+      let (first, last): (View, View) = (views.lowerBound, views.upperBound)
+      text += " v " + (first.epoch > 0 ? first.name : Self.range(first.number, last.number))
+    }
     return text
   }
 
