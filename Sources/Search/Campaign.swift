@@ -44,7 +44,7 @@ package struct Campaign: SearchTotals {
     until isOver: @escaping (Campaign) -> Bool = { _ in false }
   ) {
     let kind: Campaign = self
-    // The seeds end at the largest that there is.
+    // The seeds must not overflow.
     let total: Int = min(count - 1, Int(clamping: .max - first)) + 1
     run(shard.units(below: total), jobs: jobs, until: isOver) { unit, isNeedless in
       Self.outcome(of: first + UInt64(unit), like: kind, until: isNeedless)

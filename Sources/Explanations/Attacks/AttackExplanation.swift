@@ -32,7 +32,9 @@ package struct AttackExplanation: Sendable {
     }
     let violation: Violation? = world.violations.dropFirst(start.violations.count)
       .last(where: attack.goal.asks)
-    let writer: AttackSentences = AttackSentences(world: world, contested: violation?.sequence)
+    let writer: AttackSentences = AttackSentences(
+      world: world, contested: violation?.sequence ?? attack.goal.sequence,
+      allEvents: steps.flatMap(\.events))
     var clauses: [(text: String, command: Int, offset: Int)] = []
     let (last, lastOffset): (Int, Int) = (
       steps.count - 1, max(world.step - steps[steps.count - 1].start, 1)
@@ -49,13 +51,26 @@ package struct AttackExplanation: Sendable {
       }
     }
     let ending: String =
-      violation.map(world.formatter.sentence) ?? "now `\(attack.goal.text)` is true"
+      violation.map { Self.clause($0, in: world) }
+      ?? Self.lastEvent(of: steps[last], in: world) + "`\(attack.goal.text)` is true"
     sentences = (clauses + [(ending, last, lastOffset)]).enumerated().map { index, clause in
       BranchBuilder.StepNote(
         "\(index + 1). \(world.asSentence(clause.text))", command: clause.command,
         offset: clause.offset)
     }
     caveat = Self.caveat(in: world)
+  }
+
+  /// The other invariants have names that cannot start a sentence.
+  private static func clause(_ violation: Violation, in world: World) -> String {
+    (violation.invariant == .agreement ? "" : "the invariant ")
+      + world.formatter.sentence(violation)
+  }
+
+  /// The start of the last sentence, with the event that made the goal true if there was one.
+  private static func lastEvent(of step: ReplayedStep, in world: World) -> String {
+    guard case .runUntil = step.command else { return "now " }
+    return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
   }
 
   private static func caveat(in world: World) -> String? {
@@ -89,6 +104,15 @@ package struct AttackExplanation: Sendable {
 }
 
 extension Condition {
+  /// The sequence number whose progress it asks about, if any.
+  fileprivate var sequence: SequenceNumber? {
+    switch self {
+    case .phase(_, let n, _, _), .tentative(let n, _, _), .rolledBack(let n, _, _): n
+    case .executed(let n, .some, _): n
+    default: nil
+    }
+  }
+
   /// Whether a violation is what this condition, or a part of it, asks for.
   fileprivate func asks(for violation: Violation) -> Bool {
     switch self {

@@ -9,9 +9,10 @@ extension AttackSentences {
 
   /// Timeouts, new views, and the progress at the contested sequence number, in order of time.
   func outcomes(of events: [TraceEvent]) -> [Outcome] {
-    (timeouts(in: events) + newViews(in: events) + progress(in: events)).sorted {
-      $0.step < $1.step
-    }
+    (timeouts(in: events) + newViews(in: events) + equivocations(in: events) + progress(in: events))
+      .sorted {
+        $0.step < $1.step
+      }
   }
 
   /// `R1 and R2 time out and ask for view 1`, for each view that is asked for.
@@ -55,7 +56,18 @@ extension AttackSentences {
     }
   }
 
-  /// `R1, R2 and R3 prepare A at seq 1, and R3 executes it`, for each request; only correct replicas count.
+  /// `R0 equivocates: seq 1 is A for R1, B for R2`, where a fault sends both in one step.
+  private func equivocations(in events: [TraceEvent]) -> [Outcome] {
+    let narrator: Narrator = Narrator(world)
+    let all: [Outcome] = Dictionary(grouping: events, by: \.step).compactMap { step, events in
+      narrator.equivocation(in: events).map { ($0[0], step) }
+    }
+    return all.min { $0.step < $1.step }.map { [$0] } ?? []
+  }
+
+  /// `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it`, for each request.
+  ///
+  /// Only correct replicas count.
   private func progress(in events: [TraceEvent]) -> [Outcome] {
     var reached: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
     for event in events {
@@ -78,7 +90,16 @@ extension AttackSentences {
         ? "\(clause(executed, "execute")) \(request(digest))"
         : "\(clause(prepared, "prepare")) \(request(digest))"
           + (executed.isEmpty ? "" : ", and \(clause(executed, "execute")) it")
-      return (text, steps[steps.count - 1].step)
+      let last: Int = steps[steps.count - 1].step
+      // An execution belongs to the view in which its replica last advanced the request.
+      let view: View? = allEvents.reversed().lazy.compactMap {
+        guard $0.step <= steps[0].step,
+          case .observed(.replica(steps[0].replica), .phase(_, let view, contested, digest, _)) = $0
+            .kind
+        else { return nil }
+        return view
+      }.first
+      return ((view.map { "in \(formatter.label($0)), " } ?? "") + text, last)
     }
   }
 

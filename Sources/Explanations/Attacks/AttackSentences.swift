@@ -6,8 +6,10 @@ internal import Simulation
 struct AttackSentences {
   /// The state at the end of the attack, in which all requests have their letters.
   let world: World
-  /// The sequence number at which an invariant is violated, if the goal is a violation.
+  /// The sequence number at which an invariant is violated, or that the goal names.
   let contested: SequenceNumber?
+  /// The events of the whole attack.
+  let allEvents: [TraceEvent]
 
   typealias Step = AttackExplanation.ReplayedStep
 
@@ -32,6 +34,7 @@ struct AttackSentences {
     case .crash(let replica) where commands.count > 1:
       "\(replica) crashes and restarts "
         + (commands[1] == .restart(replica) ? "from its disk" : "with an empty disk")
+    case .restart(let replica): "\(replica) restarts from its disk"
     case .misbehave(let replica, let fault):
       "from now on, Byzantine \(replica) \(formatter.behaviour(fault))"
     case .equivocate(let replica, _):
@@ -43,17 +46,17 @@ struct AttackSentences {
 
   // MARK: Requests
 
-  /// `bob sends request B to all replicas, and from now on every REQUEST to R0 is lost`.
+  /// `bob sends request B to all replicas, but this and all later requests to R0 are lost`.
   private func request(_ steps: [Step]) -> String? {
     var (client, operations): (ClientID?, [Operation]) = (nil, [])
-    var (isToAll, details): (Bool, [String]) = (false, [])
+    var (isToAll, first, loss): (Bool, String, String) = (false, "", "")
     for step in steps {
       switch step.command {
       case .request(let sender, let operation):
         (client, operations) = (sender, operations + [operation])
       case .fire(.client(let sender), _): (client, isToAll) = (sender, true)
-      case .deliver(.described(let link)): details.insert("it reaches \(end(link.to)) first", at: 0)
-      case .cut(let link): details.append("from now on every \(messages([link])) is lost")
+      case .deliver(.described(let link)): first = " (\(end(link.to)) gets it at once)"
+      case .cut(let link): loss = ", but this and all later requests to \(end(link.to)) are lost"
       default: return nil
       }
     }
@@ -68,10 +71,7 @@ struct AttackSentences {
     let name: String = sent.flatMap(letter).map { "request \($0)" } ?? "the request\(operation)"
     let start: String =
       "\(client) \(operations.isEmpty ? "resends" : "sends") \(name)\(isToAll ? " to all replicas" : "")"
-    return details.isEmpty
-      ? start
-      : ([start] + details.dropLast()).joined(separator: ", ")
-        + ", and \(details[details.count - 1])"
+    return start + first + loss
   }
 
   /// The letter of a request that has been proposed on its own.

@@ -8,7 +8,7 @@ extension SearchLimits {
   package init(_ options: [SearchCommand.Option: Int]) {
     self.init(
       byzantine: options[.byzantine], moves: options[.moves], plans: options[.plans],
-      seed: options[.seed].map(UInt64.init))
+      seconds: options[.seconds], seed: options[.seed].map(UInt64.init))
   }
 }
 
@@ -16,6 +16,9 @@ extension AttackSearch {
   /// The result in one sentence without a full stop; a miss never claims that there is no attack.
   package func summary(from world: World, limits: SearchLimits) -> String {
     let plans: String = "\(planCount.grouped) plan\(planCount == 1 ? "" : "s")"
+    guard planCount > 0 else {
+      return "this shard has no plans, because they are dealt out in batches of \(Self.batchSize)"
+    }
     guard let attack else {
       let byzantine: String = pluralised(limits.byzantineReplicas(in: world), "Byzantine replica")
       return "none among \(plans) reaches `\(goal.text)` "
@@ -35,9 +38,14 @@ extension NeededFaults {
       return "`\(condition.text)` becomes true without any fault on this branch"
     }
     let count: String =
-      all == 1
-      ? "\(needed == 1 ? "needs" : "does not need") the only fault"
-      : "needs \(needed == all ? "all" : needed == 0 ? "none" : "\(needed)") of the \(all) faults"
+      switch (needed, all) {
+      case (0, 1): "does not need the only fault"
+      case (1, 1): "needs the only fault"
+      case (2, 2): "needs both faults"
+      case (all, _): "needs all \(all) faults"
+      case (0, _): "needs none of the \(all) faults"
+      default: "needs \(needed) of the \(all) faults"
+      }
     return "`\(condition.text)` \(count) on this branch"
   }
 

@@ -25,7 +25,6 @@ package enum SearchCommand: Hashable, Sendable {
 
   /// The goal where none is given.
   package static let fork: Condition = .violated(.agreement)
-  package static let defaultSeconds: Int = 10
 
   /// Reads such a command; nil if the line begins with another word.
   init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
@@ -61,7 +60,8 @@ extension Parser {
     while !isAtEnd {
       guard let option = SearchCommand.Option.allCases.first(where: { take(option: $0.rawValue) })
       else { throw unexpected("an option: \(names.joined(separator: ", "))", among: names) }
-      options[option] = try number(as: "a whole number", "a number after --\(option)")
+      options[option] = try number(
+        as: "a valid number", "a number after --\(option), from 0 to \(greatestNumber)")
     }
     return .search(goal, options)
   }

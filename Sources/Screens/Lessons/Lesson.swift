@@ -214,9 +214,14 @@ extension Model {
       let end = stop.end, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
+    // A search adds one step to the lesson's branch, and puts its result on another.
+    let added: [RecordedAction] = history.recordedActions(
+      of: branch, after: end, upTo: history.branches[branch].end)
+    let hasChanges: Bool = added != [.steps(1)] && added != [.wait(BranchBuilder.idleStep)]
     notice = Notice(
-      "the lesson continues on branch \(history.branches[history.branch].name); your changes are on "
-        + "\(history.branches[branch].name) (\(hint(.otherBranches)))")
+      "the lesson continues on branch \(history.branches[history.branch].name)"
+        + (hasChanges ? "; your changes are on \(history.branches[branch].name)" : "")
+        + " (\(hint(.otherBranches)))")
   }
 
   mutating func visit(_ index: Int) {

@@ -28,6 +28,12 @@ extension Model {
     lesson?.attempt.map { $0.attempt.assignment.isTask && $0.attempt.isSolved } == true
   }
 
+  /// An exercise is open, at any step, that the user has not solved now or earlier.
+  var isExerciseUnsolved: Bool {
+    lesson?.scenario.exercise != nil && !hasSolvedTask
+      && openExercise.flatMap { solved.fewest[$0.name] } == nil
+  }
+
   /// An exercise waits for its solution, so Space runs and pauses; in plain mode nothing runs by itself.
   var isSolving: Bool { !isPlainMode && hasOpenTask }
 

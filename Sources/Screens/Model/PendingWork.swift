@@ -162,7 +162,7 @@ extension Model {
     var start = start
     if search != nil {
       repeat { continueSearch(at: clock()) } while search != nil && clock() < limit
-      progress = search.map { Notice("\($0.progress); Esc stops") }
+      showSearchProgress()
       refreshDerivedState(start)
       return .none
     }

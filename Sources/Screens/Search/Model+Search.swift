@@ -8,9 +8,7 @@ extension Model {
   /// Begins the command; ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:tell:)`` continues it.
   mutating func beginSearch(_ command: SearchCommand) {
     do throws(CommandError) {
-      if case .search = command, let attempt = lesson?.attempt?.attempt, attempt.assignment.isTask,
-        !attempt.isSolved
-      {
+      if case .search = command, isExerciseUnsolved {
         throw CommandError(
           "`search` is not available until the exercise is solved", help: "try `hint`")
       }
@@ -21,11 +19,11 @@ extension Model {
       return
     }
     (overlay, notice, isRunning) = (nil, nil, false)
-    guard !runsWorkInSlices, !isPlainMode else { return }
-    // Without a clock, as in a screenshot, each increment counts as a millisecond.
+    guard !runsWorkInSlices, !isPlainMode else { return showSearchProgress() }
+    // Without a clock, as in a screenshot, each increment counts as 20 ms.
     var increments: Int = 0
     while search != nil {
-      continueSearch(at: .milliseconds(increments))
+      continueSearch(at: .milliseconds(20 * increments))
       increments += 1
     }
   }
@@ -44,34 +42,40 @@ extension Model {
     }
   }
 
+  mutating func showSearchProgress() {
+    progress = search.map { Notice("\($0.progress); Esc stops") }
+  }
+
   mutating func stopSearch() {
-    guard let work = search.take() else { return }
-    notice = Notice("stopped, and nothing has changed (\(work.progress))")
+    guard search.take() != nil else { return }
+    notice = Notice("the search was stopped, and nothing has changed")
   }
 
   private mutating func show(
     _ report: SearchWork.Report, of command: SearchCommand, on changed: History?
   ) {
     var lines: [String] = report.lines
-    notice = Notice(report.summary)
+    let scope: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
+    notice = Notice(report.summary + scope)
     if let changed {
-      let start: Int = history.step
+      let (start, count): (Int, Int) = (history.step, history.branches.count)
       history = changed
-      let branch: String = history.branches[history.branch].name
+      let place: String =
+        "step \(history.step) of the branch \(history.branches[history.branch].name)"
       if report.isAttack {
         undoLog.record(from: start, in: history)
         tab = .diagram
         lines += [
-          "", "This is the end of the branch \(branch), and each sentence is a note on it.",
-          "To step through it, type `goto \(start)` and then `next note` for each sentence.",
+          "This is \(place). To step through the attack, type `goto \(start)` and then `next note`."
         ]
       } else {
-        lines += ["", "This is the end of the branch \(branch), which has only the needed faults."]
+        let isNew: Bool = history.branches.count > count
+        lines += [
+          "This is \(place), \(isNew ? "a new run with" : "reached with") only the needed faults."
+        ]
       }
     }
-    guard !lines.isEmpty else { return }
-    overlay = .text(
-      title: command.text, [report.summary.sentenceCased + ".", ""] + lines, scroll: 0)
+    if !lines.isEmpty { overlay = .text(title: command.text, lines, scroll: 0) }
   }
 
   /// In plain mode, runs a search that has begun to its end and prints the result.
@@ -84,11 +88,9 @@ extension Model {
       showProgress(work.progress)
       if isStopped() { stopSearch() } else { continueSearch(at: clock()) }
     }
-    if case .text(_, let lines, _) = overlay {
-      for line in lines where !line.isEmpty { tell(line.visible) }
-      notice = nil
-    }
-    (overlay, tab) = (nil, shown)
+    printNotice(tell)
+    if case .text(_, let lines, _) = overlay { for line in lines { tell(line.visible) } }
+    (overlay, progress, tab) = (nil, nil, shown)
     refreshDerivedState(start)
     printNotice(tell)
   }

@@ -9,12 +9,12 @@ internal import Simulation
 /// It works on copies, so stopping it at any time leaves the history as it was.
 struct SearchWork: Sendable {
   private enum Stage: Sendable {
-    case searching(AttackSearch, SearchLimits, seconds: Int?)
+    case searching(AttackSearch, SearchLimits)
     case reducing(NeededFaults)
     case building(BranchBuilder, Report)
   }
 
-  /// What the user is told at the end.
+  /// What is shown at the end.
   struct Report: Sendable {
     let summary: String
     var lines: [String] = []
@@ -35,14 +35,8 @@ struct SearchWork: Sendable {
     self.command = command
     switch command {
     case .search(let goal, let options):
-      guard options[.seconds] != 0 else {
-        throw CommandError("a search of 0 seconds cannot find anything", help: "allow at least 1")
-      }
       let limits: SearchLimits = SearchLimits(options)
-      let seconds: Int? =
-        options[.seconds] ?? (limits.plans == nil ? SearchCommand.defaultSeconds : nil)
-      stage = .searching(
-        try AttackSearch(for: goal, from: history.world, limits: limits), limits, seconds: seconds)
+      stage = .searching(try AttackSearch(for: goal, from: history.world, limits: limits), limits)
     case .needed(let condition):
       stage = .reducing(try NeededFaults(for: condition, in: history))
     }
@@ -55,10 +49,10 @@ struct SearchWork: Sendable {
     let passed: Int = time.microseconds - (lastReading ?? time).microseconds
     (lastReading, elapsed) = (time, Duration(microseconds: elapsed.microseconds + max(passed, 0)))
     switch stage {
-    case .searching(var search, let limits, let seconds):
-      if let seconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
+    case .searching(var search, let limits):
+      if let seconds = limits.seconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
       search.proceed()
-      stage = .searching(search, limits, seconds: seconds)
+      stage = .searching(search, limits)
       guard search.isOver else { return nil }
       let summary: String = search.summary(from: history.world, limits: limits)
       guard let attack = search.attack else { return (Report(summary: summary), nil) }
@@ -76,7 +70,12 @@ struct SearchWork: Sendable {
       stage = .building(
         BranchBuilder(needed.commands, named: "needed", from: 0, of: history), report)
     case .building(var builder, let report):
-      if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
+      do throws(CommandError) {
+        if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
+      } catch {
+        throw CommandError(
+          "\(report.summary), but the branch does not fit: \(error.reason)", help: error.help)
+      }
       stage = .building(builder, report)
     }
     return nil
@@ -85,11 +84,11 @@ struct SearchWork: Sendable {
   /// How far it is, such as `searching: 12,400 plans tried, 3 of 10 s`.
   var progress: String {
     switch stage {
-    case .searching(let search, _, _) where search.isMinimising:
+    case .searching(let search, _) where search.isMinimising:
       "found an attack after \(search.planCount.grouped) plans; shortening it"
-    case .searching(let search, let limits, let seconds):
+    case .searching(let search, let limits):
       "searching: \(search.planCount.grouped)\(limits.plans.map { " of \($0.grouped)" } ?? "") "
-        + "plans tried, \(elapsed.microseconds / 1_000_000)\(seconds.map { " of \($0)" } ?? "") s"
+        + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.seconds.map { " of \($0)" } ?? "") s"
     case .reducing(let needed):
       "replaying the branch with fewer faults: \(pluralised(needed.replayCount, "replay")) so far"
     case .building(let builder, _): "recording the branch: step \(builder.history.step.grouped)"

@@ -32,6 +32,8 @@ package struct AttackSearch: SearchTotals {
     total = limits.plans ?? .max
   }
 
+  package static let batchSize: Int = PlanBatch.size
+
   package var goal: Condition { space.goal }
   package var planCount: Int { finished.plans + (batch?.planCount ?? 0) }
   /// How many events and commands the plans have simulated.

@@ -88,8 +88,11 @@ extension Opening {
       let count: Int = interval - 1 - executed % interval
       if count > 1, count <= 20 { choices.append((2, [repairs] + requests(count, in: world))) }
     }
-    return choices.map { .init($0.weight, Opening(Plan(stages: $0.stages), after: start)) }
-      .filter { $0.act.moveCount <= mostMoves }
+    return choices.compactMap { weight, stages in
+      let opening: Opening = Opening(Plan(stages: stages), after: start)
+      return opening.moveCount <= mostMoves && !opening.run.isAbandoned
+        ? .init(weight, opening) : nil
+    }
   }
 
   /// Stages in each of which the first client sends a request and gets its result.

@@ -40,7 +40,10 @@ extension PlanGenerator {
       }
       let drawn: FaultSpecification = random.faultSpecification(
         random.one(of: kinds), in: opening.run.world)
-      let recipients: [Principal]? = drawn.target.recipients?.filter { $0 != .replica(replica) }
+      // Replies go to clients, and the drawn recipients are replicas.
+      let recipients: [Principal]? =
+        drawn.kind == .lieToClients
+        ? nil : drawn.target.recipients?.filter { $0 != .replica(replica) }
       let fault: FaultSpecification = FaultSpecification(
         drawn.kind, drawn.parameter,
         target: FaultTarget(to: recipients?.isEmpty == true ? nil : recipients))
@@ -62,7 +65,12 @@ extension PlanGenerator {
         add([twin(replica, sides)], in: 0, at: Plan.Action.beforeTimeouts)
       } else if !settings.protocol.hasCertificates {
         guard proposes else { continue }
-        add([.equivocate(replica, Equivocation(votes: true))], in: stage, at: 0)
+        // Only the current primary can be given named requests to propose.
+        let shares: [Equivocation.Share] = (0..<(stage == 0 ? 2 : 0)).map { rival in
+          .init(opening.rivals[rival].name, sides.filter { $0.rival == rival }.map(\.replica))
+        }
+        guard !shares.contains(where: \.replicas.isEmpty) else { continue }
+        add([.equivocate(replica, Equivocation(shares: shares, votes: true))], in: stage, at: 0)
       } else if proposes {
         addProposals(by: replica, to: sides, at: sequence, in: stage, &random)
       } else if random.chance(isSplit ? 70 : 25) {
@@ -96,7 +104,8 @@ extension PlanGenerator {
     let silence: Command = .misbehave(
       replica,
       FaultSpecification(.withhold, .message(.prePrepare), target: FaultTarget(views: view...view)))
-    add([silence] + forge(kinds, by: replica, to: sides, at: sequence, in: stage), in: stage, at: 0)
+    let forgeries: [Command] = forge(kinds, by: replica, to: sides, at: sequence, in: stage)
+    add((replica == opening.primary(at: stage) ? [silence] : []) + forgeries, in: stage, at: 0)
     guard random.chance(25) else { return }
     let again: Sides = drawSides(isSplit: true, &random)
     let tick: Int = anyTick(in: stage, &random)

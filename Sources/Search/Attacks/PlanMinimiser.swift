@@ -17,6 +17,7 @@ struct PlanMinimiser: Sendable {
   init(_ plan: Plan, number: Int, in space: SearchSpace) {
     (self.plan, self.number, goal) = (plan, number, space.goal)
     best = space.play(plan)
+    precondition(best.isSuccess, "a plan must play the same with and without its cached opening")
     debugger = DeltaDebugger(parts)
   }
 

@@ -10,12 +10,15 @@ struct PlanRun: Sendable {
   private(set) var steps: [Attack.Step] = []
   /// The actions that were not skipped.
   private(set) var performed: [Plan.Action] = []
-  private(set) var hasReachedGoal: Bool = false
+  private var hasReachedGoal: Bool = false
+  /// Whether a stage had too many events, as under a heavy load or without some rules.
+  private(set) var isAbandoned: Bool = false
 
   private let goal: Condition
   /// How many replicas may be faulty at once, if that is more than the cluster tolerates.
   private let mostFaulty: Int
-  /// The run ends at this step, because a disabled rule can cause an endless stream of messages.
+  private let faultyAtStart: Int
+  /// The step at which the current stage is given up.
   private var lastStep: Int = .max
 
   /// Enough for a view change and a request after it.
@@ -23,24 +26,24 @@ struct PlanRun: Sendable {
 
   init(from world: World, goal: Condition, mostFaulty: Int) {
     self.world = world.trialCopy(for: goal)
-    (self.goal, self.mostFaulty) = (goal, mostFaulty)
+    (self.goal, self.mostFaulty, faultyAtStart) = (goal, mostFaulty, world.faultCount)
   }
 
   /// Whether the goal holds, and a reconfiguration has not left too many faulty members.
-  var isSuccess: Bool { hasReachedGoal && world.faultCount <= faultLimit }
+  var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, faultyAtStart) }
 
   private var faultLimit: Int { max(mostFaulty, world.cluster.faultsTolerated) }
-  private var isOver: Bool { hasReachedGoal || world.step >= lastStep }
+  private var isOver: Bool { hasReachedGoal || isAbandoned }
   private var tickLength: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
 
   /// Continues with the stages of a plan.
   mutating func play(_ plan: Plan) {
-    let size: Int = world.cluster.replicaCount
-    lastStep = world.step + 100 * size * size * (plan.stages.count + 1)
     for stage in plan.stages where !isOver { play(stage) }
   }
 
   private mutating func play(_ stage: Plan.Stage) {
+    let size: Int = world.cluster.replicaCount
+    lastStep = world.step + max(1_000, 50 * size * size)
     var tick: Int = 0
     for action in stage.actions {
       run(microseconds: (action.tick - tick) * tickLength)
@@ -91,6 +94,8 @@ struct PlanRun: Sendable {
     let end: Instant = world.now + total
     let result: World.StopReason = world.processEvents(
       dueBy: end, orUntil: goal, mostEvents: lastStep - world.step)
+    isAbandoned = result == .usedAllEvents
+    guard !isAbandoned else { return }
     if result == .noEventDue { world.wait(until: end) }
     if case .run(let earlier)? = steps.last?.command {
       total = Duration(microseconds: earlier.microseconds + microseconds)
@@ -100,7 +105,7 @@ struct PlanRun: Sendable {
       hasReachedGoal = true
       steps.append(Attack.Step(.runUntil(goal, within: total > World.patience ? total : nil)))
     } else {
-      hasReachedGoal = result == .noEventDue && world.holds(goal)
+      hasReachedGoal = world.holds(goal)
       steps.append(Attack.Step(.run(total)))
     }
   }

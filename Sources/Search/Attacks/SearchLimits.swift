@@ -7,14 +7,21 @@ package struct SearchLimits: Hashable, Sendable {
   package var byzantine: Int?
   /// The most faults and view changes in one plan.
   package var moves: Int
-  /// Nil if only the caller's clock ends the search.
+  /// Nil if only the time limit ends the search.
   package var plans: Int?
+  /// The time limit, which the caller enforces with its own clock; nil if only the plans are limited.
+  package var seconds: Int?
   package var seed: UInt64
 
   package static let defaultMoves: Int = 6
+  package static let defaultSeconds: Int = 10
   package static let mostMoves: Int = 30
 
-  package init(byzantine: Int? = nil, moves: Int? = nil, plans: Int? = nil, seed: UInt64? = nil) {
+  package init(
+    byzantine: Int? = nil, moves: Int? = nil, plans: Int? = nil, seconds: Int? = nil,
+    seed: UInt64? = nil
+  ) {
+    self.seconds = seconds ?? (plans == nil ? Self.defaultSeconds : nil)
     (self.byzantine, self.plans) = (byzantine, plans)
     (self.moves, self.seed) = (moves ?? Self.defaultMoves, seed ?? 1)
   }
@@ -27,6 +34,10 @@ package struct SearchLimits: Hashable, Sendable {
   }
 
   func check(in world: World) throws(CommandError) {
+    if let seconds, seconds < 1 {
+      throw CommandError(
+        "a search of \(seconds) seconds cannot find anything", help: "allow at least 1")
+    }
     if let plans, plans < 1 {
       throw CommandError(
         "a search of \(plans) plans cannot find anything", help: "allow at least 1")

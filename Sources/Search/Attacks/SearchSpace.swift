@@ -14,7 +14,7 @@ struct SearchSpace: Sendable {
   init(for goal: Condition, from world: World, limits: SearchLimits) {
     (self.goal, seed, mostMoves) = (goal, limits.seed, limits.moves)
     mostByzantine = limits.byzantineReplicas(in: world)
-    start = PlanRun(from: world, goal: goal, mostFaulty: max(mostByzantine, world.faultCount))
+    start = PlanRun(from: world, goal: goal, mostFaulty: mostByzantine)
     openings = Opening.all(after: start, mostMoves: mostMoves)
   }
 

@@ -82,8 +82,9 @@ package struct NeededFaults: Sendable {
       isOver = true
       return
     }
-    let timeout: Duration = start.settings.viewChangeTimeout
-    beginReplay(keeping: candidate, grace: Duration(microseconds: 2 * timeout.microseconds))
+    // Enough for other random latencies, but not for another cause such as a later timeout.
+    let latency: Duration = start.configuration.mostLatency
+    beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * latency.microseconds))
   }
 
   private mutating func beginReplay(keeping faults: [Int], grace: Duration) {

@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// Performs prepared commands on a new branch, in increments and in a copy of a history.
 ///
@@ -14,6 +14,9 @@ package struct BranchBuilder: Sendable {
   private var starts: [Int] = []
   private var index: Int = 0
   private var operation: ResumableOperation?
+
+  /// The wait by which a branch without pending events is extended.
+  package static let idleStep: Duration = .milliseconds(1)
 
   /// A note for a step, counted from the start of one of the commands.
   package struct StepNote: Hashable, Sendable {
@@ -82,7 +85,7 @@ package struct BranchBuilder: Sendable {
     // A branch can only start where another continues, so the old one gets one more step.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
-      history.world.nextDue == nil ? .wait(from: now, to: now + .milliseconds(1)) : .step)
+      history.world.nextDue == nil ? .wait(from: now, to: now + Self.idleStep) : .step)
     history.seek(step)
   }
 }

@@ -1,5 +1,5 @@
-internal import Language
 internal import Cells
+internal import Language
 internal import Platform
 internal import Scenarios
 internal import Screens

@@ -45,9 +45,11 @@ enum SessionFile {
   }
 
   /// Reads a page or session to its end; a mistake ends the program with one line and exit code 2.
-  static func whole(_ path: String) throws -> Opened {
+  ///
+  /// A caller that has read the file already passes its `text`, because a pipe can be read only once.
+  static func whole(_ path: String, text: String? = nil) throws -> Opened {
     do throws(FileError) {
-      return try load(path, limit: History.ordinaryLimit, toLine: nil) {
+      return try load(path, text: text, limit: History.ordinaryLimit, toLine: nil) {
         "`pbftscope \(shellWord(path)) --to-line \($0)`"
       }
     } catch { throw fail(error.line) }
@@ -57,10 +59,12 @@ enum SessionFile {
   ///
   /// One line reports what is wrong with it, what can still be loaded, and by `way` how.
   static func load(
-    _ path: String, limit: Int, toLine line: Int?, by read: SessionReadDriver = readAtOnce,
+    _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
+    by read: SessionReadDriver = readAtOnce,
     way: (Int) -> String
   ) throws(FileError) -> Opened {
-    var reader = SessionReader(try readText(path), limit: limit, upTo: line)
+    let contents: String = if let text { text } else { try readText(path) }
+    var reader = SessionReader(contents, limit: limit, upTo: line)
     do throws(SessionProblem) {
       if try read(&reader) { return Opened(reader.loaded) }
     } catch {

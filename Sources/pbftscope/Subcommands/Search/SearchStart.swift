@@ -1,14 +1,12 @@
-internal import Explanations
 internal import Language
 internal import PBFT
 internal import Scenarios
-internal import Search
 internal import Simulation
 
 /// The state from which `pbftscope search` starts, and the lines of a scenario that lead to it.
 struct SearchStart {
   private(set) var world: World
-  private var statements: [Scenario.Statement] = []
+  private(set) var statements: [Scenario.Statement] = []
 
   /// The end of a file, or else a new cluster.
   init(file: String?, settings: String?, rulesOff: [String]) throws {
@@ -26,7 +24,16 @@ struct SearchStart {
     guard settings == nil else {
       throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
     }
-    let opened: SessionFile.Opened = try SessionFile.whole(file)
+    let text: String = try readText(file)
+    // Other subcommands reject a scenario without commands, but a `world` line is enough to search from.
+    if let bare = try? Scenario(parsing: text + "\nstop\n"), bare.lines.count == 1,
+      !text.allSatisfy(\.isWhitespace)
+    {
+      world = World(bare.configuration)
+      try disable(rulesOff)
+      return
+    }
+    let opened: SessionFile.Opened = try SessionFile.whole(file, text: text)
     let history: History =
       opened.session == nil ? try Self.play(opened.page, of: file) : opened.history
     for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
@@ -81,29 +88,5 @@ struct SearchStart {
       case .skipped: nil
       }
     }
-  }
-
-  /// A scenario that leads here, stops at each sentence of the attack, and expects its goal.
-  func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
-    var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
-    for (index, command) in attack.commands.enumerated() {
-      lines.append(.command(command))
-      if index == attack.commands.count - 1 { lines.append(.expect(attack.goal)) }
-      let texts: [String] = explanation.sentences.filter { $0.command == index }.map(\.text)
-      lines += texts.dropLast().map { .say($0) } + texts.suffix(1).map { .stop($0) }
-    }
-    func scenario(_ lines: [Scenario.Statement]) -> Scenario {
-      Scenario(
-        title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
-        statements: lines)
-    }
-    // The control shows that the disabled rules are to blame.
-    let place: Int = (lines.lastIndex(of: .expect(attack.goal)) ?? 0) + 1
-    let controlled: Scenario = scenario(
-      lines[..<place] + [.control(.not(attack.goal))] + lines[place...])
-    var player: ScenarioPlayer = ScenarioPlayer(controlled, withRules: true, keepingPast: false)
-    let isPrevented: Bool =
-      !world.settings.takenAway.isEmpty && (try? player.play()) != nil && player.passed
-    return isPrevented ? controlled : scenario(lines)
   }
 }

@@ -46,7 +46,7 @@ struct SearchSubcommand: ParsableCommand {
   @Option(help: "The most faults and view changes in one plan.")
   var moves: Int = SearchLimits.defaultMoves
 
-  @Option(help: "The time limit. Default: \(SearchCommand.defaultSeconds), or none with --plans.")
+  @Option(help: "The time limit. Default: \(SearchLimits.defaultSeconds), or none with --plans.")
   var seconds: Int?
 
   @Option(help: "How many plans to try, counted over all shards.")
@@ -63,16 +63,13 @@ struct SearchSubcommand: ParsableCommand {
 
   func run() throws {
     let (jobs, shard): (Int, Shard) = try parallel.checked()
-    if let seconds, seconds < 1 {
-      throw fail("a search of \(seconds) seconds cannot find anything; allow at least 1")
-    }
     // Before the search, which may take long.
     let target: OutputFile? = try output.map(outputFile)
     let start: SearchStart = try SearchStart(file: file, settings: world, rulesOff: without)
     let limits: SearchLimits = SearchLimits(
-      byzantine: byzantine, moves: moves, plans: plans, seed: seed)
+      byzantine: byzantine, moves: moves, plans: plans, seconds: seconds, seed: seed)
     var search: AttackSearch = try makeSearch(from: start.world, limits)
-    let elapsed: Double = finish(&search, shard: shard, jobs: jobs)
+    let elapsed: Double = finish(&search, shard: shard, jobs: jobs, seconds: limits.seconds)
     let explanation: AttackExplanation? = search.attack.map {
       AttackExplanation($0, from: start.world)
     }
@@ -128,8 +125,9 @@ struct SearchSubcommand: ParsableCommand {
   }
 
   /// Runs the search with a progress line, and returns how many seconds it took.
-  private func finish(_ search: inout AttackSearch, shard: Shard, jobs: Int) -> Double {
-    let limit: Int? = seconds ?? (plans == nil ? SearchCommand.defaultSeconds : nil)
+  private func finish(_ search: inout AttackSearch, shard: Shard, jobs: Int, seconds limit: Int?)
+    -> Double
+  {
     let start: ContinuousClock.Instant = ContinuousClock.now
     var progress: ProgressLine = ProgressLine()
     search.finish(shard: shard, jobs: jobs) { search in

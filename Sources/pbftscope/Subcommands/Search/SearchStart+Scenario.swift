@@ -1,0 +1,58 @@
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Scenarios
+internal import Search
+internal import Simulation
+
+/// An attack as a scenario file.
+extension SearchStart {
+  /// A scenario that leads to the start, stops at each sentence of the attack, and expects its goal.
+  func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
+    var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
+    var replay: World = world
+    for (index, command) in attack.commands.enumerated() {
+      lines += Self.lines(
+        for: command, explanation.sentences.filter { $0.command == index }, in: &replay)
+    }
+    func scenario(checking checks: [Scenario.Statement]) -> Scenario {
+      Scenario(
+        title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
+        statements: lines.dropLast() + checks + lines.suffix(1))
+    }
+    // The control shows that the disabled rules are to blame.
+    let controlled: Scenario = scenario(checking: [
+      .expect(attack.goal), .control(.not(attack.goal)),
+    ])
+    var player: ScenarioPlayer = ScenarioPlayer(controlled, withRules: true, keepingPast: false)
+    let isPrevented: Bool =
+      !world.settings.takenAway.isEmpty && (try? player.play()) != nil && player.passed
+    return isPrevented ? controlled : scenario(checking: [.expect(attack.goal)])
+  }
+
+  /// A command and its sentences; a run is divided at the millisecond at which each becomes true.
+  private static func lines(
+    for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
+  ) -> [Scenario.Statement] {
+    var (lines, now): ([Scenario.Statement], Int) = ([], world.now.microseconds)
+    let start: Int = world.step
+    let events: [TraceEvent] = (try? world.perform(command)) ?? []
+    let end: Int = world.now.microseconds
+    var atEnd: [String] = []
+    for sentence in sentences {
+      let exact: Int = events.first { $0.step == start + sentence.offset }?.time.microseconds ?? end
+      let time: Int = (exact + 999) / 1_000 * 1_000
+      guard time < end else {
+        atEnd.append(sentence.text)
+        continue
+      }
+      if time > now { lines.append(.command(.run(Duration(microseconds: time - now)))) }
+      lines.append(.stop(sentence.text))
+      now = time
+    }
+    let rest: Command =
+      if case .run = command { .run(Duration(microseconds: end - now)) } else { command }
+    return lines + [.command(rest)] + atEnd.dropLast().map { .say($0) }
+      + atEnd.suffix(1).map { .stop($0) }
+  }
+}
