@@ -37,6 +37,18 @@ extension RealProgram {
       try await twin.terminal.shows("step \(loaded.history.step + 1)/")
     }
 
+    @Test func `such as a search, is stopped by Esc with nothing changed`() async throws {
+      let twin = try await MirroredTerminal.started(columns: 100, rows: 28)
+      try twin.terminal.type(":search --seconds 9999")
+      try twin.terminal.press("Enter")
+      try await twin.terminal.shows("of 9999 s; Esc stops")
+      try twin.terminal.press("Escape")
+      #expect(try step(await twin.terminal.shows("nothing has changed")) == 1)
+      try twin.terminal.type(":rule committed off")
+      try twin.terminal.press("Enter", "F")
+      try await twin.terminal.shows("Agreement is violated")
+    }
+
     @Test func `is stopped by Ctrl-C, which then quits`() async throws {
       let twin = try await running()
       try twin.terminal.press("C-c")

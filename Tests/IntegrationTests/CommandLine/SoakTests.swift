@@ -45,6 +45,7 @@ import Testing
 
   @Test(arguments: [
     ("--seconds 0", "expected a number from 1"), ("--jobs 0", "expected a number from 1"),
+    ("--simulations 0", "expected a number from 1"), ("--shard 3/2", "such as 2/4"),
     ("--mixed --protocol vr", "only PBFT"), ("--mixed --members", "leave --members out"),
     ("--without comited", "unknown rule"),
   ])

@@ -26,7 +26,7 @@ import Testing
     let script = """
       pbftscope() {
         case "$* " in
-          *--plain*|run\\ *|shot\\ *|export\\ *|diff\\ *|soak\\ *|demos\\ *|rules\\ *|quiz\\ *|grade\\ *|check\\ *|outline\\ *|notes\\ *)
+          *--plain*|run\\ *|shot\\ *|export\\ *|diff\\ *|soak\\ *|search\\ *|demos\\ *|rules\\ *|quiz\\ *|grade\\ *|check\\ *|outline\\ *|notes\\ *)
             '\(Program.path)' "$@" ;;
           *) echo next | '\(Program.path)' "$@" --plain ;;
         esac

@@ -1,0 +1,201 @@
+import Cells
+import GoldenSupport
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `search and needed at the prompt` {
+  private func names(_ driver: ScreenDriver) -> [String] {
+    driver.model.history.branches.map(\.name)
+  }
+
+  @Test func `F adds the attack as a branch, explains it and shows the diagram`() throws {
+    var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
+    driver.press(.character("F"))
+    #expect(names(driver) == ["main", "attack"] && driver.model.history.branches[1].fork == 2)
+    #expect(driver.model.world.holds(.violated(.agreement)) && driver.model.tab == .diagram)
+    #expect(driver.text.told("found `violated agreement` in") && driver.text.told("1. "))
+    guard case .text(_, let lines, _) = driver.model.overlay else {
+      throw CommandError("no window")
+    }
+    driver.press(.escape)
+    driver.command("break off")
+    driver.command("goto 2")
+    var notes: [String] = []
+    while driver.model.history.step < driver.model.history.end, notes.count < 20 {
+      driver.command("next note")
+      notes.append(try #require(driver.model.history.note(at: driver.model.history.step)))
+    }
+    let sentences = lines.filter { $0.first?.isNumber == true }
+    #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
+  }
+
+  @Test func `a search in the past keeps the old future, and a repeated one adds nothing`() throws {
+    var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
+    let end = driver.model.history.end
+    for _ in 0..<2 {
+      driver.command("goto 1 of main")
+      driver.command("search")
+      driver.press(.escape)
+      #expect(names(driver) == ["main", "attack"] && driver.model.history.branches[0].end == end)
+      #expect(driver.model.world.holds(.violated(.agreement)))
+    }
+    driver.command("undo")
+    #expect(driver.model.history.step == 1)
+  }
+
+  @Test(arguments: ["", "protocol=vr", "protocol=paxos", "auth=macs"])
+  func `the branch survives saving`(settings: String) throws {
+    var driver = try ScreenDriver(settings, "run 3s")
+    driver.command("search violated agreement byzantine 2")
+    let history = driver.model.history
+    let page = Scenario(configuration: history.world.configuration, lines: [])
+    var reader = SessionReader(
+      SessionWriter.file(page, history, reached: [], program: "test"), limit: 10_000, upTo: nil)
+    while !(try reader.proceed(for: 1_000)) {}
+    let loaded = reader.loaded.history
+    #expect(reader.loaded.report.matches && loaded.branches.map(\.name) == ["main", "attack"])
+    #expect(loaded.world.holds(.violated(.agreement)) && loaded.note(at: loaded.step) != nil)
+  }
+
+  @Test func `a miss reports the number of plans`() throws {
+    var driver = try ScreenDriver("")
+    driver.command("search --plans 300")
+    #expect(driver.model.notice?.text.hasPrefix("none among 300 plans") == true)
+    #expect(names(driver) == ["main"] && driver.model.history.end == 1)
+  }
+
+  @Test func `progress is shown until the time is up`() throws {
+    var driver = try ScreenDriver("")
+    driver.model.runsWorkInSlices = true
+    driver.command("search --seconds 1")
+    driver.goOn(milliseconds: 50)
+    #expect(driver.text.contains(#/searching: \d+ plans tried, 0 of 1 s; Esc stops/#))
+    driver.finish()
+    #expect(
+      driver.model.notice?.text.hasPrefix("none among") == true && driver.model.progress == nil)
+  }
+
+  @Test(arguments: ["search", "needed R3 crashed"])
+  func `Esc changes nothing, however far the work is`(line: String) throws {
+    var driver = try ScreenDriver("without=committed", "delay R0>R1 1ms", "run 1s", "crash R3")
+    let before = driver.model.history
+    driver.model.runsWorkInSlices = true
+    driver.command(line)
+    var slices = 0
+    while driver.model.isWorking {
+      var stopped = driver
+      stopped.press(.escape)
+      #expect(!stopped.model.isWorking && stopped.shows("nothing has changed"))
+      #expect(
+        stopped.model.history.stepCount == before.stepCount && stopped.model.world == before.world)
+      driver.goOn(milliseconds: line == "search" ? 30 : 1)
+      slices += 1
+    }
+    #expect(slices > 3 && names(driver).count == 2)
+  }
+
+  @Test(arguments: [
+    ("search not violated", "the goal is already true at this step"),
+    ("search forked", "unknown condition"), ("search R9 view 1", "there is no replica R9"),
+    ("search --seconds 0", "a search of 0 seconds cannot find anything"),
+    ("search --plans 0", "a search of 0 plans cannot find anything"),
+    ("search --moves 0", "a plan cannot have 0 moves"),
+    ("search --byzantine 5", "5 of 4 replicas cannot be Byzantine"),
+    ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
+    ("needed view 1", "does not become true on this branch"),
+  ])
+  func `bad input gets one sentence`(line: String, sentence: String) throws {
+    var driver = try ScreenDriver("")
+    driver.command(line)
+    #expect(driver.picture(200, 30).text.told(sentence), "\(driver.text)")
+    #expect(!driver.model.isWorking && driver.model.history.stepCount == 1)
+  }
+
+  @Test(arguments: [
+    ("search", "search violated agreement"),
+    ("SEARCH violated moves 3", "search violated --moves 3"),
+    (
+      "search alice/1 accepted seed=4 --byzantine 0",
+      "search alice/1 accepted --byzantine 0 --seed 4"
+    ),
+    ("search alice/1 accepted seed", "search alice/1 accepted seed"),
+    ("needed", "needed violated agreement"),
+  ])
+  func `options follow the condition`(line: String, canonical: String) throws {
+    let command = try PromptCommand(parsing: line, in: Vocabulary())
+    #expect(
+      try command.text == canonical
+        && PromptCommand(parsing: canonical, in: Vocabulary()) == command)
+  }
+
+  @Test func `needed branches where the first needless fault was`() throws {
+    var driver = try ScreenDriver(
+      "", "run 10ms", "run 10ms", "crash R0", "run 1s", "delay R1>R2 5ms", "run 5s")
+    driver.command("needed view 1")
+    #expect(
+      driver.text.told("needs 1 of the 2 faults")
+        && driver.text.contains(#/Needed:.*\n.*step 4: crash R0.*\n.*Not needed:/#))
+    let history = driver.model.history
+    let fork = try #require(history.branches.last?.fork)
+    #expect(names(driver) == ["main", "needed"] && history.world.networkFaults.isEmpty)
+    #expect(
+      history.recordedActions(of: 0, after: fork, upTo: fork + 1) == [
+        .command(try Command(parsing: "delay R1>R2 5ms", in: Vocabulary()))
+      ])
+    driver.press(.escape)
+    driver.command("needed view 1")
+    #expect(driver.text.told("needs the only fault") && names(driver).count == 2)
+  }
+
+  @Test func `needed goes back if the needless faults came later`() throws {
+    var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
+    driver.command("needed R3 crashed")
+    #expect(driver.text.told("step 2 of the branch main") && names(driver) == ["main"])
+  }
+
+  @Test func `pasted lines wait for the search`() throws {
+    var driver = try ScreenDriver("")
+    driver.model.runsWorkInSlices = true
+    driver.type(":")
+    _ = driver.model.update(.paste("search R1 view 1\ncrash R1\n"))
+    driver.finish()
+    #expect(
+      driver.model.world.isCrashed(ReplicaID(1))
+        && driver.model.world.viewStatus(of: ReplicaID(1))?.view == View(1))
+  }
+
+  @Test func `an unsolved exercise refuses the search`() throws {
+    let scenario = try Scenario(
+      parsing: Checkout.text(of: "demos/exercises/15-prepared-is-enough.pbft"))
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    for line in ["pause", "continue", "goto 0"] {
+      driver.command(line)
+      driver.press(.character("F"))
+      #expect(
+        driver.text.told("not available until the exercise is solved") && names(driver).count == 1)
+    }
+  }
+
+  @Test func `the lesson steps through the attack that F finds`() throws {
+    let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    for _ in 0..<10 where driver.model.lesson?.attempt == nil { driver.press(.character(" ")) }
+    driver.press(.character("F"), .escape)
+    #expect(driver.model.lesson?.attempt?.attempt.isSolved == true)
+    func commands() -> [RecordedAction] {
+      driver.model.history.recordedActions(upTo: driver.model.history.step).filter {
+        if case .command = $0 { true } else { false }
+      }
+    }
+    let found = commands()
+    driver.press(.character(" "))
+    #expect(driver.model.notice?.text.contains("your changes") != true)
+    driver.press(.character(" "), times: 7)
+    #expect(commands() == found && driver.model.world.holds(.violated(.agreement)))
+  }
+}

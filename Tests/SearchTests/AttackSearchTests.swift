@@ -1,0 +1,166 @@
+import Language
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@testable import Search
+
+@Suite struct `The attack search` {
+  @Test(arguments: [
+    "proofs-in-view-change", "committed", "active", "highest-view", "durable-prepared",
+    "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
+    "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
+  ])
+  func `finds a fork that needs the rule to be off`(rule: String) throws {
+    let world = try played("without=\(rule)").world
+    for seed: UInt64 in 1...5 {
+      let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
+      #expect((1...6).contains(attack.moveCount))
+      #expect(try world.expectReplays(attack) <= 1)
+      var control = try played("").world
+      for command in attack.commands.dropLast() + [.run(.seconds(10))] {
+        _ = try? control.perform(command)
+      }
+      #expect(control.violations.isEmpty, "seed \(seed)")
+    }
+  }
+
+  @Test(arguments: [
+    ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
+  ])
+  func `finds a fork with one Byzantine replica too many`(settings: String, count: Int) throws {
+    let world = try played(settings).world
+    let attack = try #require(world.search(byzantine: count).attack)
+    #expect(try world.expectReplays(attack) == count)
+  }
+
+  @Test(arguments: [
+    ("", ["request alice put x 1", "run until R1 prepared 1"]),
+    ("", ["load 300ms", "run 5s"]), ("without=active", ["load 20ms", "run 200ms"]),
+    ("", ["request alice put x 1", "crash R0", "run until R1 changing 1"]),
+    ("", ["partition R0 R1 | R2 R3", "request alice put x 1", "run 3s"]),
+    ("clients=1", ["request alice put x 1", "run 1s"]),
+    ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
+    ("spare=1", ["request admin members 0: +R4", "run 5s"]),
+  ])
+  func `starts in the middle of a run`(settings: String, lines: [String]) throws {
+    let world = try played(settings, lines.joined(separator: "\n"), "rule committed off").world
+    #expect(try world.expectReplays(#require(world.search().attack)) <= 1)
+  }
+
+  @Test(arguments: [
+    "", "n=7 K=2 L=4", "auth=macs", "tentative=on reads=fast", "clients=3 W=1 batch=2 latency=60ms",
+    "protocol=vr", "protocol=paxos",
+  ])
+  func `finds no violation with every rule on`(settings: String) throws {
+    let world = try played(settings).world
+    let search = try world.search("violated", plans: 1_000, seed: Seeds.chosen ?? 1)
+    #expect(search.attack?.commands.map(\.text) == nil)
+    #expect(search.planCount == 1_000 && search.stepCount > 20_000)
+  }
+
+  @Test func `names the views of a later epoch`() throws {
+    let world = try played("spare=1", "request admin members 0: +R4", "run 5s").world
+    let attack = try #require(world.search("R3 refused one-pre-prepare", byzantine: 1).attack)
+    try world.expectReplays(attack)
+    let line = "misbehave R0 withhold PRE-PREPARE v 1.2"
+    #expect(try Command(parsing: line, in: Vocabulary(world.configuration)).text == line)
+  }
+
+  @Test func `abandons preparations that never become quiet`() throws {
+    let world = try played(
+      "protocol=vr heartbeat=100ms T=20s", "cut alice>*", "request alice put x 2"
+    ).world
+    try world.expectReplays(#require(world.search("R2 crashed").attack))
+  }
+
+  @Test func `counts the replicas that are faulty already`() throws {
+    let crashed = try played("", "crash R3").world
+    let both = "R3 crashed and R0 faulty"
+    #expect(try crashed.search(both, plans: 1_000).attack == nil)
+    #expect(try crashed.search(both, byzantine: 2).attack != nil)
+    let two = try played("", "crash R1", "crash R2").world
+    #expect(try two.search("R0 crashed and R3 crashed", plans: 8_000).attack == nil)
+    let byzantine = try played("", "misbehave R3 lie-to-clients").world
+    #expect(try byzantine.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000).attack == nil)
+  }
+
+  @Test func `keeps to the limits on moves and Byzantine replicas`() throws {
+    let world = try played("without=one-pre-prepare").world
+    #expect(try world.search(byzantine: 0, plans: 1_000).attack == nil)
+    #expect(try played("").world.search("view 4", moves: 1, plans: 500).attack == nil)
+  }
+
+  @Test(arguments: [
+    ("", "view 3", 3), ("protocol=vr", "view 2", 2), ("", "executed 12", 0), ("", "time 9s", 0),
+    ("", "R1 changing 1", 1), ("", "R2 refused one-pre-prepare", 2), ("", "R0 crashed", 1),
+  ])
+  func `reaches other goals`(settings: String, goal: String, mostMoves: Int) throws {
+    let world = try played(settings).world
+    let attack = try #require(world.search(goal).attack)
+    try world.expectReplays(attack)
+    #expect(attack.moveCount <= mostMoves)
+  }
+
+  @Test func `goes past a violation that has already happened`() throws {
+    let start = try played("without=prepared").world
+    var world = start
+    for command in try #require(start.search("violated prepared-unique").attack).commands {
+      _ = try world.perform(command)
+    }
+    try world.expectReplays(#require(world.search().attack))
+  }
+
+  @Test func `gives the same result with any number of jobs, and in increments`() throws {
+    let world = try played("without=durable-view").world
+    let one = try world.search()
+    let attack = try #require(one.attack)
+    #expect(attack.plan > 2 * PlanBatch.size)
+    var sliced = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
+    while !sliced.isOver { sliced.proceed() }
+    for other in [try world.search(jobs: 2), try world.search(jobs: 7), sliced] {
+      #expect(other.attack == attack && other.planCount == one.planCount)
+    }
+    #expect(try world.search(seed: 2).attack != attack)
+  }
+
+  @Test func `shards divide the plans, including the mutated ones`() throws {
+    // Many near misses, and a goal that is never reached.
+    let world = try played("without=committed").world
+    let goal = "violated only-requested"
+    let whole = try world.search(goal, plans: 1_600)
+    let parts = try (1...4).map {
+      try world.search(goal, plans: 1_600, shard: #require(Shard("\($0)/4")))
+    }
+    #expect(parts.map(\.planCount) == [500, 500, 350, 250])
+    #expect(parts.map(\.stepCount).reduce(0, +) == whole.stepCount)
+  }
+
+  @Test func `a mutation keeps most decisions`() {
+    var random = RandomSource(1)
+    let seeds = PlanSeeds(&random)
+    let kept = (0..<100).map { _ in
+      let mutated = seeds.mutated(&random)
+      return PlanSeeds.Decision.allCases.count { mutated[$0] == seeds[$0] }
+    }.reduce(0, +)
+    #expect((70...80).contains(kept / PlanSeeds.Decision.allCases.count))
+  }
+
+  @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
+  func `a shard must be one of its parts`(text: String) { #expect(Shard(text) == nil) }
+
+  @Test func `delta debugging leaves only what the test needs`() {
+    for needed in [[], [0], [19], [3, 4, 17], Array(0..<20)] {
+      var debugger = DeltaDebugger(Array(0..<20))
+      while let candidate = debugger.candidate {
+        if needed.allSatisfy(candidate.contains) {
+          debugger.accept(candidate)
+        } else {
+          debugger.reject()
+        }
+      }
+      #expect(debugger.kept == needed)
+    }
+  }
+}

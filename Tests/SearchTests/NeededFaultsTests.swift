@@ -1,0 +1,67 @@
+import Language
+import PBFT
+import Search
+import Simulation
+import Testing
+
+@Suite struct `The faults that a condition needed` {
+  /// The needed faults; it also checks that the shorter run meets the condition.
+  private func needed(_ text: String, in history: History, slice: Int = 1_000) throws -> [String] {
+    let condition = try history.world.condition(text)
+    var needed = try NeededFaults(for: condition, in: history)
+    while !needed.isOver { try needed.proceed(for: slice) }
+    var shorter = History(history.world.configuration)
+    for command in needed.commands { try shorter.perform(command) }
+    #expect(shorter.world.holds(condition))
+    for fault in needed.faults {
+      #expect(history.recordedAction(after: fault.step - 1) == .command(fault.command))
+    }
+    return needed.faults.filter(\.isNeeded).map(\.command.text)
+  }
+
+  @Test(arguments: ["", "latency=60ms", "protocol=vr", "protocol=paxos", "auth=macs"], [1, 1_000])
+  func `are told apart from the others`(settings: String, slice: Int) throws {
+    let history = try played(
+      settings, "delay R1>R2 20ms", "run 1s", "cut R1>bob", "run 10ms", "heal", "crash R0",
+      "request alice put x 1", "run 8s")
+    #expect(try needed("R1 view 1", in: history, slice: slice) == ["crash R0"])
+  }
+
+  @Test func `keep their place among the events of one instant`() throws {
+    let history = try played(
+      "latency=60ms", "request alice put x 1", "duplicate #1", "step 4", "crash R2", "run 1s")
+    let condition = "R1 pre-prepared 1 and not R2 pre-prepared 1 and R3 executed 1"
+    let before = try played(
+      "latency=60ms", "request alice put x 1", "duplicate #1", "step 3", "crash R2", "run 1s")
+    #expect(try needed(condition, in: before) == ["crash R2"])
+    #expect(throws: CommandError.self) { try needed(condition, in: history) }
+  }
+
+  @Test func `still name the same message when its number changes`() throws {
+    let history = try played(
+      "latency=60ms", "request alice put x 1", "duplicate #1", "run 60ms", "drop #5", "run 400ms")
+    #expect(try needed("R1 executed 1 and not R3 pre-prepared 1", in: history) == ["drop #5"])
+  }
+
+  @Test func `can explain why something has not happened`() throws {
+    let history = try played(
+      "", "crash R1", "delay R0>R3 5ms", "crash R2", "request alice put x 1", "run 5s")
+    #expect(try needed("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
+  }
+
+  @Test func `can be none, and can lie after the current step`() throws {
+    var history = try played(
+      "", "request alice put x 1", "run 10ms", "crash R3", "restart R3", "run 2s")
+    history.seek(1)
+    #expect(try needed("alice/1 accepted", in: history) == [])
+  }
+
+  @Test func `include the disabled rule of an attack`() throws {
+    var history = try played("", "delay R3>bob 1ms", "rule prepared off")
+    for command in try #require(history.world.search().attack).commands {
+      try history.perform(command)
+    }
+    let faults = try needed("violated agreement", in: history)
+    #expect(faults.first == "rule prepared off" && faults.count > 2)
+  }
+}
