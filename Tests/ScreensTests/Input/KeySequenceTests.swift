@@ -193,7 +193,7 @@ import Testing
         """)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "))
-    driver.press(.right)
+    driver.press(.right, .right)
     driver.press(.character(" "))
     #expect(
       driver.text.told(
