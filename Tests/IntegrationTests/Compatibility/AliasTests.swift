@@ -36,8 +36,9 @@ import Testing
     #expect(new.text.contains("beside pbft vr paxos") && new.text.contains("show beside"))
   }
 
-  @Test func `name the same key actions in the settings file`() throws {
-    let released = try RepositoryFiles.text(of: "Tests/Released/07f9d94/key-actions.txt")
+  @Test(arguments: ["07f9d94", "93a83adb"])
+  func `name the same key actions in the settings file`(release: String) throws {
+    let released = try RepositoryFiles.text(of: "Tests/Released/\(release)/key-actions.txt")
       .split(separator: "\n").map(String.init)
     #expect(released.count > 70)
     for name in released {

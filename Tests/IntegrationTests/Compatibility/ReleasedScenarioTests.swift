@@ -62,8 +62,9 @@ import Testing
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 
-  @Test func `find every rule by its name`() throws {
-    let names = try RepositoryFiles.text(of: "Tests/Released/07f9d94/rules.txt").split(
+  @Test(arguments: ["07f9d94", "93a83adb"])
+  func `find every rule by its name`(release: String) throws {
+    let names = try RepositoryFiles.text(of: "Tests/Released/\(release)/rules.txt").split(
       separator: "\n")
     #expect(names.count > 100 && names.filter { Rule(name: String($0)) == nil } == [])
     #expect(Set(Rule.allCases.map(\.name)).count == Rule.allCases.count)
