@@ -144,7 +144,7 @@ extension EventFormatter {
   func verb(_ order: ActiveFault.Behaviour) -> String {
     switch order {
     case .silence: "is silent"
-    case .equivocation: "equivocates"
+    case .equivocation(let plan): plan.partner.map { "colludes with \($0)" } ?? "equivocates"
     case .misconduct(let misconduct): misconduct.kind.title(under: settings)
     }
   }

@@ -24,6 +24,9 @@ package struct Narrator {
 
   func clauses(_ event: [TraceEvent]) -> [String] {
     guard var cause = event.first else { return ["time passes"] }
+    if case .command = cause.kind, let all = actionOnCopies(Array(event.dropFirst())) {
+      return all
+    }
     // What follows a command says what it did.
     if case .command = cause.kind, event.count > 1 { cause = event[1] }
     if let equivocation = equivocation(in: event) { return equivocation }
@@ -184,6 +187,28 @@ package struct Narrator {
     return have > need ? "quorum already reached" : "it has \(have) of the \(need) needed"
   }
 
+  /// What `each` has done to several copies in one step; nil for any other events.
+  private func actionOnCopies(_ events: [TraceEvent]) -> [String]? {
+    let outcomes: [String] = events.compactMap { event in
+      switch event.kind {
+      case .drop(_, _, _, _, .dropped): "lost"
+      case .hold: "held back"
+      case .release: "released"
+      default: nil
+      }
+    }
+    guard events.count > 1, outcomes.count == events.count,
+      let kind = events[0].kind.copy?.message.kind
+    else { return nil }
+    let recipients: [String] = events.compactMap(\.kind.recipient).uniqued().sorted().map(
+      \.description)
+    let copies: String = "\(events.count) \(kind.plural)"
+    return [
+      "\(copies) to \(EventFormatter.list(recipients)) are \(outcomes[0])",
+      "\(copies) are \(outcomes[0])",
+    ]
+  }
+
   /// An event that no node starts: a loss, a fault, or another command.
   private func incident(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
@@ -200,7 +225,11 @@ package struct Narrator {
         "\(client) will request \(operation.text) once its previous request is answered",
         "\(client) queues a request",
       ]
-    case .fault(.equivocate(let id, _)): return ["\(id) is now Byzantine and will equivocate"]
+    case .fault(.equivocate(let id, let plan)):
+      return [
+        "\(id) is now Byzantine and "
+          + (plan.partner.map { "colludes with \($0)" } ?? "will equivocate")
+      ]
     case .fault(.silence(let id)): return ["\(id) is now Byzantine and sends nothing"]
     case .fault(.honest(let id)): return ["\(id) follows the protocol again"]
     case .fault(.heal(nil)): return ["all links work again"]

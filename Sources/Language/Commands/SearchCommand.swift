@@ -7,6 +7,8 @@ package enum SearchCommand: Hashable, Sendable {
   case search(Condition, [Option: Int])
   /// `needed violated agreement`: find out which faults of this branch a condition needs.
   case needed(Condition)
+  /// `retract 12`: replay this branch without the command of a step; by default the next command or the latest fault.
+  case retract(step: Int?)
 
   /// An option of `search`; each takes a number.
   package enum Option: String, Sendable, CaseIterable {
@@ -29,7 +31,7 @@ package enum SearchCommand: Hashable, Sendable {
   /// Reads such a command; nil if the line begins with another word.
   init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     let parser: Parser = try Parser(text, in: vocabulary)
-    guard parser.nextIs("search") || parser.nextIs("needed") else { return nil }
+    guard ["search", "needed", "retract"].contains(where: { parser.nextIs($0) }) else { return nil }
     self = try parser.whole { parser throws(LanguageError) in try parser.searchCommand() }
   }
 
@@ -41,12 +43,17 @@ package enum SearchCommand: Hashable, Sendable {
         + Option.allCases.compactMap { option in options[option].map { " --\(option) \($0)" } }
         .joined()
     case .needed(let condition): "needed \(condition.text)"
+    case .retract(let step): "retract" + (step.map { " \($0)" } ?? "")
     }
   }
 }
 
 extension Parser {
   fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
+    if take("retract") {
+      return .retract(
+        step: isAtEnd ? nil : try number(as: "a step", "the step of a command, such as 12"))
+    }
     if take("needed") { return .needed(isAtEnd ? SearchCommand.fork : try condition()) }
     skip()
     // A condition can end in an optional word, so it must not see the options.

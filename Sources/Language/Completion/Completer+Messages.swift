@@ -53,6 +53,16 @@ extension Completer {
     return plain + known.filter { !plain.contains($0) }
   }
 
+  /// One message, or `each` and a description of several.
+  func copies(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
+    guard rest.first?.lowercased() == "each" else {
+      let each: Completion = Completion("each", "every matching copy in flight: each NEW-VIEW")
+      return message(rest, or: others) + (rest.isEmpty ? [each] : [])
+    }
+    guard rest.count > 1 else { return kinds }
+    return Self.isKind(rest[1]) ? message(Array(rest.dropFirst())) : []
+  }
+
   /// A message, and what is done to it.
   func alteration(_ rest: [String]) -> [Completion] {
     let words = Alteration.words.map { $0.lowercased() }

@@ -21,13 +21,13 @@ struct Completer {
       return second.lowercased() == "until" ? condition(Array(rest.dropFirst()), isRun: true) : []
     case "expect", "control", "needed": return condition(rest, isRun: false)
     case "search": return search(rest)
-    case "deliver", "drop", "release": return message(rest)
+    case "deliver", "drop", "release": return copies(rest)
     case "duplicate":
       return rest.isEmpty ? message(rest) + links : message(rest) { self.traffic(rest, shares) }
     case "hold":
       if rest.first?.lowercased() == "every" { return traffic(Array(rest.dropFirst())) }
       let every = Completion("every", "hold back all future messages: every COMMIT R1>R2")
-      return rest.isEmpty ? message(rest) + links + [every] : message(rest) { self.traffic(rest) }
+      return rest.isEmpty ? copies(rest) + links + [every] : copies(rest) { self.traffic(rest) }
     case "alter": return alteration(rest)
     case "request": return request(rest)
     case "load":
@@ -68,6 +68,7 @@ struct Completer {
       + [
         Completion("search", "search for faults that make a condition true"),
         Completion("needed", "find the faults on this branch that a condition needs"),
+        Completion("retract", "take a fault back, and replay the other commands on a new branch"),
         Completion("save", "save the session to a file"),
         Completion("export", "write the run as a figure, a web page or a recording"),
         Completion("open", "open another demo, scenario or session"),
@@ -136,12 +137,14 @@ struct Completer {
   private func equivocation(_ rest: [String]) -> [Completion] {
     if rest.isEmpty { return replicas }
     if rest.last?.lowercased() == "votes" { return [] }
+    if rest.dropFirst().first?.lowercased() == "with" { return rest.count == 2 ? replicas : [] }
     if let end = partial.lastIndex(where: { $0 == ">" || $0 == "," }) {
       let before = String(partial[...end])
       return replicas.map { Completion(before + $0.text, $0.explanation) }
     }
     return context.requests.map { Completion("\($0)>", "propose \($0) to these replicas") }
       + [Completion("votes", "also vote for the proposal that each group received")]
+      + (rest.count == 1 ? [Completion("with", "collude with an equivocating primary")] : [])
   }
 
   private var settings: [Completion] {

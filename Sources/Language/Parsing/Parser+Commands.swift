@@ -17,11 +17,11 @@ extension Parser {
     switch token.text.lowercased() {
     case "step": return .step
     case "run": return try run()
-    case "deliver": return try ifAny(.deliver(try messageReference()))
-    case "drop": return try ifAny(.drop(try messageReference()))
+    case "deliver": return try copies(.deliver)
+    case "drop": return try copies(.drop)
     case "duplicate": return try duplication()
     case "hold": return try hold()
-    case "release": return try ifAny(.release(try messageReference()))
+    case "release": return try copies(.release)
     case "alter": return try ifAny(try alteration())
     case "request": return .request(try client(), try operation())
     case "load": return .load(every: take("off") ? nil : try positiveDuration())
@@ -83,7 +83,7 @@ extension Parser {
   private mutating func hold() throws(LanguageError) -> Command {
     if take("every") { return .holdLink(try traffic()) }
     if let next, next.kind == .word, second?.kind != .sign || nextIsKind {
-      return try ifAny(.hold(try messageReference()))
+      return try copies(.hold)
     }
     return .holdLink(try traffic())
   }
@@ -147,8 +147,9 @@ extension Parser {
     return groups
   }
 
-  /// `alice/1>R1,R2 bob/1>R3 votes`.
+  /// `alice/1>R1,R2 bob/1>R3 votes`, or `with R0`.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
+    if take("with") { return Equivocation(with: try replica()) }
     var shares: [Equivocation.Share] = []
     while let token = next, !nextIs("votes") {
       guard token.kind == .word, token.text.contains("/") else {

@@ -121,6 +121,19 @@ extension Parser {
     return .described(try link(kind, isTight: isTight))
   }
 
+  /// One copy, or with `each` all that match: `each NEW-VIEW`, `each COMMIT *>R2 v0`.
+  mutating func copies(_ action: CopyAction) throws(LanguageError) -> Command {
+    guard take("each") else { return try ifAny(action.command(on: try messageReference())) }
+    let expected: String = "a message type such as NEW-VIEW, optionally followed by a link"
+    let token: Token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
+    let kind: Message.Kind = try messageKind(token, expected)
+    let hasLink: Bool = nextIs(sign: "*") || second?.kind == .sign
+    let pattern: LinkPattern =
+      hasLink
+      ? try link(kind, isTight: false) : LinkPattern(from: nil, to: nil, only: try filter(of: kind))
+    return try ifAny(.each(action, pattern))
+  }
+
   func messageKind(_ token: Token, _ expected: String) throws(LanguageError) -> Message.Kind {
     guard let kind = Message.Kind(rawValue: token.text.uppercased()) else {
       throw parseError(

@@ -15,6 +15,7 @@ extension Command {
     case .hold(let message): "hold \(message.text)"
     case .release(let message): "release \(message.text)"
     case .alter(let message, let alteration): "alter \(message.text) \(alteration.text)"
+    case .each(let action, let pattern): "\(action.rawValue) each \(pattern.text)"
     case .ifAny(let command): "\(command.text) if any"
     case .among(let protocols, let command): "\(Language.among(protocols)) \(command.text)"
     case .request(let client, let operation): "request \(client) \(operation.text)"
@@ -62,7 +63,7 @@ extension Equivocation {
     let parts = shares.map { share in
       " \(share.request)>" + share.replicas.map(\.description).joined(separator: ",")
     }
-    return parts.joined() + (votes ? " votes" : "")
+    return parts.joined() + (votes ? " votes" : "") + (partner.map { " with \($0)" } ?? "")
   }
 }
 

@@ -66,7 +66,9 @@ extension CommandGuide {
   ]
 
   private static let byzantine: [CommandGuide] = [
-    .init("equivocate REPLICA [REQUEST>REPLICAS ...] [votes]", "equivocate $replica"),
+    .init(
+      "equivocate REPLICA [REQUEST>REPLICAS ...] [votes];equivocate REPLICA with REPLICA",
+      "equivocate $replica"),
     .init("silence REPLICA", "silence $replica"),
     .init(
       "misbehave REPLICA BEHAVIOUR [to REPLICAS] [n RANGE] [v RANGE];misbehave CLIENT BEHAVIOUR",
@@ -85,11 +87,12 @@ extension CommandGuide {
     .init("lose LINK [PERCENTAGE]", "lose $replica>* 10%"),
     .init("partition GROUP | GROUP", "partition $halves"),
     .init("heal [LINK]", "heal;heal $replica<>$other"),
-    .init("drop MESSAGE", "drop $message"),
-    .init("deliver MESSAGE", "deliver $message"),
+    .init("drop MESSAGE;drop each TYPE [LINK]", "drop $message;drop each NEW-VIEW if any"),
+    .init("deliver MESSAGE;deliver each TYPE [LINK]", "deliver $message"),
     .init("duplicate MESSAGE;duplicate LINK PERCENTAGE", "duplicate $replica>* 20%"),
-    .init("hold MESSAGE;hold [every] LINK", "hold $message;hold $replica>$other"),
-    .init("release MESSAGE", "release $message"),
+    .init(
+      "hold MESSAGE;hold each TYPE [LINK];hold [every] LINK", "hold $message;hold $replica>$other"),
+    .init("release MESSAGE;release each TYPE [LINK]", "release $message"),
   ]
 
   private static let timeTravel: [CommandGuide] = [
@@ -98,6 +101,7 @@ extension CommandGuide {
     .init("goto STEP [of BRANCH];goto TIME;goto BRANCH;goto end", "goto 0;goto end"),
     .init("break CONDITION;break off [CONDITION]", "break $replica committed 1;break off"),
     .init("watch REPLICA VALUE;watch off", "watch $replica view"),
+    .init("retract [STEP]", "retract;retract 2"),
     .init("name NAME", "name first-try"),
     .init("note \"TEXT\"", "note \"Look here.\""),
     .init("forget BRANCH", "forget first-try"),

@@ -28,6 +28,9 @@ package struct Assignment: Hashable, Sendable {
   /// Why a command may not be given; nil where it may.
   package func obstacle(to command: Command) -> String? {
     guard command.counts else { return nil }
+    if mostCommands != nil, case .each = command.unwrapped {
+      return "`each` is not allowed here, because commands are counted; name one message"
+    }
     let word = command.word
     guard !allowed.isEmpty else {
       return word == "rule" ? "rules cannot be changed here" : nil
@@ -49,7 +52,7 @@ extension Command {
     }
   }
 
-  private var unwrapped: Command {
+  fileprivate var unwrapped: Command {
     switch self {
     case .among(_, let inner), .ifAny(let inner): inner.unwrapped
     default: self

@@ -51,7 +51,7 @@ extension Command {
     switch self {
     case .runUntil(let condition, _): condition.needsMemory
     case .ifAny(let command), .among(_, let command): command.needsMemory
-    case .step, .run, .deliver, .drop, .duplicate, .hold, .release, .request, .load, .crash,
+    case .step, .run, .deliver, .drop, .duplicate, .hold, .release, .each, .request, .load, .crash,
       .restart, .fire, .spreadTimers, .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink,
       .heal, .partition, .timeout:
       false

@@ -89,6 +89,7 @@ package struct NeededFaults: Sendable {
 
   private mutating func beginReplay(keeping faults: [Int], grace: Duration) {
     replay = PartialReplay(
-      recorded.entries, keeping: faults, from: start, until: condition, grace: grace)
+      recorded.entries, leavingOut: Set(faultIndices).subtracting(faults), from: start,
+      until: condition, grace: grace)
   }
 }

@@ -1,19 +1,21 @@
 internal import PBFT
-internal import Simulation
+package import Simulation
 
-/// Replays a recorded run without some of its faults, in increments, and checks a condition.
+/// Replays a recorded run without some of its commands, in increments, and checks a condition if there is one.
 struct PartialReplay: Sendable {
   /// What was done, with a `step` for each event.
   private(set) var commands: [Command] = []
   /// The indices of the entries whose faults were performed.
   private(set) var usedFaults: [Int] = []
+  /// The commands that no longer applied.
+  private(set) var inapplicable: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
   private(set) var result: Bool?
 
   private var world: World
   private let entries: [RecordedRun.Entry]
-  private let keptFaults: Set<Int>
-  private let condition: Condition
+  private let leftOut: Set<Int>
+  private let condition: Condition?
   /// A condition that holds at step 0 counts only at the end of the run.
   private let countsOnlyAtEnd: Bool
   /// How long the replay goes on after the last entry, because other faults mean other timing.
@@ -22,11 +24,13 @@ struct PartialReplay: Sendable {
   private var hasLeftOutFault: Bool = false
 
   init(
-    _ entries: [RecordedRun.Entry], keeping faults: [Int], from start: World,
-    until condition: Condition, grace: Duration
+    _ entries: [RecordedRun.Entry], leavingOut leftOut: Set<Int>, from start: World,
+    until condition: Condition? = nil, grace: Duration = .seconds(0)
   ) {
-    (self.entries, keptFaults, world) = (entries, Set(faults), start)
-    (self.condition, countsOnlyAtEnd, self.grace) = (condition, start.holds(condition), grace)
+    (self.entries, self.leftOut, world) = (entries, leftOut, start)
+    (self.condition, countsOnlyAtEnd, self.grace) = (
+      condition, condition.map(start.holds) ?? true, grace
+    )
   }
 
   /// Continues for about `steps` steps.
@@ -48,7 +52,7 @@ struct PartialReplay: Sendable {
 
   private mutating func finish(mostEvents: Int) {
     guard !countsOnlyAtEnd, grace > .seconds(0), let end = entries.last?.time else {
-      result = world.holds(condition)
+      result = condition.map(world.holds) ?? true
       return
     }
     if run(to: end + grace, mostEvents: mostEvents) == .noEventDue { result = false }
@@ -56,16 +60,25 @@ struct PartialReplay: Sendable {
 
   private mutating func perform(_ entry: RecordedRun.Entry) {
     guard let command = hasLeftOutFault ? entry.described : entry.command else { return }
-    guard !command.isFault || keptFaults.contains(index) else {
+    guard !leftOut.contains(index) else {
       hasLeftOutFault = true
       return
     }
-    guard !hasLeftOutFault || !command.isNeedlessHealing(in: world),
-      (try? world.perform(command)) != nil
-    else { return }
+    guard !hasLeftOutFault || stillApplies(command, of: entry), (try? world.perform(command)) != nil
+    else { return inapplicable.append(command) }
     commands.append(command)
     if command.isFault { usedFaults.append(index) }
     checkCondition()
+  }
+
+  /// Once a command is left out, there may be nothing to heal, and a number may belong to another message.
+  private func stillApplies(_ command: Command, of entry: RecordedRun.Entry) -> Bool {
+    if case .heal = command { return !world.networkFaults.isEmpty }
+    guard let reference = command.reference, case .number = reference, let meant = entry.copy else {
+      return true
+    }
+    guard let found = try? world.envelope(reference) else { return false }
+    return found.link == meant.link && found.message.kind == meant.message.kind
   }
 
   private mutating func run(to end: Instant, mostEvents: Int) -> World.StopReason {
@@ -85,23 +98,20 @@ struct PartialReplay: Sendable {
   }
 
   private mutating func checkCondition() {
-    if !countsOnlyAtEnd, world.holds(condition) { result = true }
+    if !countsOnlyAtEnd, let condition, world.holds(condition) { result = true }
   }
 }
 
 extension Command {
   /// Whether it disturbs a run; requests do not, and neither does the end of a fault.
-  var isFault: Bool {
+  package var isFault: Bool {
     switch self {
-    case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .honest,
+    case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .each(.release, _),
+      .honest,
       .honestClient, .rule(_, isOn: true):
       false
     case .ifAny(let inner), .among(_, let inner): inner.isFault
     default: true
     }
-  }
-
-  fileprivate func isNeedlessHealing(in world: World) -> Bool {
-    if case .heal = self { world.networkFaults.isEmpty } else { false }
   }
 }

@@ -25,6 +25,8 @@ struct RecordedRun: Sendable {
     let command: Command?
     /// The same command without message numbers, which change when a fault is left out.
     let described: Command?
+    /// The copy in flight that the command named.
+    let copy: Envelope?
   }
 
   init(_ actions: [RecordedAction], from start: World) {
@@ -61,7 +63,8 @@ struct RecordedRun: Sendable {
     entries.append(
       Entry(
         time: world.now, eventsBefore: eventsNow, step: world.step + emptySteps + 1,
-        command: command, described: command?.described(in: world)))
+        command: command, described: command?.described(in: world),
+        copy: command?.reference.flatMap { try? world.envelope($0) }))
     eventsNow = 0
   }
 }

@@ -25,6 +25,10 @@ public indirect enum Command: Hashable, Sendable {
   /// `alter REF view 3`: one copy on its way out of a faulty sender is changed, and signed again with its
   /// key.
   case alter(MessageReference, Alteration)
+  /// `drop each NEW-VIEW R1>* v1`: acts on every copy in flight that matches; the pattern names a kind of message.
+  ///
+  /// Each delivery is a step of its own. The other actions take one step for all copies.
+  case each(CopyAction, LinkPattern)
   /// `drop REF if any`: one of these commands on a message, or nothing where there is no such message.
   case ifAny(Command)
   /// `in vr,paxos crash R0`: only where the replicas go by one of these protocols.
@@ -129,10 +133,21 @@ public struct Equivocation: Hashable, Sendable {
   ///
   /// Without: silent afterwards.
   public let votes: Bool
+  /// `with R0`: the equivocating primary that this backup colludes with.
+  ///
+  /// Both then vote, to each replica for the request that it was sent.
+  public let partner: ReplicaID?
 
   public init(shares: [Share] = [], votes: Bool = false) {
     self.shares = shares
     self.votes = votes
+    partner = nil
+  }
+
+  /// The plan of a backup that colludes with an equivocating primary.
+  public init(with partner: ReplicaID) {
+    (shares, votes) = ([], false)
+    self.partner = partner
   }
 }
 

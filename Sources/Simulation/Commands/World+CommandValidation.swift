@@ -10,6 +10,7 @@ extension World {
     case .deliver(let reference), .drop(let reference): _ = try place(of: reference)
     case .duplicate(let reference): _ = try findOrRecall(reference)
     case .alter(let reference, let alteration): try check(alteration, of: reference)
+    case .each(let action, let pattern): try check(action.command(on: .described(pattern)))
     case .ifAny(let inner): try checkIfAny(inner)
     case .among(let protocols, let inner): try check(inner, among: protocols)
     case .hold(let reference):

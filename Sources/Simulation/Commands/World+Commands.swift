@@ -37,7 +37,10 @@ extension World {
         }
         _ = processNextEvent(&traceEvents)
       }
-    default: try performOne(command, &traceEvents)
+    default:
+      for single in singleDeliveries(of: command) ?? [command] {
+        try performOne(single, &traceEvents)
+      }
     }
     return traceEvents
   }
@@ -85,7 +88,7 @@ extension World {
     case .step, .run, .runUntil: break
     case .among(let protocols, let inner):
       if protocols.contains(settings.protocol) { applyCommand(inner, &traceEvents) }
-    case .deliver, .drop, .duplicate, .hold, .release, .alter, .ifAny:
+    case .deliver, .drop, .duplicate, .hold, .release, .alter, .each, .ifAny:
       performOnMessage(command, &traceEvents)
     case .request(let client, let operation): submit(operation, by: client, &traceEvents)
     case .load(let interval): setLoad(interval)

@@ -8,6 +8,10 @@ extension World {
     case .ifAny(let inner):
       guard isThere(inner) else { return }
       performOnMessage(inner, &traceEvents)
+    case .each(let action, let pattern):
+      for envelope in copies(matching: pattern, for: action) {
+        performOnMessage(action.command(on: .number(envelope.id)), &traceEvents)
+      }
     case .alter(let reference, let alteration): alter(reference, alteration, &traceEvents)
     case .deliver(let reference):
       let place = checked(try place(of: reference))

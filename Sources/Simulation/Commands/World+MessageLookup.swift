@@ -76,7 +76,7 @@ extension World {
   func checkIfAny(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(
-        "`if any` applies only to commands that act on one message",
+        "`if any` applies only to commands that act on messages in flight",
         help: "write `drop COMMIT R1>R2 if any`")
     }
     if case .described(let pattern) = reference { try check(pattern) }
@@ -86,6 +86,7 @@ extension World {
   /// Whether there is a message to which this can be done.
   func isThere(_ command: Command) -> Bool {
     switch command {
+    case .each(let action, let pattern): !copies(matching: pattern, for: action).isEmpty
     case .duplicate(let reference): (try? findOrRecall(reference)) != nil
     case .hold(let reference): (try? find(reference, isHeld: false))?.envelope.isHeld == false
     case .release(let reference): (try? find(reference, isHeld: true))?.envelope.isHeld == true
@@ -95,12 +96,13 @@ extension World {
 }
 
 extension Command {
-  /// The message that it is about, where it is about one.
+  /// The message that it is about, or with `each` the description of all its copies.
   public var reference: MessageReference? {
     switch self {
     case .deliver(let reference), .drop(let reference), .duplicate(let reference),
       .hold(let reference), .release(let reference), .alter(let reference, _):
       reference
+    case .each(_, let pattern): .described(pattern)
     case .among(_, let inner): inner.reference
     default: nil
     }

@@ -16,7 +16,9 @@ extension ActiveFault.Behaviour: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .silence: fingerprint.combine(0)
-    case .equivocation(let plan): fingerprint.combine(1, plan.shares, plan.votes)
+    case .equivocation(let plan):
+      fingerprint.combine(1, plan.shares, plan.votes)
+      if let partner = plan.partner { fingerprint.combine(partner) }
     case .misconduct(let misconduct): fingerprint.combine(2, misconduct)
     }
   }

@@ -11,7 +11,7 @@ public struct ActiveFault: Sendable {
   }
 
   public let order: Behaviour
-  private(set) var adversary: any Adversary
+  var adversary: any Adversary
 
   init(_ order: Behaviour) {
     self.order = order
@@ -23,6 +23,7 @@ public struct ActiveFault: Sendable {
     adversary =
       switch order {
       case .silence: Silence()
+      case .equivocation(let plan) where plan.partner != nil: Accomplice()
       case .equivocation(let plan): Equivocator(plan)
       case .misconduct(let misconduct): misconduct.adversary
       }
@@ -32,7 +33,7 @@ public struct ActiveFault: Sendable {
   public var word: String {
     switch order {
     case .silence: "silent"
-    case .equivocation: "equivocates"
+    case .equivocation(let plan): plan.partner == nil ? "equivocates" : "colludes"
     case .misconduct(let misconduct): misconduct.kind.word
     }
   }

@@ -65,7 +65,7 @@ extension World {
   }
 
   /// What the adversaries in a replica add after it has taken a step.
-  mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+  mutating func sendUnpromptedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let one = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
     for index in activeFaults[one].indices {

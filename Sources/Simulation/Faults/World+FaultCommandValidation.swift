@@ -36,6 +36,7 @@ extension World {
 
   private func check(_ replica: ReplicaID, _ plan: Equivocation) throws(CommandError) {
     try checkIsUp(replica)
+    if let partner = plan.partner { try checkCollusion(of: replica, with: partner) }
     for share in plan.shares {
       try check(.client(share.request.client))
       for other in share.replicas { try check(.replica(other)) }

@@ -44,14 +44,14 @@ extension History.Action {
     case .step: "step"
     case .wait: "wait"
     case .skipped: "skipped"
-    case .command(let command): command.word
+    case .command(let command): command.branchName
     }
   }
 }
 
 extension Command {
   /// `crash-R2`: the first word of the command, and its replica or client.
-  fileprivate var word: String {
+  package var branchName: String {
     switch self {
     case .step: "step"
     case .run, .runUntil: "run"
@@ -61,7 +61,8 @@ extension Command {
     case .hold(let message): "hold\(message.word)"
     case .release(let message): "release\(message.word)"
     case .alter(let message, _): "alter\(message.word)"
-    case .ifAny(let command), .among(_, let command): command.word
+    case .each(let action, _): "\(action.rawValue)-each"
+    case .ifAny(let command), .among(_, let command): command.branchName
     case .request(let client, _): "request-\(client)"
     case .load(let interval): interval == nil ? "load-off" : "load"
     case .crash(let replica): "crash-\(replica)"

@@ -30,11 +30,26 @@ extension History {
     return recorded
   }
 
-  /// The actions on the present line from step 0 up to a step.
-  package func recordedActions(upTo last: Int) -> [RecordedAction] {
-    line(of: branch).filter { $0.first <= min($0.last, last) }.flatMap {
-      recordedActions(of: $0.branch, after: $0.first - 1, upTo: min($0.last, last))
+  /// The actions on the present line after one step and up to another.
+  package func recordedActions(after first: Int = 0, upTo last: Int) -> [RecordedAction] {
+    line(of: branch).filter { max($0.first, first + 1) <= min($0.last, last) }.flatMap {
+      recordedActions(of: $0.branch, after: max($0.first - 1, first), upTo: min($0.last, last))
     }
+  }
+
+  /// The commands on the present line up to a step, each with the step that it led to.
+  package func recordedCommands(upTo last: Int) -> [(step: Int, command: Command)] {
+    var (step, commands): (Int, [(step: Int, command: Command)]) = (0, [])
+    for action in recordedActions(upTo: last) {
+      if case .steps(let count) = action { step += count } else { step += 1 }
+      if case .command(let command) = action { commands.append((step, command)) }
+    }
+    return commands
+  }
+
+  /// The command that was given next on this line; nil if an event follows, or nothing.
+  package var nextCommand: Command? {
+    if case .command(let command)? = nextRecordedAction { command } else { nil }
   }
 
   /// What was done next on this line; nil at its end.

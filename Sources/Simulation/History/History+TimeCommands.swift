@@ -1,4 +1,4 @@
-internal import PBFT
+package import PBFT
 
 /// The verbs that move along a history.
 extension History {
@@ -63,7 +63,7 @@ extension History {
   }
 
   /// The last step of this line at or before an instant.
-  func latestStep(notAfter instant: Instant) -> Int {
+  package func latestStep(notAfter instant: Instant) -> Int {
     // Time never goes back, so the snapshot before it can be searched for by halves.
     let low: Int =
       (1..<step / Self.stride + 1).partitionPoint {

@@ -130,7 +130,9 @@ public struct History: Sendable {
       tell(try performAndRecord(.step))
     default:
       stoppedAt = nil
-      tell(try performAndRecord(.command(command)))
+      for single in world.singleDeliveries(of: command) ?? [command] {
+        tell(try performAndRecord(.command(single)))
+      }
     }
   }
 

@@ -145,7 +145,8 @@ extension Command {
   /// Whether it needs something that the protocol of this simulation does not have.
   fileprivate func isUnsupported(in world: World) -> Bool {
     switch self {
-    case .step, .run, .runUntil, .deliver, .drop, .duplicate, .hold, .release, .request, .load,
+    case .step, .run, .runUntil, .deliver, .drop, .duplicate, .hold, .release, .each, .request,
+      .load,
       .crash, .restart, .restartEmpty, .fire, .delay, .jitter, .holdLink, .cut, .lose,
       .duplicateLink, .heal, .partition, .misbehaveClient, .honestClient:
       false

@@ -63,6 +63,17 @@ public struct TraceEvent: Hashable, Sendable {
     /// What happened, whichever copy did it.
     public var ofEither: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
 
+    /// The recipient of the copy to which this happened.
+    package var recipient: Principal? {
+      switch ofEither {
+      case .send(_, _, _, let to, _), .receive(_, _, _, let to, _), .drop(_, _, _, let to, _),
+        .duplicate(_, _, _, _, let to, _),
+        .hold(_, _, _, let to), .release(_, _, _, let to, _), .alter(_, _, _, let to, _):
+        to
+      default: nil
+      }
+    }
+
     /// The copy of a message to which this happened.
     public var copy: (id: Int, message: Message)? {
       switch ofEither {

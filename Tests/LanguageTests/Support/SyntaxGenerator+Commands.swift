@@ -53,6 +53,7 @@ extension SyntaxGenerator {
     pick([
       .deliver(message()), .drop(message()), .duplicate(message()), .hold(message()),
       .release(message()), .alter(message(), alteration()),
+      .each(pick(CopyAction.allCases), link(of: pick(Message.Kind.allCases))),
     ])
   }
 
@@ -90,7 +91,8 @@ extension SyntaxGenerator {
       Equivocation.Share(
         generator.request(), [generator.replica()] + generator.some(2) { $0.replica() })
     }
-    return Equivocation(shares: shares, votes: coin())
+    return shares.isEmpty && coin()
+      ? Equivocation(with: replica()) : Equivocation(shares: shares, votes: coin())
   }
 
   private mutating func misconduct() -> FaultSpecification {

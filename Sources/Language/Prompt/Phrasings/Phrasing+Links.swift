@@ -104,6 +104,8 @@ extension Phrasing {
     Phrasing(
       "deliver", verbs: "deliver", ignoring: wires,
       [
+        "MANY FLOW": "deliver each $1 $2",
+        "MANY": "deliver each $1",
         "MESSAGE": "deliver $1",
         "all|everything": .unclear(
           "`deliver` takes one message, and `run` delivers them all", "run until idle;deliver $next"

@@ -10,6 +10,11 @@ struct Equivocator: Adversary {
   let plan: Equivocation
   /// The two stories, once it has told them.
   var told: SentProposals?
+  /// The backups that collude with it. With any, it splits only the other backups, and it votes.
+  var accomplices: [ReplicaID] = []
+  /// Whether it has sent its COMMITs for the conflicting proposals.
+  private var hasVoted: Bool = false
+  private var votes: Bool { plan.votes || !accomplices.isEmpty }
 
   /// The conflicting proposals that the primary has sent at one sequence number.
   struct SentProposals: Hashable, Sendable {
@@ -18,6 +23,30 @@ struct Equivocator: Adversary {
     /// The digest for each backup, by number; nil for those it has told nothing.
     let digests: [Digest?]
     let requests: [Request]
+
+    /// A COMMIT for each other replica, for the request that it was sent.
+    func commits(from replica: Replica) -> [AddressedMessage] {
+      votes(from: replica) {
+        .commit(
+          Commit(
+            view: view, sequence: sequence, digest: $0, replica: replica.id, by: replica.signer))
+      }
+    }
+
+    /// A PREPARE for each other replica, for the request that it was sent.
+    func prepares(from replica: Replica) -> [AddressedMessage] {
+      votes(from: replica) {
+        .prepare(
+          Prepare(
+            view: view, sequence: sequence, digest: $0, replica: replica.id, by: replica.signer))
+      }
+    }
+
+    private func votes(from replica: Replica, _ vote: (Digest) -> Message) -> [AddressedMessage] {
+      replica.settings.members.replicas.filter { $0 != replica.id }.compactMap { other in
+        digests[other.index].map { (vote($0), .replica(other)) }
+      }
+    }
   }
 
   init(_ plan: Equivocation) { self.plan = plan }
@@ -32,7 +61,7 @@ struct Equivocator: Adversary {
     _ message: Message, to recipient: Principal, from replica: Replica
   ) -> Message? {
     if let told {
-      guard plan.votes else { return nil }
+      guard votes else { return nil }
       switch message {
       case .prePrepare(_, let batch):
         // It does not propose either of the conflicting requests again.
@@ -57,6 +86,13 @@ struct Equivocator: Adversary {
   }
 
   mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+    let proposals: [AddressedMessage] = propose(as: replica)
+    guard let told, votes, !hasVoted else { return proposals }
+    hasVoted = true
+    return proposals + told.commits(from: replica)
+  }
+
+  private mutating func propose(as replica: Replica) -> [AddressedMessage] {
     guard told == nil, replica.isActive, replica.isPrimary, let shares = shares(for: replica)
     else { return [] }
     // The number that the honest code gave to the first of them.
@@ -81,18 +117,12 @@ struct Equivocator: Adversary {
     told = SentProposals(
       view: replica.view, sequence: slot.sequence, digests: digests,
       requests: shares.map(\.request))
-    guard plan.votes else { return messages }
-    for backup in replica.settings.members.replicas {
-      guard let digest = digests[backup.index] else { continue }
-      let commit = Commit(
-        view: replica.view, sequence: slot.sequence, digest: digest, replica: replica.id,
-        by: replica.signer)
-      messages.append((.commit(commit), .replica(backup)))
-    }
     return messages
   }
 
   func combineMemory(into fingerprint: inout Fingerprint) {
+    if !accomplices.isEmpty { fingerprint.combine(accomplices) }
+    if hasVoted, !plan.votes { fingerprint.combine(hasVoted) }
     fingerprint.combine(told != nil)
     guard let told else { return }
     fingerprint.combine(told.view, told.sequence, told.digests, told.requests)
@@ -103,9 +133,13 @@ struct Equivocator: Adversary {
     let known = replica.waiting.map(\.request)
     if plan.shares.isEmpty {
       guard known.count >= 2 else { return nil }
-      let backups = replica.settings.members.replicas.filter { $0 != replica.id }
+      let backups = replica.settings.members.replicas.filter {
+        $0 != replica.id && !accomplices.contains($0)
+      }
       let half = (backups.count + 1) / 2
-      return [(known[0], Array(backups.prefix(half))), (known[1], Array(backups.dropFirst(half)))]
+      return [
+        (known[0], backups.prefix(half) + accomplices), (known[1], Array(backups.dropFirst(half))),
+      ]
     }
     var shares: [(request: Request, replicas: [ReplicaID])] = []
     for share in plan.shares {

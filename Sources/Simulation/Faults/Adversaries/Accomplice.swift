@@ -1,0 +1,34 @@
+internal import PBFT
+
+/// A backup that colludes with an equivocating primary: it votes to each replica for the request that this replica
+/// was sent, and otherwise follows the protocol.
+struct Accomplice: Adversary {
+  /// The primary's conflicting proposals, once it has sent them.
+  private(set) var proposals: Equivocator.SentProposals?
+  private var hasVoted: Bool = false
+
+  mutating func learn(_ sent: Equivocator.SentProposals) {
+    if proposals != sent { (proposals, hasVoted) = (sent, false) }
+  }
+
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+  ) -> [Outgoing] {
+    guard let proposals, message.kind == .prepare || message.kind == .commit,
+      message.view == proposals.view, message.sequence == proposals.sequence
+    else { return [Outgoing(message)] }
+    return []
+  }
+
+  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+    guard let proposals, !hasVoted else { return [] }
+    hasVoted = true
+    return proposals.prepares(from: replica) + proposals.commits(from: replica)
+  }
+
+  func combineMemory(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(hasVoted)
+    guard let proposals else { return }
+    fingerprint.combine(proposals.view, proposals.sequence, proposals.digests)
+  }
+}

@@ -1,0 +1,63 @@
+package import PBFT
+
+/// Byzantine replicas that coordinate their equivocation, as the paper's adversary may (§2).
+extension World {
+  /// The plan by which a replica equivocates; nil if it does not.
+  package func equivocation(of replica: ReplicaID) -> Equivocation? {
+    for fault in activeFaults[replica.index] {
+      if case .equivocation(let plan) = fault.order { return plan }
+    }
+    return nil
+  }
+
+  /// The running replicas that collude with this one.
+  func accomplices(of primary: ReplicaID) -> [ReplicaID] {
+    guard byzantineMask.nonzeroBitCount > 1 else { return [] }
+    return machines.filter { !isCrashed($0) && equivocation(of: $0)?.partner == primary }
+  }
+
+  /// Sends what the adversaries of a replica add after its step, and what those that collude with it add.
+  mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+    let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
+    let accomplices: [ReplicaID] = accomplices(of: primary)
+    guard !accomplices.isEmpty, !isCrashed(primary) else {
+      return sendUnpromptedMessages(of: replica, &traceEvents)
+    }
+    update(Equivocator.self, of: primary) { $0.accomplices = accomplices }
+    sendUnpromptedMessages(of: primary, &traceEvents)
+    let sent: Equivocator.SentProposals? =
+      activeFaults[primary.index].lazy.compactMap { ($0.adversary as? Equivocator)?.told }.first
+    for accomplice in accomplices {
+      if let sent { update(Accomplice.self, of: accomplice) { $0.learn(sent) } }
+      sendUnpromptedMessages(of: accomplice, &traceEvents)
+    }
+  }
+
+  private mutating func update<Kind: Adversary>(
+    _ kind: Kind.Type, of replica: ReplicaID, _ change: (inout Kind) -> Void
+  ) {
+    for index in activeFaults[replica.index].indices {
+      guard var adversary = activeFaults[replica.index][index].adversary as? Kind else { continue }
+      change(&adversary)
+      activeFaults[replica.index][index].adversary = adversary
+    }
+  }
+
+  /// A replica can collude only in PBFT, and only with another one that equivocates by its own plan.
+  func checkCollusion(of replica: ReplicaID, with partner: ReplicaID) throws(CommandError) {
+    try check(.replica(partner))
+    guard supports(.certificates) else {
+      throw CommandError(
+        refusalForGuests, help: "one equivocating leader is enough: `equivocate \(partner) votes`")
+    }
+    guard partner != replica else {
+      throw CommandError(
+        "\(replica) cannot collude with itself", help: "name the equivocating primary")
+    }
+    guard let plan = equivocation(of: partner), plan.partner == nil else {
+      throw CommandError(
+        "\(partner) has no equivocation of its own to support",
+        help: "run `equivocate \(partner)` first")
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import PBFT
+import Simulation
+import Testing
+
+@Suite struct `Backups that collude with an equivocating primary` {
+  private func run(_ replicas: Int, accomplices: [Int]) throws -> TestCluster {
+    var cluster = TestCluster(cluster: try #require(Cluster(replicaCount: replicas)))
+    try cluster.perform(.equivocate(r0, Equivocation()))
+    for index in accomplices {
+      try cluster.perform(.equivocate(ReplicaID(index), Equivocation(with: r0)))
+    }
+    try cluster.request(alice, "a")
+    try cluster.request(bob, "b")
+    try cluster.run(8_000)
+    return cluster
+  }
+
+  @Test(arguments: [(4, [1]), (4, [2]), (4, [3]), (7, [1, 5]), (10, [2, 3, 9])])
+  func `cause a fork with f + 1 Byzantine replicas`(replicas: Int, accomplices: [Int]) throws {
+    #expect(
+      try run(replicas, accomplices: accomplices).world.violations.contains {
+        $0.invariant == .agreement
+      })
+  }
+
+  @Test(arguments: [(7, [1]), (7, [6]), (10, [2, 3])])
+  func `do no harm with f`(replicas: Int, accomplices: [Int]) throws {
+    let world = try run(replicas, accomplices: accomplices).world
+    #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstanding == nil })
+  }
+
+  @Test func `can begin after the conflicting proposals were sent`() throws {
+    var cluster = TestCluster()
+    try cluster.perform(.equivocate(r0, Equivocation()))
+    try cluster.request(alice, "a")
+    try cluster.request(bob, "b")
+    try cluster.run(60)
+    try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
+    try cluster.run(500)
+    #expect(cluster.world.violations.contains { $0.invariant == .agreement })
+  }
+
+  @Test func `need a partner that equivocates by its own plan`() throws {
+    var cluster = TestCluster()
+    #expect(
+      cluster.world.obstacle(to: .equivocate(r1, Equivocation(with: r0)))?.help
+        == "run `equivocate R0` first")
+    try cluster.perform(.equivocate(r0, Equivocation()))
+    try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
+    for (replica, partner) in [(r0, r0), (r2, r1), (r0, r1), (r2, ReplicaID(9))] {
+      #expect(cluster.world.obstacle(to: .equivocate(replica, Equivocation(with: partner))) != nil)
+    }
+  }
+}

@@ -1,0 +1,67 @@
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@Suite struct `A command for each matching copy` {
+  private func withCommitsInFlight() throws -> ScenarioHarness {
+    var run = try ScenarioHarness()
+    try run.play("request alice append x a\nrun until prepared 1 at all correct")
+    return run
+  }
+
+  @Test(
+    arguments: ["drop", "hold", "deliver"],
+    ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
+  func `leaves the state that one command for each copy leaves`(verb: String, pattern: String)
+    throws
+  {
+    var all = try withCommitsInFlight()
+    var single = all
+    guard
+      case .each(let action, let link) = try Command(
+        parsing: "\(verb) each \(pattern)", in: Vocabulary())
+    else {
+      Issue.record("\(pattern) was not read as a pattern")
+      return
+    }
+    let ids = all.world.inFlight.filter { link.matches($0.link) && $0.message.kind == .commit }.map(
+      \.id
+    ).sorted()
+    #expect(ids.count > 1 && action.rawValue == verb)
+    var world = all.world
+    _ = try world.perform(.each(action, link))
+    try all.play("\(verb) each \(pattern)")
+    for id in ids { try single.play("\(verb) #\(id)") }
+    #expect(
+      all.world.stateHash == single.world.stateHash && world.stateHash == single.world.stateHash)
+    #expect(all.world.step == single.world.step - (verb == "deliver" ? 0 : ids.count - 1))
+  }
+
+  @Test func `does not deliver the copies that its own deliveries cause`() throws {
+    var run = try ScenarioHarness()
+    try run.play(
+      "request alice append x a\ndrop REQUEST alice>R0\nfire alice retry\ndeliver each REQUEST")
+    #expect(run.world.inFlight.count { $0.message.kind == .request && $0.to == .replica(r0) } == 3)
+  }
+
+  @Test(arguments: ["drop", "hold", "deliver", "release"])
+  func `is refused without a match, unless it ends in if any`(verb: String) throws {
+    var run = try withCommitsInFlight()
+    let before = run.world.stateHash
+    #expect(throws: CommandError.self) { try run.play("\(verb) each NEW-VIEW") }
+    try run.play("\(verb) each NEW-VIEW if any")
+    #expect(run.world.stateHash == before)
+  }
+
+  @Test func `is not allowed where an exercise counts commands`() throws {
+    let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")
+    let assignment = try #require(scenario.exercise?.assignment)
+    #expect(
+      assignment.obstacle(to: try Command(parsing: "drop each COMMIT if any", in: Vocabulary()))
+        != nil)
+    #expect(
+      assignment.obstacle(to: try Command(parsing: "drop COMMIT *>*", in: Vocabulary())) == nil)
+  }
+}
