@@ -245,6 +245,7 @@ private struct DeliveryTracker {
         pattern.from == sending.from || pattern.from == nil
           ? pattern.only.kind == sending.copies.first?.sent.kind : false
       }
+    case .each(let action, let pattern): isMeant(by: action.command(on: .described(pattern)))
     case .ifAny(let inner), .among(_, let inner): isMeant(by: inner)
     default: false
     }

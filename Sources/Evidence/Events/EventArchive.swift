@@ -11,6 +11,7 @@ public struct EventArchive: Sendable {
   public enum Subject: Hashable, Sendable {
     /// VIEW-CHANGE and NEW-VIEW messages on all their ways, views begun and entered, timers that ran out, crashes
     /// and restarts, what was fetched, VIEW-CHANGE-ACKs received, rollbacks, and rules switched on and off.
+    /// Under VR and Multi-Paxos, the messages of a view change or election, and what a new leader re-proposes.
     case viewChanges
     /// Proposals, votes and CHECKPOINTs that were kept, refused or lost, and whatever became of replies.
     case strayVotes
@@ -50,7 +51,7 @@ public struct EventArchive: Sendable {
     }
     var trail = trail
     trail.follow(history, atMost: parts) { those in
-      for traceEvent in those where isWanted(traceEvent.kind.ofEither) {
+      for traceEvent in those where isWanted(traceEvent.kind.ofEither, among: those) {
         if let topic = topic(of: traceEvent) {
           positions[topic, default: []].append(traceEvents.count)
         }
@@ -82,16 +83,19 @@ public struct EventArchive: Sendable {
     return message?.sequence.map(Topic.sequence)
   }
 
-  private func isWanted(_ kind: TraceEvent.Kind) -> Bool {
+  private func isWanted(_ kind: TraceEvent.Kind, among step: [TraceEvent]) -> Bool {
     switch subject {
     case .viewChanges:
       switch kind {
       case .send(_, .fetch, _, _, _), .fault(.rule): return true
+      case .send(_, let message, _, _, _) where message.kind == .accept:
+        return step.contains { if case .observed(_, .view) = $0.kind { true } else { false } }
       case .send(_, let message, _, _, _), .receive(_, let message, _, _, _),
         .drop(_, let message, _, _, _), .observed(_, .judgedLater(let message, _)),
         .hold(_, let message, _, _), .release(_, let message, _, _, _),
         .alter(_, let message, _, _, _), .duplicate(_, _, let message, _, _, _):
         if case .receive = kind, message.kind == .viewChangeAck { return true }
+        if case .benign(let other) = message { return other.isOfViewChange }
         return message.kind == .viewChange || message.kind == .newView
       case .observed(_, .view), .observed(_, .rolledBack), .crash, .restart: return true
       case .timerFired(_, let name): return name == .viewChange
@@ -115,4 +119,14 @@ public struct EventArchive: Sendable {
 extension Message.Kind {
   /// A proposal or a vote of the normal case (§4.2).
   fileprivate var isVote: Bool { self == .prePrepare || self == .prepare || self == .commit }
+}
+
+extension CrashTolerantMessage {
+  /// Whether it belongs to a view change of VR or to phase 1 of Multi-Paxos.
+  var isOfViewChange: Bool {
+    switch content {
+    case .startViewChange, .doViewChange, .startView, .ask, .promise: true
+    default: false
+    }
+  }
 }

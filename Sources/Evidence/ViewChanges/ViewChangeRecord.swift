@@ -9,6 +9,8 @@ package struct ViewChangeRecord: Sendable {
   package private(set) var viewChanges: [TrackedMessage<ViewChange>] = []
   /// Every NEW-VIEW for it, the first first; what a liar made and kept back comes last.
   package private(set) var newViews: [TrackedMessage<NewView>] = []
+  /// Its messages under VR or Multi-Paxos.
+  private(set) var crashTolerant: CrashTolerantViewChange
   /// When each replica asked for it, and why.
   package private(set) var asked: [Initiation?]
   /// When each replica entered it, at which step, and with which O.
@@ -67,6 +69,7 @@ package struct ViewChangeRecord: Sendable {
     crashed = Array(repeating: nil, count: count)
     movedOn = Array(repeating: nil, count: count)
     fired = Array(repeating: -1, count: count)
+    crashTolerant = CrashTolerantViewChange(view: view, count: count)
     for traceEvent in past where traceEvent.step <= world.step { take(traceEvent) }
     addUntravelled(world)
     if usesMACs { removeUnusedVersions() }
@@ -75,6 +78,9 @@ package struct ViewChangeRecord: Sendable {
   }
 
   private mutating func take(_ traceEvent: TraceEvent) {
+    if case .benign(let message)? = traceEvent.kind.copy?.message {
+      return crashTolerant.take(traceEvent, about: message)
+    }
     switch traceEvent.kind {
     case .send(let id, let message, _, .replica(let to), let arrives):
       send(id, message, to, arrives, traceEvent)

@@ -65,12 +65,14 @@ extension EventFormatter {
     let does = row.proposed.map { name(of: $0) }
     switch (does, should) {
     case (nil, let should?):
-      return ["wrong: O omits this seq, but V requires \(should)", "omitted: must be \(should)"]
+      return [
+        "the NEW-VIEW omits this seq, but V requires \(should)", "omitted: must be \(should)",
+      ]
     case (let does?, let should?):
       return [
-        "wrong: O proposes \(does), but V requires \(should)", "wrong: must be \(should)",
+        "the NEW-VIEW proposes \(does), but V requires \(should)", "must be \(should)",
       ]
-    default: return ["wrong: V does not justify this entry", "wrong: not in V"]
+    default: return ["V does not justify this entry", "not in V"]
     }
   }
 }

@@ -39,19 +39,8 @@ extension ViewChangeFormatter {
 
   // MARK: One VIEW-CHANGE
 
-  /// How many VIEW-CHANGE-ACKs the new primary has for a VIEW-CHANGE.
-  package func acknowledgementTally(of viewChange: ViewChange) -> String {
-    let need: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
-    guard viewChange.replica != primary, need > 0 else { return "-" }
-    // Acknowledgements beyond those needed make no difference; the details name them all.
-    return
-      "\(min(viewChangeRecord.acknowledgers(of: viewChange, in: world).count, need)) of \(need)"
-  }
-
   /// C, P, Q and the acknowledgements of a VIEW-CHANGE in full.
-  package func details(of sent: TrackedMessage<ViewChange>, _ claims: Claims) -> [(
-    label: String, text: String
-  )] {
+  func details(of sent: TrackedMessage<ViewChange>, _ claims: Claims) -> [String] {
     func requests(_ entries: [Claims.Entry]) -> String {
       entries.isEmpty
         ? "nothing"
@@ -62,21 +51,19 @@ extension ViewChangeFormatter {
     let checkpoints: [String] = claims.checkpoints.map {
       "\($0.sequence.number) (state digest \($0.digest.description.prefix(8)))"
     }
-    var lines: [(label: String, text: String)] = [
-      (
-        "h = \(claims.low.number)  ",
-        "C claims checkpoint\(checkpoints.count == 1 ? "" : "s") \(EventFormatter.list(checkpoints))"
-      ),
-      ("P claims as prepared: ", requests(claims.prepared)),
-      ("Q claims as pre-prepared: ", requests(claims.prePrepared)),
+    var lines: [String] = [
+      "h = \(claims.low.number), C claims checkpoint\(checkpoints.count == 1 ? "" : "s") "
+        + EventFormatter.list(checkpoints),
+      "P claims as prepared: " + requests(claims.prepared),
+      "Q claims as pre-prepared: " + requests(claims.prePrepared),
     ]
     let need: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
     if sent.sender != primary, need > 0 {
       let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(of: sent.content, in: world)
-      lines.append(("acknowledged to \(primary) by ", counted(acknowledgers, need)))
+      lines.append("acknowledged to \(primary) by " + counted(acknowledgers, need))
     }
     if !sent.content.isOfAuthor {
-      lines.append(("forged: ", "the MACs were not made with the keys of \(sent.sender)"))
+      lines.append("forged: the MACs were not made with the keys of \(sent.sender)")
     }
     return lines
   }

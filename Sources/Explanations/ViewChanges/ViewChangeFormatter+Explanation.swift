@@ -56,21 +56,4 @@ extension ViewChangeFormatter {
   private func unless(_ rule: Rule, _ instead: String, _ text: String) -> String {
     isOff(rule) ? "\(instead) (Rule \(rule.name) is disabled.)" : text
   }
-
-  /// The same in one breath.
-  package var summary: String {
-    let ask =
-      isOff(.timeout)
-      ? "Backups ignore timeouts (rule timeout is disabled)"
-      : "A backup that times out sends VIEW-CHANGE"
-    let join =
-      isOff(.join)
-      ? "No replica joins (rule join is disabled)"
-      : "A replica that receives \(need(.join)) of these joins in"
-    let check =
-      isOff(.newViewComputed)
-      ? "no backup checks (rule new-view-computed is disabled)" : "every backup checks"
-    return
-      "\(ask). \(join). \(primary) collects \(need(.newView).now) and sends a NEW-VIEW, which \(check)."
-  }
 }

@@ -13,92 +13,43 @@ extension ViewChangeFormatter {
     return "\(sent.sender)\(mark)" + (differs ? " (\(sent.number + 1))" : "")
   }
 
-  /// The replicas that have sent none, each with the reason, the longest text first.
-  package var silent: [(id: ReplicaID, why: [String])] {
-    members.compactMap { id in
-      guard !viewChangeRecord.viewChanges.contains(where: { $0.sender == id }) else { return nil }
-      switch viewChangeRecord.progress(of: id, in: world) {
-      case .crashed(let since):
-        let when = since.map { " at \($0.rounded) s" } ?? ""
-        let enough =
-          "; \(need(.newView).now) of \(settings.members.cluster.replicaCount) replicas are needed"
-        return (id, ["crashed\(when)\(enough)", "crashed\(when)", "crashed"])
-      case .beyond(let view, let isActive):
-        return (id, ["\(isActive ? "is in" : "is changing to") view \(view.name)"])
-      case .works: return (id, ["entered \(name) without sending a VIEW-CHANGE"])
-      case .notAsked(let lower, true, _, _) where world.leads(id):
-        let leads = "has sent no VIEW-CHANGE and is the primary of view \(lower.name)"
-        return (
-          id,
-          [
-            "\(leads); \(timer(id))", "\(leads); \(shortTimer(id))", leads,
-            "has sent no VIEW-CHANGE",
-          ]
-        )
-      default:
-        return (
-          id,
-          [
-            "has sent no VIEW-CHANGE; \(timer(id))", "has sent no VIEW-CHANGE; \(shortTimer(id))",
-            "has sent no VIEW-CHANGE",
-          ]
-        )
-      }
-    }
-  }
-
-  /// Where the second copy of a replica stands, the longest way to say it first; nil where there is none.
-  package func secondCopy(_ id: ReplicaID) -> [String]? {
+  /// Where the second copy of a replica stands; nil where there is none.
+  func secondCopy(_ id: ReplicaID) -> String? {
     world.twin(of: id).map { own in
-      let number = own.view.name
       if own.isActive {
-        let leads = own.isPrimary ? "is the primary of" : "is a backup in"
-        return ["(the second copy) \(leads) view \(number)", "\(leads) view \(number)"]
+        return
+          "(the second copy) \(own.isPrimary ? "is the primary of" : "is a backup in") view \(own.view.name)"
       }
-      let have = own.viewChanges.count { $0.view >= own.view }
-      return [
-        "(the second copy) is changing to view \(number) and has \(have) of "
-          + "\(settings.needs.quorum) VIEW-CHANGEs",
-        "changing to view \(number), has \(have) of \(settings.needs.quorum)",
-      ]
+      let have: Int = own.viewChanges.count { $0.view >= own.view }
+      return
+        "(the second copy) is changing to view \(own.view.name) and has \(have) of \(settings.needs.quorum) VIEW-CHANGEs"
     }
   }
 
-  /// Who has refused which VIEW-CHANGE by which rule, and whether the last step has decided it.
-  package var refusedAsks: [(text: String, isNew: Bool)] {
-    var told: [(text: String, isNew: Bool)] = []
-    for sent in viewChangeRecord.viewChanges {
-      for id in members {
-        let arrival = sent.arrival(at: id)
-        guard let finding = arrival.fate.refusal else { continue }
-        let sentence =
-          "\(id) rejects the VIEW-CHANGE from \(sender(sent)): \(formatter.sentence(finding))"
-        told.append((sentence, arrival.step == world.step))
+  /// Which replica has rejected which VIEW-CHANGE, and by which rule.
+  var refusedAsks: [String] {
+    viewChangeRecord.viewChanges.flatMap { sent in
+      members.compactMap { id in
+        sent.arrival(at: id).fate.refusal.map {
+          "\(id) rejects the VIEW-CHANGE from \(sender(sent)): \(formatter.sentence($0))"
+        }
       }
     }
-    return told
   }
 
-  /// Who has refused a NEW-VIEW, and why; what is wrong with it, before anybody has.
-  ///
-  /// With each: whether the last step has decided it.
-  package func refusals(_ derivation: NewViewDerivation) -> [(text: String, isNew: Bool)] {
+  /// Which replicas have rejected a NEW-VIEW, and why; before any has, what is wrong with it.
+  func refusals(_ derivation: NewViewDerivation) -> [String] {
     guard let newView = derivation.newView else { return [] }
-    var told: [(sentence: String, by: [ReplicaID], isNew: Bool)] = []
-    for id in members {
-      let arrival = newView.arrival(at: id)
-      guard let finding = arrival.fate.refusal else { continue }
-      let sentence = formatter.sentence(finding)
-      let place = told.firstIndex { $0.sentence == sentence } ?? told.count
-      if place == told.count { told.append((sentence, [], false)) }
-      told[place].by.append(id)
-      told[place].isNew = told[place].isNew || arrival.step == world.step
+    let rejections: [(replica: ReplicaID, reason: String)] = members.compactMap { id in
+      newView.arrival(at: id).fate.refusal.map { (id, formatter.sentence($0)) }
     }
-    let texts = told.map { ("rejected by \(list($0.by)): \($0.sentence)", $0.isNew) }
+    let texts: [String] = rejections.map(\.reason).uniqued().map { reason in
+      "rejected by \(list(rejections.filter { $0.reason == reason }.map(\.replica))): \(reason)"
+    }
     let flaw: String =
       derivation.isDecided
       ? "O differs from the set that V requires" : "the claims in V do not decide O"
-    return texts.isEmpty && !derivation.isRight ? [(flaw, false)] : texts
+    return texts.isEmpty && !derivation.isRight ? [flaw] : texts
   }
 
   /// The reason of the choice, and whether the new primary can propose it at once, or could.

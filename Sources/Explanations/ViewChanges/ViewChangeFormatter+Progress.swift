@@ -26,7 +26,7 @@ extension ViewChangeFormatter {
       if let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).counts }) {
         let what =
           !viewChangeRecord.isChecked(at: accepted.arrival(at: id).step, in: world)
-          ? "accepted the NEW-VIEW unchecked (the rule was disabled)"
+          ? "accepted \(viewChangeRecord.derivation(of: accepted, in: world).isRight ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
           : "verified O against V"
         return "\(what) and entered \(name)\(when)"
       }
@@ -67,20 +67,6 @@ extension ViewChangeFormatter {
     }
   }
 
-  /// What it made of O, in short.
-  func verdict(_ id: ReplicaID) -> String {
-    guard let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).counts })
-    else {
-      return ""
-    }
-    if viewChangeRecord.isChecked(at: accepted.arrival(at: id).step, in: world) {
-      return "\(marks.done) verified O, "
-    }
-    // A replica that does not compute O again may have received another one.
-    return viewChangeRecord.derivation(of: accepted, in: world).isRight
-      ? "O unchecked, " : "\(marks.refused) accepted a wrong O, "
-  }
-
   private func misbehaving(_ id: ReplicaID) -> String {
     world.misbehaviour(of: id) == nil ? "" : " because it is faulty"
   }
@@ -99,7 +85,7 @@ extension ViewChangeFormatter {
     }
     let texts = (coming + lacks.filter { $0.due == nil }).map(\.text)
     if count == 1 { return texts.joined(separator: " or ") }
-    return (texts.count > count ? "\(count) of " : "") + texts.joined(separator: ", ")
+    return (texts.count > count ? "\(count) more, from " : "") + texts.joined(separator: ", ")
   }
 
   /// Why a VIEW-CHANGE is not there, in a word or two.

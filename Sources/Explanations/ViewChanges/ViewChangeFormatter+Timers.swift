@@ -59,19 +59,6 @@ extension ViewChangeFormatter {
     return "timer off (\(formatter.why(rest)))"
   }
 
-  func shortTimer(_ id: ReplicaID) -> String {
-    guard let own = running(id) else { return "" }
-    guard let due = timerDeadline(id) else {
-      return "timer off" + (hasOwnTimeout(own) ? ", \(patience(own))" : "")
-    }
-    if case .runs(.request) = own.timerState {
-      return "\(purpose(own)) expires at \(due.rounded) s"
-    }
-    return isOff(.timeout)
-      ? "its timer expires at \(due.rounded) s"
-      : "will request view \(own.view.next.name) at \(due.rounded) s"
-  }
-
   /// All about its timer, and what waits there.
   package func timerDetails(_ id: ReplicaID) -> [String] {
     guard let own = world.pbft(id) else { return [] }

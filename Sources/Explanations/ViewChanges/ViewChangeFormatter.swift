@@ -16,11 +16,10 @@ package struct ViewChangeFormatter: Sendable {
 
   /// The symbols that replace words where space is short.
   package struct Symbols: Sendable {
-    let done, refused, onItsWay, faulty: String
+    let done, refused, faulty: String
 
-    package init(done: String, refused: String, onItsWay: String, faulty: String) {
-      (self.done, self.refused) = (done, refused)
-      (self.onItsWay, self.faulty) = (onItsWay, faulty)
+    package init(done: String, refused: String, faulty: String) {
+      (self.done, self.refused, self.faulty) = (done, refused, faulty)
     }
   }
 
@@ -62,8 +61,8 @@ package struct ViewChangeFormatter: Sendable {
       ? "\(view.place) mod \(settings.members.cluster.replicaCount)" : "permuted order"
   }
 
-  /// How far the change has come, in a sentence or two.
-  package func states(byName: Bool = true) -> String {
+  /// How far the change has come, in a sentence or two; the new primary's count can be left to another line.
+  func states(byName: Bool = true, withPrimary: Bool = true) -> String {
     guard hasBegun else {
       return "No view change yet. \(reasonToAsk)"
     }
@@ -93,8 +92,9 @@ package struct ViewChangeFormatter: Sendable {
     if asked.count < join.now {
       return isOff(.join)
         ? "\(told). No other replica will join, because rule join is disabled."
-        : "\(told). Other replicas join only when they have \(join) VIEW-CHANGEs."
+        : "\(told). Others join only when they have \(join) VIEW-CHANGEs."
     }
+    if !withPrimary { return "\(told)." }
     if case .obstructed(let obstacle) = viewChangeRecord.progress(of: primary, in: world) {
       return "\(told). \(primary) \(state(obstacle))."
     }
@@ -124,7 +124,7 @@ package struct ViewChangeFormatter: Sendable {
     guard sent > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
     let versions: String = sent > 1 ? "\(sent) different NEW-VIEWs" : "NEW-VIEW"
     let inView: String = entered.isEmpty ? "No replica" : replicaNames(entered, byName, list)
-    var parts: [String] = ["\(versions) sent at \(newView.time.rounded) s"]
+    var parts: [String] = ["\(versions) sent" + (byName ? " at \(newView.time.rounded) s" : "")]
     let others = members.filter { !entered.contains($0) }
     func those(_ fits: (DeliveryStatus.Category) -> Bool) -> [ReplicaID] {
       others.filter { id in

@@ -1,0 +1,151 @@
+package import Evidence
+internal import Language
+package import PBFT
+package import Simulation
+
+/// The words of a `ViewChangeTable` in the terms of its protocol: its title, stages, headings and cells.
+///
+/// A list of strings holds several wordings, the longest first.
+package struct ViewChangeCaptions: Sendable {
+  let table: ViewChangeTable
+  let world: World
+  let formatter: EventFormatter
+  /// Nil under VR and Multi-Paxos.
+  let pbft: ViewChangeFormatter?
+
+  package init(
+    _ table: ViewChangeTable, in world: World, _ formatter: EventFormatter,
+    _ symbols: ViewChangeFormatter.Symbols
+  ) {
+    (self.table, self.world, self.formatter) = (table, world, formatter)
+    pbft =
+      world.supports(.certificates)
+      ? ViewChangeFormatter(table.record, in: world, hasBegun: table.hasBegun, formatter, symbols)
+      : nil
+  }
+
+  var known: ReplicationProtocol { world.settings.protocol }
+  var viewName: String { "\(known.terms.view) \(table.view.name)" }
+  var need: VoteRequirement { world.settings(of: table.view).need(.newView) }
+
+  /// The name of the table, and what follows it.
+  package var title: (name: String, facts: [String]) {
+    let reports: String = known.viewChangeVoteKind.plural
+    guard let primary = table.primary else {
+      return ("Next election", [": a candidate needs \(need.now) \(reports)", ""])
+    }
+    let name: String =
+      known.hasBallots
+      ? "Election of \(viewName)" : "\(table.hasBegun ? "Change" : "Next change") to \(viewName)"
+    let who: String = ": \(known.hasBallots ? "candidate" : "new primary") \(primary)"
+    let long: [String] =
+      pbft.map {
+        ["\(who) (\($0.order)) needs \(need) \(reports)", "\(who) needs \(need) \(reports)"]
+      } ?? []
+    return (
+      name, long + ["\(who) needs \(need.now) \(reports)", "\(who) needs \(need.now)", who, ""]
+    )
+  }
+
+  /// The names of the four stages.
+  package var stages: [[String]] {
+    switch known {
+    case .pbft:
+      [
+        ["time out", "collect VIEW-CHANGEs", "send NEW-VIEW", "check and enter"],
+        ["time out", "collect", "NEW-VIEW", "enter"],
+      ]
+    case .vr:
+      [
+        ["time out", "announce the change", "collect logs", "start the view"],
+        ["time out", "announce", "collect", "start"],
+      ]
+    case .paxos:
+      [
+        ["time out", "send PREPARE", "collect PROMISEs", "lead and re-propose"],
+        ["time out", "PREPARE", "collect", "lead"],
+      ]
+    }
+  }
+
+  /// The two lines above the senders.
+  package var senderHeading: [String] {
+    [known.viewChangeVoteKind.rawValue, pbft == nil ? "from" : "from (V)"]
+  }
+
+  /// The two lines above the checkpoints or last normal views; none in Multi-Paxos.
+  package var baseHeading: [String] {
+    known.hasBallots ? [] : pbft == nil ? ["normal", "view"] : ["check-", "point"]
+  }
+
+  /// The line above the sequence numbers; it says what they are if their own headings have no room for that.
+  package func entryHeading(namesSequences: Bool) -> [String] {
+    let (verb, unit): (String, String) =
+      switch known {
+      case .pbft: ("prepared", "view")
+      case .vr: ("log", "")
+      case .paxos: ("accepted", "ballot")
+      }
+    let name: String = verb + (namesSequences ? " at seq" : "")
+    guard !unit.isEmpty else { return [name] }
+    let symbol: [String] = pbft == nil || namesSequences ? [] : ["prepared, P (in view)"]
+    return symbol + ["\(name) (in \(unit))", "\(name) (\(unit))", name]
+      + (namesSequences ? ["at seq", "seq"] : [verb])
+  }
+
+  /// The line above the recipients of one kind of message.
+  package func deliveryHeading(_ kind: Message.Kind) -> [String] {
+    guard pbft == nil else { return ["delivery"] }
+    return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
+  }
+
+  /// The first sequence number at which the reports disagree, leave a gap, or differ from the NEW-VIEW.
+  package var disputedSequence: SequenceNumber? {
+    table.derivations.first?.rows.first(where: isDisputed)?.sequence
+  }
+
+  /// The name of a row below the line.
+  package func name(ofResult index: Int) -> String {
+    let name: String =
+      known.hasBallots
+      ? "re-proposed" : known.viewChangeKinds[known.viewChangeKinds.count - 1].rawValue
+    return table.results.count > 1 ? "\(name) \(index + 1)" : pbft == nil ? name : "\(name) (O)"
+  }
+
+  /// A row's status in a word or two.
+  package func word(for row: ViewChangeTable.Row) -> String {
+    if row.isUnused { return pbft == nil ? "not used" : "not in V" }
+    return switch row.status {
+    case .timedOut: "timed out"
+    case .joined: "joined"
+    case .forged: "forged"
+    case .sentByTwin: "2nd copy"
+    case .notAsked: table.isAbandoned ? "never asked" : "not yet"
+    case .crashed: "crashed"
+    case .entered: known.hasBallots ? "promised" : "entered"
+    case .movedOn(let view): "in \(known.terms.view) \(view.name)"
+    case .provisional: row.hasEntries ? "(so far)" : ""
+    case .sent: "from \(row.sender)"
+    case .withheld: "(withheld)"
+    }
+  }
+
+  /// What has become of a copy, in a word or two; empty if none was sent.
+  package func word(for delivery: ViewChangeTable.Delivery) -> String {
+    if delivery.needsAcknowledgement { return "needs ACK" }
+    let isResult: Bool = delivery.kind == .newView || delivery.kind == .startView
+    return switch (delivery.record.fate, delivery.record.fate.mark) {
+    case (.own, _): "own"
+    case (.gone, _): "forgotten"
+    case (_, .onItsWay): "in flight"
+    case (_, .held): "held"
+    case (_, .counts): isResult ? "entered" : "arrived"
+    case (_, .kept): isResult ? "checking" : "buffered"
+    case (_, .refused): "rejected"
+    case (_, .lost): "lost"
+    case (_, .late): "too late"
+    case (_, .withheld): "withheld"
+    case (_, .absent), (_, .unknown): ""
+    }
+  }
+}

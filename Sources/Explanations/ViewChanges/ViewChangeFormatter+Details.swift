@@ -1,0 +1,191 @@
+package import Evidence
+internal import Language
+package import PBFT
+internal import Simulation
+
+/// Every fact of a PBFT view change, one on each line, for the details window and for plain mode.
+extension ViewChangeFormatter {
+  /// The whole view change.
+  package func lines(_ derivations: [NewViewDerivation]) -> [String] {
+    let title: String =
+      "the primary of \(name) is \(primary) (\(order)), which needs \(need(.newView)) VIEW-CHANGEs"
+    let replicas: [String] = members.flatMap(standing)
+    guard hasBegun else { return [title, states()] + explanation + replicas }
+    return [title, states()] + viewChangeRecord.viewChanges.flatMap(lines) + refusedAsks
+      + rollbacks.map { $0[0] } + derivations.flatMap(lines) + replicas
+  }
+
+  /// What a replica and its second copy wait for, and its timer.
+  package func standing(of id: ReplicaID) -> [String] {
+    ["\(id) " + [sentence(id), timer(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
+      + (secondCopy(id).map { ["\(id)' \($0)"] } ?? [])
+  }
+
+  /// A VIEW-CHANGE: why it was sent, its h, C and P, and where it has arrived.
+  package func lines(_ sent: TrackedMessage<ViewChange>) -> [String] {
+    let origin: String =
+      viewChangeRecord.initiation(of: sent, in: world).map {
+        "sent at \($0.time.rounded) s, "
+          + ($0.byTimer ? "after its timer expired" : "to join a view change in progress")
+      } ?? "sent at \(sent.time.rounded) s"
+      + (viewChangeRecord.isForged(sent, in: world) ? ", forged" : "")
+    let contents: [String] =
+      sent.content.claims.map { details(of: sent, $0) } ?? certificates(in: sent)
+    return ([origin] + contents + [deliveries(of: sent, to: members)]).map {
+      "VIEW-CHANGE from \(sender(sent)): \($0)"
+    }
+  }
+
+  private func certificates(in sent: TrackedMessage<ViewChange>) -> [String] {
+    let stable = sent.content.stable
+    let signers: [ReplicaID] = stable.checkpoints.map(\.replica).sorted()
+    let proof: String =
+      signers.isEmpty
+      ? "C is empty, because the initial state needs no proof"
+      : "C has CHECKPOINTs from \(list(signers)) for state digest "
+        + (stable.digest.map { String($0.description.prefix(8)) } ?? "(none)")
+    var lines: [String] = ["h = \(stable.sequence.number), \(proof)"]
+    if sent.content.prepared.isEmpty {
+      lines.append("P is empty, because no request above h has prepared")
+    }
+    lines += sent.content.prepared.map { "P has \($0.sequence.label) = \(text(of: $0))" }
+    let signature: Signature = sent.content.signature
+    if signature.signedBy != .replica(sent.sender) {
+      let verb: String = signature.authenticator.isEmpty ? "signed" : "authenticated"
+      lines.append(
+        "the message claims to be from \(sent.sender) but is \(verb) by "
+          + (signature.signedBy?.description ?? "no known key"))
+    }
+    return lines
+  }
+
+  private func text(of proof: PreparedProof) -> String {
+    "\(formatter.name(of: proof.digest)), prepared in view \(proof.view.name) (PRE-PREPARE from "
+      + "\(proof.prePrepare.replica), PREPAREs from \(list(proof.prepares.map(\.replica).sorted())))"
+  }
+
+  private func deliveries<Content>(of sent: TrackedMessage<Content>, to replicas: [ReplicaID])
+    -> String
+  {
+    replicas.map { "\($0) \(words(sent.arrival(at: $0)))" }.joined(separator: ", ")
+  }
+
+  // MARK: The NEW-VIEW
+
+  /// V, where O starts and ends, where the NEW-VIEW has arrived, and each entry of O with its reason.
+  package func lines(_ derivation: NewViewDerivation) -> [String] {
+    guard !derivation.members.isEmpty || derivation.newView != nil else {
+      return [withoutViewChanges]
+    }
+    var lines: [String] = [heading(derivation)] + bounds(derivation)
+    if let sent = derivation.newView {
+      lines.append("NEW-VIEW: " + deliveries(of: sent, to: members.filter { $0 != sent.sender }))
+    }
+    lines += refusals(derivation)
+    if derivation.rows.isEmpty, derivation.isDecided { lines.append(nothingToPropose) }
+    lines += derivation.rows.flatMap { self.lines($0, derivation) }
+    let last: SequenceNumber = derivation.decision?.rows.last?.sequence ?? derivation.selection.maxS
+    if let shown = derivation.rows.last, last > shown.sequence {
+      lines.append("and so on up to \(last.label)")
+    }
+    return lines
+  }
+
+  var nothingToPropose: String {
+    settings.usesMACs
+      ? "O is empty: V claims nothing as prepared above the checkpoint"
+      : "O is empty: V has no prepared certificate above min-s"
+  }
+
+  private var withoutViewChanges: String {
+    if !viewChangeRecord.heldByPrimary(in: world).isEmpty {
+      return "The new primary \(primary) has no acknowledged VIEW-CHANGE yet."
+    }
+    return world.isCrashed(primary)
+      ? "\(primary), which would send the NEW-VIEW, has crashed."
+      : "The new primary \(primary) has no VIEW-CHANGE for \(name) yet."
+  }
+
+  private func heading(_ derivation: NewViewDerivation) -> String {
+    let lead: String
+    if let sent = derivation.newView {
+      let index: Int =
+        viewChangeRecord.newViews.firstIndex {
+          $0.sender == sent.sender && $0.number == sent.number
+        } ?? 0
+      let title: String = viewChangeRecord.newViews.count > 1 ? "NEW-VIEW \(index + 1)" : "NEW-VIEW"
+      lead =
+        sent.isKeptBack
+        ? "\(title) withheld by \(sent.sender)"
+        : "\(title) from \(sent.sender) at \(sent.time.rounded) s"
+    } else if !derivation.isDecided {
+      lead = "No NEW-VIEW yet"
+    } else {
+      let isTooLate: Bool = world.isCrashed(primary) || world.summary(of: primary).view > view
+      lead = isTooLate ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
+    }
+    let isFiltered: Bool = derivation.decision != nil && derivation.newView == nil
+    return "\(lead): V = \(isFiltered ? "acknowledged " : "")VIEW-CHANGEs of "
+      + "\(names(derivation.members.map(\.replica).sorted())), O = PRE-PREPAREs"
+  }
+
+  private func bounds(_ derivation: NewViewDerivation) -> [String] {
+    if let decision = derivation.decision {
+      return checkpointChoice(decision, of: derivation.members.count).map { $0[0] }
+    }
+    let (low, high): (Int, Int) = (
+      derivation.selection.minS.number, derivation.selection.maxS.number
+    )
+    return [
+      "min-s = \(low), the latest stable checkpoint in V",
+      "max-s = \(high), "
+        + (high == low ? "as nothing above min-s is prepared" : "the highest prepared seq in V"),
+    ]
+  }
+
+  /// One sequence number of O: its entry and reason, and with MACs the counts for each claim.
+  private func lines(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
+    let label: String = row.sequence.label
+    let lead: String =
+      switch derivation.entry(for: row) {
+      case .undecided: "\(label) is undecided"
+      case .proposed(let digest), .wrong(let digest?):
+        "O has \(formatter.name(of: digest)) at \(label)"
+      default: "O has nothing at \(label)"
+      }
+    let reason: String = reasons(row, derivation)[0]
+    guard let decision = derivation.decision else {
+      let proofs: [String] = row.proofs.map {
+        "\(formatter.name(of: $0.digest)) \($0.view) \(names($0.holders))"
+      }
+      let source: String =
+        proofs.isEmpty ? "no certificate" : "certificates " + proofs.joined(separator: "; ")
+      return ["\(lead) (\(source)): \(reason)"]
+    }
+    let counts: [String] = row.claims.map { self.counts($0, decision) } ?? []
+    return ["\(lead): \(reason)"]
+      + (counts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
+  }
+
+  /// The same with every certificate in V, and the replicas that have executed the sequence number.
+  package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
+    let certificates: [String] = derivation.members.map { member in
+      member.prepared.first { $0.sequence == row.sequence }.map {
+        "\(member.replica) has \(text(of: $0))"
+      }
+        ?? "\(member.replica) has no prepared certificate for \(row.sequence.label)"
+    }
+    return lines(row, derivation) + (settings.usesMACs ? [] : certificates)
+      + [executed(row)].compactMap(\.self)
+  }
+
+  /// With MACs: why each claim that was not chosen has failed, the longest wording first.
+  func objections(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
+    guard let claims = row.claims else { return [] }
+    return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in
+      let claim: String =
+        "\(list(candidate.claimants))'s claim of \(formatter.name(of: candidate.entry.digest))"
+      return objection(to: candidate, in: derivation).map { "\(claim) fails: \($0)" }
+    }
+  }
+}
