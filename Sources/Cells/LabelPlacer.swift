@@ -4,30 +4,31 @@ package struct LabelPlacer: Sendable {
   private let region: Region
   private var taken: [Region]
 
-  package init(_ region: Region, obstacles: [Region]) { (self.region, taken) = (region, obstacles) }
+  /// The free columns between two labels in a row.
+  private let gap: Int
 
-  /// Takes a free place that includes the column of a cell.
+  package init(_ region: Region, obstacles: [Region], gap: Int = 1) {
+    (self.region, taken, self.gap) = (region, obstacles, gap)
+  }
+
+  /// Takes a free place that includes a cell.
   ///
   /// - Parameters:
   ///   - width: The columns of the label.
   ///   - cell: What it labels.
   ///   - lead: The share of the label that should lie left of the cell.
-  ///   - rows: The distances from the row of the cell to try, in order.
   /// - Returns: The place; nil if there is none.
-  package mutating func claim(width: Int, over cell: Position, lead: Double, rows: [Int]) -> Region?
-  {
+  package mutating func claim(width: Int, over cell: Position, lead: Double) -> Region? {
     let wanted: Int = Int((Double(width - 1) * lead).rounded())
-    let offsets: [Int] = (0..<width).sorted { abs($0 - wanted) < abs($1 - wanted) }
-    for row in rows {
-      for offset in offsets {
-        let place: Region = Region(x: cell.x - offset, y: cell.y + row, columns: width, rows: 1)
-        guard place.intersection(region) == place,
-          taken.allSatisfy({ $0.intersection(place).isEmpty })
-        else { continue }
-        // A column stays free on both sides.
-        taken.append(Region(x: place.x - 1, y: place.y, columns: width + 2, rows: 1))
-        return place
-      }
+    let blocked: [Region] = taken.filter { ($0.y..<$0.endY).contains(cell.y) }
+    guard !blocked.contains(where: { $0.contains(cell) }) else { return nil }
+    for offset in (0..<width).sorted(by: { abs($0 - wanted) < abs($1 - wanted) }) {
+      let place: Region = Region(x: cell.x - offset, y: cell.y, columns: width, rows: 1)
+      guard place.intersection(region) == place,
+        blocked.allSatisfy({ $0.intersection(place).isEmpty })
+      else { continue }
+      taken.append(Region(x: place.x - gap, y: place.y, columns: width + 2 * gap, rows: 1))
+      return place
     }
     return nil
   }

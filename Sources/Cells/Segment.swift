@@ -16,6 +16,16 @@ package struct Segment: Hashable, Sendable {
     return Position(x: x >> 1, y: y >> 2)
   }
 
+  /// Some of its cells around a fraction of the way, the nearest first.
+  package func cells(near fraction: Double, within distance: Double) -> [Position] {
+    let offsets: [Double] = (0...Int(distance * 10)).flatMap {
+      [Double($0) / 10, Double(-$0) / 10]
+    }
+    return offsets.map { cell(at: min(max(fraction + $0, 0), 1)) }.reduce(into: []) {
+      if !$0.contains($1) { $0.append($1) }
+    }
+  }
+
   /// The part that lies outside two regions around its ends; nil if nothing does.
   package func between(_ one: Region, and other: Region) -> Segment? {
     let cells: [Position] = cells.filter { !one.contains($0) && !other.contains($0) }

@@ -222,7 +222,8 @@ extension Model {
 
   /// Closes the prompt, and selects a replica.
   mutating func select(_ replica: ReplicaID) {
-    (overlay, self.replica, focus) = (nil, replica, .replicas)
+    overlay = nil
+    selectReplica(replica)
   }
 
   /// Closes the prompt and switches to a tab, unless it has nothing to show.

@@ -101,9 +101,10 @@ extension Model {
 
   /// The command that does the same as a key, for what is focused and selected.
   func command(of entry: KeyBinding) -> String? {
-    if entry.action == .onTab(RulesAction.switchOver) { return switchCommand.text }
-    return entry.command?.replacing("R0", with: replica.description)
-      .replacing("#1", with: "#\(selected?.id ?? 1)")
+    if entry.action == .onTab(RulesAction.switchOver) { return switchCommand?.text }
+    let id: Int? = selection.copies.compactMap(\.id).first ?? world.inFlight.first?.id
+    return entry.command?.replacing("R0", with: replica.description).replacing(
+      "#1", with: "#\(id ?? 1)")
   }
 
   /// What other members would mean, while the line asks for them.

@@ -62,6 +62,14 @@ extension Scene {
     }
   }
 
+  /// Writes what has been typed, or that typing searches, on the line above the details.
+  func drawSearch(_ buffer: inout CellBuffer, _ filter: TypedFilter, above details: Region) {
+    let label: Span =
+      filter.isEmpty
+      ? Span(" type to search ", .quiet) : Span(" Search\(filter.suffix(glyphs)) ", Style(.focus))
+    buffer.put([label], at: details.origin.moved(down: -1), maxWidth: details.columns)
+  }
+
   /// Draws the details of the selected item, below a line as wide as `parent`.
   func drawDetails(
     _ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region, of parent: Region

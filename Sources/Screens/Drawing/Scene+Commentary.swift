@@ -36,7 +36,7 @@ extension Scene {
       free -= lines.count
       return lines
     }
-    let answer: [[Span]] = take(answer)
+    let answer: [[Span]] = take(answer(size.columns))
     // However long these are, a row is left for the last event.
     let remarks: [[Span]] = take(violation, leaving: 1) + take(note, leaving: 1)
     // What is awaited could give away the answer to a question.
@@ -55,12 +55,14 @@ extension Scene {
       + (showsAwaited && free > 0 ? take([Span(fitting(size.columns, awaited))]) : [])
   }
 
-  /// The answer to the last key or command.
-  private var answer: [Span] {
+  /// The answer to the last key or command; without one, the command that the next step would repeat.
+  private func answer(_ columns: Int) -> [Span] {
     guard let notice = model.progress ?? model.notice else {
       return model.lookedUp.map {
         [Span("searching the history: step \($0) of \(model.history.step)", Style(.notice))]
-      } ?? []
+      }
+        ?? (model.isRunning || model.upcomingCommand == nil
+          ? [] : [Span(fitting(columns, upcomingCommandOffer), Style(.notice))])
     }
     let mark: String = notice.isRefusal ? "\(text(glyphs.refused)) " : ""
     let words: String = notice.isQuoting ? notice.text : model.keys.translated(notice.text)

@@ -16,7 +16,11 @@ extension Scene {
       places.append((action, spans, place))
     }
     let help = [Span(firstKey(.help) + " ", Style(.key)), Span("help")]
-    let quit = [Span(firstKey(.quit) + " ", Style(.key)), Span("quit")]
+    // Where letters search, q does too.
+    let quit = [
+      Span((model.activeFilter == nil ? firstKey(.quit) : "Ctrl-C") + " ", Style(.key)),
+      Span("quit"),
+    ]
     // On the narrowest screens the fault keys need the room.
     let end: Int = region.endX - (region.columns < leastSize.columns ? -1 : quit.columns + 1)
     if end < region.endX { place(.quit, quit, at: end) }
@@ -56,14 +60,31 @@ extension Scene {
     let isLed: Bool = (model.lesson != nil || model.tour != nil) && !model.isSolving
     var found: [(priority: Int, order: Int, action: Action, spans: [Span])] =
       answering.isEmpty ? [] : [(-50, -1, .ask, answering)]
+    let (selection, offers): (SelectedItem, [OfferedAction]) = (
+      model.selection, model.offeredActions
+    )
+    let isOnReplica: Bool = selection == .replica(model.replica)
     for entry in model.keys.table {
       // What a key means elsewhere is not offered where it means something else.
-      guard let rank = entry.rank, (entry.group.tab ?? model.tab) == model.tab,
+      let offer: OfferedAction? = offers.first { $0.action == entry.action }
+      guard let rank = entry.rank ?? offer?.hint.map({ _ in 15 }),
+        (entry.group.tab ?? model.tab) == model.tab,
         let key = entry.keys.first,
         world.knows(entry.action), model.keys.action(for: key, on: model.tab) == entry.action
       else { continue }
-      var (priority, order, word): (Int, Int, String) = (rank, 10 * rank, entry.hint)
+      if let filter = model.activeFilter, model.overlay == nil,
+        case .character(let character) = key,
+        filter.taking(key) != nil, !character.isUppercase
+      {
+        continue
+      }
+      var (priority, order, word): (Int, Int, String) = (rank, 10 * rank, offer?.hint ?? entry.hint)
       switch entry.action {
+      case _ where entry.action.needsSelection && offer?.hint == nil: continue
+      case .actions where offers.isEmpty: continue
+      case .actions where !isOnReplica: (priority, order) = (-45, 22)
+      case _ where entry.action.needsSelection && !isOnReplica:
+        (priority, order) = (entry.action == .dropAll ? -25 : -60, 20)
       case .ask where !answering.isEmpty: continue
       case .crash, .delay, .equivocate: priority = -60
       case .advance where isLed: (priority, word) = (-40, "next")
@@ -71,8 +92,8 @@ extension Scene {
       case .skip(1): (priority, word) = (-30, "step")
       case .skip: word = "back"
       default:
-        // The keys of the tab and of the selected message follow the fault keys.
-        if entry.group.tab != nil || model.focus == .messages && entry.group == .message {
+        // The keys of the tab follow those that act on the selection.
+        if entry.group.tab != nil || model.focus == .messages && entry.action == .down {
           (priority, order) = (rank - 20, 21)
         }
       }

@@ -42,7 +42,7 @@ extension Scene {
       let item = changed(place.item, place.envelope, earlier)
       buffer.put(
         item, at: place.region.origin, maxWidth: place.region.columns, ellipsis: glyphs.ellipsis)
-      if isFocused, place.envelope.id == model.selected?.id {
+      if isFocused, place.envelope.id == model.listedCopy?.id {
         buffer.restyle(place.region) { $0.reverse }
       }
     }
@@ -66,7 +66,7 @@ extension Scene {
       places.append((envelope, item, row, x))
       x += item.columns + 2
     }
-    let wanted = model.focus == .messages ? model.selected?.id : pointedMessages.first
+    let wanted = model.focus == .messages ? model.listedCopy?.id : pointedMessages.first
     let chosen = wanted.flatMap { wanted in places.first { $0.envelope.id == wanted } }
     let firstRow = chosen.map { max(0, $0.row - region.rows + 1) } ?? 0
     return places.map { place in

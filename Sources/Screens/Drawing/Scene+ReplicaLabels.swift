@@ -7,7 +7,9 @@ internal import Simulation
 
 /// The name, role and condition of a replica, as every tab shows them.
 extension Scene {
-  func isSelected(_ id: ReplicaID) -> Bool { model.focus == .replicas && model.replica == id }
+  func isSelected(_ id: ReplicaID) -> Bool {
+    model.replica == id && model.selection == .replica(id)
+  }
 
   /// `R0 ★ primary`, `R0 ✗ CRASHED`; the word is left out rather than cut.
   func title(_ id: ReplicaID, width: Int) -> Span {
@@ -97,10 +99,25 @@ extension Scene {
     return Span(fitting(width, ["changing to \(view)", "to \(view)"]), Style(.viewChange, .bold))
   }
 
-  /// The gravest fault of its links to other replicas, and a timeout of its own; empty if there is neither.
+  /// `side 1: R0 R1`; nil unless the network is partitioned.
+  func partitionLabel(_ id: ReplicaID, width: Int) -> Span? {
+    guard linkConditions.first?.kind == .partitioned,
+      let index = net.groups.firstIndex(where: { $0.contains { $0.name == .replica(id) } })
+    else { return nil }
+    let side: String = "side \(index + 1)"
+    let names: [String] = net.groups[index].map(\.name).uniqued().compactMap {
+      if case .replica = $0 { "\($0)" } else { nil }
+    }
+    let members: String = names.joined(separator: " ")
+    let texts: [String] = ["partition \(side): \(members)", "\(side): \(members)", side]
+    return Span(fitting(width, texts), Style(index.isMultiple(of: 2) ? .fault : .notice, .bold))
+  }
+
+  /// Its side of a partition, or else the gravest fault of its links to other replicas, and a timeout of its own; empty if there is neither.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let own: Principal = .replica(id)
     let timeout: String? = net.timeouts.first { $0.replica == id }?.text
+    if let side = partitionLabel(id, width: width) { return [side] }
     let conditions: [LinkCondition] = linkConditions.filter {
       $0.links.contains { $0.from == own || $0.to == own }
     }

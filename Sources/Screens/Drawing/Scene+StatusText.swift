@@ -73,7 +73,7 @@ extension Scene {
       world.gravestViolation.map { "VIOLATED: \(formatter.sentence($0))" }
         ?? "safe: no invariant is violated")
     if let note = history.note(at: history.step) { lines.append("note: \(note)") }
-    lines += watchedLines
+    lines += watchedLines + (model.isPlainMode ? upcomingCommandOffer : [])
     return lines + [
       "last event: \(lastEvent[0])", "next event: \(nextEvent[0])",
       "waiting: \(Narrator(world, suggestsCommands: !model.hasOpenTask).reasonsForWaiting)",

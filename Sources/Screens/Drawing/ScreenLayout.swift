@@ -24,6 +24,12 @@ enum ClickTarget: Hashable, Sendable {
   /// The number of a message on its way.
   case message(Int)
   case action(Action)
+  /// Something that a tab selects with an action of its own.
+  case item(Action)
+  /// A line of a menu; the first click chooses it, and the second applies it.
+  case menuLine(Overlay)
+  /// A line of the actions menu.
+  case menuAction(Action)
   /// A step of the present line.
   case moment(Int)
   /// A line of a window, which it is then chosen in.
@@ -106,8 +112,13 @@ extension Scene {
     let listsMessages: Bool =
       model.showsDetails || model.tab == .ladder
       || model.tab != .network && (model.focus == .messages || !pointedMessages.isEmpty)
+    // The zoomed Cluster tab is itself a list of the messages, and the Network tab labels them.
+    let showsSelectedCopy: Bool =
+      model.focus == .messages && model.tab != .network
+      && !(model.tab == .cluster && model.isZoomed)
     let inFlight: Region = take(
-      !listsMessages || isReduced ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1)
+      !listsMessages || isReduced && !showsSelectedCopy ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
+    )
     return BodyLayout(
       lesson: lesson, next: next, commentary: commentary, watched: watched, above: above,
       inFlight: inFlight, rest: rest)

@@ -20,6 +20,8 @@ package enum Action: Hashable, Sendable {
   case advance
   /// Back to the lesson's stop before.
   case retreat
+  /// Goes on without the command that comes next, or else lists the faults that can be taken back.
+  case retract
   /// The window of two branches side by side.
   case compare
   /// The window of all kinds of moments.
@@ -43,7 +45,11 @@ package enum Action: Hashable, Sendable {
   case focus(Int)
   case nextPane, previousPane, up, down
   case showTab(Tab)
-  case inspect, state
+  /// The menu of the actions for the selection.
+  case actions
+  /// The Message tab, for the copy with this number.
+  case inspect(Int)
+  case state
   /// The last event and the phases of the focused replica, with their reasons.
   case why
   // The focused replica
@@ -56,6 +62,10 @@ package enum Action: Hashable, Sendable {
   case request, load
   // The selected message
   case drop, deliver, hold
+  /// The same for all its copies in flight.
+  case dropAll, deliverAll, holdAll
+  /// Drops all its copies, and any that are sent again.
+  case dropResent
   /// What only one page does; its folder says how.
   case own(AnyTabAction)
   // How it looks
@@ -78,6 +88,19 @@ package enum Action: Hashable, Sendable {
   /// The help, at every mark and letter.
   case legend
   case palette, help, close, redraw, quit
+}
+
+extension Action {
+  /// Whether it acts on the copies of a message.
+  var isForCopies: Bool {
+    [.deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent].contains(self)
+  }
+
+  /// Whether it changes the simulation at whatever is selected.
+  var needsSelection: Bool {
+    isForCopies
+      || [.crash, .restart, .equivocate, .silence, .delay, .fire, .members].contains(self)
+  }
 }
 
 /// What the event loop must do after an input, besides drawing the next frame.

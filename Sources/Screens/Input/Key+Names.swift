@@ -9,6 +9,7 @@ extension Key {
     case .character(let character): String(character)
     case .control(let letter): "Ctrl-\(letter.uppercased())"
     case .function(let number): "F\(number)"
+    case .delete: "Del"
     default: ""
     }
   }

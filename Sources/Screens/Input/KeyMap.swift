@@ -109,7 +109,7 @@ extension KeyBinding {
     case .focus: nil
     case .up: "up"
     case .down: "down"
-    case .inspect: "enter"
+    case .actions: "enter"
     case .nextPane: "next-pane"
     case .previousPane: "previous-pane"
     case .showTab(let page): "page-\(page.word)"

@@ -94,7 +94,7 @@ package enum KeyTable {
   private static let replica = [
     KeyBinding(
       [.character("b")], "b", .faults, "faults",
-      "open the menu of all faults", in: .replica,
+      "open the menu of all faults", "type to search it", in: .replica,
       rank: 6),
     KeyBinding(
       (0...9).map { .character(Character(String($0))) }, "0-9", .focus(0), "focus",
@@ -113,7 +113,7 @@ package enum KeyTable {
     KeyBinding(
       [.character("e")], "e", .equivocate, "equivocate",
       "make the replica send conflicting messages to two halves of the cluster",
-      "press again to stop; for a primary, this also sends two client requests",
+      "press again to stop; for a primary, this also sends two client requests; a second one colludes with the primary",
       in: .replica, command: "equivocate R0", rank: 2),
     KeyBinding(
       [.character("u")], "u", .silence, "silence",
@@ -146,8 +146,8 @@ package enum KeyTable {
       [.down, .character("j")], "↓ j", .down, "select",
       "select the next message in flight", in: .message, rank: 14),
     KeyBinding(
-      [.enter], "Enter", .inspect, "inspect",
-      "show the message's fields, signature and delivery status",
+      [.enter], "Enter", .actions, "actions",
+      "list the actions for whatever is selected", "a click on it does the same",
       in: .message, rank: 9),
     KeyBinding(
       [.character("g")], "g", .deliver, "deliver", "deliver the message now", in: .message,
@@ -157,7 +157,27 @@ package enum KeyTable {
       rank: 8),
     KeyBinding(
       [.character("w")], "w", .hold, "hold", "hold back the message", "press again to release it",
-      in: .message, command: "hold #1"),
+      in: .message, command: "hold #1", rank: 14),
+    KeyBinding(
+      [.character("G")], "G", .deliverAll, "deliver all",
+      "deliver all copies of the message that are in flight",
+      in: .message, command: "deliver each NEW-VIEW"
+    ).optional,
+    KeyBinding(
+      [.character("X")], "X", .dropAll, "drop all",
+      "drop all copies of the message that are in flight",
+      in: .message, command: "drop each NEW-VIEW", rank: 15
+    ).optional,
+    KeyBinding(
+      [.control("x")], "Ctrl-X", .dropResent, "drop resent",
+      "drop all copies of the message, and any that are sent again",
+      in: .message
+    ).optional,
+    KeyBinding(
+      [.character("W")], "W", .holdAll, "hold all", "hold back all copies of the message",
+      "press again to release them",
+      in: .message, command: "hold each NEW-VIEW"
+    ).optional,
   ]
 
   private static let look =
@@ -239,7 +259,8 @@ package enum KeyTable {
       [.character("H")], "H", .hands, "hands",
       "record how many students chose each answer", in: .program),
     KeyBinding(
-      [.character("?"), .function(1)], "? F1", .help, "help", "show this help", in: .program),
+      [.character("?"), .function(1)], "? F1", .help, "help", "show this help", "type to search it",
+      in: .program),
     KeyBinding(
       [.function(3)], "F3", .legend, "legend", "show the legend of symbols and abbreviations",
       in: .program),
@@ -249,7 +270,8 @@ package enum KeyTable {
       in: .program),
     KeyBinding(
       [.escape], "Esc", .close, "close",
-      "close the open window, or go back to the Cluster tab", "never quits",
+      "close the open window, clear the selection or the search, or go back to the Cluster tab",
+      "never quits",
       in: .program),
     KeyBinding(
       [.character("q"), .control("c")], "q", .quit, "quit", "quit", "closes the open window first",
@@ -351,6 +373,11 @@ extension KeyTable {
     KeyBinding([.character("_")], "_", .slower, "slower", "run slower", in: .time),
     KeyBinding(
       [.character("\"")], "\"", .note, "note", "add a note to the current step", in: .time),
+    KeyBinding(
+      [.character("U"), .delete], "Del U", .retract, "take back",
+      "go on without the command that comes next, or choose an earlier fault to take back",
+      "the other commands are replayed on a new branch", in: .time, command: "retract"
+    ).optional,
     KeyBinding(
       [.character("v")], "v", .compare, "compare",
       "compare two branches of the history side by side", in: .time,

@@ -16,37 +16,24 @@ extension Model {
       notice = Notice(refusal: "there is no R\(number); the replicas are R0 to R\(last)")
       return
     }
-    let isSame = replica == ReplicaID(number) && focus == .replicas
-    replica = ReplicaID(number)
-    focus = .replicas
-    tellFocus(isSame: isSame)
+    let isSame: Bool = selection == .replica(ReplicaID(number))
+    showReplica(ReplicaID(number))
+    if isSame { notice = Notice(refusal: "\(replica) is already selected") }
   }
 
-  /// Where it cannot be seen, or is no other, which one has the focus.
-  private mutating func tellFocus(isSame: Bool) {
-    if isSame {
-      notice = Notice(refusal: "\(replica) is already selected")
-    } else if ![.cluster, .network, .diagram].contains(tab) {
-      let name = focus == .messages ? "the message list" : "\(replica)"
-      notice = Notice(
-        "\(name) is selected; the \(focus == .messages ? "message" : "replica") keys now apply to it"
-      )
-    }
+  /// Selects a replica, on the Cluster tab if this tab cannot highlight it.
+  mutating func showReplica(_ id: ReplicaID) {
+    selectReplica(id)
+    if overlay == nil, selection != .replica(id) { tab = .cluster }
   }
 
-  /// Replica after replica, then the messages in flight, then the first replica again.
+  /// Replica after replica, then the messages in flight if the tab lists any, then the first replica again.
   mutating func movePane(by distance: Int) {
-    let count = machineCount
-    let here = focus == .messages ? count : replica.index
-    let place = (here + distance + count + 1) % (count + 1)
-    if place == count {
-      focus = .messages
-      message = selected?.id
-    } else {
-      focus = .replicas
-      replica = ReplicaID(place)
-    }
-    tellFocus(isSame: false)
+    let hasList: Bool = overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
+    let count: Int = machineCount + (hasList ? 1 : 0)
+    let here: Int = hasList && focus == .messages ? machineCount : replica.index
+    let place: Int = (here + distance + count) % count
+    if place == machineCount { selectCopy(message) } else { showReplica(ReplicaID(place)) }
   }
 
   mutating func select(by distance: Int) {
@@ -57,8 +44,7 @@ extension Model {
     }
     let here = inFlight.firstIndex { $0.id == message }
     let place = focus == .messages ? (here ?? 0) + distance : here ?? 0
-    focus = .messages
-    message = inFlight[min(max(place, 0), inFlight.count - 1)].id
+    selectCopy(inFlight[min(max(place, 0), inFlight.count - 1)].id)
   }
 
   /// The place in a list that lies `distance` further on; at an end it stays, and a notice says so.

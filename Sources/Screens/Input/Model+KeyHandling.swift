@@ -46,6 +46,7 @@ extension Model {
     updatePreviousWorld(start)
     refreshBranchComparison()
     lookedUp = nil
+    if listedCopy == nil { focus = .replicas }
     refreshMotion()
     for page in Tab.allCases { page.definition.refresh(&self) }
     refreshWhyAnswer()
@@ -57,8 +58,14 @@ extension Model {
   private mutating func handle(_ key: Key) -> UpdateEffect {
     (notice, skipped) = (nil, 0)
     if key != .function(5) { lesson?.asksToBegin = false }
-    if handleWindowKey(isTyping ? key : keys.standard(key)) { return .none }
     if overlay == nil, beginAnswer(with: key) { return .none }
+    if typeIntoFilter(key) { return .none }
+    if case .actions(let choice, let filter) = overlay,
+      let effect = handleActionsMenuKey(key, choice, filter)
+    {
+      return effect
+    }
+    if handleWindowKey(isTyping ? key : keys.standard(key)) { return .none }
     guard let action = keys.action(for: key, on: tab) else {
       if case .character(let character) = key {
         notice = Notice(refusal: "\"\(character)\" does nothing here; press ? for help")
@@ -84,7 +91,11 @@ extension Model {
   /// Offers a key to the open window; returns whether the window handled it.
   mutating func handleWindowKey(_ key: Key) -> Bool {
     switch overlay {
-    case .faults(let choice): handleFaultMenuKey(key, choice)
+    case .faults(let choice, let filter): handleFaultMenuKey(key, choice, filter)
+    case .recipients(let choice): handleRecipientsKey(key, choice)
+    case .retractions(let faults, let choice, let filter):
+      handleRetractionKey(key, faults, choice, filter)
+    case .actions(let choice, let filter): handleActionsMenuKey(key, choice, filter) != nil
     case .compare(let view): handleBranchComparisonKey(key, view)
     case .places(let choice): handleJumpKey(key, choice)
     case .invariants(let choice): handleInvariantsKey(key, choice)
@@ -92,7 +103,8 @@ extension Model {
     case .setting(let window): handleSettingKey(key, window)
     case .why(let cell): handleWhyKey(key, cell)
     case .alterations(let message, let choice): handleAlterationKey(key, message, choice)
-    case .help(let scroll): scrollOverlay(key) || handleHelpKey(key, scroll)
+    case .help(let scroll, let filter):
+      scrollOverlay(key) || filter.isEmpty && handleHelpKey(key, scroll)
     case .ladderFilter(let choice): handleLadderFilterKey(key, choice)
     default: scrollOverlay(key)
     }
@@ -110,7 +122,7 @@ extension Model {
     default: return false
     }
     switch overlay {
-    case .help(let scroll): overlay = .help(scroll: moved(scroll, rows))
+    case .help(let scroll, let filter): overlay = .help(scroll: moved(scroll, rows), filter: filter)
     case .replayReport(let lines, let scroll):
       overlay = .replayReport(lines, scroll: moved(scroll, rows))
     case .text(let title, let lines, let scroll):
@@ -141,7 +153,7 @@ extension Model {
 
   /// Does what a key stands for.
   mutating func perform(_ action: Action) -> UpdateEffect {
-    if refuseIfPBFTOnly(action) || refuseIfMirrored(action) || actOnLink(action) { return .none }
+    if refuseIfPBFTOnly(action) || refuseIfMirrored(action) { return .none }
     switch action {
     case .forward: forward()
     case .back: performTimeCommand(.back(1))
@@ -202,7 +214,9 @@ extension Model {
       notice = Notice(refusal: "already on the \(page.title) tab")
     case .showTab(let page): page.definition.open(&self)
     case .own(let own): return own.action.perform(on: &self)
-    case .inspect: inspect()
+    case .actions: openActionsMenu()
+    case .inspect(let id): showMessage(id)
+    case .retract: retract()
     case .zoom: zoom()
     case .bigger: makeBig(true)
     case .smaller: makeBig(false)
@@ -214,14 +228,18 @@ extension Model {
           ? "mouse support is on; you can click, scroll and drag the timeline bar"
           : "mouse support is off, so you can select text; press m to turn it on")
       return .mouse(hasMouse)
-    case .state: toggle(.state(scroll: 0))
-    case .why: toggleWhy()
+    case .state:
+      followSelectionToReplica()
+      toggle(.state(scroll: 0))
+    case .why:
+      followSelectionToReplica()
+      toggleWhy()
     case .faults: toggle(.faults(choice: 0))
-    case .crash, .restart, .equivocate, .silence, .delay, .fire, .members:
-      actOnReplica(action)
+    case .crash, .restart, .equivocate, .silence, .delay, .fire, .members, .drop, .deliver, .hold,
+      .dropAll, .deliverAll, .holdAll, .dropResent:
+      actOnSelection(action)
     case .request: request()
     case .load: toggleLoad()
-    case .drop, .deliver, .hold: actOnMessage(action)
     case .details: wantsDetails = !showsDetails
     case .theme: nextTheme()
     case .glyphs: glyphs = glyphs.isASCII ? .unicode : .ascii
@@ -236,7 +254,7 @@ extension Model {
     return .none
   }
 
-  /// Out of what lies over the page, then out of the zoom, then back towards the page Cluster.
+  /// Closes the window, or else leaves the zoom, the search, the selection or the tab.
   private mutating func close() {
     if overlay != nil {
       overlay = nil
@@ -247,8 +265,13 @@ extension Model {
       isZoomed = false
     } else if tour != nil {
       leaveTour()
-    } else if !tab.definition.handleEscape(&self) {
-      tab = .cluster
+    } else if activeFilter?.isEmpty == false {
+      tab.definition.setFilter(TypedFilter(), in: &self)
+    } else if tab.definition.handleEscape(&self) {
+      return
+    } else {
+      if selection == .replica(replica) { tab = .cluster }
+      showReplica(replica)
     }
   }
 
@@ -276,13 +299,5 @@ extension Model {
     theme = Themes.all[(index + 1) % Themes.all.count]
     followsTerminal = false
     notice = Notice("theme \(theme.name)")
-  }
-
-  private mutating func inspect() {
-    guard let selected else {
-      notice = Notice(refusal: "no message is in flight; \(hint(.request))")
-      return
-    }
-    showMessage(selected.id)
   }
 }

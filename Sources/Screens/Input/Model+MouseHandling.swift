@@ -24,22 +24,31 @@ extension Model {
     notice = nil
     let part = parts(of: self, size).last { $0.region.contains(position) }
     switch part?.target(at: position, Scene(self)) {
-    case .replica(let id):
-      (replica, link) = (id, nil)
-      focus = .replicas
-    case .message(let id):
-      (message, link) = (id, nil)
-      focus = .messages
+    case .replica(let id): selectOrOpenActions { $0.selectReplica(id) }
+    case .message(let id): selectOrOpenActions { $0.selectCopy(id) }
+    case .item(let action): selectOrOpenActions { _ = $0.perform(action) }
     case .moment(let step):
       isScrubbing = true
       performTimeCommand(.goTo(step: step, branch: nil))
     case .line(let window): overlay = window
+    case .menuLine(let window):
+      let isChosen: Bool = overlay == window
+      overlay = window
+      if isChosen { _ = handleWindowKey(.enter) }
+    case .menuAction(let action): return performTyped(action)
     case .why(let id, let cell): ask(cell, at: id)
     case .action(.quit) where overlay != nil: overlay = nil
     case .action(let action): return perform(action)
     case nil: break
     }
     return .none
+  }
+
+  /// A click selects; a click on what is selected already opens its actions.
+  private mutating func selectOrOpenActions(_ select: (inout Model) -> Void) {
+    let (before, shown): (SelectedItem, Tab) = (selection, tab)
+    select(&self)
+    if selection == before, tab == shown { _ = perform(.actions) }
   }
 }
 

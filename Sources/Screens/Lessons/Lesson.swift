@@ -326,6 +326,7 @@ extension Model {
   }
 
   private mutating func show(_ rule: Rule) {
+    ruleFilter = TypedFilter()
     self.rule = rules.firstIndex(of: rule) ?? self.rule
   }
 

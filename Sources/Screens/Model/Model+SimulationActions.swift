@@ -13,9 +13,27 @@ extension Model {
     finish(PendingWork(command, explaining: explanation, in: history))
   }
 
-  /// Reports a command, and its branch in the tree.
-  mutating func reportCommand(_ command: Command, _ explanation: String?, _ work: PendingWork) {
-    var said = command.text
+  /// Performs all of several commands or, if one of them is refused, none.
+  @discardableResult
+  mutating func performCommands(_ commands: [Command], explaining explanation: String? = nil)
+    -> Bool
+  {
+    guard commands.count > 1 else { return performCommand(commands[0], explaining: explanation) }
+    var changed: Model = self
+    for command in commands where !changed.performCommand(command) {
+      notice = changed.notice
+      return false
+    }
+    let work: PendingWork = PendingWork(commands[0], in: history)
+    self = changed
+    undoLog.record(from: work.startStep, in: history)
+    report(commands.summary, explanation, work)
+    return true
+  }
+
+  /// Reports commands, and their branch in the tree.
+  mutating func report(_ commands: String, _ explanation: String?, _ work: PendingWork) {
+    var said: String = commands
     if history.branches.count > work.branches {
       said += " (on a new branch, keeping the old one; \(hint(.otherBranches)))"
     } else if work.isPast, history.stepCount == work.steps {
@@ -23,70 +41,6 @@ extension Model {
     }
     notice = Notice(said + (explanation.map { ": \($0)" } ?? ""))
     reportBreakpoint()
-  }
-
-  mutating func actOnReplica(_ action: Action) {
-    let name = Principal.replica(replica)
-    switch action {
-    case .crash where !world.isCrashed(replica):
-      performCommand(
-        .crash(replica), explaining: "\(replica) sends and receives nothing (press c to restart it)"
-      )
-    case .crash, .restart:
-      performCommand(
-        .restart(replica),
-        explaining: "\(replica) reloads its disk and catches up from the other replicas")
-    case .silence:
-      guard world.misbehaviour(of: replica) == nil else {
-        performCommand(.honest(replica))
-        return
-      }
-      performCommand(
-        .silence(replica), explaining: "\(replica) receives but sends nothing (press u to stop)")
-    case .equivocate:
-      guard world.misbehaviour(of: replica) == nil else {
-        performCommand(.honest(replica))
-        return
-      }
-      equivocate()
-    case .delay:
-      let links = LinkPattern(from: name, to: nil)
-      let isDelayed = world.linkFaults.contains { $0.from == name && $0.state.delay > .seconds(0) }
-      performCommand(isDelayed ? .heal(links) : .delay(links, by: .milliseconds(500)))
-    case .fire: performCommand(.fire(name, .viewChange))
-    case .members:
-      guard let administrator = world.administrator else {
-        notice = Notice(
-          refusal: "this cluster cannot be reconfigured; `world spare=2` starts one with two "
-            + "spare replicas")
-        return
-      }
-      let change = world.likelyChange(of: replica)
-      performCommand(
-        .request(administrator, .members(change)), explaining: world.numbers(after: change))
-    default: break
-    }
-  }
-
-  mutating func actOnMessage(_ action: Action) {
-    if let obstacle = inspectedObstacle {
-      notice = Notice(refusal: obstacle)
-      return
-    }
-    guard let envelope = selected else {
-      notice = Notice(refusal: "no message is in flight; \(hint(.request))")
-      return
-    }
-    let name = MessageReference.number(envelope.id)
-    let inFlight = world.inFlight
-    let place = inFlight.firstIndex { $0.id == envelope.id } ?? 0
-    let after = place + 1 < inFlight.count ? inFlight[place + 1].id : nil
-    switch action {
-    case .drop: if performCommand(.drop(name)) { message = after }
-    case .deliver: if performCommand(.deliver(name)) { message = after }
-    case .hold: performCommand(envelope.isHeld ? .release(name) : .hold(name))
-    default: break
-    }
   }
 
   // MARK: Requests
@@ -100,13 +54,7 @@ extension Model {
         (one.queue.count, one.outstanding == nil ? 0 : 1, one.lastTimestamp.number)
           < (other.queue.count, other.outstanding == nil ? 0 : 1, other.lastTimestamp.number)
       } ?? first
-    performCommand(newRequest(of: client.id))
-  }
-
-  /// A request that differs from all earlier ones.
-  func newRequest(of client: ClientID) -> Command {
-    let number: Int = world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
-    return .request(client, .append(key: "x", value: "\(number + 1)"))
+    performCommands(world.newRequests(of: [client.id]))
   }
 
   mutating func toggleLoad() {
@@ -114,49 +62,19 @@ extension Model {
   }
 }
 
-/// The key that makes a replica equivocate.
-extension Model {
-  /// A primary cannot invent requests, so clients are made to send the two that it needs.
-  mutating func equivocate() {
-    let clients: [Client] = Array(world.clients.filter { !$0.id.isAdministrator }.prefix(2))
-    guard world.leads(replica) else {
-      performCommand(
-        .equivocate(replica, Equivocation()),
-        explaining: "\(replica) sends conflicting votes to two halves of the cluster")
-      return
-    }
-    // An exercise counts every command, so there the key gives only one.
-    guard clients.count == 2, lesson?.attempt?.attempt.assignment.isTask != true else {
-      performCommand(
-        .equivocate(replica, Equivocation()),
-        explaining: "\(replica) needs requests from two clients; "
-          + (clients.count == 2 ? hint(.request) : "`world clients=2` starts a cluster with two"))
-      return
-    }
-    guard performCommand(.equivocate(replica, plan(for: clients))) else { return }
-    var echoes: [String] = [notice?.text ?? ""]
-    for client in clients where unproposed(of: client) == nil && client.queue.isEmpty {
-      let request: Command = newRequest(of: client.id)
-      guard performCommand(request) else { return }
-      echoes.append(request.text)
-    }
-    notice = Notice(echoes.joined(separator: "; "))
+extension World {
+  /// A request from each of these clients that differs from all earlier ones.
+  func newRequests(of senders: [ClientID]) -> [Command] {
+    let count: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
+    return senders.enumerated().map { .request($1, .append(key: "x", value: "\(count + $0 + 1)")) }
   }
 
-  /// The plain command takes the first two waiting requests; if one has been proposed already, the plan names others.
-  private func plan(for clients: [Client]) -> Equivocation {
-    let isBusy: Bool = world.summary(of: replica).lastUsed > world.lastExecuted(of: replica)
-    let backups: [ReplicaID] = world.members.replicas.filter { $0 != replica }
-    guard isBusy, backups.count > 1 else { return Equivocation() }
-    let half: Int = (backups.count + 1) / 2
-    return Equivocation(
-      shares: zip(clients, [backups[..<half], backups[half...]]).map { client, recipients in
-        let timestamp: Timestamp = unproposed(of: client)?.timestamp ?? client.lastTimestamp.next
-        return Equivocation.Share(RequestName(client.id, timestamp), Array(recipients))
-      })
-  }
-
-  private func unproposed(of client: Client) -> Request? {
-    client.outstanding.flatMap { world.proposal(of: $0) == nil ? $0 : nil }
+  /// What to add to the answer if a command takes one of several copies that match.
+  func remarkOnOtherCopies(_ command: Command) -> String? {
+    guard case (let action, .described(let pattern))? = command.copyAction else { return nil }
+    let copies: [Envelope] = copies(matching: pattern, for: action)
+    guard copies.count > 1 else { return nil }
+    return
+      "took 1 of \(copies.count) copies, the one to \(copies[0].to); `\(Command.each(action, pattern).text)` takes all"
   }
 }

@@ -213,9 +213,10 @@ extension Model {
     return times
   }
 
-  /// A step with a note or a lesson's stop is never passed over.
+  /// A step with a note, a lesson's stop or a command after it is never passed over.
   private func isMarked(_ step: Int) -> Bool {
-    history.note(at: step) != nil
+    if case .command? = history.recordedAction(after: step) { return true }
+    return history.note(at: step) != nil
       || lesson?.reached.contains { $0.step == step && $0.isOnLine(of: history) } == true
   }
 }

@@ -68,9 +68,9 @@ package struct Model: Sendable {
   var printsBriefly = true
   /// The selected rule of the page Rules, by its place in the catalogue.
   package internal(set) var rule = 0
+  /// What has been typed on the Rules tab.
+  var ruleFilter: TypedFilter = TypedFilter()
   var compareTab = CompareTabState()
-  /// The first row of a page of tables that is shown.
-  var tabulationRow = 0
   /// The chosen branch of the page Timeline.
   package internal(set) var branchChoice = 0
   /// The lasting number of the branch that was present when that was chosen.
@@ -153,12 +153,6 @@ package struct Model: Sendable {
 
   /// What the page is to show has not all been found in the history yet: that goes on little by little.
   package var isLookingUp: Bool { lookedUp != nil || (tab == .ladder && ladder.isLookingUp) }
-
-  /// The message that keys act on: the selected one, or the next to arrive.
-  var selected: Envelope? {
-    let inFlight = world.inFlight
-    return inFlight.first { $0.id == message } ?? inFlight.first
-  }
 }
 
 /// A message from the program in response to a key or a command.

@@ -38,7 +38,8 @@ struct PendingWork: Sendable {
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
-    self.init(.command(command, explanation: explanation), ResumableOperation(command), in: history)
+    let remark: String? = explanation ?? history.world.remarkOnOtherCopies(command)
+    self.init(.command(command, explanation: remark), ResumableOperation(command), in: history)
   }
 
   init(_ command: TimeCommand, in history: History) {
@@ -123,7 +124,7 @@ extension Model {
     default: break
     }
     switch work.order {
-    case .command(let command, let explanation): reportCommand(command, explanation, work)
+    case .command(let command, let explanation): report(command.text, explanation, work)
     case .time(let command): reportTimeCommand(command, work)
     case .breakpoint: reportBreakpoint()
     case .lesson(let way):

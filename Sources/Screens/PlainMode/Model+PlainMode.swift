@@ -26,9 +26,13 @@ extension Model {
     guard !TextLines.isBlank(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = Typography.tidied(line).replacing("\t", with: " ").visible.trimmed
     if isBareAnswer(line) { line = "answer \(line)" }
+    let start: Moment = moment(history.step)
     let response: UpdateEffect = respond(to: line, say)
     overlay = nil
     printNotice(tell)
+    if moment(history.step) != start, upcomingCommand != nil {
+      Scene(plain).upcomingCommandOffer.forEach(say)
+    }
     return response
   }
 

@@ -3,7 +3,7 @@ package import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// The commands `search` and `needed`.
+/// The commands `search`, `needed` and `retract`.
 extension Model {
   /// Begins the command; ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:tell:)`` continues it.
   mutating func beginSearch(_ command: SearchCommand) {
@@ -54,6 +54,9 @@ extension Model {
   private mutating func show(
     _ report: SearchWork.Report, of command: SearchCommand, on changed: History?
   ) {
+    if let changed, let fork = report.fork {
+      return show(retraction: report.summary, after: fork, on: changed)
+    }
     var lines: [String] = report.lines
     let scope: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
     notice = Notice(report.summary + scope)
@@ -76,6 +79,18 @@ extension Model {
       }
     }
     if !lines.isEmpty { overlay = .text(title: command.text, lines, scroll: 0) }
+  }
+
+  /// Goes to the same moment on the branch without the command, or just past the place where that was given.
+  private mutating func show(retraction summary: String, after fork: Int, on changed: History) {
+    let (now, isAtEnd, isBefore): (Instant, Bool, Bool) = (
+      world.now, history.step == history.end, history.step <= fork
+    )
+    history = changed
+    if !isAtEnd { history.seek(max(isBefore ? 0 : history.latestStep(notAfter: now), fork + 1)) }
+    notice = Notice(
+      "\(summary); now on branch \(history.branches[history.branch].name) (\(hint(.otherBranches)))"
+    )
   }
 
   /// In plain mode, runs a search that has begun to its end and prints the result.

@@ -4,13 +4,14 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// A `search` or `needed` command in progress.
+/// A `search`, `needed` or `retract` command in progress.
 ///
 /// It works on copies, so stopping it at any time leaves the history as it was.
 struct SearchWork: Sendable {
   private enum Stage: Sendable {
     case searching(AttackSearch, SearchLimits)
     case reducing(NeededFaults)
+    case retracting(Retraction)
     case building(BranchBuilder, Report)
   }
 
@@ -20,6 +21,8 @@ struct SearchWork: Sendable {
     var lines: [String] = []
     /// Whether the lines describe an attack, and are also notes on its branch.
     var isAttack: Bool = false
+    /// The step after which a command was taken back.
+    var fork: Int?
   }
 
   let command: SearchCommand
@@ -39,6 +42,7 @@ struct SearchWork: Sendable {
       stage = .searching(try AttackSearch(for: goal, from: history.world, limits: limits), limits)
     case .needed(let condition):
       stage = .reducing(try NeededFaults(for: condition, in: history))
+    case .retract(let step): stage = .retracting(try Retraction(of: step, in: history))
     }
   }
 
@@ -69,6 +73,18 @@ struct SearchWork: Sendable {
       guard needed.faults.contains(where: { !$0.isNeeded }) else { return (report, nil) }
       stage = .building(
         BranchBuilder(needed.commands, named: "needed", from: 0, of: history), report)
+    case .retracting(var retraction):
+      let isOver: Bool = retraction.proceed(for: Self.trialSteps)
+      stage = .retracting(retraction)
+      guard isOver else { return nil }
+      let skipped: String =
+        retraction.inapplicable.isEmpty
+        ? "" : "; no longer applicable: \(retraction.inapplicable.summary)"
+      stage = .building(
+        BranchBuilder(
+          retraction.commands, named: "no-\(retraction.command.branchName)", from: retraction.fork,
+          of: history),
+        Report(summary: "took back `\(retraction.command.text)`" + skipped, fork: retraction.fork))
     case .building(var builder, let report):
       do throws(CommandError) {
         if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
@@ -91,6 +107,7 @@ struct SearchWork: Sendable {
         + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.seconds.map { " of \($0)" } ?? "") s"
     case .reducing(let needed):
       "replaying the branch with fewer faults: \(pluralised(needed.replayCount, "replay")) so far"
+    case .retracting(let retraction): "replaying the branch without `\(retraction.command.text)`"
     case .building(let builder, _): "recording the branch: step \(builder.history.step.grouped)"
     }
   }

@@ -6,25 +6,15 @@ internal import Simulation
 
 /// Pages for replicas that trust one another: tables, with what is to be said of them.
 extension Scene {
-  /// Draws them one below the other, as far as there is room, from the row that the page is scrolled to.
+  /// Draws them one below the other, as far as there is room.
   func drawTabulations(_ buffer: inout CellBuffer, _ region: Region, _ all: [TextTable]) {
     let place = region.inset(horizontally: 2)
     let lines = all.flatMap { tabulationLines($0, width: place.columns) + [[]] }.dropLast()
-    let first = max(0, min(model.tabulationRow, lines.count - place.rows))
-    for (row, line) in lines.dropFirst(first).prefix(place.rows).enumerated() {
+    for (row, line) in lines.prefix(place.rows).enumerated() {
       buffer.put(
         line, at: place.row(row).origin, maxWidth: place.columns, ellipsis: glyphs.ellipsis)
     }
-    drawMore(&buffer, place, from: first, of: lines.count)
-  }
-
-  /// How many rows of these tables do not fit on the screen.
-  fileprivate func hiddenRows(of all: [TextTable]) -> Int {
-    let place: Region = bodyLayout(ScreenLayout(model.size.isEmpty ? leastSize : model.size).body)
-      .above.inset(
-        horizontally: 2)
-    return max(
-      0, all.reduce(-1) { $0 + tabulationLines($1, width: place.columns).count + 1 } - place.rows)
+    drawMore(&buffer, place, from: 0, of: lines.count)
   }
 
   private func tabulationLines(_ told: TextTable, width: Int) -> [[Span]] {
@@ -54,9 +44,6 @@ extension Model {
     return formatter.tallies(of: n, in: world)
   }
 
-  /// And the page View change.
-  var succession: [TextTable] { EventFormatter(world, rounds: true).leaderChangeTables(in: world) }
-
   /// To the next number that anybody holds something at; behind the last one it follows the number in progress.
   mutating func moveTallies(by distance: Int) {
     let n = (quorums.sequence ?? world.sequenceInProgress).number + distance
@@ -65,17 +52,6 @@ extension Model {
       notice = Notice("no higher sequence number is in use; following the one in progress")
     } else if n < 1 {
       notice = Notice(refusal: "seq 1 is the first sequence number")
-    }
-  }
-
-  /// Scrolls the View change tab, or says that it ends here.
-  mutating func scrollSuccession(by distance: Int) {
-    let most: Int = Scene(self).hiddenRows(of: succession)
-    let row: Int = min(tabulationRow, most) + distance
-    if (0...most).contains(row) {
-      tabulationRow = row
-    } else {
-      notice = Notice(refusal: "there is nothing more \(distance < 0 ? "above" : "below")")
     }
   }
 

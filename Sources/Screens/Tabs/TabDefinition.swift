@@ -26,6 +26,21 @@ protocol TabDefinition: Sendable {
   /// They fill the space above the rows that all tabs share: `bodyLayout.above`.
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
+  /// What the tab highlights, and so what the keys act on.
+  static func selection(in model: Model) -> SelectedItem
+  /// Forgets the tab's own highlighted item, because a replica has been selected.
+  static func clearSelection(_ model: inout Model)
+  /// The tab's own actions for the selection.
+  static func actions(in model: Model) -> [OfferedAction]
+  /// Whether the tab can highlight each of the messages in flight.
+  static var listsMessages: Bool { get }
+  /// How to select a message, for the answer to a key that needs one.
+  static var messageHint: String { get }
+
+  /// What has been typed to search the tab's list; nil if letters act as keys on this tab.
+  static func filter(in model: Model) -> TypedFilter?
+  static func setFilter(_ filter: TypedFilter, in model: inout Model)
+
   /// The plain-mode commands that print what the tab shows.
   static var queries: [TabQuery] { get }
 
@@ -54,6 +69,12 @@ extension TabDefinition {
 
   static var keys: [KeyBinding] { [] }
 
+  static func clearSelection(_ model: inout Model) {}
+  static func actions(in model: Model) -> [OfferedAction] { [] }
+  static var listsMessages: Bool { false }
+  static var messageHint: String { "press N for the Network tab, then ↓" }
+  static func filter(in model: Model) -> TypedFilter? { nil }
+  static func setFilter(_ filter: TypedFilter, in model: inout Model) {}
   static func legend(_ scene: Scene) -> [LegendChapter] { [] }
 
   static func open(_ model: inout Model) { model.tab = Tab(self) }

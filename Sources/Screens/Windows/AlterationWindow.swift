@@ -144,8 +144,9 @@ extension Model {
       return
     }
     guard let id = messageTab.id, let envelope = world.inFlight.first(where: { $0.id == id }) else {
-      let reason = inspectedObstacle ?? "no message has been sent; \(hint(.request))"
-      notice = Notice(refusal: reason)
+      notice = Notice(
+        refusal: selection.copies.first.map(whyNotInFlight)
+          ?? "no message has been sent; \(hint(.request))")
       return
     }
     // The first that is possible; of a correct sender's message that is the last.

@@ -14,6 +14,12 @@ struct Chooser {
   /// About the chosen line; broken where the window ends.
   let detail: [[Span]]
   let keys: String
+  /// The most rows that the explanation takes.
+  var detailRows: Int = 5
+  /// The window is at least this wide inside, if the screen allows.
+  var leastWidth: Int = 64
+  /// The window keeps its height while a search shortens its list.
+  var fillsHeight: Bool = false
 
   /// The index in `lines` of the chosen item.
   var selectedLine: Int? { lines.firstIndex { $0.choice == chosen } }
@@ -27,10 +33,14 @@ struct ChooserLayout {
   /// In as much of a region as the lines want.
   init(_ chooser: Chooser, in region: Region) {
     let widest = chooser.lines.map(\.spans.columns).max() ?? 0
-    let inner = max(min(max(widest, 64), region.columns - 4), 1)
+    let inner = max(
+      min(max(widest, chooser.leastWidth, chooser.title.columns), region.columns - 4), 1)
     // As many rows for what is said as it could want, whatever is chosen: nothing jumps.
-    let said = min(5, max(region.rows - 2, 0) * 2 / 5)
-    area = region.centred(Size(columns: inner + 4, rows: chooser.lines.count + said + 3))
+    let said = min(chooser.detailRows, max(region.rows - 2, 0) * 2 / 5)
+    area = region.centred(
+      Size(
+        columns: inner + 4, rows: chooser.fillsHeight ? region.rows : chooser.lines.count + said + 3
+      ))
     let inside = area.inset(by: 1)
     let (below, above) = inside.split(bottom: said)
     detail = below.inset(horizontally: 1)

@@ -54,42 +54,37 @@ extension FaultMenu {
       FaultMenuTemplate(
         group: group, word: misconduct.0.word, title: misconduct.title,
         sentence: misconduct.sentence,
-        command: { _, _ in .misbehaveClient(client, misconduct.0) },
+        commands: { _, _ in [.misbehaveClient(client, misconduct.0)] },
         isOn: { $1.misconduct(of: client)?.word == misconduct.0.word })
     } + [
       FaultMenuTemplate(
         group: group, word: "honest", title: "stops misbehaving",
         sentence: "The client follows the protocol again.",
-        command: { _, _ in .honestClient(client) })
+        commands: { _, _ in [.honestClient(client)] })
     ]
   }
 }
 
 /// Telling one backup this and another that.
 extension FaultMenu {
-  static let equivocating = [
+  static func equivocation(_ countsCommands: Bool) -> FaultMenuTemplate {
     FaultMenuTemplate(
       group: "Outgoing messages", word: "equivocate", title: "sends conflicting messages",
       sentence:
         "As primary, the replica proposes one request to half of the backups and another to the rest, "
-        + "with the same sequence number.",
-      command: { replica, _ in .equivocate(replica, Equivocation()) },
-      isOn: {
-        misbehaves($0, $1) {
-          if case .equivocation(let plan) = $0 { plan.shares.isEmpty } else { false }
-        }
-      }),
+        + "with the same sequence number. A backup colludes with an equivocating primary.",
+      commands: { EquivocationPlan(for: $0, in: $1, isCounted: countsCommands, "").commands },
+      isOn: { $1.equivocation(of: $0)?.shares.isEmpty == true })
+  }
+
+  static let deceivingOne: FaultMenuTemplate =
     FaultMenuTemplate(
       group: "Outgoing messages", word: "equivocate to one", title: "deceives one backup",
       sentence:
         "The last backup gets a different request for the same sequence number, and the primary then "
         + "goes silent. Press Tab to edit the recipients.",
-      command: { .equivocate($0, oneDeceived(by: $0, in: $1)) },
-      isOn: {
-        misbehaves($0, $1) {
-          if case .equivocation(let plan) = $0 { !plan.shares.isEmpty } else { false }
-        }
-      },
+      commands: { [.equivocate($0, oneDeceived(by: $0, in: $1))] },
+      isOn: { $1.equivocation(of: $0)?.shares.isEmpty == false },
       delay: { replica, world in
         // It proposes what clients have signed: it cannot invent a request.
         let asked = world.clients.compactMap { $0.outstanding.map { RequestName($0) } }
@@ -98,8 +93,7 @@ extension FaultMenu {
         guard !missing.isEmpty else { return nil }
         let names = missing.map(\.description).joined(separator: " and ")
         return "\(replica) needs \(names) first (press n to send the next request)"
-      }),
-  ]
+      })
 
   /// Two requests; the second goes only to the last backup: `alice/1>R1,R2 bob/1>R3`.
   ///
@@ -130,13 +124,13 @@ extension FaultMenu {
         group: "Reconfiguration", word: "members", title: "joins or leaves the cluster",
         sentence:
           "The administrator requests the change. It takes effect at all replicas after the next checkpoint.",
-        command: { .request(administrator, .members($1.change(of: $0))) },
+        commands: { [.request(administrator, .members($1.change(of: $0)))] },
         delay: { $1.numbers(after: $1.change(of: $0)) }),
       FaultMenuTemplate(
         group: "Reconfiguration", word: "replace", title: "swaps a member for a spare",
         sentence: "One replica leaves and another joins, so the cluster keeps its size.",
-        command: {
-          .request(administrator, .members($1.replacement(of: $0) ?? $1.change(of: $0)))
+        commands: {
+          [.request(administrator, .members($1.replacement(of: $0) ?? $1.change(of: $0)))]
         },
         delay: { replica, world in
           world.replacement(of: replica).map { world.numbers(after: $0) }
@@ -157,7 +151,7 @@ extension FaultMenu {
     FaultMenuTemplate(
       group: "Whole network", word: "heal", title: "restores every link",
       sentence: "Every link works normally again, and messages that were held back are released.",
-      command: { _, _ in .heal(nil) }),
+      commands: { _, _ in [.heal(nil)] }),
   ]
 
   /// The focused replica with some of the others on one side; each client stays with one half of them.
@@ -180,7 +174,7 @@ extension FaultMenu {
       group: "Whole network", word: word, title: title,
       sentence:
         "No messages pass between the two sides until the links are healed. Each side still works internally.",
-      command: { .partition(groups($0, $1)) },
+      commands: { [.partition(groups($0, $1))] },
       isOn: { replica, world in
         Set(NetworkSummary(world).groups.map { Set($0.map(\.name)) })
           == Set(groups(replica, world).map { Set($0) })
@@ -195,7 +189,7 @@ extension FaultMenu {
       group: "Running view-change timers", word: "tie", title: "all expire together",
       sentence:
         "All running timers expire when the last one is due, so their replicas send VIEW-CHANGE at the same time.",
-      command: { _, _ in .spreadTimers(by: .seconds(0)) },
+      commands: { _, _ in [.spreadTimers(by: .seconds(0))] },
       isOn: { $1.areTimersSpread(by: .seconds(0)) }),
     FaultMenuTemplate(
       group: "Running view-change timers", word: "spread",
@@ -203,7 +197,7 @@ extension FaultMenu {
       sentence:
         "The timers are delayed to expire in replica order, 300 ms apart. "
         + "After f + 1 VIEW-CHANGEs, the other replicas join (section 4.5.2).",
-      command: { _, _ in .spreadTimers(by: World.ordinarySpread) },
+      commands: { _, _ in [.spreadTimers(by: World.ordinarySpread)] },
       isOn: { $1.areTimersSpread(by: World.ordinarySpread) }),
   ]
 }

@@ -12,7 +12,9 @@ struct FaultMenuItem {
   /// What comes of it, in a sentence.
   let sentence: String
   /// What Enter carries out.
-  let command: Command
+  let commands: [Command]
+  /// The kind of message whose recipients Enter asks for first.
+  let asksForRecipientsOf: Message.Kind?
   /// Why it cannot be done now.
   let obstacle: CommandError?
   /// Why it will begin only later.
@@ -23,11 +25,12 @@ struct FaultMenuItem {
 
 /// Builds one item of the fault menu for a given replica and state of the simulation.
 struct FaultMenuTemplate: Sendable {
-  let group: String
+  var group: String
   let word: String
   let title: String
   let sentence: String
-  let command: @Sendable (ReplicaID, World) -> Command
+  let commands: @Sendable (ReplicaID, World) -> [Command]
+  var asksForRecipientsOf: Message.Kind?
   var isOn: @Sendable (ReplicaID, World) -> Bool = { _, _ in false }
   /// Why it will begin only later, or nil.
   var delay: @Sendable (ReplicaID, World) -> String? = { _, _ in nil }
@@ -35,24 +38,39 @@ struct FaultMenuTemplate: Sendable {
   var isOf: @Sendable (ReplicationProtocol) -> Bool = { _ in true }
 }
 
-/// Everything bad that can be done, in the order of the menu.
+/// Every fault that can be injected, in the order of the menu.
 enum FaultMenu {
-  static let kinds: [FaultMenuTemplate] = running + links + network + sending + timers
+  /// The lines that a class asks for most, which come first.
+  private static let common: [String] = [
+    "crash", "restart", "slow-links", "equivocate", "silence", FaultKind.lieToClients.word, "cut",
+    "partition", "heal", "burst", "fire",
+  ]
 
   /// The lines of every replica, then those of the first clients.
-  static func kinds(in world: World) -> [FaultMenuTemplate] {
-    kinds.filter { $0.isOf(world.settings.protocol) } + byzantineFaults(under: world.settings)
-      + memberKinds(in: world)
+  static func kinds(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
+    let general: [FaultMenuTemplate] =
+      running + links + situations + network + [equivocation(countsCommands)] + sending
+    let all: [FaultMenuTemplate] =
+      (general + recipientKinds(in: world) + timers).filter { $0.isOf(world.settings.protocol) }
+      + byzantineFaults(under: world.settings) + memberKinds(in: world)
       + world.clients.prefix(3).flatMap { kinds(for: $0.id, in: world) }
+    var first: [FaultMenuTemplate] = common.flatMap { word in all.filter { $0.word == word } }
+    for index in first.indices { first[index].group = "Common faults" }
+    return first + all.filter { !common.contains($0.word) }
   }
 
-  /// The lines for one replica at this moment.
-  static func items(for replica: ReplicaID, in world: World) -> [FaultMenuItem] {
-    kinds(in: world).map { kind in
-      let command = kind.command(replica, world)
+  /// The lines for one replica at this moment that match what has been typed.
+  static func items(
+    for replica: ReplicaID, in world: World, countsCommands: Bool, _ filter: TypedFilter
+  ) -> [FaultMenuItem] {
+    filter.ranked(kinds(in: world, countsCommands: countsCommands), name: \.word) {
+      "\($0.title) \($0.sentence)"
+    }.map { kind in
+      let commands: [Command] = kind.commands(replica, world)
       return FaultMenuItem(
         group: kind.group, word: kind.word, title: kind.title, sentence: kind.sentence,
-        command: command, obstacle: world.obstacle(to: command),
+        commands: commands, asksForRecipientsOf: kind.asksForRecipientsOf,
+        obstacle: commands.first.flatMap(world.obstacle),
         delay: kind.delay(replica, world), isOn: kind.isOn(replica, world))
     }
   }
@@ -61,32 +79,32 @@ enum FaultMenu {
     FaultMenuTemplate(
       group: "Crashes and local faults", word: "crash", title: "stops running",
       sentence: "The replica sends and receives nothing until it is restarted.",
-      command: { replica, _ in .crash(replica) }, isOn: { $1.isCrashed($0) }),
+      commands: { replica, _ in [.crash(replica)] }, isOn: { $1.isCrashed($0) }),
     FaultMenuTemplate(
       group: "Crashes and local faults", word: "restart", title: "restarts from its disk",
       sentence:
         "The replica restarts from its disk and asks the other replicas for the messages it missed.",
-      command: { replica, _ in .restart(replica) }),
+      commands: { replica, _ in [.restart(replica)] }),
     FaultMenuTemplate(
       group: "Crashes and local faults", word: "amnesia", title: "restarts with an empty disk",
       sentence:
         "The replica forgets its earlier votes and may contradict them, so it counts as faulty from now on.",
-      command: { replica, _ in .restartEmpty(replica) }, isOf: { !$0.hasRecovery }),
+      commands: { replica, _ in [.restartEmpty(replica)] }, isOf: { !$0.hasRecovery }),
     FaultMenuTemplate(
       group: "Crashes and local faults", word: "amnesia", title: "restarts with an empty disk",
       sentence:
         "The replica loses its state and does not vote until it has recovered the state from the other replicas.",
-      command: { replica, _ in .restartEmpty(replica) }, isOf: { $0.hasRecovery }),
+      commands: { replica, _ in [.restartEmpty(replica)] }, isOf: { $0.hasRecovery }),
     FaultMenuTemplate(
       group: "Crashes and local faults", word: "corrupt", title: "has a stored value corrupted",
       sentence:
         "The replica's state is wrong until a checkpoint reveals the difference. It counts as faulty from now on.",
-      command: { replica, _ in .corruptState(replica) }, isOf: { $0.hasCheckpoints }),
+      commands: { replica, _ in [.corruptState(replica)] }, isOf: { $0.hasCheckpoints }),
     FaultMenuTemplate(
       group: "Crashes and local faults", word: "fire", title: "times out now",
       sentence:
         "The view-change timer expires now, as if the clock ran fast, and the replica starts a view change.",
-      command: { replica, _ in .fire(.replica(replica), .viewChange) }),
+      commands: { replica, _ in [.fire(.replica(replica), .viewChange)] }),
   ]
 
   private static let sending =
@@ -94,69 +112,68 @@ enum FaultMenu {
       FaultMenuTemplate(
         group: "Outgoing messages", word: "silence", title: "sends nothing",
         sentence: "The replica still receives messages but sends none.",
-        command: { replica, _ in .silence(replica) },
-        isOn: { misbehaves($0, $1) { $0 == .silence } })
-    ] + equivocating + [
+        commands: { replica, _ in [.silence(replica)] },
+        isOn: { misbehaves($0, $1) { $0 == .silence } }),
+      deceivingOne,
       FaultMenuTemplate(
         group: "Outgoing messages", word: "twin", title: "runs as two copies",
         sentence:
           "Two correct copies share one key, and each talks to half of the other replicas. Together they can equivocate.",
-        command: { replica, world in
+        commands: { replica, world in
           let others = world.machines.filter { $0 != replica }
           let half = others.prefix(others.count / 2), rest = others.dropFirst(others.count / 2)
-          return .twin(replica, [half.map(Principal.replica), rest.map(Principal.replica)])
+          return [.twin(replica, [half.map(Principal.replica), rest.map(Principal.replica)])]
         }, isOn: { $1.hasTwin($0) }),
       FaultMenuTemplate(
         group: "Outgoing messages", word: "forge", title: "forges one message",
         sentence:
           "The replica invents a message for one recipient, using its own key. Press Tab to edit the message.",
-        command: { replica, world in
+        commands: { replica, world in
           let other = world.machines.first { $0 != replica } ?? replica
           let view: View = world.viewStatus(of: replica)?.view ?? View(0)
           let n: SequenceNumber = world.lastExecuted(of: replica).next
           let content: Forgery.Content =
             world.settings.protocol.usesGenericForgery(for: .commit)
             ? .told(.commit, Forgery.CrashTolerantFields(view, n)) : .commit(view, n, .bogus)
-          return .forge(Forgery(from: replica, to: .replica(other), content: content))
+          return [.forge(Forgery(from: replica, to: .replica(other), content: content))]
         }),
       FaultMenuTemplate(
         group: "Outgoing messages", word: "honest", title: "stops misbehaving",
         sentence:
           "The replica follows the protocol again. It still counts as faulty, because its earlier messages remain.",
-        command: { replica, _ in .honest(replica) }),
+        commands: { replica, _ in [.honest(replica)] }),
     ]
 
   private static let links = [
     FaultMenuTemplate(
       group: "Links of this replica", word: "delay", title: "delays messages by 500 ms",
       sentence: "Every message from the replica arrives 500 ms later than usual.",
-      command: { replica, _ in
-        .delay(LinkPattern(from: .replica(replica), to: nil), by: .milliseconds(500))
+      commands: { replica, _ in
+        [.delay(LinkPattern(from: .replica(replica), to: nil), by: .milliseconds(500))]
       }, isOn: { linkState($0, $1) { $0.delay > .seconds(0) } }),
     FaultMenuTemplate(
       group: "Links of this replica", word: "lose", title: "loses a third of the messages",
       sentence:
         "The links lose 33% of the replica's outgoing messages. The replica later resends those that are still needed.",
-      command: { replica, _ in
-        .lose(LinkPattern(from: .replica(replica), to: nil), percent: 33)
+      commands: { replica, _ in [.lose(LinkPattern(from: .replica(replica), to: nil), percent: 33)]
       }, isOn: { linkState($0, $1) { $0.lossPercent > 0 } }),
     FaultMenuTemplate(
       group: "Links of this replica", word: "hold", title: "holds back messages",
       sentence: "The replica's outgoing messages are held back until the links are healed.",
-      command: { replica, _ in .holdLink(LinkPattern(from: .replica(replica), to: nil)) },
+      commands: { replica, _ in [.holdLink(LinkPattern(from: .replica(replica), to: nil))] },
       isOn: { linkState($0, $1) { $0.isHeld } }),
     FaultMenuTemplate(
       group: "Links of this replica", word: "cut", title: "disconnects the replica",
       sentence: "The links lose every message to and from the replica.",
-      command: { replica, _ in
-        .cut(LinkPattern(from: .replica(replica), to: nil, bothWays: true))
+      commands: { replica, _ in
+        [.cut(LinkPattern(from: .replica(replica), to: nil, bothWays: true))]
       }, isOn: { linkState($0, $1) { $0.isCut } }),
     FaultMenuTemplate(
-      group: "Links of this replica", word: "heal", title: "restores the links",
+      group: "Links of this replica", word: "reconnect", title: "restores the links",
       sentence:
         "The replica's links work normally again, and messages that were held back are released.",
-      command: { replica, _ in
-        .heal(LinkPattern(from: .replica(replica), to: nil, bothWays: true))
+      commands: { replica, _ in
+        [.heal(LinkPattern(from: .replica(replica), to: nil, bothWays: true))]
       }),
   ]
 
@@ -168,7 +185,7 @@ enum FaultMenu {
           group: "Byzantine behaviour \(role.rawValue)", word: kind.word,
           title: kind.title(under: settings),
           sentence: "The replica \(kind.sentence(under: settings)).",
-          command: { kind.suggestion(for: $0, in: $1) },
+          commands: { [kind.suggestion(for: $0, in: $1)] },
           isOn: { misbehaves($0, $1) { $0.kind == kind } },
           delay: { kind.delay(for: $0, in: $1) })
       }

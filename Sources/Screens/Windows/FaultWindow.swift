@@ -5,8 +5,8 @@ internal import Simulation
 
 /// The window of the fault menu.
 extension Scene {
-  func faultChooser(_ choice: Int) -> Chooser {
-    let items = model.faultItems
+  func faultChooser(_ choice: Int, _ filter: TypedFilter) -> Chooser {
+    let items = model.faultItems(filter)
     let chosen = min(max(choice, 0), max(items.count - 1, 0))
     let wordWidth = (items.map(\.word.columns).max() ?? 0) + 2
     var lines: [Chooser.Line] = []
@@ -19,9 +19,11 @@ extension Scene {
       lines.append(.init(spans: line(item, wordWidth), choice: index))
     }
     return Chooser(
-      title: "Faults for \(model.replica)", lines: lines, chosen: chosen,
-      detail: items.indices.contains(chosen) ? detail(items[chosen]) : [],
-      keys: "Enter: apply  Tab: edit  0-9: replica  Esc: close")
+      title: "Faults for \(model.replica)"
+        + (filter.isEmpty ? " (type to search)" : filter.suffix(glyphs)), lines: lines,
+      chosen: chosen,
+      detail: items.indices.contains(chosen) ? detail(items[chosen]) : [[Span(filter.noMatch)]],
+      keys: "Enter: apply  Tab: edit  0-9: replica  Esc: close", fillsHeight: true)
   }
 
   private func line(_ item: FaultMenuItem, _ wordWidth: Int) -> [Span] {
@@ -46,7 +48,7 @@ extension Scene {
   }
 
   private func detail(_ item: FaultMenuItem) -> [[Span]] {
-    var lines = [[Span(": ", .label), Span(item.command.text, Style(.key))]]
+    var lines = [commandLine(item.commands)]
     if let obstacle = item.obstacle, !item.isOn {
       lines.append([Span(model.keys.translated("unavailable: \(obstacle.description)"), .fault)])
     }
@@ -60,25 +62,29 @@ extension Scene {
 
 extension Model {
   /// What the fault menu offers for the focused replica now.
-  var faultItems: [FaultMenuItem] { FaultMenu.items(for: replica, in: world) }
+  func faultItems(_ filter: TypedFilter = TypedFilter()) -> [FaultMenuItem] {
+    FaultMenu.items(for: replica, in: world, countsCommands: countsCommands, filter)
+  }
 
   /// Whether the key meant the fault menu; others do what they always do.
-  mutating func handleFaultMenuKey(_ key: Key, _ choice: Int) -> Bool {
-    if let place = key.place(from: choice, of: FaultMenu.kinds(in: world).count) {
-      overlay = .faults(choice: place)
+  mutating func handleFaultMenuKey(_ key: Key, _ choice: Int, _ filter: TypedFilter) -> Bool {
+    let items: [FaultMenuItem] = faultItems(filter)
+    if let place = key.place(from: choice, of: items.count) {
+      overlay = .faults(choice: place, filter: filter)
       return true
     }
-    switch key {
-    case .enter:
-      let items = faultItems
-      guard items.indices.contains(choice) else { return true }
-      let item = items[choice]
-      if performCommand(item.command, explaining: item.delay) { overlay = nil }
-    case .character(":"), .tab:
-      let items = faultItems
-      guard items.indices.contains(choice) else { return true }
-      edit(items[choice].command)
-    default: return false
+    guard [.enter, .tab, .character(":")].contains(key) else { return false }
+    guard items.indices.contains(choice) else {
+      notice = Notice(refusal: "no fault matches")
+      return true
+    }
+    let item: FaultMenuItem = items[choice]
+    if key != .enter {
+      edit(item.commands[0])
+    } else if let kind = item.asksForRecipientsOf {
+      overlay = .recipients(RecipientChoice(kind, reaching: replica, in: world))
+    } else if performCommands(item.commands, explaining: item.delay) {
+      overlay = nil
     }
     return true
   }

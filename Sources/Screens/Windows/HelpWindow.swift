@@ -5,10 +5,10 @@ extension Scene {
   /// How wide the lines of the help may be in a window over a region.
   static func helpWidth(_ region: Region) -> Int { min(region.columns - 6, 92) }
 
-  /// Every line of the help; the keys of the present page first.
-  func helpLines(width: Int) -> [[Span]] {
-    let chapters = helpChapters(width: width)
-    return Array(chapters.joined(separator: [[]]))
+  /// The lines of the help that match; the keys of the present tab come first.
+  func helpLines(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[Span]] {
+    let chapters: [[[Span]]] = helpChapters(width: width, filter)
+    return chapters.isEmpty ? [[Span(filter.noMatch)]] : Array(chapters.joined(separator: [[]]))
   }
 
   /// The rows at which the chapters begin.
@@ -27,31 +27,37 @@ extension Scene {
     return starts[starts.count - legend.count - 2]
   }
 
-  private func helpChapters(width: Int) -> [[[Span]]] {
+  private func helpChapters(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]] {
     let labels = model.keys.table.map { ascii($0.label).columns }
     let keyWidth = (labels.max() ?? 0) + 2
     let here = KeyBinding.Group.allCases.filter { $0.tab == model.tab }
     let groups = here + KeyBinding.Group.allCases.filter { $0.tab != model.tab }
-    var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth) }
+    var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth, filter) }
     let columns: [Span] = [Span("Key".left(keyWidth) + "Action", .quiet)]
-    chapters[0].insert(
-      contentsOf: appending(Span("Equivalent command", .quiet), to: [columns], width), at: 0)
-    for chapter in legend {
-      chapters.append(
-        [Self.heading(chapter.title)]
-          + chapter.lines.flatMap { entryRows($0.mark, [Span($0.meaning)], width, keyWidth) })
+    if !chapters.isEmpty {
+      chapters[0].insert(
+        contentsOf: appending(Span("Equivalent command", .quiet), to: [columns], width), at: 0)
     }
-    chapters.append(
-      [Self.heading("Mouse")]
-        + mouse.flatMap { entryRows(Span($0.0, Style(.key)), [Span($0.1)], width, keyWidth) })
-    chapters.append(
-      [Self.heading("Presentation remote")]
-        + remote.flatMap { entryRows(Span($0.0, Style(.key)), [Span($0.1)], width, keyWidth) })
+    let devices: [LegendChapter] = [("Mouse", mouse), ("Presentation remote", remote)].map {
+      title, lines in
+      LegendChapter(title: title, lines: lines.map { (Span($0.0, Style(.key)), $0.1) })
+    }
+    for chapter in legend + devices {
+      let rows: [[Span]] = chapter.lines.filter {
+        filter.matches("\($0.mark.text) \($0.meaning) \(chapter.title)")
+      }
+      .flatMap { entryRows($0.mark, [Span($0.meaning)], width, keyWidth) }
+      if !rows.isEmpty { chapters.append([Self.heading(chapter.title)] + rows) }
+    }
     return chapters
   }
 
-  private func keyChapter(_ group: KeyBinding.Group, width: Int, _ keyWidth: Int) -> [[Span]]? {
-    let entries = model.keys.table.filter { $0.group == group }
+  private func keyChapter(
+    _ group: KeyBinding.Group, width: Int, _ keyWidth: Int, _ filter: TypedFilter
+  ) -> [[Span]]? {
+    let entries = model.keys.table.filter {
+      $0.group == group && filter.matches("\($0.label) \($0.hint) \($0.help) \($0.command ?? "")")
+    }
     guard !entries.isEmpty else { return nil }
     return [Self.heading(group.title)]
       + entries.flatMap { entry -> [[Span]] in
@@ -86,7 +92,10 @@ extension Scene {
 
   private var mouse: [(String, String)] {
     [
-      ("click", "Select an item, or go to a step on the timeline bar"),
+      (
+        "click",
+        "Select an item, open the actions of the selected one, or go to a step on the timeline bar"
+      ),
       ("drag", "Move along the timeline bar"),
       ("wheel", "Scroll the pane under the pointer"),
       (

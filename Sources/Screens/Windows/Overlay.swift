@@ -7,7 +7,13 @@ internal import Simulation
 /// The window that is open over the tab, with its state.
 package enum Overlay: Hashable, Sendable {
   /// The keys, scrolled down by some rows.
-  case help(scroll: Int)
+  case help(scroll: Int, filter: TypedFilter = TypedFilter())
+  /// The actions for the selection, with the chosen line; the filter is nil until a search begins.
+  case actions(choice: Int, filter: TypedFilter? = nil)
+  /// The replicas that one kind of message is to reach.
+  case recipients(RecipientChoice)
+  /// The faults of this branch, the latest first, with the one that would be taken back.
+  case retractions([PastFault], choice: Int, filter: TypedFilter = TypedFilter())
   /// The line where commands are typed.
   case palette
   /// The alterations of a message copy on its way, with the chosen line.
@@ -15,7 +21,7 @@ package enum Overlay: Hashable, Sendable {
   /// The key-value state of the focused replica.
   case state(scroll: Int)
   /// The faults of the focused replica, with the chosen line.
-  case faults(choice: Int)
+  case faults(choice: Int, filter: TypedFilter = TypedFilter())
   /// Two branches side by side.
   case compare(BranchComparisonState)
   /// The kinds of moments to jump to, with the chosen line.
@@ -80,14 +86,15 @@ extension Scene {
   func drawOverlay(_ buffer: inout CellBuffer, _ region: Region) {
     switch model.overlay {
     case nil: break
-    case .help(let scroll), .state(let scroll), .question(_, let scroll),
+    case .help(let scroll, _), .state(let scroll), .question(_, let scroll),
       .replayReport(_, let scroll), .text(_, _, let scroll):
       guard let window = scrolledWindow(region) else { return }
       drawWindow(&buffer, region, window.title, window.lines, scroll, keys: window.keys)
     case .palette: drawPalette(&buffer, region)
     case .compare(let view): drawBranchComparison(&buffer, region, view)
     case .why(let cell): drawWhy(&buffer, region, cell)
-    case .alterations, .faults, .places, .invariants, .watchExpressions, .setting, .ladderFilter:
+    case .actions, .recipients, .retractions, .alterations, .faults, .places, .invariants,
+      .watchExpressions, .setting, .ladderFilter:
       if let chooser { drawChooser(&buffer, region, chooser) }
     }
   }
@@ -99,7 +106,13 @@ extension Scene {
       let choice = chooser.lines[line].choice
     else { return nil }
     return switch model.overlay {
-    case .faults: .line(.faults(choice: choice))
+    case .faults(_, let filter): .menuLine(.faults(choice: choice, filter: filter))
+    case .actions(_, let filter): .menuAction(model.menuActions(filter)[choice].action)
+    case .retractions(let faults, _, let filter):
+      .menuLine(.retractions(faults, choice: choice, filter: filter))
+    case .recipients(let chosen):
+      choice < chosen.replicas.count
+        ? .line(.recipients(chosen.toggling(choice))) : .menuLine(.recipients(chosen))
     case .places: .line(.places(choice: choice))
     case .invariants: .line(.invariants(choice: choice))
     case .watchExpressions: .line(.watchExpressions(choice: choice))
@@ -114,7 +127,10 @@ extension Scene {
   private var chooser: Chooser? {
     switch model.overlay {
     case .alterations(let message, let choice): alterationChooser(message, choice)
-    case .faults(let choice): faultChooser(choice)
+    case .faults(let choice, let filter): faultChooser(choice, filter)
+    case .actions(let choice, let filter): actionsChooser(choice, filter)
+    case .recipients(let chosen): recipientsChooser(chosen)
+    case .retractions(let faults, let choice, let filter): retractionChooser(faults, choice, filter)
     case .places(let choice): jumpChooser(choice)
     case .invariants(let choice): invariantsChooser(choice)
     case .watchExpressions(let choice): watchChooser(choice)
@@ -129,8 +145,12 @@ extension Scene {
     _ region: Region
   ) -> (title: String, lines: [[Span]], keys: String)? {
     switch model.overlay {
-    case .help:
-      ("Keys and legend", helpLines(width: Self.helpWidth(region)), "Tab: next section  ")
+    case .help(_, let filter):
+      (
+        "Keys and legend" + (filter.isEmpty ? "" : filter.suffix(glyphs)),
+        helpLines(width: Self.helpWidth(region), filter),
+        "type to search  " + (filter.isEmpty ? "Tab: next section  " : "")
+      )
     case .state: ("State of \(model.replica)", stateLines, "")
     case .replayReport(let lines, _):
       ("About this session", Array(lines.map { [[Span($0.visible)]] }.joined(separator: [[]])), "")

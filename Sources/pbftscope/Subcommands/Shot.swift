@@ -107,6 +107,7 @@ struct Shot: ParsableCommand {
     ("up", .up), ("down", .down), ("left", .left), ("right", .right), ("home", .home),
     ("end", .end), ("pgup", .pageUp), ("pgdn", .pageDown), ("enter", .enter), ("esc", .escape),
     ("tab", .tab), ("space", .character(" ")), ("backspace", .backspace), ("bksp", .backspace),
+    ("del", .delete),
   ]
 
   /// The story, played as far as it is wanted.

@@ -48,7 +48,7 @@ extension Scene {
 
   func clusterParts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
     if model.isBig, !(model.isZoomed && model.focus == .messages) {
-      return bigParts(bodyLayout.rest)
+      return bigParts(bodyLayout.rest) + inFlightListParts(bodyLayout)
     }
     if model.isZoomed { return zoomParts(bodyLayout.rest) }
     let places: ClusterLayout = clusterLayout(bodyLayout.rest)

@@ -15,18 +15,30 @@ extension Scene {
 
   func bigParts(_ region: Region) -> [ScreenPart] {
     let n: SequenceNumber = bigSequence
-    let (heading, rest): (Region, Region) = region.split(top: 1)
+    let (heading, body): (Region, Region) = region.split(top: 1)
     let ids: [ReplicaID] = model.isZoomed ? [model.replica] : world.machines
-    let perRow: Int = max(rest.columns / Self.leastBigCard.columns, 1)
-    let rows: Int = (ids.count + perRow - 1) / perRow
-    guard rows * Self.leastBigCard.rows <= rest.rows else { return replicaRowParts(region, n) }
+    func rowCount(_ columns: Int) -> Int {
+      let perRow: Int = max(columns / Self.leastBigCard.columns, 1)
+      return (ids.count + perRow - 1) / perRow
+    }
+    let rows: Int = rowCount(body.columns)
+    let view: View = world.highestViews.asked
+    guard rows * Self.leastBigCard.rows <= body.rows else {
+      let (panel, table): (Region, Region) = region.split(
+        left: region.columns >= 80 ? viewPanelWidths(view)[1] : 0)
+      return [viewPanel(view, panel)] + replicaRowParts(table, n)
+    }
+    // The view number takes only columns that the cards can spare.
+    let (panel, rest): (Region, Region) = body.split(
+      left: viewPanelWidths(view).first { rowCount(body.columns - $0) == rows } ?? 0)
     let cards: [Region] = rest.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }
     // The smallest card decides for all, so that they can be compared.
     let room: Size = cards[cards.count - 1].inset(by: 1).size
     return [
+      viewPanel(view, panel),
       ScreenPart("number", heading) {
         put(&$0, [bigHeading(n, width: heading.columns)], in: heading)
-      }
+      },
     ]
       + zip(ids, cards).map { id, card in
         ScreenPart("\(id)", card, click: { _, _ in .replica(id) }) { buffer in
@@ -70,14 +82,23 @@ extension Scene {
   ) {
     let width: Int = region.columns
     let view: [Span] = [viewLabel(id, width: width)]
+    let timer: Span = timerBar(id, width: min(width, 22))
+    // A running timer takes the place of the watermarks, unless there is a row for each.
+    let marks: [Span] = timer.text.isEmpty ? watermarkLine(id, width: min(width, 18)) : [timer]
     let status: [[Span]] =
       region.rows == 3 || region.rows == 3 + BlockLetters.height
       ? [
         fitting(
           width,
-          [12, 0].map { [viewLabel(id, width: 0), "  "] + watermarkLine(id, width: $0) } + [view])
+          [12, 0].map { room in
+            [viewLabel(id, width: 0), "  "]
+              + (timer.text.isEmpty
+                ? watermarkLine(id, width: room)
+                : [timerBar(id, width: width - viewLabel(id, width: 0).columns - 2)])
+          } + [view])
       ]
-      : [view, watermarkLine(id, width: min(width, 18))]
+      : region.rows > 4 + BlockLetters.height
+        ? [view, watermarkLine(id, width: min(width, 18)), [timer]] : [view, marks]
     let (top, below): (Region, Region) = region.split(top: status.count)
     let (bottom, middle): (Region, Region) = below.split(bottom: 2)
     for (lines, area) in [

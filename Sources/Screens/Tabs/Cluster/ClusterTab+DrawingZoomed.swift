@@ -15,7 +15,11 @@ extension Scene {
         }
       ]
     }
-    return [ScreenPart("\(model.replica)", rest) { drawZoomed(&$0, rest, model.replica) }]
+    return [
+      ScreenPart("\(model.replica)", rest, click: { _, _ in .replica(model.replica) }) {
+        drawZoomed(&$0, rest, model.replica)
+      }
+    ]
   }
 
   private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID) {
@@ -202,14 +206,14 @@ extension Scene {
     for (row, envelope) in shown.enumerated() {
       let line = list.region.row(row)
       put(&buffer, [table.row(row)], in: line)
-      if envelope.id == model.selected?.id { markChosen(&buffer, line) }
+      if envelope.id == model.listedCopy?.id { markChosen(&buffer, line) }
     }
   }
 
   /// The rows of the list, and how many messages have been scrolled over.
   func messageRows(_ region: Region) -> ListViewport {
     let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
-    let chosen = inFlight.firstIndex { $0.id == model.selected?.id } ?? 0
+    let chosen = inFlight.firstIndex { $0.id == model.listedCopy?.id } ?? 0
     return ListViewport(list, count: inFlight.count, centring: chosen)
   }
 

@@ -20,6 +20,11 @@ enum ClusterTab: TabDefinition {
     ).optional
   ]
 
+  static let listsMessages: Bool = true
+  static let messageHint: String = "press ↓ to select one"
+
+  static func selection(in model: Model) -> SelectedItem { model.replicaOrListedCopy }
+
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     scene.clusterParts(bodyLayout)
   }

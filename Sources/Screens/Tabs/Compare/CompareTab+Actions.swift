@@ -78,7 +78,7 @@ extension Model {
   mutating func refuseIfMirrored(_ action: Action) -> Bool {
     guard tab == .compare, compareTab.isOpened, compareTab.choice > 0 else { return false }
     switch action {
-    case .focus, .inspect, .state, .why, .watchExpressions, .compare, .faults, .crash, .restart,
+    case .focus, .actions, .state, .why, .watchExpressions, .compare, .faults, .crash, .restart,
       .equivocate,
       .silence, .delay, .fire, .members, .drop, .deliver, .hold, .zoom:
       notice = Notice(

@@ -34,6 +34,8 @@ enum CompareTab: TabDefinition {
     }
   }
 
+  static func selection(in model: Model) -> SelectedItem { .replica(model.replica) }
+
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     scene.compareTabParts(bodyLayout)
   }

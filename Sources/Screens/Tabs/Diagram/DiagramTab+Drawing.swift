@@ -56,7 +56,15 @@ extension Scene {
     return ScreenPart(
       name, region,
       click: { _, position in
-        let places: DiagramLayout = places(model.shownDiagram)
+        let diagram: MessageDiagram = model.shownDiagram
+        let places: DiagramLayout = places(diagram)
+        let arrow: MessageDiagram.Arrow? = diagram.arrows.last {
+          $0.fate.isPending
+            && head(of: $0, diagram, places).map {
+              $0.y == position.y && abs($0.x - position.x) <= 1
+            } == true
+        }
+        if let arrow { return .message(arrow.id) }
         return world.machines.first { places.y(.replica($0)) == position.y }.map(
           ClickTarget.replica)
       }
@@ -125,7 +133,7 @@ extension Scene {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
         [
-          model.tab == .compare
+          model.tab == .compare && !isSelected(id)
             ? title(id, width: size.columns) : nameLabel(id, width: size.columns)
         ]
       ]
@@ -178,7 +186,7 @@ extension Scene {
     var row: LabelPlacer = LabelPlacer(places.heading, obstacles: [])
     for (position, span) in headings {
       let cell: Position = Position(x: places.x(position), y: places.heading.y)
-      if let place = row.claim(width: span.columns, over: cell, lead: 0.5, rows: [0]) {
+      if let place = row.claim(width: span.columns, over: cell, lead: 0.5) {
         buffer.put([span], at: place.origin)
       }
     }
@@ -276,34 +284,47 @@ extension Scene {
   /// With many replicas, all-to-all arrows would fill their column.
   var showsOwnVotesOnly: Bool { machineCount > 5 && world.supports(.certificates) }
 
+  /// The whole line of an arrow; nil if it is not drawn.
+  private func segment(
+    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ places: DiagramLayout
+  ) -> Segment? {
+    let own: Principal = .replica(model.replica)
+    let isHidden: Bool =
+      showsOwnVotesOnly && arrow.from != own && arrow.to != own
+      && [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
+    guard arrow.sent <= now, !isHidden, let top = places.y(arrow.from),
+      let bottom = places.y(arrow.to)
+    else { return nil }
+    let span: ClosedRange<Double> = diagram.span(of: arrow, on: model.diagram.axis)
+    let start: Int = places.x(span.lowerBound)
+    // The head stays clear of the arrows that leave next.
+    return Segment(
+      from: Position(x: start, y: top),
+      to: Position(x: max(places.x(span.upperBound) - 1, start), y: bottom))
+  }
+
+  /// A message that has just left already has a short line.
+  private func extent(of arrow: MessageDiagram.Arrow) -> Double { max(arrow.extent(at: now), 0.15) }
+
+  private func head(
+    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ places: DiagramLayout
+  ) -> Position? {
+    segment(of: arrow, diagram, places)?.cell(at: extent(of: arrow))
+  }
+
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
     // Marks lie over all lines, and those of a higher rank over others.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
-    let own: Principal? = showsOwnVotesOnly ? .replica(model.replica) : nil
     // Where lines cross, a cell takes the colour of the last: that is the rival request.
     // Tentative replies lie over the COMMITs in their column.
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.isRival(arrow) || arrow.message.replyKind == .tentative
     }
-    for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop)
-    where arrow.sent <= now {
-      if let own, arrow.from != own, arrow.to != own,
-        [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
-      {
-        continue
-      }
-      guard let top = places.y(arrow.from), let bottom = places.y(arrow.to) else { continue }
-      let span: ClosedRange<Double> = diagram.span(of: arrow, on: model.diagram.axis)
-      let start: Int = places.x(span.lowerBound)
-      // The head stays clear of the arrows that leave next.
-      let segment: Segment = Segment(
-        from: Position(x: start, y: top),
-        to: Position(x: max(places.x(span.upperBound) - 1, start), y: bottom))
+    let selected: Int? = model.tab == .compare ? nil : model.listedCopy?.id
+    for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop) {
+      guard let segment = segment(of: arrow, diagram, places) else { continue }
       let side: Digest? = diagram.side(of: arrow)
-      // A message that has just left already has a short line.
-      let (fate, extent): (DeliveryStatus.Category, Double) = (
-        arrow.fate.mark, max(arrow.extent(at: now), 0.15)
-      )
+      let (fate, extent): (DeliveryStatus.Category, Double) = (arrow.fate.mark, extent(of: arrow))
       let colour: Style = side.map { Style(role(of: $0)) } ?? style(arrow.message)
       let pattern: Segment.Pattern =
         fate == .lost ? .dotted : diagram.isRival(arrow) ? .dashed : .solid
@@ -330,6 +351,13 @@ extension Scene {
           ))
       } else {
         marks.append((0, segment.cell(at: extent), Span(text(glyphs.delivery.travelling), colour)))
+      }
+      if arrow.id == selected {
+        marks.append(
+          (
+            5, segment.cell(at: extent),
+            Span(text(glyphs.delivery.travelling), Style(.focus, .reverse))
+          ))
       }
       if let side, arrow.message.kind.role(in: settings.protocol) == .propose {
         marks.append((3, segment.cell(at: extent), badge(side, padded: false)))

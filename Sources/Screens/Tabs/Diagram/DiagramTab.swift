@@ -41,6 +41,11 @@ enum DiagramTab: TabDefinition {
     }
   ]
 
+  static let listsMessages: Bool = true
+  static let messageHint: String = "click an arrow, or press Tab until the messages are listed"
+
+  static func selection(in model: Model) -> SelectedItem { model.replicaOrListedCopy }
+
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [scene.diagramPart("page", bodyLayout.rest)] + scene.inFlightListParts(bodyLayout)
   }

@@ -24,6 +24,10 @@ package struct LadderTabState: Sendable {
   private var counted = LadderFilter()
   private var folds = false
 
+  var selectedRow: SequenceDiagramRow? {
+    selected != nil && shown.indices.contains(index) ? shown[index] : nil
+  }
+
   /// The number of rows that are loaded before and after the selected one.
   static let reach = 120
   /// How many pieces are looked up at one input: together with a jump itself within one frame of 60 a second.
@@ -155,10 +159,8 @@ package struct LadderTabState: Sendable {
 enum LadderAction: TabAction {
   /// Moves the selection down or up by this many rows.
   case move(Int)
-  /// Opens the Message tab on a message copy from the selected row.
-  case inspect
-  /// Opens the Message tab on this copy.
-  case open(Int)
+  /// Selects this copy, which is in flight.
+  case chooseCopy(Int)
   /// Selects this row, or the nearest one before it.
   case choose(SequenceDiagramIndex)
   /// The list of what is shown.
@@ -176,8 +178,7 @@ extension Model {
   mutating func performOnLadder(_ action: LadderAction) {
     switch action {
     case .move(let distance): moveDiagramRow(by: distance)
-    case .inspect: inspectDiagramRow()
-    case .open(let id): showMessage(id)
+    case .chooseCopy(let id): selectCopy(id)
     case .choose(let place): select(place)
     case .filter: overlay = .ladderFilter(choice: 0)
     case .changeFilter(let line):
@@ -197,7 +198,9 @@ extension Model {
             : "nothing has happened yet; press n to send a request")
       return
     }
-    let target = index + distance
+    // Without a selected row, the first press of ↑ selects the newest.
+    let target: Int = index + (ladder.selected == nil && distance < 0 ? 0 : distance)
+    focus = .replicas
     if target < 0 {
       notice = Notice(refusal: "this is the first row")
     } else if target >= shown.count {
@@ -210,41 +213,16 @@ extension Model {
     }
   }
 
-  /// Selects a row, and its message in flight for the keys that act on a message.
   private mutating func select(_ place: SequenceDiagramIndex) {
-    ladder.selected = place.step > history.step ? nil : place
-    let diagramRow = ladder.shown.last { $0.place <= place }
-    let inFlight = Set(world.inFlight.map(\.id))
-    if let copy = diagramRow?.copies.first(where: { inFlight.contains($0.id) }) {
-      message = copy.id
-    }
-  }
-
-  private mutating func inspectDiagramRow() {
-    guard ladder.shown.indices.contains(ladder.index) else {
-      notice = Notice(refusal: "there is no row to inspect; \(hint(.request))")
-      return
-    }
-    let diagramRow = ladder.shown[ladder.index]
-    if case .folded = diagramRow.content {
-      ladder.selected = diagramRow.place
-      _ = perform(.foldStatus)
-      return
-    }
-    let inFlight = Set(world.inFlight.map(\.id))
-    guard
-      let copy = diagramRow.copies.first(where: { inFlight.contains($0.id) })
-        ?? diagramRow.copies.first
-    else {
-      notice = Notice(refusal: "this row is not a message; ↑ and ↓ select another")
-      return
-    }
-    showMessage(copy.id)
+    (ladder.selected, focus) = (place.step > history.step ? nil : place, .replicas)
+    refreshLadderTab()
   }
 
   /// Returns to the newest row, then clears the filter; false if there is nothing to undo.
   mutating func handleEscapeOnLadder() -> Bool {
-    if ladder.selected != nil {
+    if listedCopy != nil {
+      focus = .replicas
+    } else if ladder.selected != nil {
       ladder.selected = nil
       notice = Notice("following the newest row")
     } else if ladder.filter.isActive {

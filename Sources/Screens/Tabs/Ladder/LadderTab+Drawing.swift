@@ -31,6 +31,9 @@ extension Scene {
     drawLadderHeading(&buffer, places.heading)
     drawLadderLegend(&buffer, places.legend, lanes)
     drawLadderBar(&buffer, places.bar, sheet)
+    if let id = model.listedCopy?.id, let head = ladderPlace(ofCopy: id, region) {
+      buffer.restyle(head) { $0.reverse }
+    }
     if sheet.diagramRows.isEmpty {
       let told =
         model.ladder.isLookingUp
@@ -53,8 +56,7 @@ extension Scene {
     let seen = Array(diagramRows.dropFirst(first).prefix(rows))
     let pieces = view.cache.pieces(from: seen.first?.place.step ?? 1, upTo: world.step)
     let selected =
-      view.selected == nil || !diagramRows.indices.contains(view.index)
-      ? nil : diagramRows[view.index].place
+      model.listedCopy == nil ? view.selectedRow?.place : nil
     return SequenceDiagram(diagramRows: seen, pieces: pieces, selected: selected, tellsTimes: true)
   }
 
@@ -141,6 +143,13 @@ extension Scene {
     }
     let row = position.y - places.rows.y
     let sheet = visibleSequenceDiagram(places.rows.rows)
+    if places.names.contains(position) {
+      let lanes: SequenceDiagramLanes = ladderLanes(places.rows, sheet.diagramRows)
+      return world.machines.first { id in
+        lanes.lane(of: .replica(id)).map { abs(lanes.x($0) - position.x) <= lanes.width / 2 }
+          ?? false
+      }.map(ClickTarget.replica)
+    }
     guard places.rows.contains(position), sheet.diagramRows.indices.contains(row) else {
       return nil
     }
@@ -150,8 +159,8 @@ extension Scene {
     if let copy = diagramRow.copies.first(where: { copy in
       lanes.lane(of: copy.to).map { abs(lanes.x($0) - position.x) <= near } ?? false
     }) {
-      return .action(.onTab(LadderAction.open(copy.id)))
+      return inFlight.contains { $0.id == copy.id } ? .message(copy.id) : .action(.inspect(copy.id))
     }
-    return .action(.onTab(LadderAction.choose(diagramRow.place)))
+    return .item(.onTab(LadderAction.choose(diagramRow.place)))
   }
 }

@@ -1,3 +1,6 @@
+internal import Simulation
+internal import PBFT
+internal import Evidence
 internal import Cells
 
 extension Tab {
@@ -16,15 +19,42 @@ enum LadderTab: TabDefinition {
       [.down, .character("j")], "↓ j", LadderAction.move(1), "row",
       "select the next row; after the last, follow new events", rank: 4),
     key(
-      [.enter], "Enter", LadderAction.inspect, "message",
-      "open the selected message in the Message tab, preferring a copy still in flight", rank: 3),
-    key(
       [.character("/")], "/", LadderAction.filter, "filter",
       "filter by message type, replica or client, sequence number or view", rank: 2),
   ]
 
   /// In plain mode, each replica's log replaces this tab.
   static let queries: [TabQuery] = []
+
+  static let listsMessages: Bool = true
+  static let messageHint: String = "press ↑ to select one"
+
+  static func selection(in model: Model) -> SelectedItem {
+    guard model.listedCopy == nil, let row = model.ladder.selectedRow else {
+      return model.replicaOrListedCopy
+    }
+    guard let kind = row.message?.kind, let from = row.from, !row.copies.isEmpty else {
+      return .other(name: "an event")
+    }
+    return .message(row.copies.map { MessageCopy(id: $0.id, kind: kind, from: from, to: $0.to) })
+  }
+
+  static func clearSelection(_ model: inout Model) { model.ladder.selected = nil }
+
+  static func actions(in model: Model) -> [OfferedAction] {
+    guard model.listedCopy == nil, let row = model.ladder.selectedRow else { return [] }
+    if case .folded = row.content {
+      return [OfferedAction(action: .foldStatus, title: "Unfold the STATUS messages")]
+    }
+    let inFlight: [Int] = model.world.inFlight.map(\.id)
+    let pending: [SequenceDiagramRow.Copy] = row.copies.filter { inFlight.contains($0.id) }
+    guard pending.count > 1 else { return [] }
+    return [.inspection]
+      + pending.map {
+        OfferedAction(
+          action: .onTab(LadderAction.chooseCopy($0.id)), title: "Select the copy to \($0.to)")
+      }
+  }
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [.wholeTab(scene, bodyLayout.rest, draw: Scene.drawLadderTab, click: Scene.ladderTarget)]

@@ -87,8 +87,12 @@ extension Scene {
       let used = min(name.columns, room)
       let centre = min(used, max(lane?.description.columns ?? 2, 1)) / 2
       let start = max(lanes.x(index) - centre, lanes.x(index) - lanes.width / 2)
+      let style: Style =
+        if case .replica(let id) = lane, isSelected(id) { laneStyle(lane).reverse } else {
+          laneStyle(lane)
+        }
       buffer.put(
-        name, at: Position(x: start, y: y), style: laneStyle(lane).changed(if: isNew),
+        name, at: Position(x: start, y: y), style: style.changed(if: isNew),
         maxWidth: room)
     }
   }

@@ -56,15 +56,17 @@ enum MessageAction: TabAction {
 extension Model {
   /// To the page, with this copy, or with the one that is selected.
   mutating func showMessage(_ id: Int?) {
+    let id: Int? = id ?? selectedEnvelopes.first?.id ?? selection.copies.compactMap(\.id).first
     if tab != .message { previousTab = tab }
     tab = .message
     overlay = nil
-    messageTab = MessageTabState(id: id ?? selected?.id ?? lastArrived)
+    messageTab = MessageTabState(id: id ?? defaultMessage)
     selectInspected()
   }
 
-  /// The copy that arrived last.
-  private var lastArrived: Int? {
+  /// The copy that arrives next, or else the one that arrived last.
+  private var defaultMessage: Int? {
+    if let next = world.inFlight.first { return next.id }
     for traceEvent in history.recent.reversed().joined() {
       if case .receive(let id, _, _, _, _) = traceEvent.kind.ofEither { return id }
     }
@@ -156,17 +158,16 @@ extension Model {
         : "no message was sent before this one")
   }
 
-  /// The keys that act on a message act on the one that is shown.
+  /// The list of the messages in flight follows the copy that is shown.
   private mutating func selectInspected() {
     guard let id = messageTab.id, world.inFlight.contains(where: { $0.id == id }) else { return }
     message = id
-    focus = .messages
   }
 
   /// Looks up what the tab shows; called after every input.
   mutating func refreshMessageTab() {
     guard tab == .message else { return }
-    if messageTab.id == nil { messageTab.id = selected?.id ?? lastArrived }
+    if messageTab.id == nil { messageTab.id = defaultMessage }
     guard let id = messageTab.id else { return }
     let known = MessageTabState.CacheKey(
       id: id, branch: history.branches[history.branch].id, step: history.step, end: history.end)
@@ -202,19 +203,5 @@ extension Model {
       default: false
       }
     }
-  }
-
-  /// Why the keys that act on a message on its way cannot act on the one that is shown; nil where they can.
-  var inspectedObstacle: String? {
-    guard tab == .message, let id = messageTab.id else { return nil }
-    guard let sending = messageTab.sending, let copy = sending.copy(id) else {
-      return "#\(id) has not been sent yet"
-    }
-    guard let decided = copy.decided?.rounded else { return nil }
-    guard case .lost(let loss) = copy.status else {
-      return "#\(id) already arrived at \(decided) s; ← steps back"
-    }
-    let reason = Scene(self).formatter.reason(loss, sending.from, copy.to)
-    return "#\(id) was lost at \(decided) s (\(reason))"
   }
 }

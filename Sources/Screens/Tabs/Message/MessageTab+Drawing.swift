@@ -136,7 +136,7 @@ extension Scene {
       return nil
     }
     if let row = places.list.index(at: position) {
-      return .action(.onTab(MessageAction.choose(sending.copies[row].id)))
+      return .item(.onTab(MessageAction.choose(sending.copies[row].id)))
     }
     if places.line.contains(position) { return .action(.onTab(MessageAction.pane)) }
     for (region, lines) in copyDetails(chosen, places) {

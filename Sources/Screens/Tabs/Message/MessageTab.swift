@@ -23,14 +23,28 @@ enum MessageTab: TabDefinition {
       [.down, .character("j")], "↓ j", MessageAction.move(1), "copy",
       "select the next recipient's copy, then the next message", rank: 2),
     key(
-      [.enter], "Enter", MessageAction.alter, "alter",
-      "alter the selected copy while it is in flight; if it has not been sent yet, jump to the step that sends it",
-      command: "alter #1 n 2", rank: 1),
-    key(
       [.tab, .backTab], "Tab", MessageAction.pane, "details",
       "switch the arrow keys between scrolling the details and selecting a copy",
       rank: 2),
   ]
+
+  static func selection(in model: Model) -> SelectedItem {
+    guard let sent = model.messageTab.sending, let copy = model.messageTab.copy else {
+      return .other(
+        name: model.messageTab.id.map { "#\($0), which has not been sent yet," } ?? "nothing")
+    }
+    return .copy(MessageCopy(id: copy.id, kind: copy.message.kind, from: sent.from, to: copy.to))
+  }
+
+  static func actions(in model: Model) -> [OfferedAction] {
+    let isLater: Bool = model.messageTab.sending == nil && model.messageTab.later != nil
+    guard isLater || !model.selectedEnvelopes.isEmpty else { return [] }
+    return [
+      OfferedAction(
+        action: .onTab(MessageAction.alter),
+        title: isLater ? "Go to the step that sends it" : "Alter")
+    ]
+  }
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [.wholeTab(scene, bodyLayout.above, draw: Scene.drawMessageTab, click: Scene.messageTarget)]

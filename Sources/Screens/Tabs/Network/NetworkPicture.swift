@@ -4,7 +4,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The network at one instant, with a place for every label; no label covers another, or a node.
+/// The network at one instant, with a place for every label; each lies on its own link, and keeps its distance from the others.
 struct NetworkPicture {
   struct Label {
     let region: Region
@@ -25,24 +25,24 @@ struct NetworkPicture {
 
   init(_ region: Region, _ layout: NetworkLayout) {
     (self.region, self.layout) = (region, layout)
-    taken = LabelPlacer(region, obstacles: layout.nodes.map(\.region))
+    taken = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
   }
 
-  /// Adds the first of several texts that has room over a cell, or a row beside it; false if none has.
+  /// Adds the first of several texts that has room over one of some cells of its link; false if none has.
   ///
   /// `lead` is the share of the text that should lie left of the cell.
   mutating func add(
-    _ texts: [[Span]], at cell: Position, lead: Double, _ pair: NodePair, _ messages: [Envelope]
+    _ texts: [[Span]], over cells: [Position], lead: Double, _ pair: NodePair,
+    _ messages: [Envelope]
   ) -> Bool {
-    // The row beside a lane may be another lane.
-    let rows: [Int] =
-      layout.hub == nil ? [0, 1, -1] : region.rows >= 2 * layout.links.count ? [0, -1] : [0]
     for spans in texts {
-      guard let place = taken.claim(width: spans.columns, over: cell, lead: lead, rows: rows) else {
-        continue
+      for cell in cells {
+        guard let place = taken.claim(width: spans.columns, over: cell, lead: lead) else {
+          continue
+        }
+        labels.append(Label(region: place, spans: spans, pair: pair, messages: messages))
+        return true
       }
-      labels.append(Label(region: place, spans: spans, pair: pair, messages: messages))
-      return true
     }
     return false
   }
@@ -63,7 +63,7 @@ extension Scene {
       clients: world.clients.map(\.id), hub: hub)
   }
 
-  var selectedMessage: Envelope? { model.focus == .messages ? model.selected : nil }
+  var selectedMessage: Envelope? { model.listedCopy }
 
   func networkPicture(_ region: Region) -> NetworkPicture {
     var picture: NetworkPicture = NetworkPicture(
@@ -83,11 +83,9 @@ extension Scene {
       let mark: String = condition.kind >= .cut ? text(glyphs.refused) + " " : ""
       let texts: [String] =
         (only.map { ["\(condition.text) to \($0.to)"] } ?? []) + [condition.text, condition.word]
-      _ = [0.5, 0.25, 0.75, 0, 1].contains { fraction in
-        picture.add(
-          texts.map { [Span(mark + $0, style(condition))] }, at: edge.segment.cell(at: fraction),
-          lead: 0.5, edge.pair, [])
-      }
+      _ = picture.add(
+        texts.map { [Span(mark + $0, style(condition))] },
+        over: edge.segment.cells(near: 0.5, within: 0.5), lead: 0.5, edge.pair, [])
     }
     return picture
   }
@@ -131,7 +129,7 @@ extension Scene {
         groups.append(([envelope], cell, way))
       }
     }
-    for (messages, cell, way) in groups {
+    for (messages, _, way) in groups {
       let first: Envelope = messages[0]
       let width: Int = way.end.x - way.start.x
       let isLevel: Bool = abs(width) > 3 * abs(way.end.y - way.start.y)
@@ -141,15 +139,18 @@ extension Scene {
         : way.end.y > way.start.y ? glyphs.arrowDown : glyphs.arrowUp
       let lead: Double = !isLevel ? 0.5 : width > 0 ? travelled(first) : 1 - travelled(first)
       let texts: [[Span]] = messageLabels(
-        messages, arrow: arrow, namesRecipient: picture.layout.hub == nil)
-      if !picture.add(texts, at: cell, lead: lead, NodePair(first.from, first.to), messages) {
+        messages, arrow: arrow, namesEnds: picture.layout.hub == nil)
+      // The selected message comes first, and may take any place on its link.
+      let cells: [Position] = way.cells(
+        near: travelled(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
+      if !picture.add(texts, over: cells, lead: lead, NodePair(first.from, first.to), messages) {
         picture.unlabelled += messages.count
       }
     }
   }
 
-  /// `PREPARE A to R2►`, or `PREPARE A +2 more►` for a group; the longest first.
-  private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesRecipient: Bool)
+  /// `[PREPARE A R1→R2]►`, with `+2` for a group; the longest first. In a ring, where links cross, it names both ends.
+  private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesEnds: Bool)
     -> [[Span]]
   {
     let first: Envelope = messages[0]
@@ -160,12 +161,12 @@ extension Scene {
       [Span((first.isHeld ? "held " : "") + first.message.kind.rawValue, style)]
       + (first.message.requestDigest.map { [Span(" ", style), badge($0, padded: false)] } ?? [])
     let others: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
-    let long: String =
-      others.isEmpty ? namesRecipient ? " to \(first.link.ends.to)" : "" : others + " more"
-    return [long, others].map { end in
-      arrow == glyphs.arrowRight
-        ? body + [Span(end + text(arrow), style)]
-        : [Span(text(arrow), style)] + body + [Span(end, style)]
+    let ends: String =
+      namesEnds ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
+    return [body, Array(body.prefix(1))].map { name in
+      let label: [Span] = [Span("[", style)] + name + [Span(others + ends + "]", style)]
+      return arrow == glyphs.arrowRight
+        ? label + [Span(text(arrow), style)] : [Span(text(arrow), style)] + label
     }
   }
 

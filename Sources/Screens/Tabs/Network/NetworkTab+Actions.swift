@@ -31,26 +31,3 @@ enum NetworkAction: TabAction {
     return .none
   }
 }
-
-extension Model {
-  /// Applies a key to the selected link; false if the key has its usual meaning.
-  mutating func actOnLink(_ action: Action) -> Bool {
-    guard let pair = link else { return false }
-    let links: LinkPattern = LinkPattern(from: pair.first, to: pair.second, bothWays: true)
-    let kinds: [LinkCondition.Kind] = world.linkConditions.filter {
-      $0.links.contains(where: links.matches)
-    }.map(\.kind)
-    switch action {
-    case .delay:
-      performCommand(kinds.contains(.slow) ? .heal(links) : .delay(links, by: .milliseconds(500)))
-    case .drop: performCommand(kinds.contains { $0 >= .cut } ? .heal(links) : .cut(links))
-    case .hold: performCommand(kinds.contains(.held) ? .heal(links) : .holdLink(links))
-    case .restart: performCommand(.heal(links))
-    case .focus, .nextPane, .previousPane, .up, .down:
-      link = nil
-      return false
-    default: return false
-    }
-    return true
-  }
-}

@@ -125,7 +125,7 @@ extension Scene {
         description(chosen), "#\(chosen.id) from \(chosen.from) to \(chosen.to)", "#\(chosen.id)",
       ]
       keys = [
-        (.inspect, "inspect"), (.deliver, "deliver"), (.drop, "drop"),
+        (.actions, "actions"), (.deliver, "deliver"), (.drop, "drop"),
         (.hold, chosen.isHeld ? "release" : "hold"),
       ]
     } else if !net.groups.isEmpty {
@@ -149,16 +149,15 @@ extension Scene {
   private func networkTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
-      // Another click goes on to the next message of a group.
-      let ids: [Int] = label.messages.map(\.id).sorted()
-      return (ids.first { $0 > selectedMessage?.id ?? 0 } ?? ids.first).map(ClickTarget.message)
-        ?? .action(.onTab(NetworkAction.chooseLink(label.pair)))
+      // The selected message is the first of its group.
+      return label.messages.first.map { .message($0.id) }
+        ?? .item(.onTab(NetworkAction.chooseLink(label.pair)))
     }
     if let node = picture.layout.nodes.first(where: { $0.region.contains(position) }) {
       return if case .replica(let id) = node.name { .replica(id) } else { nil }
     }
     return shownLinks(picture).last { $0.segment.passes(position) }.map {
-      .action(.onTab(NetworkAction.chooseLink($0.pair)))
+      .item(.onTab(NetworkAction.chooseLink($0.pair)))
     }
   }
 }

@@ -31,14 +31,17 @@ enum NetworkTab: TabDefinition {
     }
   ]
 
-  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [scene.networkPart("page", bodyLayout.rest)] + scene.inFlightListParts(bodyLayout)
+  static let listsMessages: Bool = true
+  static let messageHint: String = "press ↓ to select one"
+
+  static func selection(in model: Model) -> SelectedItem {
+    model.link.map(SelectedItem.link) ?? model.replicaOrListedCopy
   }
 
-  static func handleEscape(_ model: inout Model) -> Bool {
-    guard model.link != nil || model.focus == .messages else { return false }
-    (model.link, model.focus) = (nil, .replicas)
-    return true
+  static func clearSelection(_ model: inout Model) { model.link = nil }
+
+  static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
+    [scene.networkPart("page", bodyLayout.rest)] + scene.inFlightListParts(bodyLayout)
   }
 
   static func refresh(_ model: inout Model) {

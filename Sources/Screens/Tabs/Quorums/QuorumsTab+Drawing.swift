@@ -111,7 +111,7 @@ extension Scene {
     var spans = [
       Span(
         isFocused ? "[\(id)]" : " \(column.name)",
-        isFocused ? Style(.focus, .reverse) : .plain.bold)
+        isFocused && isSelected(id) ? Style(.focus, .reverse) : .plain.bold)
     ]
     func add(_ glyph: Unicode.Scalar, _ style: Style, if isSo: Bool) {
       guard isSo, spans.columns < width else { return }
@@ -271,7 +271,7 @@ extension Scene {
     let row = position.y - places.list.y
     guard places.list.contains(position), places.lines.indices.contains(row) else { return nil }
     switch places.lines[row] {
-    case .voteStatuses(let row): return .action(.onTab(QuorumsAction.voteStatus(row, at: id)))
+    case .voteStatuses(let row): return .item(.onTab(QuorumsAction.voteStatus(row, at: id)))
     case .head(let kind):
       let n = content.table.sequence
       guard let milestone = kind.milestone, world.askedNumbers(at: id).contains(n.number) else {

@@ -23,14 +23,35 @@ enum QuorumsTab: TabDefinition {
       "show the next sequence number; after the last, follow the one in progress",
       rank: 10),
     key(
-      [.enter], "Enter", QuorumsAction.why, "why",
-      "explain the phase of this sequence number at the selected replica", rank: 12),
-    key(
       [.character("/")], "/", QuorumsAction.nextVoteStatus, "vote",
-      "explain the next vote at the selected replica; after the last, show the missing votes",
+      "select and explain the next vote at the selected replica; after the last, show the missing votes",
       rank: 11
     ).named("quorums-lamp"),
   ]
+
+  static let messageHint: String = "press / to select a vote"
+
+  static func selection(in model: Model) -> SelectedItem {
+    guard model.world.supports(.certificates) else { return .other(name: "a sequence number") }
+    guard let row = model.quorums.voteStatus,
+      let vote = Scene(model).quorumsContent.table.voteStatus(row, at: model.replica)
+    else { return .replica(model.replica) }
+    let recipient: Principal =
+      if case .reply(let request) = row { .client(request.client) } else { .replica(model.replica) }
+    return .copy(
+      MessageCopy(id: vote.copy, kind: vote.kind, from: .replica(vote.sender), to: recipient))
+  }
+
+  static func clearSelection(_ model: inout Model) { model.quorums.voteStatus = nil }
+
+  static func actions(in model: Model) -> [OfferedAction] {
+    guard model.world.supports(.certificates) else { return [] }
+    return [
+      OfferedAction(
+        action: .onTab(QuorumsAction.why),
+        title: "Explain \(model.shownNumber.label) at \(model.replica)")
+    ]
+  }
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [content(for: scene.world).part(scene, bodyLayout.above)]

@@ -21,10 +21,16 @@ enum RulesAction: TabAction {
 }
 
 extension Model {
-  /// Those that the replicas of this world go by.
-  var rules: [Rule] { Rule.allCases.filter { $0.isOf(world.settings.protocol) } }
+  /// The rules of this protocol that match what has been typed.
+  var rules: [Rule] {
+    let settings: Settings = world.settings
+    return ruleFilter.ranked(Rule.allCases.filter { $0.isOf(settings.protocol) }, name: \.name) {
+      "\($0.title(under: settings)) \($0.section(in: settings.protocol)) \($0.sentence(under: settings))"
+    }
+  }
 
-  var selectedRule: Rule { rules[min(max(rule, 0), rules.count - 1)] }
+  /// Nil if no rule matches.
+  var selectedRule: Rule? { rules.prefix(max(rule, 0) + 1).last }
 
   /// To the page; there first of all to the first rule that is off.
   mutating func showRules() {
@@ -36,18 +42,22 @@ extension Model {
 
   fileprivate mutating func moveRule(by distance: Int) {
     tab = .rules
-    rule = moved(rule, by: distance, of: rules.count, "rule")
+    rule = moved(rule, by: distance, of: max(rules.count, 1), "rule")
   }
 
   /// Switches the selected rule at this moment; in the past that opens a branch.
   fileprivate mutating func switchRule() {
     tab = .rules
-    performCommand(switchCommand)
+    if let switchCommand {
+      performCommand(switchCommand)
+    } else {
+      notice = Notice(refusal: "no rule matches")
+    }
   }
 
   /// The command that switches the selected rule.
-  var switchCommand: Command {
-    .rule(selectedRule, isOn: world.settings.rulesOff.contains(selectedRule))
+  var switchCommand: Command? {
+    selectedRule.map { .rule($0, isOn: world.settings.rulesOff.contains($0)) }
   }
 
   /// How often it has accepted something in this run up to now, and how often it has held something back.

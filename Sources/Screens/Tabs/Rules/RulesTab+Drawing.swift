@@ -13,7 +13,10 @@ extension Scene {
       maxWidth: places.heading.columns)
     let rules: [Rule] = model.rules
     drawList(&buffer, places.list, selected: model.rule) { ruleSpans(rules[$0], columns) }
-    drawDetails(&buffer, ruleDetail(model.selectedRule), in: places.detail, of: region)
+    drawDetails(
+      &buffer, model.selectedRule.map(ruleDetail) ?? [[Span(model.ruleFilter.noMatch)]],
+      in: places.detail, of: region)
+    drawSearch(&buffer, model.ruleFilter, above: places.detail)
   }
 
   /// The rule whose row is there.
@@ -82,7 +85,7 @@ extension Scene {
       let verb: String = settings.rulesOff.contains(rule) ? "enables" : "disables"
       lines.append([
         Span("Enter ", Style(.key)),
-        Span("\(verb) this rule (:\(model.switchCommand.text))", .label),
+        Span("\(verb) this rule (:\(model.switchCommand?.text ?? ""))", .label),
       ])
     }
     if let belt = rule.belt {

@@ -1,3 +1,4 @@
+internal import Search
 internal import Cells
 internal import Evidence
 internal import Explanations
@@ -18,7 +19,7 @@ enum RulesTab: TabDefinition {
   static let keys: [KeyBinding] = [
     key([.up], "↑", RulesAction.move(-1), "rule", "select the previous rule"),
     key(
-      [.down, .character("j")], "↓ j", RulesAction.move(1), "rule", "select the next rule", rank: 1),
+      [.down], "↓", RulesAction.move(1), "rule", "select the next rule", rank: 1),
     key([.pageUp], "PgUp", RulesAction.move(-10), "rules", "move up ten rules"),
     key([.pageDown], "PgDn", RulesAction.move(10), "rules", "move down ten rules"),
     key(
@@ -26,6 +27,20 @@ enum RulesTab: TabDefinition {
       "disable or enable the selected rule from this step on",
       command: "rule NAME off", rank: 0),
   ]
+
+  static func selection(in model: Model) -> SelectedItem { .other(name: "a rule") }
+
+  static func filter(in model: Model) -> TypedFilter? { model.ruleFilter }
+
+  static func setFilter(_ filter: TypedFilter, in model: inout Model) {
+    let selected: Rule? = filter.isEmpty ? model.selectedRule : nil
+    model.ruleFilter = filter
+    model.rule = selected.flatMap(model.rules.firstIndex) ?? 0
+  }
+
+  static func refresh(_ model: inout Model) {
+    if model.tab != .rules, !model.ruleFilter.isEmpty { setFilter(TypedFilter(), in: &model) }
+  }
 
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [.wholeTab(scene, bodyLayout.above, draw: Scene.drawRulesTab, click: Scene.rulesTarget)]
@@ -41,6 +56,17 @@ extension RulesTab {
       model, _ in Scene(model.plain).faultLines
     },
     TabQuery(
+      "fault-menu", as: "fault-menu [lie]",
+      "list the fault menu of the selected replica, or the lines that match"
+    ) {
+      model, words in
+      let items: [FaultMenuItem] = model.faultItems(TypedFilter(words.joined(separator: " ")))
+      let lines: [String] = items.filter { $0.obstacle == nil }.map {
+        "\($0.word), \($0.title): " + $0.commands.map(\.text).joined(separator: "; ")
+      }
+      return lines.isEmpty ? ["no available fault matches"] : lines
+    },
+    TabQuery(
       "invariants", "show whether each invariant holds, or when and where it was violated"
     ) { model, _ in
       var model = model.plain
@@ -48,9 +74,13 @@ extension RulesTab {
       return Scene(model).invariantLines
     },
     TabQuery(
-      "rules", ofPBFT: true,
-      "list the protocol's rules and how often each accepted or blocked something"
-    ) { model, _ in model.ruleLines },
+      "rules", as: "rules [quorum]", ofPBFT: true,
+      "list the protocol's rules, or those that match, and how often each accepted or blocked something"
+    ) { model, words in
+      var model: Model = model
+      model.ruleFilter = TypedFilter(words.joined(separator: " "))
+      return model.rules.isEmpty ? ["no rule matches"] : model.ruleLines
+    },
     TabQuery(
       "rule", as: "rule join", followedBy: 1, ofPBFT: true,
       "describe one rule; rule join off disables it"
@@ -94,5 +124,6 @@ extension Scene {
       lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))")
     }
     return lines + net.sentences
+      + model.history.faults.map { "`retract \($0.step)` takes back `\($0.command.text)`" }
   }
 }

@@ -18,6 +18,7 @@ package struct StartTabState: Hashable, Sendable {
   var choice = 0
   /// The settings of the next world that the user has changed here.
   var draft: Configuration?
+  var filter: TypedFilter = TypedFilter()
 
   package init() {}
 }
@@ -63,8 +64,37 @@ extension Model {
       .timerSpread, .scheme,
     ] + Setting.optimisations
 
-  /// The chapters of the page, each with its rows.
+  /// The sections of the tab, each with its rows; during a search, the rows that match.
   var startChapters: [(title: String, rows: [StartRow])] {
+    guard !startTab.filter.isEmpty else { return allStartChapters }
+    // A lesson is found by its questions, so they need no rows of their own.
+    let rows: [StartRow] = allStartChapters.flatMap(\.rows).uniqued().filter {
+      if case .topic = $0 { false } else { true }
+    }
+    let matches: [StartRow] = startTab.filter.ranked(rows, name: { searchTerms($0).name }) {
+      searchTerms($0).description
+    }
+    // After a setting has been changed, the new cluster is one row away.
+    let hasSetting: Bool = matches.contains { if case .setting = $0 { true } else { false } }
+    return [("Matches", (matches + (hasSetting ? [.begin] : [])).uniqued())]
+  }
+
+  private func searchTerms(_ row: StartRow) -> (name: String, description: String) {
+    switch row {
+    case .file(let path): return (path, "")
+    case .demo(let place), .topic(_, let place):
+      let demo: DemoFile = demos[place]
+      return (
+        "\(demo.name) \(demo.title)",
+        (["\(demo.kind)", demo.group.title] + demo.topics.map(\.question)).joined(separator: " ")
+      )
+    case .setting(let setting): return (setting.word, setting.explanation)
+    case .pace: return ("pace", "the playback speed")
+    case .begin: return ("start the new cluster", "")
+    }
+  }
+
+  private var allStartChapters: [(title: String, rows: [StartRow])] {
     let isKnown = demos.contains { $0.path == openFile }
     let file = openFile.flatMap { isKnown ? nil : [StartRow.file($0)] } ?? []
     let exercises: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
@@ -94,6 +124,7 @@ extension Model {
       starts.append(row)
       row += chapter.rows.count
     }
+    guard !starts.isEmpty else { return 0 }
     let current: Int = starts.lastIndex { $0 <= startTab.choice } ?? 0
     return starts[(current + direction + starts.count) % starts.count]
   }
@@ -109,10 +140,8 @@ extension Model {
   /// Everything that can be chosen, in order.
   var startRows: [StartRow] { startChapters.flatMap(\.rows) }
 
-  var startRow: StartRow {
-    let rows = startRows
-    return rows[min(max(startTab.choice, 0), rows.count - 1)]
-  }
+  /// Nil if no row matches the search.
+  var startRow: StartRow? { startRows.prefix(max(startTab.choice, 0) + 1).last }
 
   /// What the next world is made of.
   var draft: Configuration { startTab.draft ?? world.configuration }
@@ -121,7 +150,7 @@ extension Model {
     tab = .start
     switch action {
     case .move(let distance):
-      startTab.choice = moved(startTab.choice, by: distance, of: startRows.count, "line")
+      startTab.choice = moved(startTab.choice, by: distance, of: max(startRows.count, 1), "line")
     case .section(let direction):
       let row: Int = startOfSection(direction)
       if row == startTab.choice { notice = Notice(refusal: "there is only one section") }
@@ -147,6 +176,7 @@ extension Model {
     case .setting(let setting): overlay = .setting(SettingWindow(.world(setting), in: self))
     case .pace: overlay = .setting(SettingWindow(.pace, in: self))
     case .begin: return .begin(draft)
+    case nil: notice = Notice(refusal: "nothing matches")
     }
     return .none
   }
@@ -154,7 +184,7 @@ extension Model {
   /// After every input: what was chosen is still there.
   mutating func refreshStartTab() {
     guard startTab.choice > 0 else { return }
-    startTab.choice = min(startTab.choice, startRows.count - 1)
+    startTab.choice = max(min(startTab.choice, startRows.count - 1), 0)
   }
 
   /// A line of the palette about files or worlds.

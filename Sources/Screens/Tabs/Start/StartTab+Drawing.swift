@@ -13,7 +13,8 @@ extension Scene {
       drawMore(&buffer, list.region, from: list.first, of: list.count)
     }
     guard places.detail.rows > 0 else { return }
-    drawDetails(&buffer, startDetail(model.startRow), in: places.detail, of: region)
+    drawDetails(&buffer, model.startRow.map(startDetail) ?? [], in: places.detail, of: region)
+    drawSearch(&buffer, model.startTab.filter, above: places.detail)
   }
 
   /// What can be clicked there.
@@ -82,7 +83,12 @@ extension Scene {
         place += 1
       }
       if chapter.rows.isEmpty {
-        lines.append(.remark("No scenarios were found in ./demos. Press / to open a file by name."))
+        let filter: TypedFilter = model.startTab.filter
+        lines.append(
+          .remark(
+            filter.isEmpty
+              ? "No scenarios were found in ./demos. Press / to open a file by name."
+              : filter.noMatch))
       }
       return lines
     }

@@ -22,6 +22,8 @@ enum TimelineTab: TabDefinition {
       rank: 0),
   ]
 
+  static func selection(in model: Model) -> SelectedItem { .other(name: "a branch") }
+
   static func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     [.wholeTab(scene, bodyLayout.above, draw: Scene.drawTimelineTab, click: Scene.branchTarget)]
   }

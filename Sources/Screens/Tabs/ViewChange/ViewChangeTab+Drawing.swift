@@ -1,172 +1,243 @@
 internal import Cells
 internal import Evidence
+internal import Explanations
+internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A line of the page View change.
-struct ViewChangeLine {
-  var spans: [Span]
-  /// The row that it belongs to; the first line of a row is where it is chosen.
-  var item: ViewChangeItem?
-  var isFirst = true
-  /// What a click on some of its columns does, counted from its beginning.
-  var links: [(columns: Range<Int>, action: ViewChangeAction)] = []
-
-  init(_ spans: [Span], _ item: ViewChangeItem? = nil, isFirst: Bool = true) {
-    (self.spans, self.item, self.isFirst) = (spans, item, isFirst)
-  }
-
-  static let blank = ViewChangeLine([])
-
-  /// Wraps text into indented lines that continue the lines of an item, if there is one.
-  static func wrapping(
-    _ spans: [Span], width: Int, indent: Int = 0, under item: ViewChangeItem? = nil
-  ) -> [ViewChangeLine] {
-    spans.wrapped(width: max(width - indent, 10)).map {
-      ViewChangeLine([Span("".left(indent))] + $0, item, isFirst: false)
-    }
-  }
-}
-
-/// A part of the page in several lengths, the longest first.
-struct ViewChangeSection {
-  let lengths: [[ViewChangeLine]]
-  /// How much is missed at each length: less means that it gets its room first.
-  let losses: [Int]
-  var length: Int
-  var lines: [ViewChangeLine] { lengths[length] }
-
-  /// It begins with the shortest.
-  init(_ lengths: [[ViewChangeLine]], losses: [Int]) {
-    precondition(!lengths.isEmpty && losses.count >= lengths.count, "a loss for each length")
-    (self.lengths, self.losses) = (lengths, losses)
-    length = lengths.count - 1
-  }
-}
-
-/// The regions of the View change tab, shared by drawing and hit testing.
-struct ViewChangeLayout {
-  let heading: Region
-  let list: ListViewport
-  let headingLines, lines: [ViewChangeLine]
-}
-
-/// How one view comes about.
+/// Puts the title, the stages, the table and its notes into the rows that the tab has.
 extension Scene {
-  private var past: ArraySlice<TraceEvent> { model.viewChange.memory.past(of: model.history) }
-
-  var viewsAskedFor: (all: [View], latest: View?) { ViewChangeRecord.views(in: past) }
-
-  /// The chosen view, as long as anybody has asked for it; otherwise the one that was begun last.
-  var shownView: View? {
-    let views = viewsAskedFor
-    return model.viewChange.view.flatMap { views.all.contains($0) ? $0 : nil } ?? views.latest
+  func captions(of table: ViewChangeTable) -> ViewChangeCaptions {
+    let symbols = ViewChangeFormatter.Symbols(
+      done: text(glyphs.done), refused: text(glyphs.refused), faulty: text(glyphs.faulty))
+    return ViewChangeCaptions(table, in: world, formatter, symbols)
   }
 
-  /// The presenter for the view that is shown, or for the one that would come next.
-  var viewChangePresenter: ViewChangePresenter {
-    let past = past
-    let view = shownView
-    let coming = world.pbftReplicas.map(\.view).max() ?? View(0)
-    let story = ViewChangeRecord(of: view ?? coming.next, past, in: world)
-    let then = ViewChangeRecord(of: view ?? coming.next, past, in: before)
-    return ViewChangePresenter(
-      self, story: story, then: then, views: viewsAskedFor.all, hasBegun: view != nil)
-  }
-
-  /// The rows that can be chosen, from the top down.
-  var viewChangeItems: [ViewChangeItem] {
-    let size = model.size == .zero ? Size(columns: 80, rows: 24) : model.size
-    return viewChangeLayout(bodyLayout(ScreenLayout(size).body).above).lines.compactMap {
-      $0.isFirst ? $0.item : nil
-    }
-  }
-
-  func viewChangeLayout(_ region: Region) -> ViewChangeLayout {
-    let telling = viewChangePresenter
-    let inside = region.inset(left: 1, right: 1)
-    let headingLines = telling.heading(inside.columns)
-    let (heading, list) = inside.split(top: min(headingLines.count, max(inside.rows - 4, 1)))
-    let sections = telling.sections(inside.columns - 1).fitted(to: list.rows)
-    let lines = sections.flatMap(\.lines)
-    // The chosen row is seen to its end, and as much of what is above it as there is room for.
-    var centre: Int = 0
-    if let item = model.viewChange.item,
-      let start = lines.firstIndex(where: { $0.item == item }),
-      let end = lines.lastIndex(where: { $0.item == item })
-    {
-      centre = (start + min(end, start + list.rows - 1)) / 2
-    }
-    return ViewChangeLayout(
-      heading: heading, list: ListViewport(list, count: lines.count, centring: centre),
-      headingLines: headingLines, lines: lines)
-  }
-
-  func drawViewChangeTab(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = viewChangeLayout(region)
-    put(&buffer, places.headingLines.map(\.spans), in: places.heading)
-    let list: ListViewport = places.list
-    put(&buffer, places.lines[list.visibleIndices].map(\.spans), in: list.region)
-    for index in list.visibleIndices where places.lines[index].isFirst {
-      guard let item = places.lines[index].item, item == model.viewChange.item else { continue }
-      markChosen(&buffer, list.row(of: index).inset(right: 1))
-    }
-    drawMore(&buffer, list.region.inset(right: 1), from: list.first, of: list.count)
-  }
-
-  /// Where the page tells what has become of a copy; nil where that is not seen.
-  func viewChangePlace(ofCopy id: Int, _ region: Region) -> Region? {
-    let places = viewChangeLayout(region)
-    let list: Region = places.list.region
-    for (row, line) in places.lines[places.list.visibleIndices].enumerated() {
-      for link in line.links {
-        if case .choose(.copy(id)) = link.action {
-          return Region(
-            x: list.x + link.columns.lowerBound, y: list.y + row, columns: link.columns.count,
-            rows: 1)
-        }
+  func viewChangeParts(_ region: Region) -> [ScreenPart] {
+    let table: ViewChangeTable = model.viewChangeTable
+    let (panel, rest): (Region, Region) = region.split(
+      left: model.isBig && region.columns >= 76 ? viewPanelWidths(table.view)[0] : 0)
+    let pieces: [(piece: ViewChangeLine.Piece, region: Region)] = viewChangePieces(table, in: rest)
+    let page: ScreenPart = ScreenPart(
+      "page", rest,
+      click: { _, position in pieces.last { $0.region.contains(position) }?.piece.target }
+    ) { buffer in
+      for (piece, place) in pieces { put(&buffer, [piece.spans], in: place) }
+      for (piece, place) in pieces where piece.isSelected {
+        let marked: Region = Region(
+          x: place.x - 1, y: place.y, columns: min(piece.spans.columns, place.columns) + 2, rows: 1)
+        buffer[marked.x, marked.y] = Cell("[", Style(.focus))
+        buffer[marked.endX - 1, marked.y] = Cell("]", Style(.focus))
+        buffer.restyle(marked) { $0.reverse }
       }
     }
-    return nil
+    return (panel.isEmpty ? [] : [viewPanel(table.view, panel)]) + [page]
   }
 
-  /// What can be clicked there.
-  func viewChangeTarget(at position: Position, _ region: Region) -> ClickTarget? {
-    let places = viewChangeLayout(region)
-    let heading: ListViewport = ListViewport(
-      places.heading, count: places.headingLines.count, offset: 0)
-    let line: ViewChangeLine? =
-      heading.index(at: position).map { places.headingLines[$0] }
-      ?? places.list.index(at: position).map { places.lines[$0] }
-    guard let line else { return nil }
-    let x: Int = position.x - places.heading.x
-    if let link = line.links.first(where: { $0.columns.contains(x) }) {
-      return .action(.onTab(link.action))
+  /// Where the tab shows the delivery of a copy; nil if that is not visible.
+  func viewChangePlace(ofCopy id: Int, _ region: Region) -> Region? {
+    viewChangePieces(model.viewChangeTable, in: region).first { $0.piece.copy == id }?.region
+  }
+
+  private func viewChangePieces(_ table: ViewChangeTable, in region: Region) -> [(
+    piece: ViewChangeLine.Piece, region: Region
+  )] {
+    let area: Region = region.inset(horizontally: 1)
+    return viewChangeLines(table, area.size).prefix(area.rows).enumerated().flatMap { row, line in
+      line.pieces.map { piece in
+        let place: Region = Region(
+          x: area.x + piece.columns.lowerBound, y: area.y + row, columns: piece.columns.count,
+          rows: 1)
+        return (piece, place.intersection(area))
+      }
+    }.filter { !$0.region.isEmpty }
+  }
+
+  /// Each part takes its rows in the order of its importance, and is then put in its place.
+  private func viewChangeLines(_ table: ViewChangeTable, _ size: Size) -> [ViewChangeLine] {
+    let (captions, item): (ViewChangeCaptions, ViewChangeItem?) = (
+      captions(of: table), model.viewChangeItem(in: table)
+    )
+    let grid: ViewChangeGrid = ViewChangeGrid(
+      self, table, captions, item: item, width: size.columns)
+    var free: Int = size.rows
+    func take(_ lines: [ViewChangeLine]) -> [ViewChangeLine] {
+      guard lines.count <= free else { return [] }
+      free -= lines.count
+      return lines
     }
-    return line.item.map { .action(.onTab(ViewChangeAction.choose($0))) }
+    func take(text spans: [Span]?) -> [ViewChangeLine] {
+      take(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
+    }
+    let results: [ViewChangeLine] = take(table.results.indices.prefix(3).map(grid.line(ofResult:)))
+    var reportCount: Int = min(table.reports.count, 4, max(free - 2, 1))
+    free -= reportCount + 2
+    let heading: [ViewChangeLine] = take([grid.headings[0]]) + [grid.headings[1]]
+    let stages: [ViewChangeLine] = take(text: stageLine(table, captions, width: size.columns))
+    let foot: [ViewChangeLine] = take([grid.foot])
+    var caption: [ViewChangeLine] =
+      item == nil ? [] : take(text: selectionCaption(table, width: size.columns))
+    let title: [ViewChangeLine] = take([titleLine(table, captions, width: size.columns)])
+    let legend: [ViewChangeLine] = take(text: grid.legend)
+    let more: Int = min(table.reports.count - reportCount, max(free - 2, 0))
+    (reportCount, free) = (reportCount + more, free - more)
+    let selected: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
+    var notes: NoteLayout = NoteLayout(captions.notes(selecting: selected), width: size.columns)
+    notes.fill(upTo: .rejection, rows: &free)
+    if item == nil { caption = take(text: selectionCaption(table, width: size.columns)) }
+    let gapBelow: [ViewChangeLine] = take([ViewChangeLine()])
+    if !model.isBig { notes.fill(upTo: .background, rows: &free) }
+    let gapAbove: [ViewChangeLine] = take([ViewChangeLine()])
+    if !model.isBig, size.rows >= 24 { notes.fill(upTo: .detail, rows: &free) }
+    let first: Int = ListViewport.first(
+      centring: selectedReport(in: table, item), of: table.reports.count, in: reportCount)
+    let hidden: [(Int, Unicode.Scalar)] = [
+      (first, glyphs.arrowUp), (table.reports.count - first - reportCount, glyphs.arrowDown),
+    ]
+    let remark: String = hidden.filter { $0.0 > 0 }.map { "\(text($0.1)) \($0.0) more" }.joined(
+      separator: " ")
+    let reports: [ViewChangeLine] = table.reports[first..<first + reportCount].map(
+      grid.line(ofReport:))
+    let body: [ViewChangeLine] =
+      heading + reports + [grid.rule(remark: remark)] + results + foot + legend
+    let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(free, 0))
+    return [title, stages, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(\.self)
+  }
+
+  /// The report that must be visible.
+  private func selectedReport(in table: ViewChangeTable, _ item: ViewChangeItem?) -> Int {
+    if case .delivery(let id, _) = item {
+      return table.reports.firstIndex { $0.id == id } ?? table.reports.count - 1
+    }
+    return table.reports.firstIndex { $0.sender == model.replica } ?? 0
+  }
+
+  /// Which view change it is, and at the right the others that can be shown.
+  private func titleLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
+    -> ViewChangeLine
+  {
+    var pieces: [ViewChangeLine.Piece] = []
+    var end: Int = width
+    if table.views.count > 1, let here = table.views.firstIndex(of: table.view) {
+      let first: Int = ListViewport.first(centring: here, of: table.views.count, in: 3)
+      let choices: [(Span, ViewChangeAction)] =
+        [
+          (
+            Span("\(key(.onTab(ViewChangeAction.nextView))) \(formatter.terms.view)s", .label),
+            .nextView
+          )
+        ]
+        + table.views.dropFirst(first).prefix(3).map { view in
+          (
+            view == table.view ? Span("[\(view.name)]", Style(.focus)) : Span(view.name),
+            .show(view)
+          )
+        }
+      for (span, action) in choices.reversed() {
+        pieces.append(
+          ViewChangeLine.Piece(
+            columns: end - span.columns..<end, spans: [span], target: .action(.onTab(action))))
+        end -= span.columns + 1
+      }
+    }
+    let (name, facts): (String, [String]) = captions.title
+    let spans: [Span] = [
+      Span(name, Style(.viewChange, .bold)), Span(fitting(end - 1 - name.columns, facts)),
+    ]
+    return ViewChangeLine([ViewChangeLine.Piece(columns: 0..<max(end, 0), spans: spans)] + pieces)
+  }
+
+  /// The four stages: those that are complete have a tick, and the current one an arrow.
+  private func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
+    -> [Span]
+  {
+    func line(_ names: [String], gap: String, numbers: Bool) -> [Span] {
+      let stages: [[Span]] = names.enumerated().map { index, name in
+        let text: String = numbers ? "\(index + 1) \(name)" : name
+        if index < table.completeStages {
+          return [Span("\(text) \(self.text(glyphs.done))", .done)]
+        }
+        guard index == table.completeStages else { return [Span(text, .quiet)] }
+        return [
+          table.isAbandoned
+            ? Span("\(text) \(self.text(glyphs.refused))", .fault)
+            : Span("\(self.text(glyphs.arrowRight)) \(text)", Style(.viewChange, .bold))
+        ]
+      }
+      return Array(stages.joined(separator: [Span(gap)]))
+    }
+    let all: [[Span]] = captions.stages.flatMap { names in
+      ["    ", "   ", "  "].map { line(names, gap: $0, numbers: true) }
+    }
+    return fitting(
+      width,
+      all
+        + ["  ", " "].map {
+          line(captions.stages[captions.stages.count - 1], gap: $0, numbers: false)
+        })
+  }
+
+  /// What is selected; for a replica, also how to go on.
+  private func selectionCaption(_ table: ViewChangeTable, width: Int) -> [Span] {
+    let selection: SelectedItem = model.selection
+    var hints: [(Action, String)] = []
+    if case .replica(let id) = selection {
+      if !table.items.isEmpty {
+        hints.append((.onTab(ViewChangeAction.move(1)), "select a message"))
+      }
+      if !world.isCrashed(id) { hints.append((.fire, "time out now")) }
+    }
+    hints.append((.actions, "actions and details"))
+    let number: String = selection.copies.first?.id.map { " (#\($0))" } ?? ""
+    let name: [Span] = [Span("Selected: ", .label), Span(selection.name + number + "   ")]
+    return fitting(
+      width, (0...hints.count).reversed().map { name + keyHints(hints.prefix($0)) } + [[name[1]]])
   }
 }
 
-extension [ViewChangeSection] {
-  /// Each section as long as there is room for: what is missed most gets the room first.
-  func fitted(to rows: Int) -> [ViewChangeSection] {
-    var sections = self
-    var room = rows - sections.reduce(0) { $0 + $1.lines.count }
-    while true {
-      var best: (place: Int, length: Int, gain: Int)?
-      for (place, section) in sections.enumerated() {
-        for length in 0..<section.length {
-          let cost = section.lengths[length].count - section.lines.count
-          let worth = section.losses[section.length] - section.losses[length]
-          // For each row, in hundredths; what takes no room comes first.
-          let gain = cost > 0 ? worth * 100 / cost : worth * 10_000
-          if cost <= room, gain > best?.gain ?? 0 { best = (place, length, gain) }
-        }
-      }
-      guard let best else { return sections }
-      room += sections[best.place].lines.count
-      sections[best.place].length = best.length
-      room -= sections[best.place].lines.count
+/// Chooses the notes that fit below the table, the most important first, and keeps them in reading order.
+private struct NoteLayout {
+  private let notes: [ViewChangeNote]
+  private let width: Int
+  private var chosen: [Int: [[Span]]] = [:]
+
+  init(_ notes: [ViewChangeNote], width: Int) { (self.notes, self.width) = (notes, width) }
+
+  var lines: [ViewChangeLine] {
+    chosen.sorted { $0.key < $1.key }.flatMap(\.value).map {
+      ViewChangeLine(text: $0, width: width)
     }
+  }
+
+  /// Adds notes in their fewest rows, and then uses the rows that are left for their longest wordings.
+  mutating func fill(upTo least: ViewChangeNote.Importance, rows: inout Int) {
+    let order: [Int] = notes.indices.filter { chosen[$0] == nil && notes[$0].importance <= least }
+      .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }
+    for index in order where rows > 0 {
+      let wordings: [[[Span]]] = notes[index].texts.map { wrapped($0, notes[index].importance) }
+      guard let shortest = wordings.min(by: { $0.count < $1.count }), shortest.count <= rows else {
+        continue
+      }
+      chosen[index] = shortest
+      rows -= shortest.count
+    }
+    for index in order where notes[index].importance <= .choice {
+      guard let old = chosen[index] else { continue }
+      let longest: [[Span]] = wrapped(notes[index].texts[0], notes[index].importance)
+      guard longest.count - old.count <= rows else { continue }
+      chosen[index] = longest
+      rows -= longest.count - old.count
+    }
+  }
+
+  private func wrapped(_ text: String, _ importance: ViewChangeNote.Importance) -> [[Span]] {
+    let style: Style =
+      switch importance {
+      case .problem, .rejection: Style(.fault)
+      case .selected: .plain.bold
+      case .detail: .quiet
+      case .progress, .choice, .waiting, .background: .plain
+      }
+    return [Span(text, style)].wrapped(width: width)
   }
 }

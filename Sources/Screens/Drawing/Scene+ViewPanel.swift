@@ -1,0 +1,36 @@
+internal import Explanations
+internal import Cells
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// The view number in block digits, for big mode.
+extension Scene {
+  /// The widths that suit a view's number, the larger first.
+  func viewPanelWidths(_ view: View) -> [Int] {
+    let dots: Int = max(BlockLetters(view.name).width, 4)
+    return [2 * dots + 3, max(dots + 2, 8)]
+  }
+
+  func viewPanel(_ view: View, _ region: Region) -> ScreenPart {
+    ScreenPart("view", region) { buffer in
+      let digits: BlockLetters = BlockLetters(view.name)
+      let area: Region = region.centred(
+        Size(columns: region.columns, rows: BlockLetters.height + 2))
+      let (label, rest): (Region, Region) = area.split(
+        top: area.rows > BlockLetters.height + 1 ? 2 : 1)
+      guard
+        let scale = BlockLetters.scale(
+          in: rest.inset(horizontally: 1).size, width: max(digits.width, 4))
+      else { return }
+      let isEntered: Bool = world.highestViews.entered.map { $0 >= view } ?? false
+      let style: Style = isEntered ? .plain.bold : Style(.viewChange, .bold)
+      let word: String = fitting(
+        region.columns, [(isEntered ? "" : "to ") + formatter.terms.view, formatter.terms.view])
+      put(
+        &buffer, [[Span(word, style)]],
+        in: label.row(0).centred(Size(columns: word.columns, rows: 1)))
+      buffer.put(digits, in: rest, scale: scale, dot: glyphs.full, style: style)
+    }
+  }
+}

@@ -1,0 +1,91 @@
+internal import Language
+internal import Cells
+
+/// The text that narrows a list while it is typed.
+package struct TypedFilter: Hashable, Sendable {
+  private(set) var text: String = ""
+
+  private static let longest: Int = 40
+
+  init(_ text: String = "") { self.text = text }
+
+  var isEmpty: Bool { text.isEmpty }
+
+  /// The filter after a key; nil if the key does not edit it.
+  ///
+  /// Space, punctuation and Backspace keep their usual meaning until something has been typed.
+  func taking(_ key: Key) -> TypedFilter? {
+    switch key {
+    case .backspace where !isEmpty: TypedFilter(String(text.dropLast()))
+    case .control("u") where !isEmpty: TypedFilter()
+    case .character(let character)
+    where character.isLetter || character.isNumber || !isEmpty && " -.".contains(character):
+      TypedFilter(String((text + String(character)).prefix(Self.longest)))
+    default: nil
+    }
+  }
+
+  /// Whether each typed word begins a word of the text.
+  func matches(_ other: String) -> Bool {
+    let words: [Substring] = Self.words(other)
+    return Self.words(text).allSatisfy { typed in words.contains { $0.hasPrefix(typed) } }
+  }
+
+  /// The items that match: first those whose name begins with the text, then other matches by name, then matches by
+  /// description. Equal matches keep their order.
+  func ranked<Item>(_ items: [Item], name: (Item) -> String, description: (Item) -> String)
+    -> [Item]
+  {
+    guard !isEmpty else { return items }
+    let start: String = Self.words(text).joined(separator: " ")
+    var ranks: [[Item]] = [[], [], []]
+    for item in items {
+      let name: String = name(item)
+      if matches(name) {
+        ranks[Self.words(name).joined(separator: " ").hasPrefix(start) ? 0 : 1].append(item)
+      } else if matches(name + " " + description(item)) {
+        ranks[2].append(item)
+      }
+    }
+    return ranks.flatMap(\.self)
+  }
+
+  /// The typed text and a cursor, to follow a title.
+  func suffix(_ glyphs: Glyphs) -> String { ": \(text.visible)\(Character(glyphs.cursor))" }
+
+  /// What stands in place of an empty list.
+  var noMatch: String {
+    "Nothing matches \"\(text.visible)\". Press Backspace to change the search."
+  }
+
+  private static func words(_ text: String) -> [Substring] {
+    text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "." }
+  }
+}
+
+extension Model {
+  /// The filter that typed letters go to; nil where letters act as keys.
+  var activeFilter: TypedFilter? {
+    switch overlay {
+    case .faults(_, let filter), .help(_, let filter), .retractions(_, _, let filter): filter
+    case nil: tab.definition.filter(in: self)
+    default: nil
+    }
+  }
+
+  /// Types a key into the filter of the open window or of the tab; false if the key has another meaning there.
+  mutating func typeIntoFilter(_ key: Key) -> Bool {
+    guard let filter = activeFilter?.taking(key) else { return false }
+    let character: Character? = if case .character(let character) = key { character } else { nil }
+    switch overlay {
+    case .faults where character?.isNumber == true: return false
+    case .faults: overlay = .faults(choice: 0, filter: filter)
+    case .help: overlay = .help(scroll: 0, filter: filter)
+    case .retractions(let faults, _, _): overlay = .retractions(faults, choice: 0, filter: filter)
+    // Capitals go on switching tabs.
+    case _ where character?.isUppercase == true: return false
+    default: tab.definition.setFilter(filter, in: &self)
+    }
+    return true
+  }
+}

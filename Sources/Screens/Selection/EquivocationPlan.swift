@@ -1,0 +1,88 @@
+internal import Evidence
+internal import PBFT
+internal import Simulation
+
+/// The commands with which a key or the fault menu makes a replica equivocate.
+///
+/// A primary cannot invent requests, so clients send the two that it needs. Equivocating backups collude with an
+/// equivocating primary.
+struct EquivocationPlan {
+  private(set) var commands: [Command] = []
+  private(set) var explanation: String?
+
+  /// Where commands are counted, there is only one; `requestHint` then says how to send the requests.
+  init(for id: ReplicaID, in world: World, isCounted: Bool, _ requestHint: String) {
+    let equivocators: [ReplicaID] = world.machines.filter {
+      !world.isCrashed($0) && world.equivocation(of: $0) != nil
+    }
+    let colludes: Bool = world.supports(.certificates) && !isCounted
+    guard !world.leads(id) else {
+      lead(
+        id, with: colludes ? equivocators.filter { $0 != id } : [], in: world, isCounted: isCounted,
+        requestHint)
+      return
+    }
+    guard colludes, let primary = equivocators.first(where: world.leads) else {
+      commands = [.equivocate(id, Equivocation())]
+      explanation = "\(id) sends conflicting votes to two halves of the cluster"
+      return
+    }
+    let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
+    // Named recipients must be chosen again, so that each request goes to a correct backup.
+    if world.conflictingProposals(of: primary) == nil, let old = world.equivocation(of: primary),
+      old.shares.count == 2
+    {
+      commands = [
+        .equivocate(
+          primary, Self.split(old.shares.map(\.request), by: primary, with: accomplices, in: world))
+      ]
+    }
+    commands.append(.equivocate(id, Equivocation(with: primary)))
+    explanation = "both vote for whichever request a replica was sent"
+  }
+
+  private mutating func lead(
+    _ id: ReplicaID, with accomplices: [ReplicaID], in world: World, isCounted: Bool,
+    _ requestHint: String
+  ) {
+    let clients: [Client] = Array(world.clients.filter { !$0.id.isAdministrator }.prefix(2))
+    guard clients.count == 2, !isCounted else {
+      commands = [.equivocate(id, Equivocation())]
+      explanation =
+        "\(id) needs requests from two clients; "
+        + (clients.count == 2 ? requestHint : "`world clients=2` starts a cluster with two")
+      return
+    }
+    let waiting: [Request?] = clients.map {
+      $0.outstanding.flatMap { world.proposal(of: $0) == nil ? $0 : nil }
+    }
+    let names: [RequestName] = zip(clients, waiting).map {
+      RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
+    }
+    // The plain command takes the first two waiting requests; if one has been proposed already, the plan names others.
+    let isBusy: Bool = world.summary(of: id).lastUsed > world.lastExecuted(of: id)
+    commands = [
+      .equivocate(
+        id, isBusy ? Self.split(names, by: id, with: accomplices, in: world) : Equivocation())
+    ]
+    commands += accomplices.map { .equivocate($0, Equivocation(with: id)) }
+    commands += world.newRequests(
+      of: zip(clients, waiting).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
+  }
+
+  /// One request for each half of the correct backups; the accomplices get the first.
+  private static func split(
+    _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
+  )
+    -> Equivocation
+  {
+    let backups: [ReplicaID] = world.members.replicas.filter {
+      $0 != primary && !accomplices.contains($0)
+    }
+    guard backups.count > 1 else { return Equivocation() }
+    let half: Int = (backups.count + 1) / 2
+    return Equivocation(
+      shares: zip(requests, [backups[..<half] + accomplices, Array(backups[half...])]).map(
+        Equivocation.Share.init))
+  }
+}

@@ -1,0 +1,57 @@
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// The keys that change the simulation act on the selection, or say why they cannot.
+extension Model {
+  mutating func actOnSelection(_ action: Action) {
+    guard let offer = offeredActions.first(where: { $0.action == action }) else {
+      notice = Notice(refusal: whyNotOffered(action))
+      return
+    }
+    let (listed, before): (Envelope?, [Envelope]) = (listedCopy, world.inFlight)
+    guard performCommands(offer.commands, explaining: offer.explanation), let listed else { return }
+    // In the list of messages, the selection moves on to the next one that is still in flight.
+    let remaining: [Int] = world.inFlight.map(\.id)
+    message = before.map(\.id).drop { $0 != listed.id }.first(where: remaining.contains)
+  }
+
+  /// The windows about a replica follow a selected copy to its recipient.
+  mutating func followSelectionToReplica() {
+    guard overlay == nil, case .copy(let copy) = selection, case .replica(let id) = copy.to else {
+      return
+    }
+    replica = id
+  }
+
+  private func whyNotOffered(_ action: Action) -> String {
+    let selection: SelectedItem = selection
+    switch selection {
+    case .replica where action == .members:
+      return
+        "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
+    case .copy(let copy) where action.isForCopies: return whyNotInFlight(copy)
+    case .message where action.isForCopies:
+      return "no copy of \(selection.name) is in flight; ← steps back"
+    case _ where !action.isForCopies:
+      return "\(selection.name) is selected, not a replica; "
+        + (activeFilter == nil ? "a digit selects one" : "press C for the Cluster tab")
+    case _ where world.inFlight.isEmpty: return "no message is in flight; \(hint(.request))"
+    default: return "\(selection.name) is selected, not a message; \(tab.definition.messageHint)"
+    }
+  }
+
+  func whyNotInFlight(_ copy: MessageCopy) -> String {
+    guard let id = copy.id else { return "\(SelectedItem.copy(copy).name) is not in flight" }
+    guard let sent = history.sentMessage(of: id)?.copy(id) else {
+      return "#\(id) has not been sent yet"
+    }
+    guard let time = sent.decided?.rounded else { return "#\(id) is no longer in flight" }
+    guard case .lost(let loss) = sent.status else {
+      return "#\(id) already arrived at \(time) s; ← steps back"
+    }
+    return
+      "#\(id) was lost at \(time) s (\(EventFormatter(world, rounds: true).reason(loss, copy.from, copy.to)))"
+  }
+}

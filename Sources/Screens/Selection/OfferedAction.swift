@@ -1,0 +1,180 @@
+internal import Scenarios
+internal import Evidence
+internal import Explanations
+internal import PBFT
+internal import Simulation
+
+/// Something that can be done to the selection. The keys, the footer and the actions menu all follow this list.
+struct OfferedAction: Hashable, Sendable {
+  let action: Action
+  /// Its line in the menu.
+  let title: String
+  /// Its word in the footer; nil leaves it to the menu.
+  var hint: String?
+  /// What it does to the simulation; empty if it only shows something.
+  var commands: [Command] = []
+  /// What follows the commands in the answer.
+  var explanation: String?
+
+  static let inspection: OfferedAction = OfferedAction(
+    action: .showTab(.message), title: "Inspect or alter")
+}
+
+extension Model {
+  /// The actions for the selection, those of the tab first.
+  var offeredActions: [OfferedAction] {
+    let common: [OfferedAction] =
+      switch selection {
+      case .replica(let id): actions(on: id)
+      case .link(let pair): actions(on: pair)
+      case .copy, .message: inspection + actions(on: selectedEnvelopes)
+      case .other: []
+      }
+    return (tab.definition.actions(in: self) + common).filter { world.knows($0.action) }
+  }
+
+  // MARK: A replica
+
+  private func actions(on id: ReplicaID) -> [OfferedAction] {
+    let restart: OfferedAction = OfferedAction(
+      action: .restart, title: "Restart", commands: [.restart(id)],
+      explanation: "\(id) reloads its disk and catches up from the other replicas")
+    var actions: [OfferedAction] = [
+      OfferedAction(action: .why, title: "Explain what it waits for"),
+      world.isCrashed(id)
+        ? OfferedAction(
+          action: .crash, title: restart.title, hint: "crash", commands: restart.commands,
+          explanation: restart.explanation)
+        : OfferedAction(
+          action: .crash, title: "Crash", hint: "crash", commands: [.crash(id)],
+          explanation: "\(id) sends and receives nothing (press c to restart it)"),
+      restart, delay(of: id),
+    ]
+    if world.misbehaviour(of: id) == nil {
+      let plan: EquivocationPlan = EquivocationPlan(
+        for: id, in: world, isCounted: countsCommands, hint(.request))
+      actions += [
+        OfferedAction(
+          action: .equivocate, title: "Equivocate", hint: "equivocate", commands: plan.commands,
+          explanation: plan.explanation),
+        OfferedAction(
+          action: .silence, title: "Send nothing", hint: "silence", commands: [.silence(id)],
+          explanation: "\(id) receives but sends nothing (press u to stop)"),
+      ]
+    } else {
+      actions += [(Action.equivocate, "equivocate"), (.silence, "silence")].map {
+        OfferedAction(action: $0, title: "Stop misbehaving", hint: $1, commands: [.honest(id)])
+      }
+    }
+    actions.append(
+      OfferedAction(
+        action: .fire, title: "Time out now", commands: [.fire(.replica(id), .viewChange)]))
+    if let administrator = world.administrator {
+      let change: MembershipChange = world.likelyChange(of: id)
+      actions.append(
+        OfferedAction(
+          action: .members, title: "Join or leave the cluster",
+          commands: [.request(administrator, .members(change))],
+          explanation: world.numbers(after: change)))
+    }
+    return actions + [
+      OfferedAction(action: .faults, title: "Other faults"),
+      OfferedAction(action: .state, title: "Show its state"),
+    ]
+  }
+
+  private func delay(of id: ReplicaID) -> OfferedAction {
+    let links: LinkPattern = LinkPattern(from: .replica(id), to: nil)
+    let isDelayed: Bool = world.linkFaults.contains {
+      $0.from == .replica(id) && $0.state.delay > .seconds(0)
+    }
+    return OfferedAction(
+      action: .delay, title: isDelayed ? "Restore its links" : "Delay its messages by 500 ms",
+      hint: "delay",
+      commands: [isDelayed ? .heal(links) : .delay(links, by: .milliseconds(500))])
+  }
+
+  /// An exercise counts every command, so there a key gives as few as it can.
+  var countsCommands: Bool { lesson?.attempt?.attempt.assignment.isTask == true }
+
+  // MARK: A link
+
+  private func actions(on pair: NodePair) -> [OfferedAction] {
+    let links: LinkPattern = LinkPattern(from: pair.first, to: pair.second, bothWays: true)
+    let kinds: [LinkCondition.Kind] = world.linkConditions.filter {
+      $0.links.contains(where: links.matches)
+    }.map(\.kind)
+    func toggle(_ action: Action, _ title: String, _ hint: String, _ fault: Command, isOn: Bool)
+      -> OfferedAction
+    {
+      OfferedAction(
+        action: action, title: isOn ? "Heal" : title, hint: hint,
+        commands: [isOn ? .heal(links) : fault])
+    }
+    return [
+      toggle(
+        .delay, "Delay by 500 ms", "delay", .delay(links, by: .milliseconds(500)),
+        isOn: kinds.contains(.slow)),
+      toggle(.drop, "Cut", "cut", .cut(links), isOn: kinds.contains { $0 >= .cut }),
+      toggle(
+        .hold, "Hold back new messages", "hold", .holdLink(links), isOn: kinds.contains(.held)),
+      OfferedAction(action: .restart, title: "Heal", hint: "heal", commands: [.heal(links)]),
+    ]
+  }
+
+  // MARK: Copies of a message
+
+  private var inspection: [OfferedAction] {
+    selection.copies.contains { $0.id != nil } && tab != .message
+      ? [.inspection] : []
+  }
+
+  private func actions(on selected: [Envelope]) -> [OfferedAction] {
+    guard let first = selected.first else { return [] }
+    let all: LinkPattern = LinkPattern(
+      from: first.from, to: nil, only: MessageFilter(like: first.message))
+    let siblings: [Envelope] = world.copies(matching: all, for: .drop)
+    func offer(
+      _ action: Action, _ verb: CopyAction, _ title: String, on envelopes: [Envelope], hint: String?
+    ) -> OfferedAction {
+      let affected: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
+      let isAll: Bool = affected.count > 1 && envelopes.count == siblings.count && !countsCommands
+      return OfferedAction(
+        action: action, title: title, hint: hint,
+        commands: isAll ? [.each(verb, all)] : affected.map { verb.command(on: .number($0.id)) })
+    }
+    let isHeld: Bool = selected.allSatisfy(\.isHeld)
+    let areHeld: Bool = siblings.allSatisfy(\.isHeld)
+    let copies: String =
+      siblings.count == 1
+      ? "the only copy" : siblings.count == 2 ? "both copies" : "all \(siblings.count) copies"
+    let dropAll: OfferedAction = offer(
+      .dropAll, .drop, "Drop \(copies)", on: siblings, hint: siblings.count > 1 ? "drop all" : nil)
+    // Other replicas pass on the messages of a primary.
+    let isPassedOn: Bool = [.prePrepare, .newView].contains(first.message.kind)
+    let resent: LinkPattern = isPassedOn ? LinkPattern(from: nil, to: nil, only: all.only) : all
+    return [
+      offer(.deliver, .deliver, "Deliver now", on: selected, hint: "deliver"),
+      offer(.drop, .drop, "Drop", on: selected, hint: "drop"),
+      offer(
+        .hold, isHeld ? .release : .hold, isHeld ? "Release" : "Hold back", on: selected,
+        hint: isHeld ? "release" : "hold"),
+      offer(.deliverAll, .deliver, "Deliver \(copies)", on: siblings, hint: nil),
+      dropAll,
+      OfferedAction(
+        action: .dropResent, title: "Drop \(copies) and any resent",
+        commands: [.cut(resent)] + dropAll.commands),
+      offer(
+        .holdAll, areHeld ? .release : .hold, "\(areHeld ? "Release" : "Hold back") \(copies)",
+        on: siblings, hint: nil),
+    ]
+  }
+}
+
+extension MessageFilter {
+  /// Matches the messages of the same kind, view and sequence number.
+  init(like message: Message) {
+    self.init(
+      message.kind, views: message.view.map { $0...$0 }, numbers: message.sequence.map { $0...$0 })
+  }
+}

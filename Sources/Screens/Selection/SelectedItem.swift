@@ -1,0 +1,83 @@
+internal import Evidence
+internal import PBFT
+internal import Simulation
+
+/// What is highlighted on the screen, and therefore what the keys act on; each tab supplies it.
+enum SelectedItem: Hashable, Sendable {
+  case replica(ReplicaID)
+  /// Both directions of a link.
+  case link(NodePair)
+  /// One recipient's copy of a message; a vote is the copy that carries it.
+  case copy(MessageCopy)
+  /// A message with all its copies, as in a row of the Ladder tab.
+  case message([MessageCopy])
+  /// Something that no fault applies to, such as `seq 5` or `a branch`.
+  case other(name: String)
+
+  /// Its name in a sentence: `R1`, `the NEW-VIEW from R1 to R3`.
+  var name: String {
+    switch self {
+    case .replica(let id): "\(id)"
+    case .link(let pair): "the link between \(pair.first) and \(pair.second)"
+    case .copy(let copy): "the \(copy.kind.rawValue) from \(copy.from) to \(copy.to)"
+    case .message(let copies): "the \(copies[0].kind.rawValue) from \(copies[0].from)"
+    case .other(let name): name
+    }
+  }
+
+  var copies: [MessageCopy] {
+    switch self {
+    case .copy(let copy): [copy]
+    case .message(let copies): copies
+    case .replica, .link, .other: []
+    }
+  }
+}
+
+/// One copy of a message as a tab shows it, whether or not it is in flight.
+struct MessageCopy: Hashable, Sendable {
+  /// Nil if it has not been sent, or the tab does not know its number.
+  let id: Int?
+  let kind: Message.Kind
+  let from, to: Principal
+}
+
+extension MessageCopy {
+  init(_ envelope: Envelope) {
+    self.init(id: envelope.id, kind: envelope.message.kind, from: envelope.from, to: envelope.to)
+  }
+}
+
+extension Model {
+  var selection: SelectedItem { tab.definition.selection(in: self) }
+
+  /// The selection on a tab that shows the replicas and can list the messages in flight.
+  var replicaOrListedCopy: SelectedItem {
+    listedCopy.map { .copy(MessageCopy($0)) } ?? .replica(replica)
+  }
+
+  /// The copy that is selected among the messages in flight; once that is gone, the next one to arrive.
+  var listedCopy: Envelope? {
+    guard focus == .messages else { return nil }
+    let inFlight: [Envelope] = world.inFlight
+    return inFlight.first { $0.id == message } ?? inFlight.first
+  }
+
+  /// The selected copies that are in flight.
+  var selectedEnvelopes: [Envelope] {
+    let ids: [Int] = selection.copies.compactMap(\.id)
+    return ids.isEmpty ? [] : world.inFlight.filter { ids.contains($0.id) }
+  }
+
+  /// Highlights a replica, and nothing else.
+  mutating func selectReplica(_ id: ReplicaID) {
+    (replica, focus) = (id, .replicas)
+    tab.definition.clearSelection(&self)
+  }
+
+  /// Highlights a copy in flight, and nothing else.
+  mutating func selectCopy(_ id: Int?) {
+    (message, focus) = (id, .messages)
+    link = nil
+  }
+}

@@ -1,0 +1,365 @@
+internal import Cells
+internal import Evidence
+internal import Explanations
+internal import Language
+internal import PBFT
+internal import Simulation
+
+/// One row of the View change tab, as pieces of text that can be clicked.
+struct ViewChangeLine {
+  struct Piece {
+    let columns: Range<Int>
+    let spans: [Span]
+    var target: ClickTarget?
+    var isSelected: Bool = false
+    /// The number of the copy whose delivery it shows.
+    var copy: Int?
+  }
+
+  var pieces: [Piece] = []
+
+  init(_ pieces: [Piece] = []) { self.pieces = pieces }
+
+  init(text spans: [Span], width: Int) { pieces = [Piece(columns: 0..<width, spans: spans)] }
+}
+
+/// The lines of a view-change table at one width: its headings, its rows and the line between reports and results.
+struct ViewChangeGrid {
+  private typealias Piece = ViewChangeLine.Piece
+  private typealias Row = ViewChangeTable.Row
+
+  private let scene: Scene
+  private let table: ViewChangeTable
+  private let captions: ViewChangeCaptions
+  private let item: ViewChangeItem?
+  private let width: Int
+  let columns: ViewChangeColumns
+
+  init(
+    _ scene: Scene, _ table: ViewChangeTable, _ captions: ViewChangeCaptions, item: ViewChangeItem?,
+    width: Int
+  ) {
+    (self.scene, self.table, self.captions, self.item, self.width) = (
+      scene, table, captions, item, width
+    )
+    let entries: [ViewChangeTable.Entry] = table.rows.flatMap(\.entries.values).uniqued()
+    func entryWidth(isWide: Bool) -> Int {
+      let heading: Int =
+        table.sequences.last.map { isWide ? $0.label.columns : "\($0.number)".columns } ?? 0
+      return entries.reduce(heading) { max($0, scene.spans(of: $1, isWide: isWide).columns) }
+    }
+    let labels: [Int] = table.reports.map {
+      scene.rowName($0, in: table).columns + 1 + captions.word(for: $0).columns
+    }
+    let names: [String] =
+      captions.senderHeading + table.results.indices.map(captions.name) + ["R0 timed out  "]
+    let needs: ViewChangeColumns.Needs = ViewChangeColumns.Needs(
+      label: (labels + names.map(\.columns)).max() ?? 0,
+      base: captions.baseHeading.map(\.columns).max() ?? 0,
+      wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
+      symbol: (table.columns.count > 8 || width < 56) && table.members.count <= 10 ? 2 : 3)
+    // Without a selection, the sequence numbers stay around the first one that needs an explanation.
+    let sequence: SequenceNumber? =
+      if case .sequence(let n) = item { n } else { captions.disputedSequence }
+    let column: ViewChangeTable.Column? =
+      if case .delivery(_, let column) = item { column } else { nil }
+    columns = ViewChangeColumns(table, needs, width: width, sequence: sequence, column: column)
+  }
+
+  private var heading: Style { Style(.label, .bold) }
+  private var divider: Piece {
+    Piece(
+      columns: columns.divider..<columns.divider + 1,
+      spans: [Span(scene.text(scene.glyphs.light.vertical), Style(.frame))])
+  }
+  private var entryArea: Range<Int> {
+    min(
+      columns.base.isEmpty ? columns.base.lowerBound : columns.base.upperBound + 1, columns.divider)..<columns
+      .divider
+  }
+
+  /// The two lines of headings.
+  var headings: [ViewChangeLine] {
+    var lines: [ViewChangeLine] = (0..<2).map { index in
+      ViewChangeLine(
+        [
+          Piece(columns: columns.label, spans: [Span(captions.senderHeading[index], heading)]),
+          divider,
+        ]
+          + captions.baseHeading.dropFirst(index).prefix(1).map {
+            Piece(columns: columns.base, spans: [Span($0, heading)])
+          })
+    }
+    let more: [String] =
+      columns.hiddenSequences == 0
+      ? [""] : [", \(columns.hiddenSequences) more", " +\(columns.hiddenSequences)"]
+    let titles: [String] = captions.entryHeading(namesSequences: !columns.isWide).flatMap { title in
+      more.map { title + $0 }
+    }
+    lines[0].pieces.append(
+      Piece(
+        columns: entryArea,
+        spans: [Span(scene.fitting(entryArea.count - 1, titles + [""]), heading)]))
+    for kind in table.columns.map(\.kind).uniqued() {
+      let spans: [Range<Int>] = columns.deliveries.filter { $0.column.kind == kind }.map(\.span)
+      guard let first = spans.first, let last = spans.last else { continue }
+      let isLast: Bool = kind == columns.deliveries.last?.column.kind
+      let area: Range<Int> =
+        first.lowerBound..<(isLast ? max(width, last.upperBound) : last.upperBound)
+      let more: String =
+        isLast && columns.hiddenDeliveries > 0 ? " (\(columns.hiddenDeliveries) more)" : ""
+      lines[0].pieces.append(
+        Piece(
+          columns: area,
+          spans: [
+            Span(
+              scene.fitting(area.count, captions.deliveryHeading(kind).map { $0 + more } + [""]),
+              heading)
+          ]))
+    }
+    lines[1].pieces += columns.sequences.map { n, span in
+      Piece(
+        columns: span, spans: [Span(columns.isWide ? n.label : "\(n.number)", heading)],
+        target: choosing(.sequence(n)),
+        isSelected: item == .sequence(n))
+    }
+    lines[1].pieces += columns.deliveries.map { column, span in
+      let id: ReplicaID = column.recipient
+      let marks: String = scene.mark(of: id, in: table).joined()
+      let name: String = scene.fitting(
+        span.count, (columns.hasWords ? ["to \(id) \(marks)"] : []) + ["\(id)\(marks)", "\(id)"])
+      return Piece(
+        columns: span, spans: [Span(name, id == table.primary ? Style(.leader, .bold) : heading)])
+    }
+    return lines
+  }
+
+  private func choosing(_ item: ViewChangeItem) -> ClickTarget {
+    .item(.onTab(ViewChangeAction.choose(item)))
+  }
+
+  /// A replica's row; one that has not asked shows its timer instead of a report.
+  func line(ofReport row: ViewChangeTable.Row) -> ViewChangeLine {
+    let name: String = scene.rowName(row, in: table)
+    let isDown: Bool = scene.world.isCrashed(row.sender) || scene.world.isFaulty(row.sender)
+    let isSelected: Bool = item == nil && scene.model.replica == row.sender
+    let style: Style =
+      isDown ? .fault : row.sender == table.primary ? Style(.leader, .bold) : .plain.bold
+    let word: Style = row.hasEntries && !row.isUnused ? Style(.viewChange) : .quiet
+    let label: [Span] = [
+      Span(name, isSelected ? style.reverse : style), " ",
+      Span(captions.word(for: row), word.changed(if: row.step == scene.world.step)),
+    ]
+    var pieces: [Piece] = [
+      Piece(columns: columns.label, spans: label, target: .replica(row.sender)), divider,
+    ]
+    pieces +=
+      row.hasEntries ? entries(of: row) : [Piece(columns: columns.contents, spans: waiting(row))]
+    return ViewChangeLine(pieces + deliveries(of: row))
+  }
+
+  private func waiting(_ row: Row) -> [Span] {
+    guard row.status == .notAsked, !table.isAbandoned else { return [] }
+    let room: Int = columns.contents.count - 1
+    let lead: String = room >= 21 ? "times out in " : room >= 14 ? "timer " : ""
+    let bar: Span = scene.timerBar(row.sender, width: min(room - lead.columns, 16))
+    guard bar.text.isEmpty else { return [Span(lead), bar] }
+    let role: [String] =
+      scene.world.leads(row.sender) ? ["\(scene.formatter.terms.primary), timer off"] : []
+    return [Span(scene.fitting(room, role + ["timer off"]), .quiet)]
+  }
+
+  private func entries(of row: Row) -> [Piece] {
+    let base: String = row.checkpoint.map { "\($0.number)" } ?? row.lastNormal?.name ?? ""
+    let pieces: [Piece] = columns.sequences.map { n, span in
+      let spans: [Span] =
+        row.entries[n].map { scene.spans(of: $0, isWide: columns.isWide) } ?? [
+          Span(scene.text(scene.glyphs.empty), .quiet)
+        ]
+      return Piece(
+        columns: span, spans: row.isUnused ? [Span(spans.text, .quiet)] : spans,
+        target: choosing(.sequence(n)))
+    }
+    let nothing: [Piece] =
+      table.sequences.isEmpty
+      ? [
+        Piece(
+          columns: entryArea,
+          spans: [Span(scene.fitting(entryArea.count, ["nothing", ""]), .quiet)])
+      ] : []
+    return [Piece(columns: columns.base, spans: [Span(base, row.isUnused ? .quiet : .plain)])]
+      + pieces + nothing
+  }
+
+  private func deliveries(of row: Row) -> [Piece] {
+    columns.deliveries.compactMap { column, span in
+      guard let delivery = row.deliveries[column] else { return nil }
+      let (word, mark): (String, DeliveryStatus.Category) = (
+        captions.word(for: delivery), delivery.record.fate.mark
+      )
+      guard !word.isEmpty else { return nil }
+      let symbol: String = scene.symbol(of: delivery)
+      let isOwn: Bool = delivery.record.fate == .own
+      let texts: [String] =
+        isOwn ? [word, "-"] : (mark.isPending ? [] : ["\(word) \(symbol)"]) + [word, symbol]
+      let style: Style =
+        isOwn || mark == .late
+        ? .quiet
+        : delivery.needsAcknowledgement
+          ? Style(.notice)
+          : mark == .counts ? .done : mark.isPending || mark == .kept ? .plain.bold : .fault
+      let own: ViewChangeItem = .delivery(row.id, column)
+      return Piece(
+        columns: span,
+        spans: [
+          Span(
+            columns.hasWords ? scene.fitting(span.count, texts) : texts[texts.count - 1],
+            style.changed(if: delivery.record.step == scene.world.step && !isOwn))
+        ],
+        target: row.hasCopy(in: column) ? choosing(own) : nil, isSelected: item == own,
+        copy: delivery.record.id)
+    }
+  }
+
+  /// The line below the reports, with a remark on it, and how many reports each recipient holds of those it needs.
+  func rule(remark: String) -> ViewChangeLine {
+    let lines: LineGlyphs = scene.glyphs.light
+    let text: String = remark.isEmpty ? "" : scene.text(lines.horizontal) + " \(remark) "
+    let counts: [Piece] = columns.deliveries.compactMap { column, span in
+      guard column.kind == table.columns[0].kind, let votes = table.held[column.recipient] else {
+        return nil
+      }
+      let count: String = "\(votes.have)/\(votes.need)"
+      return Piece(
+        columns: span,
+        spans: [
+          Span(
+            scene.fitting(span.count, ["\(votes.have) of \(votes.need)", count, "\(votes.have)"]),
+            Style(.viewChange))
+        ])
+    }
+    let room: Int = columns.divider - text.columns
+    let label: String =
+      counts.isEmpty
+      ? "" : scene.fitting(room - 1, [" \(table.columns[0].kind.plural) held ", " held ", ""])
+    let rule: String = String(
+      repeating: scene.text(lines.horizontal), count: max(room - label.columns, 0))
+    let spans: [Span] = [
+      Span(text, .label), Span(rule, Style(.frame)), Span(label, .label),
+      Span(scene.text(lines.teeLeft), Style(.frame)),
+    ]
+    return ViewChangeLine([Piece(columns: 0..<columns.divider + 1, spans: spans)] + counts)
+  }
+
+  func line(ofResult index: Int) -> ViewChangeLine {
+    let row: Row = table.results[index]
+    let style: Style = (row.status == .sent ? Style(.viewChange, .bold) : .label).changed(
+      if: row.step == scene.world.step)
+    let label: Piece = Piece(
+      columns: columns.label, spans: [Span(captions.name(ofResult: index), style)])
+    let absence: [Piece] =
+      row.status == .sent || columns.deliveries.isEmpty || !row.deliveries.isEmpty
+      ? []
+      : [
+        Piece(
+          columns: columns.divider + 2..<max(width, columns.divider + 2),
+          spans: [Span(table.isAbandoned ? "never sent" : "not sent yet", .quiet)])
+      ]
+    return ViewChangeLine(
+      [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row) + absence)
+  }
+
+  /// The line below the results: the paper's names for the ends of O, and the timers of those that have asked.
+  var foot: ViewChangeLine {
+    var pieces: [Piece] = [
+      Piece(columns: columns.label, spans: [Span(captions.word(for: table.results[0]), .quiet)]),
+      divider,
+    ]
+    if let derivation = table.derivations.first, derivation.isDecided, !derivation.members.isEmpty,
+      derivation.decision == nil
+    {
+      pieces.append(Piece(columns: columns.base, spans: [Span("min-s", .quiet)]))
+      if let last = columns.sequences.first(where: { $0.n == derivation.selection.maxS }),
+        last.n > derivation.selection.minS
+      {
+        pieces.append(
+          Piece(columns: last.span.lowerBound..<columns.divider, spans: [Span("max-s", .quiet)]))
+      }
+    }
+    for (column, span) in columns.deliveries
+    where scene.world.summary(of: column.recipient).view == table.view {
+      guard
+        column
+          == columns.deliveries.last(where: { $0.column.recipient == column.recipient })?.column
+      else { continue }
+      let bar: Span = scene.timerBar(column.recipient, width: span.count)
+      if bar.columns <= span.count { pieces.append(Piece(columns: span, spans: [bar])) }
+    }
+    return ViewChangeLine(pieces)
+  }
+
+  /// What the symbols in the table mean; nil if it has none.
+  var legend: [Span]? {
+    let shown: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
+      columns.deliveries.compactMap { row.deliveries[$0.column] }
+    }
+    var meanings: [String] = shown.filter {
+      !columns.hasWords && $0.record.fate != .own && $0.record.fate != .unsent
+    }.map {
+      "\(scene.symbol(of: $0)) \(captions.word(for: $0))"
+    }.uniqued()
+    for case .prePrepared in table.reports.flatMap(\.entries.values)
+    where meanings.last != Self.prePreparedLegend {
+      meanings.append(Self.prePreparedLegend)
+    }
+    return meanings.isEmpty ? nil : [Span(meanings.joined(separator: "   "), .quiet)]
+  }
+
+  private static let prePreparedLegend: String = "(Q) only pre-prepared"
+}
+
+extension Scene {
+  /// `R1 ★`, and `R3 ◆ (2)` for the second of a Byzantine replica's reports.
+  fileprivate func rowName(_ row: ViewChangeTable.Row, in table: ViewChangeTable) -> String {
+    var parts: [String] = ["\(row.sender)"] + mark(of: row.sender, in: table)
+    if case .report(_, let version) = row.id,
+      table.reports.count(where: { $0.sender == row.sender }) > 1
+    {
+      parts.append("(\(version + 1))")
+    }
+    return parts.joined(separator: " ")
+  }
+
+  /// The symbols for the new primary and for a crashed or faulty replica, in one word; empty if none applies.
+  fileprivate func mark(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
+    let fault: Unicode.Scalar? =
+      world.isCrashed(id) ? glyphs.crashed : world.isFaulty(id) ? glyphs.faulty : nil
+    let marks: String = [id == table.primary ? glyphs.primary : nil, fault].compactMap {
+      $0.map(text)
+    }.joined()
+    return marks.isEmpty ? [] : [marks]
+  }
+
+  fileprivate func symbol(of delivery: ViewChangeTable.Delivery) -> String {
+    text(glyph(of: delivery.needsAcknowledgement ? .kept : delivery.record.fate.mark))
+  }
+
+  fileprivate func spans(of entry: ViewChangeTable.Entry, isWide: Bool) -> [Span] {
+    func name(_ digest: Digest) -> Span { Span(letter(digest), Style(role(of: digest), .bold)) }
+    let gap: String = isWide ? " " : ""
+    return switch entry {
+    case .reported(let digest, let view):
+      [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])
+    case .prePrepared(let digest):
+      [Span(letter(digest), Style(role(of: digest))), Span("\(gap)(Q)", .quiet)]
+    case .proposed(let digest):
+      [
+        digest == Batch.null.digest
+          ? Span(letter(digest), .plain.bold) : badge(digest, padded: false)
+      ]
+    case .wrong(let digest):
+      [Span((digest.map(letter) ?? "none") + gap + text(glyphs.refused), .fault)]
+    case .undecided: [Span("?", Style(.notice, .bold))]
+    }
+  }
+}
