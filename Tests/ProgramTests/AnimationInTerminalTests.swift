@@ -10,7 +10,7 @@ extension RealProgram {
       try await tmux.shows("select a link")
       try tmux.press("e", "Right", "Right")
       try await tmux.shows("R0 equivocates: seq 1 is A for R1 and R2, B for R3.")
-      try await tmux.shows("PRE-PREPARE B to R3")
+      try await tmux.shows("[PRE-PREPARE B R0→R3]")
       try tmux.press("D")
       try await tmux.shows("conflict:")
       try tmux.press("*", "*", "*", "Space")

@@ -23,8 +23,7 @@ extension RealProgram {
       try await terminal.shows("q quit")
       for keys in ["llll", "Lt", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
       try await terminal.shows("Faults for R0")
-      // The first closes the window.
-      try terminal.type("q")
+      try terminal.press("Escape")
       try await terminal.eventually("it is closed", terminal.screen) {
         !$0.contains("Faults for R0")
       }

@@ -51,9 +51,15 @@ extension Narrator {
   /// What is still open when every client has its result.
   private var awaitedByReplicas: [String] {
     let replicas: [ReplicaID] = world.correct
-    for id in replicas {
-      guard let stand = world.viewStatus(of: id), !stand.isActive else { continue }
-      return ["\(id) to enter \(formatter.terms.view) \(stand.view.name)"]
+    let changing: [ReplicaID] = replicas.filter { world.viewStatus(of: $0)?.isActive == false }
+    if let view = changing.compactMap({ world.viewStatus(of: $0)?.view }).max() {
+      let name: String = "\(formatter.terms.view) \(view.name)"
+      guard world.summaries.contains(where: { $0.view == view && $0.isActive }) else {
+        return ["the change to \(name)"]
+      }
+      return [
+        "\(EventFormatter.list(changing)) to enter \(name)", "more replicas to enter \(name)",
+      ]
     }
     let executed: SequenceNumber = replicas.map(world.lastExecuted).max() ?? .zero
     if let id = replicas.first(where: { world.lastExecuted(of: $0) < executed }) {

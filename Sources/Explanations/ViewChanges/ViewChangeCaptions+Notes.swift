@@ -63,7 +63,7 @@ extension ViewChangeCaptions {
           ViewChangeNote(
             .waiting,
             [
-              "The new primary \(id) joins after \(missing), or if it times out.",
+              "The new primary \(id) joins the view change after \(missing).",
               "\(id) joins after \(missing).",
             ]))
       case .waitsForOthers(let have, let need) where !isPrimaryCollecting:
@@ -76,11 +76,11 @@ extension ViewChangeCaptions {
       }
     }
     for awaited in backups.map(\.awaited).uniqued() {
-      let replicas: [ReplicaID] = backups.filter { $0.awaited == awaited }.map(\.replica)
+      let waiting: [ReplicaID] = backups.filter { $0.awaited == awaited }.map(\.replica)
       let subjects: [String] =
-        replicas.count == 1
-        ? ["\(replicas[0]) waits"]
-        : ["\(EventFormatter.list(replicas)) wait", "\(replicas.count) backups wait"]
+        waiting.count == 1
+        ? ["\(waiting[0]) waits"]
+        : ["\(EventFormatter.list(waiting)) wait", "\(waiting.count) backups wait"]
       notes.append(ViewChangeNote(.waiting, subjects.map { "\($0) for \(awaited)." }))
     }
     let silent: [ReplicaID] = table.reports.filter { !$0.hasEntries }.map(\.sender)
@@ -133,7 +133,12 @@ extension ViewChangeCaptions {
   )
     -> [ViewChangeNote]
   {
-    guard !derivation.members.isEmpty else { return [] }
+    guard !derivation.members.isEmpty else {
+      let text: String =
+        "Nothing to re-propose yet: \(pbft.primary) holds no VIEW-CHANGE to compute O from."
+      return table.hasBegun && !table.isAbandoned && !world.isCrashed(pbft.primary)
+        ? [ViewChangeNote(.choice, [text])] : []
+    }
     var notes: [ViewChangeNote] = []
     if let decision = derivation.decision, derivation.members.count >= decision.quorum {
       notes += pbft.checkpointChoice(decision, of: derivation.members.count).map {

@@ -37,7 +37,9 @@ package struct ViewChangeCaptions: Sendable {
     let name: String =
       known.hasBallots
       ? "Election of \(viewName)" : "\(table.hasBegun ? "Change" : "Next change") to \(viewName)"
-    let who: String = ": \(known.hasBallots ? "candidate" : "new primary") \(primary)"
+    let who: String =
+      (world.settings.usesMACs ? " with MACs" : "")
+      + ": \(known.hasBallots ? "candidate" : "new primary") \(primary)"
     let long: [String] =
       pbft.map {
         ["\(who) (\($0.order)) needs \(need) \(reports)", "\(who) needs \(need) \(reports)"]
@@ -82,14 +84,16 @@ package struct ViewChangeCaptions: Sendable {
   package func entryHeading(namesSequences: Bool) -> [String] {
     let (verb, unit): (String, String) =
       switch known {
-      case .pbft: ("prepared", "view")
+      case .pbft: (world.settings.usesMACs ? "claimed" : "prepared", "view")
       case .vr: ("log", "")
       case .paxos: ("accepted", "ballot")
       }
     let name: String = verb + (namesSequences ? " at seq" : "")
     guard !unit.isEmpty else { return [name] }
-    let symbol: [String] = pbft == nil || namesSequences ? [] : ["prepared, P (in view)"]
-    return symbol + ["\(name) (in \(unit))", "\(name) (\(unit))", name]
+    let symbol: [String] =
+      pbft == nil || namesSequences
+      ? [] : [world.settings.usesMACs ? "claims prepared (view)" : "prepared, P (in view)"]
+    return symbol + ["\(name) (in \(unit))", "\(name) (\(unit))", "\(name)(\(unit))", name]
       + (namesSequences ? ["at seq", "seq"] : [verb])
   }
 

@@ -130,8 +130,8 @@ extension ViewChangeFormatter {
       }
       let request: String = formatter.name(of: entry.digest)
       return [
-        "\(request) passes both checks, so it may have committed in view \(entry.view.name)",
-        "\(request) passes both checks", "passes both",
+        "\(decision.weak) or more pre-prepared \(request), and \(decision.quorum) or more claim nothing that conflicts",
+        "\(request) is vouched for and has no conflict", "no conflict",
       ]
     }
   }

@@ -39,8 +39,10 @@ extension Scene {
     let answer: [[Span]] = take(answer(size.columns))
     // However long these are, a row is left for the last event.
     let remarks: [[Span]] = take(violation, leaving: 1) + take(note, leaving: 1)
-    // What is awaited could give away the answer to a question.
-    let showsAwaited: Bool = model.activeQuestion?.isRevealed != false
+    // What is awaited could give away the answer to a question. Until the NEW-VIEW, the View change tab says it itself.
+    let isInTable: Bool =
+      model.tab == .viewChange && world.highestViews.asked != world.highestViews.entered
+    let showsAwaited: Bool = model.activeQuestion?.isRevealed != false && !isInTable
     let rows: Int = max(free - (showsAwaited ? 1 : 0), 1)
     let sentences: [[Span]] = lastEvent.map { [Span($0, .plain.bold)] }
     let suffix: [Span] = model.skipped == 0 ? [] : [Span(" (\(model.skipped) skipped)", .quiet)]

@@ -72,9 +72,8 @@ extension Scene {
         let key = entry.keys.first,
         world.knows(entry.action), model.keys.action(for: key, on: model.tab) == entry.action
       else { continue }
-      if let filter = model.activeFilter, model.overlay == nil,
-        case .character(let character) = key,
-        filter.taking(key) != nil, !character.isUppercase
+      if let filter = model.activeFilter, case .character(let character) = key,
+        filter.taking(key) != nil, !character.isUppercase || model.overlay != nil
       {
         continue
       }

@@ -100,7 +100,7 @@ extension Scene {
   }
 
   /// `side 1: R0 R1`; nil unless the network is partitioned.
-  func partitionLabel(_ id: ReplicaID, width: Int) -> Span? {
+  func partitionLabel(_ id: ReplicaID, timeout: String?, width: Int) -> Span? {
     guard linkConditions.first?.kind == .partitioned,
       let index = net.groups.firstIndex(where: { $0.contains { $0.name == .replica(id) } })
     else { return nil }
@@ -110,14 +110,21 @@ extension Scene {
     }
     let members: String = names.joined(separator: " ")
     let texts: [String] = ["partition \(side): \(members)", "\(side): \(members)", side]
-    return Span(fitting(width, texts), Style(index.isMultiple(of: 2) ? .fault : .notice, .bold))
+    return Span(
+      fitting(width, adding(timeout, to: texts)),
+      Style(index.isMultiple(of: 2) ? .fault : .notice, .bold))
+  }
+
+  private func adding(_ timeout: String?, to texts: [String]) -> [String] {
+    timeout.map { timeout in [timeout, "T"].flatMap { end in texts.map { "\($0), \(end)" } } }
+      ?? texts
   }
 
   /// Its side of a partition, or else the gravest fault of its links to other replicas, and a timeout of its own; empty if there is neither.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let own: Principal = .replica(id)
     let timeout: String? = net.timeouts.first { $0.replica == id }?.text
-    if let side = partitionLabel(id, width: width) { return [side] }
+    if let side = partitionLabel(id, timeout: timeout, width: width) { return [side] }
     let conditions: [LinkCondition] = linkConditions.filter {
       $0.links.contains { $0.from == own || $0.to == own }
     }
@@ -143,11 +150,10 @@ extension Scene {
         "\(word) link \(way)", "\(word) \(way)", "\(word) links", word,
         "links",
       ]
-    let withTimeout: [String] =
-      timeout.map { timeout in [timeout, "T"].flatMap { end in texts.map { "\($0), \(end)" } } }
-      ?? texts
     return [
-      Span(fitting(width, withTimeout), condition.kind >= .cut ? .fault : Style(.notice, .bold))
+      Span(
+        fitting(width, adding(timeout, to: texts)),
+        condition.kind >= .cut ? .fault : Style(.notice, .bold))
     ]
   }
 }

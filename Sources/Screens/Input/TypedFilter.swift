@@ -76,6 +76,8 @@ extension Model {
   /// Types a key into the filter of the open window or of the tab; false if the key has another meaning there.
   mutating func typeIntoFilter(_ key: Key) -> Bool {
     guard let filter = activeFilter?.taking(key) else { return false }
+    // A letter that the user has bound to an arrow moves until a search has begun.
+    if activeFilter?.isEmpty == true, [.up, .down].contains(keys.standard(key)) { return false }
     let character: Character? = if case .character(let character) = key { character } else { nil }
     switch overlay {
     case .faults where character?.isNumber == true: return false

@@ -320,7 +320,7 @@ extension Model {
       // A message that is no longer in flight cannot be shown; `check` reports such a scenario.
       showMessage(reference.flatMap { try? world.envelope($0).id })
     case .rules(let rule):
-      tab = .rules
+      (tab, searchesRules, ruleFilter) = (.rules, false, TypedFilter())
       if let rule { show(rule) }
     }
   }

@@ -70,6 +70,8 @@ package struct Model: Sendable {
   package internal(set) var rule = 0
   /// What has been typed on the Rules tab.
   var ruleFilter: TypedFilter = TypedFilter()
+  /// False when a lesson has shown the Rules tab: the presenter's keys then keep their meaning.
+  var searchesRules: Bool = true
   var compareTab = CompareTabState()
   /// The chosen branch of the page Timeline.
   package internal(set) var branchChoice = 0

@@ -15,6 +15,8 @@ extension Model {
   /// The user's own command that the next step would repeat; nil if an event or a line of the lesson comes next.
   var upcomingCommand: Command? {
     guard let command = history.nextCommand, !isRecorded else { return nil }
+    // The program itself sends the first request of a new cluster.
+    if history.step == 0, case .request = command { return nil }
     let isScripted: Bool =
       lesson?.reached.contains { $0.step > history.step && $0.isOnLine(of: history) } == true
     return isScripted ? nil : command

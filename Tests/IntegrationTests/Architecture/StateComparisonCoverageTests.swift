@@ -162,7 +162,11 @@ import Testing
         }
       }
     }
-    #expect(seen.sorted() == ["departures", "gap", "given", "last", "proposed", "told", "view"])
+    #expect(
+      seen.sorted() == [
+        "accomplices", "departures", "gap", "given", "hasVoted", "hasVoted", "last", "proposals",
+        "proposed", "told", "view",
+      ])
   }
 
   // MARK: Reading

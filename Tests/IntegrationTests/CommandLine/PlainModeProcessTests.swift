@@ -32,7 +32,7 @@ import Testing
       ["", "", "crash R3", "save \"\(session)\"", "quit", "crash R2"],
       "demos/2-primary-crash.pbft", in: scratch)
     #expect(result.status == 0, "\(result.output)")
-    #expect(result.output.contains("# stop 2 of 13: "))
+    #expect(result.output.contains("# stop 2 of 15: "))
     #expect(result.output.contains("saved: "))
     #expect(try scratch.text(of: "saved.pbft").contains("crash R3"))
     let journals = try FileManager.default.contentsOfDirectory(

@@ -106,7 +106,7 @@ import Testing
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {
       if line.hasPrefix("Press ") {
         keys += ManualPage.codeSpans(line.prefix { $0 != "." }).map {
-          ["→": "right", "Home": "home"][$0] ?? $0
+          ["→": "right", "↓": "down", "Home": "home"][$0] ?? $0
         }
       } else if let name = line.firstMatch(of: #/pictures\/(.+)\.svg/#)?.output.1 {
         pictures += 1
@@ -114,7 +114,7 @@ import Testing
         #expect(list.contains("\(name) demos/pictures/tutorial.session \(arguments)"))
       }
     }
-    #expect(pictures == 6)
+    #expect(pictures == 8)
   }
 
   @Test func `the tutorial starts where the program starts`() throws {

@@ -73,7 +73,7 @@ import Testing
     ("--size 3x3", "from 44x16 to 400x200"), ("--size 80", "like 100x28"),
     ("--page foo", "quorums, view-change, message, rules, timeline, compare, start"),
     ("--theme pink", "dark, light, high-contrast, mono"),
-    ("--stop 14", "has stops 1 to 13"), ("-o x.png", "ends in .svg or .txt"),
+    ("--stop 16", "has stops 1 to 15"), ("-o x.png", "ends in .svg or .txt"),
     ("--keys foo", "there is no key \"foo\""), ("-o /nowhere/x.svg", "/nowhere/x.svg"),
   ])
   func `what cannot be drawn is told in one line with what is possible`(

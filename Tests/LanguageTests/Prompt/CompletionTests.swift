@@ -26,7 +26,7 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
     ("run until R2 pre", ["pre-prepared", "prepared"]),
     ("run until R2 c", ["crashed", "committed", "changing", "C"]),
     ("lose COMMIT R1>R2 ", ["v0", "n1", "10%", "50%", "100%"]), ("lose COMMIT R1>R2 n1 v", ["v0"]),
-    ("hold e", ["EPOCH", "every"]), ("drop COMMIT R1>R2 n1 ", ["v0", "if"]),
+    ("hold e", ["EPOCH", "each", "every"]), ("drop COMMIT R1>R2 n1 ", ["v0", "if"]),
     ("drop #31 if ", ["any"]), ("timeout R1 5", ["500ms"]), ("jitter R1>R2 1", ["100ms", "1s"]),
     ("alter #31 P 1 d", ["digest", "drop"]), ("alter #31 V ", ["R0", "R1", "R2", "R3"]),
     ("expect R1 timer v", ["view-change"]), ("expect R1 disk p", ["pre-prepared", "prepared"]),

@@ -112,7 +112,7 @@ import Testing
   @Test func `do no more what they did`() throws {
     var driver = try driver("key x step\nkey X drop")
     let step = driver.model.history.step
-    driver.press(.character("x"))
+    driver.press(.character("x"), .down)
     #expect(
       driver.model.history.step == step + 1 && driver.picture(160, 40).text.contains("X drop"))
     let inFlight = driver.model.world.inFlight.count
@@ -124,7 +124,7 @@ import Testing
     var driver = try driver("key k up\nkey K state")
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.rule == 1)
-    driver.press(.character("b"), .down, .down, .character("k"))
+    driver.press(.character("C"), .character("b"), .down, .down, .character("k"))
     #expect(driver.model.overlay == .faults(choice: 1))
   }
 

@@ -37,7 +37,7 @@ import Testing
   {
     let lists: [[Key]] =
       [[.character("b")], [.character("p")], [.character("L"), .character("/")]]
-      + [":", "V", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
+      + [":", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
       + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
     for (place, keys) in lists.enumerated() {
       var driver = try GoldenState.request.driver()

@@ -40,10 +40,7 @@ struct
     var (known, ticks) = (0, 0)
     while let now = driver.model.lookedUp {
       #expect(now - known <= Model.partsAtOnce * History.stride && now > known)
-      // What the key has done is told in its place.
-      #expect(
-        driver.shows("step \(now) of \(driver.model.history.step)") == (ticks < 2), "\(driver.text)"
-      )
+      #expect(driver.shows("step \(now) of \(driver.model.history.step)"), "\(driver.text)")
       #expect(driver.model.tickInterval != nil)
       // A key that is pressed meanwhile acts.
       if ticks == 1 {

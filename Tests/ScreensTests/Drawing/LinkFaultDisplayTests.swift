@@ -141,7 +141,7 @@ import Testing
       for word in ["partition", "partition 2"] {
         var driver = try ScreenDriver(replicas: count)
         driver.press(.character(Character("\(number)")), .character("b"))
-        let place = try #require(driver.model.faultItems.firstIndex { $0.word == word })
+        let place = try #require(driver.model.faultItems().firstIndex { $0.word == word })
         driver.press(.down, times: place)
         driver.press(.enter)
         let net = NetworkSummary(driver.model.world)
@@ -151,8 +151,8 @@ import Testing
         let most = net.groups.map { $0.count(where: \.isReplica) }.max() ?? count
         #expect(most < driver.model.world.settings.needs.quorum)
         driver.press(.character("b"))
-        #expect(driver.model.faultItems[place].isOn)
-        let heal = try #require(driver.model.faultItems.lastIndex { $0.word == "heal" })
+        #expect(driver.model.faultItems()[place].isOn)
+        let heal = try #require(driver.model.faultItems().lastIndex { $0.word == "heal" })
         driver.press(.down, times: heal)
         driver.press(.enter)
         #expect(driver.model.world.linkFaults.isEmpty)

@@ -1,9 +1,10 @@
 import Cells
 import PBFT
-import Screens
 import SeedSupport
 import Simulation
 import Testing
+
+@testable import Screens
 
 /// Whatever the page, the size and the world: nothing traps, nothing overlaps, and what must be there is.
 @Suite struct `Whatever the page, the size and the world` {
@@ -150,7 +151,9 @@ enum RandomScreens {
     for _ in 0..<randomSource.below(4) { press(.tab) }
     if randomSource.below(3) == 0 { press(.down) }
     if model.isBig != (randomSource.below(4) == 0) { press(.character(model.isBig ? "-" : "+")) }
-    if model.isZoomed != (randomSource.below(4) == 0) { press(.character("z")) }
+    if model.isZoomed != (randomSource.below(4) == 0), model.activeFilter == nil {
+      press(.character("z"))
+    }
     if randomSource.below(2) == 0 { press(.function(12)) }
     for key in window { press(key) }
     return model

@@ -24,9 +24,8 @@ import Testing
     var driver = try driver()
     if driver.model.tab != page { driver.press(.character(page.letter)) }
     try expectGolden(driver.picture(80, 24), "texts-\(page.word)-80x24")
-    driver.press(.character(" "), .character("i"))
-    #expect(driver.picture(80, 24).isASCII)
-    driver.press(.character("i"))
+    driver.press(.character(" "))
+    #expect(driver.inASCII.picture(80, 24).isASCII)
     for columns in [60, 61, 83, 110] {
       for row in driver.picture(columns, 30).portable.text.split(separator: "\n") {
         #expect(String(row).columns <= columns, "\(columns): \(row)")

@@ -1,9 +1,10 @@
 import Cells
 import Language
 import PBFT
-import Screens
 import Simulation
 import Testing
+
+@testable import Screens
 
 @Suite struct `What people do, key by key, and what they see` {
   @Test func `a step forward and a step back`() throws {
@@ -82,13 +83,13 @@ import Testing
 
   @Test func `a message is selected, inspected and dropped`() throws {
     var driver = try ScreenDriver()
-    driver.press(.right, .down, .down, .enter)
+    driver.press(.right, .down, .down, .character("M"))
     #expect(driver.model.tab == .message && driver.shows("PRE-PREPARE v0 seq 1"))
     #expect(driver.picture(80, 40).text.contains("is signed with R0's key"))
     driver.press(.escape, .character("x"))
     #expect(driver.model.world.inFlight.count == 2)
-    driver.press(.character("g"))
-    #expect(driver.model.world.inFlight.count > 2 || driver.shows("deliver"))
+    driver.press(.down, .character("g"))
+    #expect(driver.shows("deliver #"))
   }
 
   @Test func `the palette completes, explains and tells what was wrong`() throws {
@@ -111,7 +112,7 @@ import Testing
   @Test func `Esc never quits; q closes a window first`() throws {
     var driver = try ScreenDriver()
     #expect(driver.press(.escape) == .none)
-    driver.press(.character("?"))
+    driver.press(.character("p"))
     #expect(driver.press(.character("q")) == .none)
     #expect(driver.press(.character("q")) == .quit)
     #expect(driver.press(.control("c")) == .quit)
@@ -216,7 +217,7 @@ import Testing
     let world = driver.model.world
     for key: Key in [.character("c"), .character(" "), .right, .character("x")] {
       driver.press(key)
-      #expect(driver.model.world == world && driver.model.overlay == .help(scroll: 0))
+      #expect(driver.model.world == world && driver.model.activeFilter != nil)
     }
     driver.press(.escape)
     #expect(driver.model.overlay == nil && driver.model.tab == .timeline)
@@ -247,8 +248,8 @@ import Testing
         }
       }
     }
-    driver.press(.escape)
-    #expect(driver.shows("q quit"))
+    driver.press(.escape, .character("C"))
+    #expect(driver.shows("q quit"), "\(driver.text)")
   }
 }
 

@@ -80,10 +80,12 @@ import Testing
     for number in 1...3 {
       guard let timer = timer(driver, of: number) else { continue }
       #expect(
-        driver.shows(
-          "R\(number)   is a backup in view 0; its timer for alice/1 expires at \(time(timer.due))"
-        ),
-        "\(driver.text)")
+        driver.text.contains(try Regex("R\(number) (★ )?not yet +times out in ■")), "\(driver.text)"
+      )
+      var details = driver
+      details.keys("\(number) enter enter")
+      details.expect(
+        "R\(number) is a backup in view 0; its timer for alice/1 expires at \(time(timer.due))")
     }
     #expect((1...3).contains { timer(driver, of: $0) != nil })
   }
@@ -118,11 +120,9 @@ import Testing
       newView.prePrepares[0].digest == replica(driver, 2).log[SequenceNumber(1)]?.prePrepare?.digest
     )
     let members = newView.viewChanges.map { "\($0.replica)" }.sorted().joined(separator: " ")
-    #expect(
-      driver.shows("NEW-VIEW from R1") && driver.shows("V = VIEW-CHANGEs of \(members),"),
-      "\(driver.text)")
-    #expect(
-      driver.text.told("1 A v0 \(members) A A is the only prepared request"), "\(driver.text)")
+    driver.expect(
+      "NEW-VIEW (O) 0 A",
+      "seq 1 gets A: A is the only prepared request (view 0, reported by \(members))")
     #expect(driver.shows("view 1  primary R1"))
   }
 
@@ -175,7 +175,7 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `ten steps back, and something else is tried: ← x, and o shows both futures`()
+  @Test func `ten steps back, and something else is tried: ← ↓ x, and o shows both futures`()
     throws
   {
     var driver = try ScreenDriver()
@@ -183,7 +183,7 @@ import Testing
     let future = driver.model.history.end
     driver.press(.stepBack, times: 10)
     #expect(driver.model.history.step == future - 10)
-    driver.press(.character("x"))
+    driver.press(.down, .character("x"))
     #expect(driver.model.history.branches.count == 2)
     #expect(
       driver.text.told("on a new branch, keeping the old one; press o to switch"), "\(driver.text)")

@@ -86,9 +86,9 @@ import Testing
       driver = try GoldenState.request.driver()
       driver.resize(columns, rows)
       driver.press(.tab, .down, .up, .character("z"))
-      let first = driver.model.selected?.id
+      let first = driver.model.listedCopy?.id
       driver.wheel(.wheelDown, Position(x: columns / 2, y: rows / 3))
-      #expect(driver.model.selected?.id != first && driver.model.focus == .messages)
+      #expect(driver.model.listedCopy?.id != first && driver.model.focus == .messages)
     }
   }
 

@@ -198,7 +198,7 @@ import Testing
       $0.style.emphasis.isSuperset(of: [.reverse, .underline])
     }
     #expect((1...40).contains(marked), "\(thing): \(marked)")
-    driver.press(.character("i"))
+    driver = driver.inASCII
     #expect(driver.shows("(look at \(thing)"))
     driver.press(.character(" "))
     #expect(!driver.shows("look at"))

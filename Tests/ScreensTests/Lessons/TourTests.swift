@@ -28,7 +28,7 @@ import Testing
     driver.type("nV")
     #expect(
       driver.shows("5/5") && driver.shows("then )")
-        && driver.shows("its timer for alice/1 expires at")
+        && driver.shows("times out in ■")
     )
     driver.press(.character(")"))
     #expect(driver.shows("view 1  primary R1") && driver.shows("A is the only prepared request"))

@@ -105,10 +105,10 @@ import Testing
     let view = try #require(talk.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)
     let page = talk.hear("page view-change 100x28").told
-    #expect(page.contains { $0.contains("VIEW CHANGE \(view - 1) > \(view)") })
+    #expect(page.contains { $0.contains("Change to view \(view):") })
     let told = talk.hear("view-change").told
     #expect(told[0].hasPrefix("the primary of view \(view) is "))
-    #expect(page.contains { $0.contains(told[1].prefix(40)) })
+    #expect(page.contains { $0.contains("NEW-VIEW (O)") })
   }
 
   @Test func `state tells what the last requests have cost`() throws {

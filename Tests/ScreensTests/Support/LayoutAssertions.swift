@@ -1,8 +1,9 @@
 import Cells
 import Evidence
-import Screens
 import Simulation
 import Testing
+
+@testable import Screens
 
 /// What holds for every picture: no two pieces of it overlap, none draws outside its place, and what must be seen is.
 func expectValidLayout(
@@ -16,8 +17,10 @@ func expectValidLayout(
   expectDisjoint(all, size, name, sourceLocation: sourceLocation)
   for part in all { expectInside(part, size, name, sourceLocation: sourceLocation) }
   let footer = picture.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
+  // Where letters search, no letter is offered as a key.
+  let isSearching = model.activeFilter != nil
   #expect(
-    footer.contains("? help") && footer.contains("q quit"), "\(name)",
+    footer.contains("? help") && footer.contains(isSearching ? " quit" : "q quit"), "\(name)",
     sourceLocation: sourceLocation)
   let hints = footer.split(separator: "  ").filter { $0.contains(" ") }.count
   #expect(hints >= 5, "\(name): \(footer)", sourceLocation: sourceLocation)
@@ -26,8 +29,14 @@ func expectValidLayout(
   #expect(
     header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"), "\(name): \(header)",
     sourceLocation: sourceLocation)
+  let keys =
+    switch model.selection {
+    case .replica where !isSearching: "c crash  d delay  e equivocate"
+    case .copy, .message: model.selectedEnvelopes.isEmpty || isSearching ? " step" : "x drop"
+    default: " step"
+    }
   #expect(
-    footer.contains("c crash  d delay  e equivocate"), "\(name): \(footer)",
+    footer.contains(keys), "\(name): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.isZoomed {
     let shown = all.filter { !$0.region.isEmpty }.map(\.name)

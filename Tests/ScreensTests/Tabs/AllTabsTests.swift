@@ -16,9 +16,7 @@ import Testing
     #expect(driver.model.tab == page)
     for (columns, rows) in Self.sizes {
       let picture = driver.picture(columns, rows)
-      driver.press(.character("i"), .function(12))
-      let ascii = driver.picture(columns, rows)
-      driver.press(.character("i"), .function(12))
+      let ascii = driver.inASCII.picture(columns, rows)
       #expect(ascii.isASCII)
       // The two differ in their characters alone.
       #expect(picture.size == ascii.size)

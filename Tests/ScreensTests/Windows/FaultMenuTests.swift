@@ -28,7 +28,7 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.character("b"), .character("3"))
     #expect(driver.shows("Faults for R3") && driver.shows(": crash R3"))
-    driver.press(.character("b"))
+    driver.press(.escape)
     #expect(driver.model.overlay == nil)
   }
 
@@ -88,6 +88,7 @@ import Testing
         last = driver.model.overlay
         var other = driver
         other.press(.enter)
+        if case .recipients = other.model.overlay { other.press(.enter) }
         let note = other.model.notice?.text ?? ""
         #expect(
           other.model.overlay == nil || !note.isEmpty, "R\(replica), \(String(describing: last))")

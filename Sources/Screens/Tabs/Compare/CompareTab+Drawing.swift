@@ -103,7 +103,8 @@ extension Scene {
     let perRow: Int = (machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
     let width: Int = size.columns / perRow
     let cells: [[Span]] = world.machines.map { id in
-      let name: Span = title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
+      let title: Span = self.title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
+      let name: Span = id == model.replica ? Span(title.text, title.style.reverse) : title
       let start: [Span] = [name, Span("".left(max(5 - name.columns, 1)))]
       let phase: [Span] = phaseLine(n, at: id, width: 14)
       let numbered: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {

@@ -76,7 +76,7 @@ extension Scene {
       [
         Span(
           "The message is sent at step \(later), and this is step \(model.history.step). "
-            + "Press \(ascii("→")) to step forward or Enter to jump there.")
+            + "Press \(ascii("→")) to step forward or Enter twice to jump there.")
       ],
     ]
   }

@@ -145,7 +145,7 @@ extension Scene {
   private func alterationPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
     var part = MessageDetailSection("alter")
     part.alters = true
-    let enter = Span("Enter ", Style(.key))
+    let enter = Span("Enter Enter ", Style(.key))
     guard copy.status.isPending else {
       let end = copy.traceEvents.last { $0.step <= world.step }?.step ?? sending.step
       part.add(

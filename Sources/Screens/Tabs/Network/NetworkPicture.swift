@@ -163,7 +163,8 @@ extension Scene {
     let others: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
     let ends: String =
       namesEnds ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
-    return [body, Array(body.prefix(1))].map { name in
+    let held: [[Span]] = first.isHeld ? [[Span("held " + first.message.kind.short, style)]] : []
+    return ([body, Array(body.prefix(1))] + held).map { name in
       let label: [Span] = [Span("[", style)] + name + [Span(others + ends + "]", style)]
       return arrow == glyphs.arrowRight
         ? label + [Span(text(arrow), style)] : [Span(text(arrow), style)] + label

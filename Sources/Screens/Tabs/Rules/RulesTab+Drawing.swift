@@ -16,7 +16,7 @@ extension Scene {
     drawDetails(
       &buffer, model.selectedRule.map(ruleDetail) ?? [[Span(model.ruleFilter.noMatch)]],
       in: places.detail, of: region)
-    drawSearch(&buffer, model.ruleFilter, above: places.detail)
+    if model.searchesRules { drawSearch(&buffer, model.ruleFilter, above: places.detail) }
   }
 
   /// The rule whose row is there.

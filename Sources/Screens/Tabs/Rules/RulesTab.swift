@@ -30,7 +30,11 @@ enum RulesTab: TabDefinition {
 
   static func selection(in model: Model) -> SelectedItem { .other(name: "a rule") }
 
-  static func filter(in model: Model) -> TypedFilter? { model.ruleFilter }
+  static func filter(in model: Model) -> TypedFilter? {
+    model.searchesRules ? model.ruleFilter : nil
+  }
+
+  static func open(_ model: inout Model) { (model.tab, model.searchesRules) = (.rules, true) }
 
   static func setFilter(_ filter: TypedFilter, in model: inout Model) {
     let selected: Rule? = filter.isEmpty ? model.selectedRule : nil

@@ -286,6 +286,7 @@ struct ViewChangeGrid {
           Piece(columns: last.span.lowerBound..<columns.divider, spans: [Span("max-s", .quiet)]))
       }
     }
+    var bars: [Piece] = []
     for (column, span) in columns.deliveries
     where scene.world.summary(of: column.recipient).view == table.view {
       guard
@@ -293,9 +294,15 @@ struct ViewChangeGrid {
           == columns.deliveries.last(where: { $0.column.recipient == column.recipient })?.column
       else { continue }
       let bar: Span = scene.timerBar(column.recipient, width: span.count)
-      if bar.columns <= span.count { pieces.append(Piece(columns: span, spans: [bar])) }
+      if bar.columns > 0, bar.columns <= span.count {
+        bars.append(Piece(columns: span, spans: [bar]))
+      }
     }
-    return ViewChangeLine(pieces)
+    if let first = columns.deliveries.first?.span, let bar = bars.first, bar.columns != first {
+      let label: String = scene.fitting(first.count, ["timeout in", "timer:", ""])
+      pieces.append(Piece(columns: first, spans: [Span(label, .quiet)]))
+    }
+    return ViewChangeLine(pieces + bars)
   }
 
   /// What the symbols in the table mean; nil if it has none.

@@ -74,7 +74,9 @@ import Testing
       #expect(
         driver.words(of: "R1").contains("A prepared")
           && driver.words(of: "R3").contains("B pre-prepared"))
-      #expect(driver.words(of: "R1").contains(#/0-4|h 0 H 4/#))
+      // The smallest cards show the running timer in place of the watermarks.
+      #expect(driver.words(of: "R1").contains(#/■·* 1.7s/#))
+      #expect(driver.words(of: "R0").contains(#/0-4|h 0 H 4/#))
     }
   }
 

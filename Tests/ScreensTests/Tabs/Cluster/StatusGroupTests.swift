@@ -83,7 +83,7 @@ import Testing
       let diagramRow = driver.model.seenOnLadder(200).first { $0.diagramRow.place == place }?
         .diagramRow
       guard case .folded? = diagramRow?.content else { continue }
-      driver.press(.enter)
+      driver.press(.enter, .enter)
       #expect(!driver.model.foldsStatus && driver.model.tab == .ladder)
       #expect(driver.model.ladder.selected == place)
       return

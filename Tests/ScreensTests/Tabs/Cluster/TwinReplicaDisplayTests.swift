@@ -149,7 +149,7 @@ import Testing
       }
       guard !refused.isEmpty else { continue }
       driver.press(.character("V"))
-      driver.model.performOnViewChange(.show(View(1)))
+      driver.model.viewChange.view = View(1)
       let names = refused.sorted().map(\.description).joined(separator: " ")
       #expect(driver.picture(160, 45).text.contains("rejected by \(names)"), "step \(step)")
     }

@@ -1,8 +1,9 @@
 import Cells
 import PBFT
-import Screens
 import Simulation
 import Testing
+
+@testable import Screens
 
 @Suite struct `One pane alone` {
   @Test
@@ -65,14 +66,14 @@ import Testing
 
   @Test func `where a zoom makes no sense it says so`() throws {
     var driver = try ScreenDriver()
-    driver.press(.character("?"), .escape, .character("b"), .character("z"))
+    driver.press(.character("?"), .escape, .character("p"), .character("z"))
     #expect(!driver.model.isZoomed && driver.shows("press Esc to close it"))
     driver.press(.escape, .character("S"), .character("z"))
-    #expect(!driver.model.isZoomed && driver.model.notice?.isRefusal == true)
+    #expect(!driver.model.isZoomed && driver.model.activeFilter?.text == "z")
   }
 
   @Test func `other pages get the rows below them, and answers are still seen`() throws {
-    for page: Key in [.character("R"), .character("T"), .character("L")] {
+    for page: Key in [.character("T"), .character("L")] {
       var driver = try GoldenState.changing.driver()
       driver.press(page)
       let before = try #require(driver.region(of: "page", 80, 24))

@@ -10,7 +10,6 @@ import Testing
   /// Selects every rung from the newest to the first; returns them in that order.
   private func climb(_ driver: inout ScreenDriver) -> [SequenceDiagramRow] {
     var climbed: [SequenceDiagramRow] = []
-    if let newest = driver.model.seenOnLadder(1).last { climbed.append(newest.diagramRow) }
     while true {
       driver.press(.up)
       guard driver.model.notice == nil, let place = driver.model.ladder.selected,
@@ -215,8 +214,7 @@ import Testing
   }
 
   @Test
-  func `Enter opens the page Message with the copy on its way, and a click what lies there`() throws
-  {
+  func `M opens the copy in flight, and a click selects the copy under it`() throws {
     var driver = try GoldenState.request.driver()
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))
@@ -226,24 +224,28 @@ import Testing
     }
     let diagramRow = try #require(row?.diagramRow)
     driver.model.ladder.selected = diagramRow.place
-    driver.press(.character("t"), .enter)
+    driver.press(.character("t"), .character("M"))
     #expect(driver.model.tab == .message)
-    #expect(driver.model.messageTab.id == diagramRow.copies.first { inFlight.contains($0.id) }?.id)
+    #expect(
+      driver.model.messageTab.id == inFlight.first(where: diagramRow.copies.map(\.id).contains))
     driver.press(.escape)
     #expect(driver.model.tab == .ladder)
     // Every head and every row, wherever they are.
     let picture = driver.picture(100, 28)
+    var clicked = 0
     for y in 0..<28 {
       for x in 0..<100 where picture[x, y].glyph == "►" || picture[x, y].glyph == "○" {
         var other = driver
         _ = other.model.update(.mouse(Mouse(.left, at: Position(x: x, y: y))))
-        guard other.model.tab == .message, let id = other.model.messageTab.id else { continue }
+        guard case .copy(let copy) = other.model.selection, let id = copy.id else { continue }
+        clicked += 1
         let seen = driver.model.seenOnLadder(20).first {
           $0.diagramRow.copies.contains { $0.id == id }
         }
         #expect(seen != nil)
       }
     }
+    #expect(clicked > 0)
   }
 
   @Test

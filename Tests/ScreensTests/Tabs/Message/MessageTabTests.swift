@@ -92,7 +92,7 @@ import Testing
     driver.press(.right)
     try driver.openFirst(.prePrepare)
     let id = try #require(driver.model.messageTab.id)
-    driver.press(.enter)
+    driver.press(.enter, .enter)
     #expect(
       driver.shows("Alter #\(id), in flight to R")
         && driver.shows("R0 is correct, so its messages cannot be altered"))
@@ -100,7 +100,7 @@ import Testing
     #expect(driver.shows(": alter #\(id) corrupt"))
     driver.press(.escape)
     driver.command("misbehave R0 by-hand")
-    driver.press(.enter)
+    driver.press(.enter, .enter)
     for words in ["view 1", "n 2", "digest bogus", "sender R1", "drop", "repeat 500ms", "stale"] {
       #expect(driver.picture(80, 40).text.contains(" \(words) "), "\(words)")
     }
@@ -113,7 +113,7 @@ import Testing
     #expect(driver.shows("seq 2") && driver.shows("altered") && driver.shows("2 versions"))
     #expect(driver.shows("This copy was altered by hand (n 2)"))
     // Another value is typed.
-    driver.press(.enter, .character(":"))
+    driver.press(.enter, .enter, .character(":"))
     #expect(driver.shows(": alter #\(id) view 1█"))
     driver.press(.backspace)
     driver.type("3")
@@ -168,14 +168,16 @@ import Testing
     driver.press(.home)
     #expect(driver.shows("#\(id) has not been sent yet."))
     #expect(driver.shows("The message is sent at step"))
-    driver.press(.enter)
+    driver.press(.enter, .enter)
     #expect(driver.shows("#\(id) to R"))
     driver.press(.left)
     #expect(driver.shows("#\(id) has not been sent yet."))
   }
 
   @Test
-  func `M opens it on what is selected, or else on what arrived last, and Esc leads back`() throws {
+  func `M opens it on what is selected, or else on the next or last message, and Esc leads back`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     for page in ["R", "T", "C"] {
       driver.press(.character(Character(page)))
@@ -187,7 +189,7 @@ import Testing
     }
     driver.press(.down, .down)
     let selected = driver.model.message
-    driver.press(.enter)
+    driver.press(.character("M"))
     #expect(driver.model.messageTab.id == selected)
     while !driver.model.world.inFlight.isEmpty { driver.press(.right) }
     driver.press(.escape, .character("M"))

@@ -16,10 +16,10 @@ import Testing
     let id = label.messages[0].id
     driver.mouse(.press, label.region.x, label.region.y)
     #expect(driver.shows("#\(id) ") && driver.shows("g deliver"))
-    driver.press(.enter)
+    driver.type("M")
     #expect(driver.model.messageTab.id == id)
     driver.press(.escape, .character("w"))
-    #expect(driver.words(of: "page").contains("held PRE"))
+    #expect(driver.words(of: "page").contains("held"))
     driver.type("x")
     driver.press(.up, .character("g"))
     #expect(driver.shows("deliver #") && driver.scene.lastEvent[0].contains("receives"))
@@ -86,5 +86,37 @@ import Testing
       "at R1: seq 1 A pre-prepared (1 of 2 PREPAREs)",
     ] { #expect(said.contains(words)) }
     #expect(model.history.step == 4)
+  }
+}
+
+@Suite struct `Labels on the Network tab` {
+  @Test(arguments: ["", "n=5", "n=7", "protocol=vr"], [(80, 24), (120, 36)])
+  func `lie on their own link, name its ends in a ring, and keep their distance`(
+    _ settings: String, _ size: (Int, Int)
+  ) throws {
+    var driver = try ScreenDriver(settings, "request bob append x b", "delay R1>R2 100ms")
+    driver.resize(size.0, size.1)
+    driver.type("N")
+    var count = 0
+    for _ in 0..<50 {
+      driver.press(.step)
+      let picture = driver.network
+      for label in picture.labels {
+        let link = try #require(picture.layout.links.first { $0.pair == label.pair })
+        #expect(
+          (label.region.x..<label.region.endX).contains {
+            link.segment.passes(Position(x: $0, y: label.region.y))
+          })
+        if let first = label.messages.first, picture.layout.hub == nil {
+          #expect(label.spans.text.contains(" \(first.from)→\(first.to)]"))
+        }
+        for other in picture.labels
+        where other.region.y == label.region.y && other.region.x > label.region.x {
+          #expect(other.region.x - label.region.endX >= 2, "\(driver.text)")
+        }
+        count += 1
+      }
+    }
+    #expect(count > 30)
   }
 }

@@ -65,7 +65,7 @@ extension QuorumsTabTests {
 
   @Test func `Enter asks why, of this number and this replica`() throws {
     var driver = try Fixture.equivocation.driver()
-    driver.press(.character("3"), .enter)
+    driver.press(.character("3"), .enter, .enter)
     #expect(driver.shows("Why R3 has not prepared seq 1"))
     driver.press(.escape, .character("C"), .character("y"))
     #expect(driver.shows("R3 has not prepared seq 1"))
@@ -74,7 +74,7 @@ extension QuorumsTabTests {
   @Test func `every key of the page acts, and those of time go on as ever`() throws {
     var driver = try Fixture.equivocation.driver()
     let entries = KeyTable.table.filter { $0.group == .tab(.quorums) }
-    #expect(entries.count == 4)
+    #expect(entries.count == 3)
     let step = driver.model.history.step
     driver.press(.left)
     #expect(driver.model.history.step == step - 1)

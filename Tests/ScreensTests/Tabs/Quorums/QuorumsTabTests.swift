@@ -202,7 +202,7 @@ import Testing
     #expect(driver.shows("seq 5   discarded by every replica") && driver.shows("CHECKPOINT 5 2f+1"))
     #expect(driver.shows("3 of 3 stable"))
     #expect(driver.lacks("R1 has discarded its messages for seq 5, because checkpoint 5 is stable"))
-    driver.press(.enter)
+    driver.press(.enter, .enter)
     #expect(driver.model.notice?.isRefusal == true && driver.model.overlay == nil)
     try expectGolden(driver.picture(80, 24), "quorums-discarded-80x24")
   }

@@ -220,8 +220,7 @@ import Testing
 
   @Test func `another story keeps how it is looked at, and the demos`() throws {
     var driver = try ScreenDriver.starting()
-    driver.press(
-      .character("t"), .character("i"), .character("+"), .character("m"), .character("*"))
+    driver.keys("C t i + m * S")
     let was = driver.model
     driver.model.open(History(Configuration(scheme: .ideal)), nil)
     let now = driver.model

@@ -21,18 +21,17 @@ import Testing
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       driver.press(.character("V"))
-      let telling = Scene(driver.model).viewChangePresenter
-      guard !telling.viewChangeRecord.newViews.isEmpty else { continue }
+      let table = driver.model.viewChangeTable
+      guard !table.record.newViews.isEmpty else { continue }
       told += 1
-      let derivation = telling.derivations[0]
-      let row = try #require(derivation.rows.first)
+      let row = try #require(table.derivations[0].rows.first)
       let holders = row.proofs[0].holders.map(\.description).joined(separator: " ")
-      let reason = telling.formatter.reasons(row, derivation)[0]
+      let reason = driver.scene.captions(of: table).details(of: row.sequence)[0]
       let sources: [String] = ["reported by \(holders))", "one certificate (from \(holders))"]
       #expect(
         sources.contains { reason.contains($0) } && reason.contains("view 0"), "\(step): \(reason)")
       #expect(reason.contains(#/R1 ha[sd] only the digest of A/#), "\(step): \(reason)")
-      #expect(driver.shows("A v0 \(holders) "), "\(step): \(driver.text)")
+      #expect(driver.shows("seq 1 gets A"), "\(step): \(driver.text)")
     }
     #expect(told > 40)
   }
@@ -44,9 +43,9 @@ import Testing
       + ["run until R3 prepared 2", "crash R0", "run 6s"]
     { driver.command(line) }
     driver.press(.character("V"))
-    let rows = Scene(driver.model).viewChangePresenter.derivations.map(\.rows)
+    let rows = driver.model.viewChangeTable.derivations.map(\.rows)
     #expect(rows.first?.first?.proposed == Batch.null.digest, "\(driver.text)")
     driver.command("rule null-request off")
-    #expect(Scene(driver.model).viewChangePresenter.derivations.map(\.rows) == rows)
+    #expect(driver.model.viewChangeTable.derivations.map(\.rows) == rows)
   }
 }

@@ -26,15 +26,15 @@ import Testing
   }
 
   @Test(arguments: [
-    ("unacknowledged", "R1 needs 3 VIEW-CHANGEs that others have acknowledged (ACKs), and has 2"),
-    ("unacknowledged", "empty 0 of 1"),
-    ("no-checkpoint", "cannot use checkpoint 0: held by 2 (need 2), not yet passed by 2 (need 3)"),
+    ("unacknowledged", "R1 has 2 of 3 required acknowledged VIEW-CHANGEs"),
+    ("unacknowledged", "R3 timed out 0 nothing needs ACK"),
+    ("no-checkpoint", "Cannot use checkpoint 0: held by 2 (need 2), not yet passed by 2 (need 3)"),
     ("missing-body", "R1 must fetch A before it can re-propose it at seq 1"),
     ("unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW"),
     ("rolled-back", "R0, R1, R2 and R3 rolled back the tentative execution of A at seq 1"),
   ])
   func `says what a replica waits for`(_ name: String, _ words: String) throws {
-    let text = try driver(name).picture(80, 24).text
+    let text = try driver(name).picture(80, name == "rolled-back" ? 30 : 24).text
     #expect(text.told(words), "\(text)")
   }
 
@@ -50,9 +50,9 @@ import Testing
   }
 
   @Test(arguments: [
-    ("own-words", "R0 (2) 0.36 forged"),
-    ("checkpoint-choice", "starts from checkpoint 5, as checkpoint-choice is disabled"),
-    ("vouched-prepared", "✗ 1 (need 2) vouched-prepared is disabled"),
+    ("own-words", "R0 (2) forged"),
+    ("checkpoint-choice", "Starts from checkpoint 5, as checkpoint-choice is disabled"),
+    ("vouched-prepared", "seq 1 gets d6c3: vouched-prepared is disabled"),
   ])
   func `shows what a disabled rule lets through`(_ rule: String, _ words: String) throws {
     let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).picture(120, 36).text
@@ -65,17 +65,19 @@ import Testing
     let problem = driver.model.playLesson(to: 11)
     try #require(problem == nil)
     let text = driver.picture(80, 24).text
-    #expect(text.told("R3◆ 2.90 0 0 1:D") && !text.told("R3◆ ("), "\(text)")
-    #expect(text.told("D v0 ✗") && text.told("P (prepared) Q (pre-prepared)"), "\(text)")
+    #expect(text.told("R3 ◆ timed out 0 D (0)") && !text.told("R3 ◆ ("), "\(text)")
+    #expect(text.told("NEW-VIEW (O) 0 A B null D"), "\(text)")
   }
 
-  @Test func `lists the chosen claim first`() throws {
+  @Test func `says why one claim is chosen and the other fails`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "run 500ms", "misbehave R2 invent-prepared", "crash R0",
       "request bob append x b", "run until R3 view 1")
     driver.press(.character("V"))
     let text = driver.picture(120, 36).text
-    #expect(text.told("1 A A v0 ✓") && text.told("B v0 ✗"), "\(text)")
+    #expect(
+      text.told("seq 1 gets A: 3 or more pre-prepared A, and 5 or more claim nothing")
+        && text.told("R2's claim of B fails: only R2"), "\(text)")
   }
 
   @Test func `fills a gap with null among seven replicas`() throws {
@@ -86,9 +88,9 @@ import Testing
     for (columns, rows) in [(80, 24), (120, 36)] {
       let text = driver.picture(columns, rows).text
       #expect(
-        text.told("1 null null ✓ 5 (need 5)") && text.told("2 B B v0 ✓ 5 (need 5) ✓ 5 (need 3)"),
+        text.told("NEW-VIEW (O) 0 null B") && text.told("seq 1 gets null"),
         "\(text)")
-      #expect(text.told("P + 1:A"), "\(text)")
+      #expect(text.told("R2 timed out 0 A (Q) B (0)"), "\(text)")
     }
   }
 

@@ -1,74 +1,91 @@
 import Cells
+import Evidence
 import Foundation
 import PBFT
-import Screens
 import Simulation
 import Testing
 
-/// What keys and the mouse do on the page View change.
+@testable import Screens
+
+/// What keys and the mouse do on the View change tab.
 extension ViewChangeTabTests {
-  @Test func `rows are chosen and opened; a copy leads to the page Message`() throws {
+  @Test func `the arrows visit every delivery and sequence number, and Tab moves along a row`()
+    throws
+  {
     var driver = try Self.crash(stop: 6)
-    driver.press(.down)
-    #expect(driver.model.viewChange.item == .viewChange(ReplicaID(1), 0))
-    let before = driver.text
-    driver.press(.enter)
-    #expect(
-      driver.text != before
-        && driver.shows("P has seq 1 = A, prepared in view 0 (PRE-PREPARE from R0"))
-    driver.press(.down)
-    guard case .copy(let id)? = driver.model.viewChange.item else {
-      Issue.record("\(String(describing: driver.model.viewChange.item)) is no copy")
-      return
+    var names: [String] = []
+    for _ in 0..<12 {
+      driver.press(.down)
+      names.append(driver.model.selection.name)
     }
-    driver.press(.enter)
-    #expect(driver.model.tab == .message && driver.model.messageTab.id == id)
+    #expect(
+      names[0] == "the NEW-VIEW from R1 to R2" && names[11] == names[0] && Set(names).count == 11,
+      "\(names)")
+    #expect(names.contains("seq 3") && names.contains("the VIEW-CHANGE from R3 to R1"))
+    driver.press(.tab)
+    #expect(driver.model.selection.name == "the NEW-VIEW from R1 to R3")
+    driver.press(.tab)
+    #expect(driver.model.selection.name == "seq 1")
+    driver.keys("2 tab")
+    #expect(driver.model.selection == .replica(ReplicaID(3)))
+  }
+
+  @Test func `Enter twice shows the details of the selection, and M its message`() throws {
+    var driver = try Self.crash(stop: 6)
+    driver.resize(120, 36)
+    driver.keys("2 enter enter")
+    driver.expect(
+      "Details of R2", "P has seq 1 = A, prepared in view 0 (PRE-PREPARE from R0",
+      "each expiry after the first doubles")
+    driver.keys("esc up enter enter")
+    driver.expect(
+      "Details of seq 3", "R1 has no prepared certificate for seq 3", "R2 has C, prepared in view 0"
+    )
+    driver.keys("esc 3 down M")
+    #expect(
+      driver.model.tab == .message && driver.model.selection.name == "the NEW-VIEW from R1 to R3")
     driver.press(.escape)
     #expect(driver.model.tab == .viewChange)
-    driver.press(.up, .enter)
-    #expect(driver.text.contains("from sent"))
-    // Down to the last row, and no further.
-    driver.press(.down, times: 40)
-    #expect(driver.model.viewChange.item == .replica(ReplicaID(3)))
-    driver.press(.enter)
-    #expect(driver.model.replica == ReplicaID(3), "a replica that is opened is focused")
   }
 
   @Test
   func `/ goes through the views that were asked for, and a click on one shows it`() throws {
     var driver = try Self.demo("rules/highest-view", stop: 3)
-    #expect(driver.shows("VIEW CHANGE 1 ► 2") && driver.shows("1[2]"), "\(driver.text)")
+    #expect(driver.shows("Change to view 2") && driver.shows("1 [2]"), "\(driver.text)")
     driver.press(.character("/"))
-    #expect(driver.shows("VIEW CHANGE 0 ► 1") && driver.shows("[1] 2"), "\(driver.text)")
+    #expect(driver.shows("Change to view 1") && driver.shows("[1] 2"), "\(driver.text)")
     driver.press(.character("/"))
-    #expect(driver.shows("VIEW CHANGE 1 ► 2"))
+    #expect(driver.shows("Change to view 2"))
     let lines = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
     let row = try #require(lines.firstIndex { $0.contains("views") })
-    let one = try #require(lines[row].range(of: " 1[2]"))
+    let one = try #require(lines[row].range(of: " 1 [2]"))
     let x = lines[row].distance(from: lines[row].startIndex, to: one.lowerBound) + 1
     driver.resize(80, 24)
     driver.mouse(.press, x, row)
-    #expect(driver.shows("VIEW CHANGE 0 ► 1"), "\(driver.text)")
+    #expect(driver.shows("Change to view 1"), "\(driver.text)")
     // One view alone is no choice, and the key says so.
     var other = try Self.crash(stop: 6)
     other.press(.character("/"))
     #expect(other.shows("the change to view 1 is the only view change so far"))
   }
 
-  @Test func `a click on a VIEW-CHANGE opens it, one on a mark shows its copy`() throws {
-    var driver = try Self.crash(stop: 5)
-    driver.resize(80, 24)
-    let lines = driver.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
-    let row = try #require(lines.firstIndex { String($0).contains("R3   2.52 timer") })
-    driver.mouse(.press, 2, row)
-    #expect(driver.model.viewChange.opened == [.viewChange(ReplicaID(3), 0)])
-    driver.mouse(.press, 2, row)
-    #expect(driver.model.viewChange.opened.isEmpty)
-    let mark = try #require(lines[row].firstIndex(of: "►"))
-    driver.mouse(.press, mark, row)
-    #expect(driver.model.tab == .message)
-    let copy = driver.model.world.inFlight.first { $0.id == driver.model.messageTab.id }
-    #expect(copy?.message.kind == .viewChange && copy?.from == .replica(ReplicaID(3)))
+  @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16"])
+  func `a whole view change can be delivered by hand`(_ settings: String) throws {
+    var driver = try ScreenDriver(settings, "run 500ms", "crash R0", "request bob append x b")
+    driver.keys("V")
+    for id in driver.model.world.machines.dropFirst().prefix(settings == "protocol=paxos" ? 1 : 15)
+    {
+      driver.command("fire \(id) view-change")
+    }
+    for _ in 0..<300 where driver.model.viewChangeTable.completeStages < 4 {
+      driver.keys("0 down")
+      // VIEW-CHANGE-ACKs have no cell.
+      driver.keys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
+    }
+    #expect(
+      driver.model.viewChangeTable.completeStages == 4
+        && driver.commands.contains { $0.hasPrefix("deliver #") }, "\(driver.text)")
+    #expect(settings == "auth=macs" || driver.model.world.now == Instant(microseconds: 500_000))
   }
 
   @Test
@@ -81,12 +98,12 @@ extension ViewChangeTabTests {
       driver.press(.character("V"))
       for moment in 0..<4 {
         driver.command(moment == 0 ? "run 10ms" : moment == 3 ? "run 6s" : "run 1100ms")
-        driver.press(.down, .enter, .down)
+        driver.press(.down, .down)
         for columns in [60, 80, 101, 160, 300] {
           for rows in [18, 24, 33, 100] {
             driver.resize(columns, rows)
             let text = driver.picture(columns, rows).text
-            #expect(text.contains("VIEW CHANGE "), "n = \(replicas), \(columns)x\(rows)")
+            #expect(text.contains("NEW-VIEW (O)"), "n = \(replicas), \(columns)x\(rows)")
             #expect(text.contains("Time passes."), "n = \(replicas), \(columns)x\(rows)")
           }
         }
@@ -96,7 +113,8 @@ extension ViewChangeTabTests {
       #expect(driver.model.history.step == step - 1 && driver.model.tab == .viewChange)
       driver.press(.pageDown)
       #expect(driver.model.history.step == step && driver.model.tab == .viewChange)
-      driver.press(.escape)
+      // The first Esc clears the selection.
+      driver.press(.escape, .escape)
       #expect(driver.model.tab == .cluster)
     }
   }

@@ -68,53 +68,106 @@ import Testing
     for text in [picture.text, driver.picture(80, 24).text] {
       #expect(
         text.told(
-          "✗ rejected by R2: the NEW-VIEW's PRE-PREPAREs (O) do not follow from its "
+          "NEW-VIEW: rejected by R2: the NEW-VIEW's PRE-PREPAREs (O) do not follow from its "
             + "VIEW-CHANGEs (V), with min-s = 0 and max-s = 1 (section 4.4)"), "\(text)")
     }
-    #expect(picture.text.contains("wrong: O omits this seq, but V requires A"))
+    #expect(picture.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
 
   @Test func `where the rule is off a wrong O is believed, and the page says so`() throws {
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let picture = driver.picture(160, 45)
-    #expect(picture.text.contains("accepted the NEW-VIEW unchecked"))
+    #expect(picture.text.contains("accepted a wrong NEW-VIEW unchecked"))
     // The one that was sent comes before the one that the liar kept back, and counts alone.
-    for picture in [picture, driver.picture(80, 24)] {
-      #expect(picture.text.contains("NEW-VIEW 1 from R1 at 0.30 s"))
-      #expect(picture.text.contains("O differs from the set that V requires"))
-      #expect(!picture.text.contains("different NEW-VIEWs"))
+    for text in [picture.text, driver.picture(80, 24).text] {
+      #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
+      #expect(!text.contains("different NEW-VIEWs"), "\(text)")
     }
-    #expect(picture.text.contains("NEW-VIEW 2 withheld by R1"))
+    #expect(picture.text.told("but V requires"))
   }
 
   @Test
-  func `of thirteen replicas each has its column, and a name stays beside its word`() throws {
-    var driver = try ScreenDriver(replicas: 13)
-    driver.press(.step, times: 20)
-    driver.command("crash R0")
-    driver.command("request bob append x b")
-    driver.command("run until R3 changing 1")
+  func
+    `with 16 replicas and many sequence numbers, the selection and the new primary stay visible`()
+    throws
+  {
+    var driver = try ScreenDriver(
+      "n=16 K=20 L=40", "load 100ms", "run 1500ms", "crash R0", "run until R1 view 1")
     driver.press(.character("V"))
-    for (columns, rows) in [(64, 20), (80, 24), (100, 28)] {
-      let lines = driver.picture(columns, rows).text.split(separator: "\n")
-      let heading = try #require(lines.first { $0.contains(" from sent") })
-      #expect(
-        heading.split(separator: " ").last { $0 != "▲" }?.hasSuffix("12") == true, "\(heading)")
-      for line in lines {
-        let words = line.split(separator: " ")
-        let endsWithName = words.last?.wholeMatch(of: #/R\d+/#) != nil
-        #expect(!endsWithName || line == heading || line.contains(":"), "\(line)")
+    driver.model.lookUpAll()
+    let table = driver.model.viewChangeTable
+    #expect(table.sequences.count > 5 && table.items.count > 200)
+    for (index, item) in table.items.enumerated()
+    where index % 7 == 0 || index > table.items.count - 10 {
+      _ = ViewChangeAction.choose(item).perform(on: &driver.model)
+      for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
+        let text = driver.picture(columns, rows).text
+        #expect(text.contains(#/\[[^\]\n]+\]/#) && text.contains("R1★"), "\(item)\n\(text)")
       }
     }
   }
 
-  @Test func `who is crashed has no timer that could run out`() throws {
-    let driver = try Self.demo("2-primary-crash", stop: 4)
-    for (columns, rows) in [(80, 24), (160, 45)] {
-      let text = driver.picture(columns, rows).text
-      #expect(text.contains("R0 has crashed. Select another replica"))
-      #expect(!text.contains("the timer of R0"))
+  @Test func `a crashed replica has no timer, and no hint to expire it`() throws {
+    var driver = try Self.demo("2-primary-crash", stop: 4)
+    #expect(driver.text.contains(#/R0 ✗ crashed +│/#) && !driver.shows("time out now"))
+    driver.keys("2")
+    driver.expect("f time out now")
+  }
+
+  @Test(arguments: [
+    "conflict", "null", "lost", "false", "twice", "macs", "vr", "paxos", "waiting", "asking",
+  ])
+  func `the moments of a view change at 80x24`(_ name: String) throws {
+    try expectGolden(try Self.moment(name).picture(80, 24), "viewchange-moment-\(name)")
+  }
+
+  @Test(arguments: [(44, 16), (80, 24)])
+  func `big mode shows the table and the view number`(_ columns: Int, _ rows: Int) throws {
+    var driver = try Self.moment("lost")
+    driver.keys("+")
+    try expectGolden(driver.picture(columns, rows), "viewchange-big-\(columns)x\(rows)")
+  }
+
+  static func moment(_ name: String) throws -> ScreenDriver {
+    let prepared = "cut COMMIT *>* v0; run 400ms; crash R0"
+    let moments = [
+      "waiting": ("", "step 4"), "asking": ("", "\(prepared); run until R2 changing 1"),
+      "conflict": (
+        "latency=60ms",
+        "partition R0 R2 R3 alice | R1 bob; cut PREPARE *>R0; cut PREPARE *>R2; run 200ms; heal; partition R0 R1 R2 bob | R3 alice; "
+          + "cut REQUEST R0>*; cut REQUEST R2>*; cut COMMIT *>* v1; request bob append x b; fire bob retry; fire R1 view-change; fire R2 view-change; run 400ms; heal; crash R1; "
+          + "fire R0 view-change; fire R2 view-change; run until R2 view 2"
+      ),
+      "null": (
+        "",
+        "request bob append x b; cut PRE-PREPARE *>* v0 n1; run 400ms; crash R0; run until R1 view 1"
+      ),
+      "lost": ("", "\(prepared); cut NEW-VIEW *>*; run until R1 view 1; run 700ms"),
+      "false": (
+        "",
+        "run 500ms; misbehave R1 omit-in-new-view; fire R2 view-change; fire R3 view-change; run 300ms"
+      ),
+      "twice": ("", "\(prepared); cut NEW-VIEW *>* v1; run until R2 changing 2; run 50ms"),
+      "macs": (
+        "auth=macs",
+        "run 500ms; misbehave R3 invent-prepared; fire R1 view-change; fire R2 view-change; run until R1 view 1"
+      ),
+      "vr": (
+        "protocol=vr", "run 500ms; request bob append x b; step 2; crash R0; run until R1 view 1"
+      ),
+      "paxos": (
+        "protocol=paxos",
+        "run 500ms; request bob append x b; step 2; crash R0; fire R1 view-change; run until R1 sent ACCEPT"
+      ),
+    ]
+    let (settings, lines) = try #require(moments[name])
+    var driver = try ScreenDriver(settings)
+    for line in lines.split(separator: "; ") {
+      driver.command(String(line))
+      try #require(driver.model.overlay == nil, "\(line): \(driver.text)")
     }
+    driver.keys("V")
+    return driver
   }
 
   @Test
@@ -128,7 +181,7 @@ import Testing
     driver.press(.character("V"))
     let picture = driver.picture(100, 28)
     try expectGolden(picture, "viewchange-two-faced-100x28")
-    #expect(picture.text.contains("R3◆ (1)") && picture.text.contains("R3◆ (2)"))
+    #expect(picture.text.contains("R3 ◆ (1)") && picture.text.contains("R3 ◆ (2)"))
   }
 
   @Test
@@ -138,12 +191,12 @@ import Testing
     var driver: ScreenDriver = try ScreenDriver(
       "latency=60ms", "run 500ms", "forge R3>R2 VIEW-CHANGE v1 stable n5 bogus", "run 250ms")
     driver.press(.character("V"))
-    #expect(driver.words(of: "page").contains("R3◆ 0.50 forged 5 "), "\(driver.text)")
+    #expect(driver.words(of: "page").contains("R3 ◆ forged 5 "), "\(driver.text)")
     driver.command("fire R3 view-change")
     driver.resize(100, 28)
     let page: String = driver.words(of: "page")
-    #expect(page.contains("R3◆ (1) 0.50 forged 5 "), "\(page)")
-    #expect(page.contains("R3◆ (2) 0.75 timer 0 "), "\(page)")
+    #expect(page.contains("R3 ◆ (1) forged 5 "), "\(page)")
+    #expect(page.contains("R3 ◆ (2) timed out 0 "), "\(page)")
     var said: String = ""
     _ = driver.model.handleLine("view-change 1") { said += $0 + "\n" }
     #expect(said.contains("(1): sent at 0.50 s, forged\n"), "\(said)")
@@ -159,7 +212,7 @@ import Testing
     var early: Int = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
-      let story = driver.scene.viewChangePresenter.viewChangeRecord
+      let story = driver.model.viewChangeTable.record
       guard story.asked[3] == nil, story.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
       else { continue }
       early += 1
@@ -185,7 +238,8 @@ import Testing
     driver.press(.character("V"))
     for (columns, rows) in [(60, 18), (80, 24), (160, 45)] {
       let text = driver.picture(columns, rows).text
-      #expect(text.contains("VIEW CHANGE 0 ► 1") && text.contains("No view change yet"), "\(text)")
+      #expect(
+        text.contains("Next change to view 1") && text.contains(#/R1 ★ not yet .*■/#), "\(text)")
     }
     // Every timer that runs is told with the moment at which it runs out.
     let text = driver.picture(160, 45).text
@@ -202,41 +256,30 @@ import Testing
     let asked = driver.picture(160, 45).text
     #expect(asked.contains("R2 has requested view 1."), "\(asked)")
     #expect(
-      asked.contains("Other replicas join only when they have f + 1 = 2 VIEW-CHANGEs."), "\(asked)")
+      asked.contains("Others join only when they have f + 1 = 2 VIEW-CHANGEs."), "\(asked)")
   }
 
   @Test
-  func `as many marks of each kind as there are VIEW-CHANGEs received and on their way`() throws {
+  func `each column shows as many arrived and in flight as its replica holds and awaits`() throws {
     var driver = try Self.crash(stop: 5)
     var seen = (received: 0, coming: 0)
     for _ in 0..<12 {
       let world = driver.model.world
       let lines = driver.picture(160, 45).text.split(separator: "\n").map(String.init)
-      for replica in world.replicas {
-        guard !replica.isActive, !world.isCrashed(replica.id), replica.view == View(1) else {
-          continue
-        }
-        // The column of the replica in the table.
-        guard let head = lines.first(where: { $0.contains("from sent") }),
-          let at = head.range(of: "at \(replica.id)")
-        else {
-          Issue.record("no table")
-          return
-        }
-        let column = head.distance(from: head.startIndex, to: at.lowerBound)
-        let rows = lines.filter { $0.contains(" timer ") || $0.contains(" joined ") }
-        func count(_ glyph: Character) -> Int {
-          rows.count { row in
-            let cells = Array(row)
-            return cells.indices.contains(column) && cells[column] == glyph
-          }
+      for replica in world.replicas where !replica.isActive && !world.isCrashed(replica.id) {
+        let head = try #require(lines.first { $0.contains("from (V)") })
+        let column = head.distance(
+          from: head.startIndex, to: try #require(head.range(of: "to \(replica.id)")).lowerBound)
+        let cells = lines.filter { $0.hasPrefix(" R") && $0.contains("│") }.map {
+          $0.dropFirst(column)
         }
         let others = replica.viewChanges.count { $0.replica != replica.id }
         let coming = world.inFlight.count {
           $0.message.kind == .viewChange && $0.to == .replica(replica.id)
         }
-        // Its own is there too.
-        #expect(count("✓") == others + 1 && count("►") == coming, "\(driver.picture(160, 45).text)")
+        #expect(
+          cells.count { $0.hasPrefix("arrived") } == others
+            && cells.count { $0.hasPrefix("in flight") } == coming, "\(lines)")
         seen = (seen.received + others, seen.coming + coming)
       }
       driver.press(.right)
@@ -258,9 +301,8 @@ import Testing
     try expectGolden(picture, "viewchange-missing-100x28")
     let text = picture.text
     #expect(text.contains("needs 2f + 1 = 3 VIEW-CHANGEs"), "\(text)")
-    #expect(text.contains("R1 has 2 of the 3 VIEW-CHANGEs it needs."), "\(text)")
-    #expect(text.contains("has 2 of 3 VIEW-CHANGEs and waits for "), "\(text)")
+    #expect(text.contains("R1 has 2 of 3 VIEW-CHANGEs and waits for "), "\(text)")
     #expect(text.contains("R3 (lost)") && text.contains("R0 (crashed)"), "\(text)")
-    #expect(text.contains("⊘ cut"), "\(text)")
+    #expect(text.contains("lost ⊘"), "\(text)")
   }
 }

@@ -1,0 +1,123 @@
+import Cells
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+/// Each question is answered from a fresh start at 80x24, by keys alone.
+@Suite struct `Questions from a class` {
+  struct Question: CustomTestStringConvertible {
+    let testDescription: String
+    let budget: Int
+    let keys: String
+    let answer: [String]
+
+    init(_ text: String, within budget: Int = 20, _ keys: String, _ answer: String...) {
+      (testDescription, self.budget, self.keys, self.answer) = (text, budget, keys, answer)
+    }
+  }
+
+  @Test(arguments: [(0, 2), (2, 0), (0, 3), (3, 0), (2, 3), (3, 2)])
+  func `which VIEW-CHANGEs does the new primary use, if they arrive in this order`(
+    first: Int, second: Int
+  ) throws {
+    var driver = try ScreenDriver("")
+    driver.keys("] ] V 0 f 1 f 2 f 3 f")
+    for sender in [first, second] {
+      #expect(driver.keys("\(sender) down g") <= 4)
+      driver.expect("[arrived ✓]", "Selected: the VIEW-CHANGE from R\(sender) to R1")
+    }
+    let unused = try #require([0, 2, 3].first { $0 != first && $0 != second })
+    driver.expect(
+      "3 send NEW-VIEW ✓", "R\(unused) not in V", "R\(first) timed out", "R\(second) timed out")
+    #expect(
+      driver.model.world.replicas[1].newView?.viewChanges.map(\.replica.index).sorted()
+        == [1, first, second].sorted())
+  }
+
+  @Test(arguments: [
+    Question(
+      "What if the NEW-VIEW is lost?", within: 12, "c V ) down ^x )", "view 2 primary R2",
+      "Change to view 2",
+      "The timeout has doubled from 2s to 4s"),
+    Question(
+      "One replica executed, the others only prepared, and the primary dies",
+      "1 b c o m m enter enter } 0 c V )",
+      "R1 ★ joined 0 A (0)", "R2 timed out 0 A (0)", "R3 timed out 0 A (0)", "NEW-VIEW (O) 0 A",
+      "seq 1 gets A"),
+    Question(
+      "What if the primary is only slow?", within: 6, "b s l enter )", "view 1 primary R1",
+      "faulty 0/1", "R0>* +5s"),
+    Question(
+      "What if a backup lies to the client?", within: 12, "3 b l i enter ] ] ] ] Q", "○ \"LIE\"",
+      "accepts the result \"a\""),
+    Question(
+      "How does a replica catch up after missing a checkpoint?", within: 15,
+      "3 c b b u enter } } } c }", "→ FETCH 5",
+      "R3 receives DATA for seq 5 from R2, installs the state of checkpoint 5"),
+    Question(
+      "Can two Byzantine replicas together cause a fork?", within: 10, "e 1 e } } }",
+      "R1 ◆ COLLUDES", "VIOLATED agreement",
+      "1 A executed ✓ 1 B executed ✓"),
+    Question(
+      "What does a 2–2 partition do?", within: 4, "b p enter }", "side 1: R0 R1", "side 2: R2 R3",
+      "blocked by the partition"),
+    Question(
+      "And healing it?", within: 12, "b p enter } b h enter ] ] ]", "alice got the result \"a\"",
+      "safe ✓"),
+    Question(
+      "What if the primary skips ahead of the high watermark?", within: 12, "b b e y enter }",
+      "seq 11 is above the high watermark (H = 10)"),
+    // Further questions.
+    Question(
+      "What if a backup crashes?", "3 c ] ] ] ]", "view 0 primary R0", "alice got the result"),
+    Question(
+      "What if two replicas crash?", "2 c 3 c ] ] }", "faulty 2/1: no guarantee",
+      "Waiting for 1 more PREPARE"),
+    Question(
+      "What if only one backup times out?", "2 f V ] ] ] ]",
+      "Others join only when they have f + 1 = 2", "accepts the result"),
+    Question(
+      "What if the new primary crashes too?", "c V } 1 c } }", "no guarantee", "R1 ★✗ timed out",
+      "not sent yet"),
+    Question(
+      "What if the NEW-VIEW omits a prepared request?", "] ] 1 b o m enter 2 f 3 f V ) }",
+      "seq 1: the NEW-VIEW omits this seq, but V requires A"),
+    Question(
+      "What if the PRE-PREPARE reaches only one backup?", "1 b p r e enter enter ] ) V",
+      "view 1 primary R1", "O is empty"),
+    Question(
+      "What if the primary ignores alice?", "b c e n enter ] ] ]", "1 null prepared",
+      "or a timeout; alice retries"),
+    Question(
+      "What if the old primary comes back?", "c ) c ] ] ] ]", "R0 backup",
+      "view 1 view 1 view 1 view 1"),
+    Question(
+      "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
+  ])
+  func `is answered within its budget`(_ question: Question) throws {
+    var driver = try ScreenDriver("")
+    #expect(driver.keys(question.keys) <= question.budget && !question.keys.contains(":"))
+    let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
+    for words in question.answer {
+      #expect(screen.told(words), "\(words) is not on\n\(driver.text)")
+    }
+  }
+
+  @Test func `only one replica has executed when the primary dies`() throws {
+    var driver = try ScreenDriver("")
+    driver.keys("1 b c o m m enter enter } 0 c")
+    #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])
+    #expect(
+      driver.words(of: "R1").contains("A executed") && driver.words(of: "R2").contains("A prepared")
+    )
+  }
+
+  @Test func `what if I had not crashed it`() throws {
+    var driver = try ScreenDriver("")
+    driver.keys("c )")
+    #expect(driver.keys("del enter") <= 2)
+    driver.expect("took back `crash R0`", "view 0 primary R0", "alice got the result", "faulty 0/1")
+  }
+}

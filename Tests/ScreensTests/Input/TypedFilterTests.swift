@@ -1,0 +1,148 @@
+import Cells
+import Language
+import PBFT
+import Scenarios
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `Typing searches a list` {
+  @Test func `names rank before descriptions, and only the beginnings of words match`() {
+    let items = [
+      ("censor", "ignores a client"), ("wrong", "it lies"), ("to-lie", ""), ("lie-to-clients", ""),
+    ]
+    let ranked = TypedFilter("LIE").ranked(items, name: \.0, description: \.1).map(\.0)
+    #expect(ranked == ["lie-to-clients", "to-lie", "wrong"])
+    #expect(
+      TypedFilter("cli lie").ranked(items, name: \.0, description: \.1).map(\.0) == [
+        "lie-to-clients"
+      ])
+  }
+
+  @Test(arguments: ["b", "?", "R", "S"])
+  func `no letter acts on the simulation, and an empty result is explained`(_ key: String) throws {
+    var driver = try ScreenDriver("")
+    driver.keys(key)
+    for letter in "abcdefghijklmnopqrstuvwxyz" {
+      #expect(driver.press(.character(letter)) == .none)
+    }
+    driver.expect("Nothing matches", "abcdefghijklmnopqrstuvwxyz")
+    driver.keys("down up tab enter")
+    #expect(driver.model.history.end == 1)
+    driver.keys("esc")
+    #expect(driver.model.overlay == nil && driver.model.activeFilter?.isEmpty != false)
+  }
+
+  @Test
+  func `the fault menu finds by name and by description, and digits still choose the replica`()
+    throws
+  {
+    var driver = try ScreenDriver("")
+    driver.keys("b l i e 2")
+    driver.expect("Faults for R2: lie", ": misbehave R2 lie-to-clients")
+    driver.keys("bksp bksp bksp e m p t y space d i s k")
+    driver.expect("amnesia")
+  }
+
+  @Test func `the common faults come first`() throws {
+    #expect(
+      try ScreenDriver("").model.faultItems().prefix(6).map(\.word) == [
+        "crash", "restart", "slow-links", "equivocate", "silence", "lie-to-clients",
+      ])
+  }
+
+  @Test func `the help finds keys and symbols`() throws {
+    var driver = try ScreenDriver("")
+    driver.type("?resent")
+    driver.expect("Ctrl-X")
+    #expect(!driver.shows("Run or pause"))
+    driver.keys("esc")
+    driver.type("?watermark")
+    driver.expect("h H")
+  }
+
+  @Test func `the Rules tab switches the rule that was found, and keeps it selected`() throws {
+    var driver = try ScreenDriver("")
+    driver.type("Rjoin")
+    driver.keys("enter esc")
+    #expect(
+      driver.commands == ["rule join off"] && driver.model.selectedRule == .join
+        && driver.model.tab == .rules)
+  }
+
+  @Test func `the Start tab finds lessons by their questions, and settings`() throws {
+    var driver = try ScreenDriver("")
+    driver.model.demos = [
+      DemoFile(name: "1-normal-case", path: "one", title: "One request", stops: 3, kind: .lesson),
+      DemoFile(
+        name: "9-checkpoints", path: "nine", title: "Garbage collection", stops: 3, kind: .lesson),
+    ]
+    driver.type("Sgarb")
+    #expect(driver.press(.enter) == .open("nine"))
+    driver.keys("esc")
+    driver.type("latency")
+    driver.expect("latency 50ms..100ms", "Start the new cluster")
+    var said: [String] = []
+    for line in ["find-demo garbage", "fault-menu lie", "rules join"] {
+      _ = driver.model.handleLine(line) { said.append($0) }
+    }
+    #expect(
+      said.prefix(2) == [
+        "open 9-checkpoints  # Garbage collection",
+        "lie-to-clients, lies to clients: misbehave R0 lie-to-clients",
+      ])
+    #expect(said.dropFirst(2).first?.hasPrefix("join ") == true && said.count < 20, "\(said)")
+  }
+
+  @Test func `a message kind reaches exactly the chosen replicas, also copies in flight`() throws {
+    var driver = try ScreenDriver("", "run until R2 prepared 1")
+    driver.keys("1 b c o m m enter 3")
+    driver.expect(
+      "Which replicas get COMMITs?", "R0 ⊘ gets none", "R1 ✓ gets them", "R3 ✓ gets them")
+    try driver.click(on: "Apply")
+    driver.command("run 1500ms")
+    let reached = driver.traceEvents.compactMap { event -> Principal? in
+      if case .receive(_, .commit(let commit), _, let to, _) = event.kind, commit.view == View(0) {
+        to
+      } else {
+        nil
+      }
+    }
+    #expect(Set(reached) == [.replica(ReplicaID(1)), .replica(ReplicaID(3))])
+  }
+
+  @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
+  func `a burst ends exactly at the next checkpoint`(_ settings: String, _ steps: Int) throws {
+    var driver = try ScreenDriver(settings)
+    driver.press(.step, times: steps)
+    driver.keys("b b u enter")
+    driver.command("run 30s")
+    let interval = driver.model.world.settings.checkpointInterval
+    #expect(
+      driver.model.world.replicas.allSatisfy {
+        $0.low.number == interval && $0.lastExecuted.number == interval
+      })
+  }
+
+  @Test(arguments: ["", "T=500ms", "T=10s", "protocol=vr", "protocol=paxos"])
+  func `slow links replace the primary under any timeout`(_ settings: String) throws {
+    var driver = try ScreenDriver(settings)
+    driver.keys("b s l enter )")
+    #expect(
+      driver.model.world.highestViews.entered.map { $0 > View(0) } == true
+        && driver.shows("faulty 0/1"))
+  }
+}
+
+@Suite struct `The Rules tab in a lesson` {
+  @Test func `leaves letters their meaning until it is opened by its key`() throws {
+    let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")
+    var driver = try ScreenDriver(lesson: Lesson(scenario))
+    driver.keys("space")
+    var quitting = driver
+    #expect(driver.model.tab == .rules && quitting.press(.character("q")) == .quit)
+    driver.keys("R q")
+    driver.expect("Search: q")
+  }
+}

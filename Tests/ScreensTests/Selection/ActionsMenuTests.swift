@@ -1,0 +1,122 @@
+import Cells
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `The selection and its actions` {
+  /// Three copies of the NEW-VIEW are in flight, and the one to R2 is selected.
+  private func newView(_ settings: String = "") throws -> ScreenDriver {
+    var driver = try ScreenDriver(settings)
+    driver.keys("c V ) down")
+    return driver
+  }
+
+  @Test(arguments: [
+    ("x", "R0 is selected, not a message; press ↓ to select one"),
+    ("V g", "R0 is selected, not a message; press ↓ to select one"),
+    ("Q x", "R0 is selected, not a message; press / to select a vote"),
+    ("down c", "the REQUEST from alice to R0 is selected, not a replica"),
+    ("N / e", "the link between R0 and R1 is selected, not a replica"),
+    ("T c", "a branch is selected, not a replica"),
+    ("Q / x", "the PRE-PREPARE from R0 to R0 is not in flight"),
+  ])
+  func `a key without a target says so, and changes nothing`(keys: String, answer: String) throws {
+    var driver = try ScreenDriver("")
+    driver.keys(keys)
+    driver.expect(answer)
+    #expect(driver.model.history.end == 1)
+  }
+
+  @Test func `Enter lists each action with its key, and the key works in the menu`() throws {
+    var driver = try newView()
+    driver.keys("enter")
+    driver.expect(
+      "The NEW-VIEW from R1 to R2", "Enter Show details", "M Inspect or alter", "g Deliver now",
+      "x Drop", "w Hold back",
+      "X Drop all 3 copies", "Ctrl-X Drop all 3 copies and any resent")
+    driver.keys("X")
+    #expect(driver.model.overlay == nil && driver.commands.last == "drop each NEW-VIEW R1>* v1")
+    driver.expect("3 NEW-VIEWs to R0, R2 and R3 are lost", "[lost ⊘]")
+  }
+
+  @Test func `the mouse alone selects a delivery, opens its actions and applies one`() throws {
+    var driver = try ScreenDriver("", "crash R0", "run until R1 view 1", "hold NEW-VIEW R1>R3")
+    try driver.click(on: "View change")
+    let result = try #require(
+      driver.text.split(separator: "\n", omittingEmptySubsequences: false).firstIndex {
+        $0.hasPrefix(" NEW-VIEW (O)")
+      })
+    driver.mouse(.press, 68, result)
+    driver.expect("[held]", "Selected: the NEW-VIEW from R1 to R3")
+    try driver.click(on: "held]")
+    try driver.click(on: "Deliver now")
+    driver.expect("[entered ✓]", "R3 enters view 1")
+  }
+
+  @Test func `the menu is searched after a slash`() throws {
+    var driver = try newView()
+    driver.keys("enter / r e s e n t enter")
+    #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
+  }
+
+  @Test func `dropped copies are resent, unless resent ones are stopped too`() throws {
+    for (key, view) in [("X", 1), ("^x", 2)] {
+      var driver = try newView()
+      driver.keys(key)
+      driver.command("run until alice/1 accepted")
+      #expect(driver.model.world.replicas[2].view == View(view))
+    }
+  }
+
+  @Test func `W holds all copies back and releases them, and G delivers them`() throws {
+    var driver = try newView()
+    driver.keys("W")
+    #expect(
+      driver.model.world.inFlight.filter(\.isHeld).map(\.message.kind) == [
+        .newView, .newView, .newView,
+      ])
+    driver.keys("W")
+    #expect(driver.model.world.inFlight.allSatisfy { !$0.isHeld })
+    driver.keys("G")
+    driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
+  }
+
+  @Test func `a command for one copy says that it took one of several`() throws {
+    var driver = try newView()
+    driver.command("drop NEW-VIEW")
+    driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")
+    var said: [String] = []
+    _ = driver.model.handleLine("hold NEW-VIEW *>*") { said.append($0) }
+    #expect(said.last?.contains("took 1 of 2 copies, the one to R2") == true, "\(said)")
+    driver.command("drop NEW-VIEW R1>R3")
+    #expect(driver.model.notice?.text == "drop NEW-VIEW R1>R3")
+  }
+
+  @Test func `Esc and a digit return to a replica, on a tab that shows it`() throws {
+    var driver = try newView()
+    driver.keys("esc")
+    #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(0)))
+    driver.keys("down 3")
+    #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(3)))
+    driver.keys("T 2")
+    #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
+  }
+
+  @Test func `a selected copy is visible in big mode too`() throws {
+    var driver = try ScreenDriver("")
+    driver.keys("+ down")
+    driver.expect("#1 alice►R0 REQUEST")
+  }
+
+  @Test(
+    arguments: ["e 1 e", "e 3 e", "2 e 0 e", "l l l e 1 e", "e 1 b e q enter"], ["", "auth=macs"])
+  func `a second equivocator colludes with the first`(keys: String, settings: String) throws {
+    var driver = try ScreenDriver(settings)
+    driver.keys(keys)
+    driver.command("run 2s")
+    #expect(
+      driver.model.world.violations.contains { $0.invariant == .agreement }, "\(driver.commands)")
+  }
+}

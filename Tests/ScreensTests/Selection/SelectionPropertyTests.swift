@@ -1,0 +1,166 @@
+import Cells
+import Language
+import PBFT
+import SeedSupport
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `Keys act on what is highlighted, in random runs` {
+  private static let actionKeys: [Key] = "crdeuf&gxwGXW".map(Key.character) + [.control("x")]
+
+  @Test(arguments: ["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"])
+  func `on every tab, for everything that can be selected`(_ settings: String) throws {
+    var seen: Set<String> = []
+    for seed in Seeds.part(0, of: 1, outOf: 3) {
+      let run = try randomRun(settings, seed)
+      for tab in Tab.allCases {
+        var shown = run
+        shown.model.start(on: tab)
+        shown.press(.function(12))
+        for selected in selections(from: shown) {
+          let place = Comment(
+            rawValue: "PBFT_SEED=\(seed), \(tab), \(selected.model.selection)\n\(selected.text)")
+          expectHighlight(selected, place)
+          if Self.actionKeys.map({ expectCommands(for: $0, selected, place) }).contains(true) {
+            seen.insert("\(tab) \("\(selected.model.selection)".prefix { $0 != "(" })")
+          }
+        }
+      }
+    }
+    let wanted = [
+      "cluster replica", "cluster copy", "network link", "network copy", "diagram copy",
+      "ladder message", "view-change copy", "message copy",
+    ]
+    if Seeds.chosen == nil {
+      #expect(
+        seen.isSuperset(of: wanted + (settings.isEmpty ? ["quorums copy"] : [])), "\(seen.sorted())"
+      )
+    }
+  }
+
+  /// A run that ends during a view change if its seed is even, and otherwise during a request.
+  private func randomRun(_ settings: String, _ seed: UInt64) throws -> ScreenDriver {
+    var random = SplitMix64(seed)
+    var driver = try ScreenDriver("seed=\(seed) " + settings)
+    for _ in 0..<12 {
+      driver.keys(
+        ["l", "l l l", "right", "n", "down w 0", "down down x 0", "2 d 0"][Int(random.next() % 7)])
+    }
+    driver.keys(seed.isMultiple(of: 2) ? "1 f 2 f l" : "n l l l")
+    return driver
+  }
+
+  /// One driver for each item that keys or clicks can select.
+  private func selections(from start: ScreenDriver) -> [ScreenDriver] {
+    var found: [SelectedItem: ScreenDriver] = [start.model.selection: start]
+    var order = [start.model.selection]
+    func note(_ driver: ScreenDriver) {
+      guard driver.model.tab == start.model.tab, driver.model.overlay == nil,
+        driver.model.history.step == start.model.history.step,
+        found[driver.model.selection] == nil
+      else { return }
+      found[driver.model.selection] = driver
+      order.append(driver.model.selection)
+    }
+    for key in [Key.down, .up, .tab, .character("/")] {
+      var driver = start
+      for _ in 0..<24 where driver.model.overlay == nil {
+        driver.press(key)
+        note(driver)
+      }
+    }
+    for y in 2..<19 {
+      for x in stride(from: y % 9, to: 80, by: 9) {
+        var driver = start
+        driver.mouse(.press, x, y)
+        note(driver)
+      }
+    }
+    return order.compactMap { found[$0] }
+  }
+
+  /// The screen marks the selection, and a click on the mark opens the actions for the same item.
+  private func expectHighlight(_ driver: ScreenDriver, _ place: Comment) {
+    let (selection, picture) = (driver.model.selection, driver.picture(80, 24))
+    let marked = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }.filter {
+      let cell = picture[$0.x, $0.y]
+      return cell.style.emphasis.contains(.reverse) || cell.style.role == .focus
+    }
+    switch selection {
+    case .other: return
+    case .replica(let id):
+      let heavy = picture.text.contains(#/┏ R\d+/#) ? picture.text : ""
+      let text = String(marked.map { Character(picture[$0.x, $0.y].glyph) })
+      #expect(
+        heavy.contains("┏ \(id) ") || text.contains("\(id.index)")
+          || picture.text.contains("Selected: \(id) "), place)
+    case .link, .copy, .message:
+      #expect(!picture.text.contains("┏ R"), place)
+      let opensMenu = marked.contains { position in
+        var clicked = driver
+        clicked.mouse(.press, position.x, position.y)
+        return clicked.model.selection == selection
+          && (clicked.model.overlay == .actions(choice: 0) || clicked.model.notice != nil)
+      }
+      #expect(opensMenu, place)
+    }
+    guard driver.model.tab == .viewChange, case .copy(let copy) = selection,
+      let cell = marked.last(where: { picture[$0.x, $0.y].glyph == "[" })
+    else { return }
+    // The row of the cell names the sender, and its column the recipient.
+    let rows = picture.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
+    let heading = rows.first { String($0).hasPrefix(" from") } ?? []
+    #expect(
+      String(heading.dropFirst(cell.x + 1)).replacing("to ", with: "").hasPrefix("\(copy.to)"),
+      place)
+    let isResult = copy.kind == .newView || copy.kind == .startView
+    #expect(
+      String(rows[cell.y]).hasPrefix(isResult ? " \(copy.kind.rawValue)" : " \(copy.from) "), place)
+  }
+
+  /// Presses a key: either its commands name the selection, or it says why it cannot act. Returns whether it acted.
+  private func expectCommands(for key: Key, _ before: ScreenDriver, _ place: Comment) -> Bool {
+    var driver = before
+    driver.press(key)
+    let (selection, world) = (before.model.selection, before.model.world)
+    let commands = driver.model.history.recordedCommands(upTo: driver.model.history.step).filter {
+      $0.step > world.step
+    }.map(\.command)
+    guard let first = commands.first else {
+      #expect(
+        driver.model.notice?.isRefusal == true || driver.model.activeFilter?.isEmpty == false,
+        "\(key) \(place)")
+      return false
+    }
+    let names = first.text.split { !$0.isLetter && !$0.isNumber }.map(String.init)
+    switch selection {
+    case .other: Issue.record("\(key) gave \(first.text): \(place)")
+    case .replica(let id):
+      #expect(
+        names.filter { $0.wholeMatch(of: #/R\d+/#) != nil }.first == "\(id)",
+        "\(first.text) \(place)")
+    case .link(let pair):
+      #expect(first.text.contains(" \(pair.first)<>\(pair.second)"), "\(first.text) \(place)")
+    case .copy, .message:
+      let isForAll = !"gxw".map(Key.character).contains(key)
+      let selected = world.inFlight.filter { selection.copies.compactMap(\.id).contains($0.id) }
+      #expect(!selected.isEmpty, place)
+      for envelope in selected {
+        #expect(selection.copies.contains(MessageCopy(envelope)), place)
+        let isHolding = key == .character("w") || key == .character("W")
+        #expect(
+          isHolding || !driver.model.world.inFlight.contains { $0.id == envelope.id },
+          "\(key) \(place)")
+      }
+      let untouched = world.inFlight.filter { envelope in
+        !selected.contains(envelope)
+          && !(isForAll && envelope.from == selected.first?.from
+            && envelope.message.kind == selected.first?.message.kind)
+      }
+      #expect(untouched.allSatisfy(driver.model.world.inFlight.contains), "\(first.text) \(place)")
+    }
+    return true
+  }
+}

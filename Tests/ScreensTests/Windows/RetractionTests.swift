@@ -1,0 +1,110 @@
+import Cells
+import PBFT
+import Simulation
+import Testing
+
+@testable import Screens
+
+@Suite struct `Taking a fault back` {
+  @Test func `stepping stops before an earlier command, announces it, and Del goes on without it`()
+    throws
+  {
+    var driver = try ScreenDriver(
+      "", "step 4", "crash R0", "run 1s", "request bob append x b", "run 5s", "goto 4")
+    driver.keys("right")
+    driver.expect("Next: crash R0, as you did before. → repeats it, Del goes on without it.")
+    var repeated = driver
+    repeated.keys("right")
+    #expect(
+      repeated.model.world.isCrashed(ReplicaID(0)) && repeated.model.history.branches.count == 1)
+    driver.keys("del")
+    #expect(driver.model.history.branches.map(\.name) == ["main", "no-crash-R0"])
+    #expect(driver.model.history.step == 6 && driver.model.history.branches[1].fork == 5)
+    driver.press(.end)
+    #expect(
+      driver.commands == ["request bob append x b"]
+        && driver.model.world.now == driver.model.history.summary(of: 0).time)
+    #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [2, 2, 2, 2])
+  }
+
+  @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16", "spare=1"])
+  func `any fault can be chosen, and the other commands are replayed`(_ settings: String) throws {
+    var driver = try ScreenDriver(
+      settings, "crash R2", "run 300ms", "delay R1>* 20ms", "run 300ms", "restart R2", "run 300ms")
+    driver.keys("U")
+    driver.expect("Take back a fault", "step 2 crash R2", "delay R1>* 20ms")
+    #expect(!driver.shows("restart R2  "))
+    driver.keys("c r enter")
+    driver.expect("took back `crash R2`; no longer applicable: restart R2")
+    #expect(
+      driver.commands == ["delay R1>* 20ms"]
+        && driver.model.world.now == Instant(microseconds: 900_000))
+    driver.keys("o")
+    #expect(driver.commands == ["crash R2", "delay R1>* 20ms", "restart R2"])
+  }
+
+  @Test func `a fault that was the last step leaves a branch too`() throws {
+    for start in ["step 3", "run 10s"] {
+      var driver = try ScreenDriver("", start, "crash R1")
+      driver.keys("del enter")
+      #expect(
+        !driver.model.world.isCrashed(ReplicaID(1)) && driver.model.history.branches.count == 2)
+    }
+  }
+
+  @Test func `a later command on a message is not applied to another message with its number`()
+    throws
+  {
+    var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
+    let commit = try #require(driver.model.world.inFlight.last { $0.message.kind == .commit })
+    driver.command("drop #\(commit.id)")
+    driver.command("retract 2")
+    #expect(
+      driver.commands == ["drop COMMIT \(commit.from)>\(commit.to) v0 n1"]
+        || driver.shows("no longer applicable"), "\(driver.commands)")
+    #expect(!driver.commands.contains { $0.contains("#") })
+  }
+
+  @Test func `from the middle of a branch it keeps the time`() throws {
+    var driver = try ScreenDriver("", "crash R3", "run 250ms")
+    let (step, now) = (driver.model.history.step, driver.model.world.now)
+    driver.command("run 1s")
+    driver.command("goto \(step)")
+    driver.keys("del enter")
+    #expect(driver.model.world.now == now && driver.model.history.step < driver.model.history.end)
+  }
+
+  @Test func `without a fault, or with a wrong step, it says what is possible`() throws {
+    var driver = try ScreenDriver("", "step 3")
+    driver.keys("del")
+    driver.expect("there is no fault to take back on this branch")
+    driver.keys("c")
+    driver.command("retract 3")
+    driver.expect("no command was given at step 3; steps with a fault: 5")
+  }
+
+  @Test func `plain mode announces the command and takes it back`() throws {
+    var model = try ScreenDriver("").model
+    var said: [String] = []
+    for line in ["crash R0", "faults", "back", "retract"] {
+      _ = model.handleLine(line) { said.append($0) }
+      model.finishSearch(clock: { .seconds(0) }) { said.append($0) }
+    }
+    #expect(said.contains("`retract 2` takes back `crash R0`"), "\(said)")
+    #expect(
+      said.contains("next: crash R0, as you did before; type `retract` to go on without it"),
+      "\(said)")
+    #expect(
+      said.last?.hasPrefix("took back `crash R0`") == true && !model.world.isCrashed(ReplicaID(0)),
+      "\(said)")
+  }
+
+  @Test func `a lesson's own commands are not announced as the user's`() throws {
+    var driver = try ScreenDriver(lesson: Demo.crash.lesson)
+    driver.press(.character(" "), times: 4)
+    driver.press(.stepBack)
+    #expect(
+      driver.model.history.nextCommand == .crash(ReplicaID(0)) && !driver.shows("as you did before")
+    )
+  }
+}
