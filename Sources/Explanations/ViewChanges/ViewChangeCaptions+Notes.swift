@@ -58,12 +58,16 @@ extension ViewChangeCaptions {
             [sentence, "\(id) waits for \(pluralised(need.now - have, "more VIEW-CHANGE"))."]))
       case .collects, .obstructed, .verifies: notes.append(ViewChangeNote(.waiting, [sentence]))
       case .notAsked(_, _, let have, let need) where id == pbft.primary && have < need.now:
-        let missing: String = pluralised(need.now - have, "more VIEW-CHANGE")
+        let hasTimer: Bool = pbft.pendingTimers.contains {
+          $0.owner == .replica(id) && $0.name == .viewChange
+        }
+        let missing: String =
+          pluralised(need.now - have, "more VIEW-CHANGE") + (hasTimer ? " or its timeout" : "")
         notes.append(
           ViewChangeNote(
             .waiting,
             [
-              "The new primary \(id) joins the view change after \(missing).",
+              "The new primary \(id) joins after \(missing).",
               "\(id) joins after \(missing).",
             ]))
       case .waitsForOthers(let have, let need) where !isPrimaryCollecting:

@@ -210,6 +210,7 @@ extension Model {
     case .previousPane: movePane(by: -1)
     case .up: select(by: -1)
     case .down: select(by: 1)
+    case .showTab(.rules) where tab == .rules && !searchesRules: searchesRules = true
     case .showTab(let page) where page == self.tab:
       notice = Notice(refusal: "already on the \(page.title) tab")
     case .showTab(let page): page.definition.open(&self)

@@ -7,25 +7,25 @@ internal import Simulation
 /// The replicas that one kind of message is to reach, while they are chosen.
 package struct RecipientChoice: Hashable, Sendable {
   let kind: Message.Kind
-  let replicas: [ReplicaID]
+  let candidates: [ReplicaID]
   private(set) var reached: Set<ReplicaID>
   /// The chosen line: a replica, or the line after the last one, which applies the choice.
   var line: Int
 
   init(_ kind: Message.Kind, reaching replica: ReplicaID, in world: World) {
-    (self.kind, replicas, reached, line) = (kind, world.machines, [replica], world.machines.count)
+    (self.kind, candidates, reached, line) = (kind, world.machines, [replica], world.machines.count)
   }
 
   func toggling(_ index: Int) -> RecipientChoice {
     var choice: RecipientChoice = self
-    choice.reached.formSymmetricDifference([replicas[index]])
+    choice.reached.formSymmetricDifference([candidates[index]])
     return choice
   }
 
   /// Cuts the kind off from the other replicas, and drops the copies that are on their way there.
   func commands(in world: World) -> [Command] {
     let filter: MessageFilter = MessageFilter(kind, views: view(in: world).map { $0...$0 })
-    let patterns: [LinkPattern] = replicas.filter { !reached.contains($0) }.map {
+    let patterns: [LinkPattern] = candidates.filter { !reached.contains($0) }.map {
       LinkPattern(from: nil, to: .replica($0), only: filter)
     }
     return patterns.map(Command.cut)
@@ -50,10 +50,10 @@ package struct RecipientChoice: Hashable, Sendable {
 extension Model {
   mutating func handleRecipientsKey(_ key: Key, _ choice: RecipientChoice) -> Bool {
     var choice: RecipientChoice = choice
-    let isOnReplica: Bool = choice.line < choice.replicas.count
-    if let place = key.place(from: choice.line, of: choice.replicas.count + 1) {
+    let isOnReplica: Bool = choice.line < choice.candidates.count
+    if let place = key.place(from: choice.line, of: choice.candidates.count + 1) {
       choice.line = place
-    } else if case .focus(let index)? = keys.action(for: key), index < choice.replicas.count {
+    } else if case .focus(let index)? = keys.action(for: key), index < choice.candidates.count {
       choice = choice.toggling(index)
     } else if isOnReplica, key == .enter || key == .character(" ") {
       choice = choice.toggling(choice.line)
@@ -75,7 +75,7 @@ extension Model {
 extension Scene {
   func recipientsChooser(_ choice: RecipientChoice) -> Chooser {
     let lines: [[Span]] =
-      choice.replicas.map { id in
+      choice.candidates.map { id in
         let isReached: Bool = choice.reached.contains(id)
         return [
           Span("\(id)".left(5), Style(.key)),
@@ -89,7 +89,7 @@ extension Scene {
       lines: lines.indices.map { Chooser.Line(spans: lines[$0], choice: $0) },
       chosen: choice.line, detail: [commandLine(choice.commands(in: world))],
       keys:
-        "0-9: switch a replica  Enter: \(choice.line < choice.replicas.count ? "switch" : "apply")  Esc: close",
+        "0-9: switch a replica  Enter: \(choice.line < choice.candidates.count ? "switch" : "apply")  Esc: close",
       detailRows: 2)
   }
 }

@@ -34,8 +34,6 @@ enum RulesTab: TabDefinition {
     model.searchesRules ? model.ruleFilter : nil
   }
 
-  static func open(_ model: inout Model) { (model.tab, model.searchesRules) = (.rules, true) }
-
   static func setFilter(_ filter: TypedFilter, in model: inout Model) {
     let selected: Rule? = filter.isEmpty ? model.selectedRule : nil
     model.ruleFilter = filter
@@ -50,7 +48,10 @@ enum RulesTab: TabDefinition {
     [.wholeTab(scene, bodyLayout.above, draw: Scene.drawRulesTab, click: Scene.rulesTarget)]
   }
 
-  static func open(_ model: inout Model) { model.showRules() }
+  static func open(_ model: inout Model) {
+    model.searchesRules = true
+    model.showRules()
+  }
 }
 
 /// What the linear mode tells of rules, and of what is not as it should be.

@@ -75,8 +75,10 @@ extension Scene {
     let heading: [ViewChangeLine] = take([grid.headings[0]]) + [grid.headings[1]]
     let stages: [ViewChangeLine] = take(text: stageLine(table, captions, width: size.columns))
     let foot: [ViewChangeLine] = take([grid.foot])
+    // A replica with a row is highlighted there, so its caption may give way to the notes.
+    let isInRow: Bool = item == nil && table.reports.contains { $0.sender == model.replica }
     var caption: [ViewChangeLine] =
-      item == nil ? [] : take(text: selectionCaption(table, width: size.columns))
+      isInRow ? [] : take(text: selectionCaption(table, width: size.columns))
     let title: [ViewChangeLine] = take([titleLine(table, captions, width: size.columns)])
     let legend: [ViewChangeLine] = take(text: grid.legend)
     let more: Int = min(table.reports.count - reportCount, max(free - 2, 0))
@@ -84,7 +86,7 @@ extension Scene {
     let selected: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(captions.notes(selecting: selected), width: size.columns)
     notes.fill(upTo: .rejection, rows: &free)
-    if item == nil { caption = take(text: selectionCaption(table, width: size.columns)) }
+    if isInRow { caption = take(text: selectionCaption(table, width: size.columns)) }
     let gapBelow: [ViewChangeLine] = take([ViewChangeLine()])
     if !model.isBig { notes.fill(upTo: .background, rows: &free) }
     let gapAbove: [ViewChangeLine] = take([ViewChangeLine()])
