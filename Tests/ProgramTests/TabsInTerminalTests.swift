@@ -60,7 +60,8 @@ extension RealProgram {
       try twin.press(.backspace, "BSpace")
       try twin.press(.enter, "Enter")
       #expect(try await twin.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
-      try twin.terminal.press("q")
+      // The last tab is Start, where q would search.
+      try twin.terminal.press("C-c")
       try await twin.terminal.leftWith(0)
     }
 

@@ -2,7 +2,9 @@ package import PBFT
 package import Simulation
 
 /// One view change as a table: a row for each replica's report, a column for each sequence number, and the new
-/// primary's result below them. Each row also has the deliveries of its message.
+/// primary's result below them.
+///
+/// Each row also has the deliveries of its message.
 ///
 /// A report is a VIEW-CHANGE in PBFT, a DO-VIEW-CHANGE in VR and a PROMISE in Multi-Paxos. The table knows no layout.
 package struct ViewChangeTable: Sendable {

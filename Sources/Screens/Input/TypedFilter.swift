@@ -32,7 +32,9 @@ package struct TypedFilter: Hashable, Sendable {
   }
 
   /// The items that match: first those whose name begins with the text, then other matches by name, then matches by
-  /// description. Equal matches keep their order.
+  /// description.
+  ///
+  /// Equal matches keep their order.
   func ranked<Item>(_ items: [Item], name: (Item) -> String, description: (Item) -> String)
     -> [Item]
   {

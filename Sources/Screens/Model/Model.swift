@@ -69,7 +69,9 @@ package struct Model: Sendable {
   /// The selected rule of the page Rules, by its place in the catalogue.
   package internal(set) var rule = 0
   /// What has been typed on the Rules tab.
-  var ruleFilter: TypedFilter = TypedFilter()
+  var ruleFilter: TypedFilter = TypedFilter() { didSet { ruleMatches = searchRules() } }
+  /// The result of `ruleFilter`, kept because a search takes longer than a frame; nil without a search.
+  private(set) var ruleMatches: [Rule]?
   /// False when a lesson has shown the Rules tab: the presenter's keys then keep their meaning.
   var searchesRules: Bool = true
   var compareTab = CompareTabState()

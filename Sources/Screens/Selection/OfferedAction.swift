@@ -4,7 +4,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Something that can be done to the selection. The keys, the footer and the actions menu all follow this list.
+/// Something that can be done to the selection.
+///
+/// The keys, the footer and the actions menu all follow this list.
 struct OfferedAction: Hashable, Sendable {
   let action: Action
   /// Its line in the menu.

@@ -111,7 +111,7 @@ extension Scene {
     case .retractions(let faults, _, let filter):
       .menuLine(.retractions(faults, choice: choice, filter: filter))
     case .recipients(let chosen):
-      choice < chosen.replicas.count
+      choice < chosen.candidates.count
         ? .line(.recipients(chosen.toggling(choice))) : .menuLine(.recipients(chosen))
     case .places: .line(.places(choice: choice))
     case .invariants: .line(.invariants(choice: choice))

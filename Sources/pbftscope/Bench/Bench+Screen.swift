@@ -26,9 +26,11 @@ extension Bench {
     model.lookUpAll()
     var (drawing, updating): ([Double], [Double]) = ([], [])
     var cells = 0
+    // On these tabs, `l` would search the list.
+    let step: Key = page == .rules || page == .start ? .right : .character("l")
     for _ in 0..<300 {
       let before = ContinuousClock.now
-      _ = model.update(.key(.character("l")))
+      _ = model.update(.key(step))
       let start = ContinuousClock.now
       cells += draw(model, size).cells.count
       drawing.append(Self.seconds(since: start) * 1_000)

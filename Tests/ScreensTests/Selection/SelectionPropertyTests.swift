@@ -120,7 +120,9 @@ import Testing
       String(rows[cell.y]).hasPrefix(isResult ? " \(copy.kind.rawValue)" : " \(copy.from) "), place)
   }
 
-  /// Presses a key: either its commands name the selection, or it says why it cannot act. Returns whether it acted.
+  /// Presses a key: either its commands name the selection, or it says why it cannot act.
+  ///
+  /// Returns whether it acted.
   private func expectCommands(for key: Key, _ before: ScreenDriver, _ place: Comment) -> Bool {
     var driver = before
     driver.press(key)

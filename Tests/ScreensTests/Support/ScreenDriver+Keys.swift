@@ -19,7 +19,9 @@ extension ScreenDriver {
     return words.count
   }
 
-  /// The same screen in ASCII. On some tabs `i` would search, so it is pressed on the Cluster tab.
+  /// The same screen in ASCII.
+  ///
+  /// On some tabs `i` would search, so it is pressed on the Cluster tab.
   var inASCII: ScreenDriver {
     var driver = self
     driver.model.tab = .cluster

@@ -149,7 +149,9 @@ extension Scene {
     }
   }
 
-  /// `[PREPARE A R1→R2]►`, with `+2` for a group; the longest first. In a ring, where links cross, it names both ends.
+  /// `[PREPARE A R1→R2]►`, with `+2` for a group; the longest first.
+  ///
+  /// In a ring, where links cross, it names both ends.
   private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesEnds: Bool)
     -> [[Span]]
   {

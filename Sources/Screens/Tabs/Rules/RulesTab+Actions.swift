@@ -22,9 +22,12 @@ enum RulesAction: TabAction {
 
 extension Model {
   /// The rules of this protocol that match what has been typed.
-  var rules: [Rule] {
+  var rules: [Rule] { (ruleMatches ?? Rule.allCases).filter { $0.isOf(world.settings.protocol) } }
+
+  func searchRules() -> [Rule]? {
+    guard !ruleFilter.isEmpty else { return nil }
     let settings: Settings = world.settings
-    return ruleFilter.ranked(Rule.allCases.filter { $0.isOf(settings.protocol) }, name: \.name) {
+    return ruleFilter.ranked(Rule.allCases, name: \.name) {
       "\($0.title(under: settings)) \($0.section(in: settings.protocol)) \($0.sentence(under: settings))"
     }
   }

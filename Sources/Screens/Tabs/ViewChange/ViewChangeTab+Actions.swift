@@ -104,7 +104,9 @@ extension Model {
     choose(items[(here + distance + items.count) % items.count], in: table)
   }
 
-  /// A copy in flight: of the NEW-VIEW if there is one, and else of a report. One from or to the selected replica
+  /// A copy in flight: of the NEW-VIEW if there is one, and else of a report.
+  ///
+  /// One from or to the selected replica
   /// comes first.
   private func firstPendingDelivery(in table: ViewChangeTable) -> ViewChangeItem? {
     func pending(_ rows: [ViewChangeTable.Row], _ columns: [ViewChangeTable.Column])

@@ -10,7 +10,9 @@ struct Equivocator: Adversary {
   let plan: Equivocation
   /// The two stories, once it has told them.
   var told: SentProposals?
-  /// The backups that collude with it. With any, it splits only the other backups, and it votes.
+  /// The backups that collude with it.
+  ///
+  /// With any, it splits only the other backups, and it votes.
   var accomplices: [ReplicaID] = []
   /// Whether it has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false
