@@ -61,7 +61,7 @@ extension RealProgram {
       try twin.press(.enter, "Enter")
       #expect(try await twin.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
       // The last tab is Start, where q would search.
-      try twin.terminal.press("C-c")
+      try twin.terminal.press("C", "q")
       try await twin.terminal.leftWith(0)
     }
 

@@ -105,7 +105,7 @@ import Testing
         let text = picture.lines(of: label.region)[0]
         #expect(
           text.contains(first.message.kind.rawValue)
-            || first.isHeld && text.contains("held \(first.message.kind.short) "), "\(context)")
+            || first.isHeld && text.contains("held \(first.message.kind.short)"), "\(context)")
         #expect(
           text.contains("+\(label.messages.count - 1)") == (label.messages.count > 1), "\(context)")
         guard let due = first.due, due > first.sent else { continue }
