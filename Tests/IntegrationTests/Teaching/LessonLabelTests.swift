@@ -6,7 +6,7 @@ import Testing
     ("19-amnesia --stop 8", "former primary R0"),
     ("19-amnesia --stop 8 --size 140x30", "counts as faulty"),
     ("20-batches --stop 6", "4 requests shared 24 messages"),
-    ("24-can-five-stand-two --stop 9", "4 of 5 replicas are needed"),
+    ("24-can-five-stand-two --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])
   func `describe the state`(arguments: String, label: String) throws {
     let screen = try Program.run("shot \(arguments)").output
