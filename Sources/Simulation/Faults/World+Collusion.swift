@@ -19,11 +19,12 @@ extension World {
   /// Sends what the adversaries of a replica add after its step, and what those that collude with it add.
   mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
-    let accomplices: [ReplicaID] = accomplices(of: primary)
-    guard !accomplices.isEmpty, !isCrashed(primary) else {
+    guard equivocation(of: primary) != nil, !isCrashed(primary) else {
       return sendUnpromptedMessages(of: replica, &traceEvents)
     }
+    let accomplices: [ReplicaID] = accomplices(of: primary)
     update(Equivocator.self, of: primary) { $0.accomplices = accomplices }
+    guard !accomplices.isEmpty else { return sendUnpromptedMessages(of: replica, &traceEvents) }
     sendUnpromptedMessages(of: primary, &traceEvents)
     let sent: Equivocator.SentProposals? =
       activeFaults[primary.index].lazy.compactMap { ($0.adversary as? Equivocator)?.told }.first

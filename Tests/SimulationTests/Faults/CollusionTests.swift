@@ -1,3 +1,4 @@
+import Evidence
 import PBFT
 import Simulation
 import Testing
@@ -38,6 +39,24 @@ import Testing
     try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
     try cluster.run(500)
     #expect(cluster.world.violations.contains { $0.invariant == .agreement })
+  }
+
+  @Test(arguments: [Command.honest(ReplicaID(1)), .crash(ReplicaID(1))])
+  func `no longer influence the primary once they have stopped`(_ stop: Command) throws {
+    var cluster = TestCluster()
+    try cluster.perform(.equivocate(r0, Equivocation()))
+    try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
+    try cluster.perform(stop)
+    try cluster.request(alice, "a")
+    try cluster.request(bob, "b")
+    try cluster.run(500)
+    // On its own, the primary sends one request to R1 and R2, the other to R3, and no COMMIT.
+    let digests = [r2, r3].map { cluster.world.progress(of: SequenceNumber(1), at: $0).digest }
+    #expect(digests[0] != digests[1])
+    let hasVoted = cluster.traceEvents.contains {
+      if case .send(_, .commit, .replica(r0), _, _) = $0.kind { true } else { false }
+    }
+    #expect(!hasVoted)
   }
 
   @Test func `need a partner that equivocates by its own plan`() throws {
