@@ -205,8 +205,8 @@ let package = Package(
     .testTarget(
       name: "ScreensTests",
       dependencies: [
-        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Cells",
-        "Screens", "SeedSupport", "GoldenSupport",
+        "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
+        "Cells", "Screens", "SeedSupport", "GoldenSupport",
       ],
       exclude: ["Golden"], swiftSettings: common),
   ]

@@ -28,7 +28,8 @@ extension RealProgram {
       try twin.press(.delete, "DC")
       #expect(try await twin.waitUntilScreenMatches().contains("Take back a fault"))
       try twin.press(.enter, "Enter")
-      #expect(try await twin.waitUntilScreenMatches().contains("took back `drop each NEW-VIEW"))
+      #expect(try await twin.waitUntilScreenMatches().contains("took back `cut NEW-VIEW"))
+      #expect(twin.model.world.linkFaults.isEmpty)
       #expect(twin.model.world.inFlight.count { $0.message.kind == .newView } == 3)
       #expect(twin.model.history.branches.count == 2)
     }

@@ -82,9 +82,11 @@ struct SearchWork: Sendable {
         ? "" : "; no longer applicable: \(retraction.inapplicable.summary)"
       stage = .building(
         BranchBuilder(
-          retraction.commands, named: "no-\(retraction.command.branchName)", from: retraction.fork,
+          retraction.commands, named: "no-\(retraction.leftOut[0].branchName)",
+          from: retraction.fork,
           of: history),
-        Report(summary: "took back `\(retraction.command.text)`" + skipped, fork: retraction.fork))
+        Report(
+          summary: "took back `\(retraction.leftOut.summary)`" + skipped, fork: retraction.fork))
     case .building(var builder, let report):
       do throws(CommandError) {
         if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
@@ -107,7 +109,7 @@ struct SearchWork: Sendable {
         + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.seconds.map { " of \($0)" } ?? "") s"
     case .reducing(let needed):
       "replaying the branch with fewer faults: \(pluralised(needed.replayCount, "replay")) so far"
-    case .retracting(let retraction): "replaying the branch without `\(retraction.command.text)`"
+    case .retracting(let retraction): "replaying the branch without `\(retraction.leftOut.summary)`"
     case .building(let builder, _): "recording the branch: step \(builder.history.step.grouped)"
     }
   }

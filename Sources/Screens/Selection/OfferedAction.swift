@@ -1,7 +1,7 @@
-internal import Scenarios
 internal import Evidence
 internal import Explanations
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// Something that can be done to the selection.
@@ -165,7 +165,7 @@ extension Model {
       dropAll,
       OfferedAction(
         action: .dropResent, title: "Drop \(copies) and any resent",
-        commands: [.cut(resent)] + dropAll.commands),
+        commands: [.cut(resent)] + (countsCommands ? dropAll.commands : [.each(.drop, all)])),
       offer(
         .holdAll, areHeld ? .release : .hold, "\(areHeld ? "Release" : "Hold back") \(copies)",
         on: siblings, hint: nil),

@@ -2,6 +2,7 @@ internal import Cells
 internal import Explanations
 package import Language
 internal import PBFT
+package import Search
 internal import Simulation
 
 /// The window that is open over the tab, with its state.

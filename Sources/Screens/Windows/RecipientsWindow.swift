@@ -1,6 +1,6 @@
-internal import Explanations
 internal import Cells
 internal import Evidence
+internal import Explanations
 internal import PBFT
 internal import Simulation
 

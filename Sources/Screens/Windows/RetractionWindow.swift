@@ -3,13 +3,6 @@ internal import Language
 internal import Search
 internal import Simulation
 
-/// A fault that was injected on the present branch.
-package struct PastFault: Hashable, Sendable {
-  /// The step that it led to.
-  let step: Int
-  let command: Command
-}
-
 /// Taking a fault back.
 extension Model {
   /// The user's own command that the next step would repeat; nil if an event or a line of the lesson comes next.
@@ -25,9 +18,7 @@ extension Model {
   /// Goes on without the upcoming command, or else lists the earlier faults.
   mutating func retract() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
-    let faults: [PastFault] = history.faults.reversed().map {
-      PastFault(step: $0.step, command: $0.command)
-    }
+    let faults: [PastFault] = history.faults.reversed()
     guard !faults.isEmpty else {
       notice = Notice(refusal: "there is no fault to take back on this branch")
       return
@@ -52,7 +43,7 @@ extension Model {
 
 extension [PastFault] {
   fileprivate func matching(_ filter: TypedFilter) -> [PastFault] {
-    filter.ranked(self, name: \.command.text) { "step \($0.step)" }
+    filter.ranked(self, name: \.commands.summary) { "step \($0.step)" }
   }
 }
 
@@ -77,7 +68,9 @@ extension Scene {
       title: "Take back a fault" + (filter.isEmpty ? "" : filter.suffix(glyphs)),
       lines: shown.enumerated().map {
         Chooser.Line(
-          spans: [Span("step \($1.step)".left(width), .label), Span($1.command.text, Style(.key))],
+          spans: [
+            Span("step \($1.step)".left(width), .label), Span($1.commands.summary, Style(.key)),
+          ],
           choice: $0)
       }, chosen: choice, detail: detail, keys: "type to search  Enter: take back  Esc: close",
       detailRows: 3)

@@ -1,13 +1,13 @@
 internal import PBFT
 package import Simulation
 
-/// Replays a branch without one of its commands, in increments.
+/// Replays a branch without one of its faults, in increments.
 ///
 /// The later commands are given at the same simulated times as before, as far as they still apply.
 package struct Retraction: Sendable {
-  /// The command that is left out.
-  package let command: Command
-  /// The step before that command.
+  /// The commands that are left out.
+  package let leftOut: [Command]
+  /// The step before the first of them.
   package let fork: Int
   private let start: World
   private var recorded: RecordedRun
@@ -22,7 +22,9 @@ package struct Retraction: Sendable {
     guard let step = step ?? next ?? history.faults.last?.step else {
       throw CommandError("there is no fault to take back on this branch")
     }
-    guard case .command(let command)? = history.recordedAction(after: step - 1) else {
+    let later: [PastFault] = PastFault.all(
+      in: history.recordedCommands(upTo: history.end).filter { $0.step >= step })
+    guard let fault = later.first, fault.step == step else {
       let steps: [String] = history.faults.suffix(6).map { "\($0.step)" }
       throw CommandError(
         "no command was given at step \(step)",
@@ -30,7 +32,7 @@ package struct Retraction: Sendable {
           ? "this branch has no fault so far"
           : "steps with a fault: " + steps.joined(separator: ", "))
     }
-    (self.command, fork, start) = (command, step - 1, history.world(at: step - 1))
+    (leftOut, fork, start) = (fault.commands, step - 1, history.world(at: step - 1))
     recorded = RecordedRun(history.recordedActions(after: fork, upTo: history.end), from: start)
   }
 
@@ -49,16 +51,9 @@ package struct Retraction: Sendable {
   package mutating func proceed(for steps: Int) -> Bool {
     if replay == nil {
       guard recorded.proceed(for: steps) else { return false }
-      replay = PartialReplay(recorded.entries, leavingOut: [0], from: start)
+      replay = PartialReplay(recorded.entries, leavingOut: Set(leftOut.indices), from: start)
     }
     replay?.proceed(for: steps)
     return replay?.result != nil
-  }
-}
-
-extension History {
-  /// The faults that were injected on the present line up to the present step.
-  package var faults: [(step: Int, command: Command)] {
-    recordedCommands(upTo: step).filter(\.command.isFault)
   }
 }

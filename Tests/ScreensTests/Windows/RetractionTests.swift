@@ -1,5 +1,6 @@
 import Cells
 import PBFT
+import Search
 import Simulation
 import Testing
 
@@ -41,6 +42,26 @@ import Testing
         && driver.model.world.now == Instant(microseconds: 900_000))
     driver.keys("o")
     #expect(driver.commands == ["crash R2", "delay R1>* 20ms", "restart R2"])
+  }
+
+  @Test(arguments: ["l l down ^x", "l l l down ^x", "l l 1 b p r e enter enter"])
+  func `the commands that stop one kind of message are taken back together`(_ keys: String) throws {
+    var driver = try ScreenDriver("")
+    driver.keys("3 d 0 " + keys)
+    let commands = driver.commands
+    #expect(
+      commands[1].hasPrefix("cut ") && commands.last?.hasPrefix("drop each ") == true, "\(commands)"
+    )
+    #expect(driver.model.history.faults.map(\.commands.count) == [1, commands.count - 1])
+    driver.keys("l l del enter")
+    #expect(driver.commands == ["delay R3>* 500ms"])
+  }
+
+  @Test func `other faults in a row are taken back one by one`() throws {
+    var driver = try ScreenDriver("", "cut COMMIT R1>*", "cut PREPARE R1>*", "crash R2", "crash R3")
+    #expect(driver.model.history.faults.map(\.step) == [2, 3, 4, 5])
+    driver.command("retract 2")
+    #expect(driver.commands == ["cut PREPARE R1>*", "crash R2", "crash R3"])
   }
 
   @Test func `a fault that was the last step leaves a branch too`() throws {

@@ -1,9 +1,9 @@
-internal import Search
 internal import Cells
 internal import Evidence
 internal import Explanations
 internal import Language
 internal import PBFT
+internal import Search
 internal import Simulation
 
 extension Tab {
@@ -129,6 +129,6 @@ extension Scene {
       lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))")
     }
     return lines + net.sentences
-      + model.history.faults.map { "`retract \($0.step)` takes back `\($0.command.text)`" }
+      + model.history.faults.map { "`retract \($0.step)` takes back `\($0.commands.summary)`" }
   }
 }
