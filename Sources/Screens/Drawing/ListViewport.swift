@@ -66,7 +66,8 @@ extension Scene {
   func drawSearch(_ buffer: inout CellBuffer, _ filter: TypedFilter, above details: Region) {
     let label: Span =
       filter.isEmpty
-      ? Span(" type to search ", .quiet) : Span(" Search\(filter.suffix(glyphs)) ", Style(.focus))
+      ? Span(" type in lower case to search ", .quiet)
+      : Span(" Search\(filter.suffix(glyphs)) ", Style(.focus))
     buffer.put([label], at: details.origin.moved(down: -1), maxWidth: details.columns)
   }
 

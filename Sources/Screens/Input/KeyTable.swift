@@ -198,7 +198,7 @@ package enum KeyTable {
         in: .look, rank: 16),
       KeyBinding(
         [.character("+"), .character("=")], "+", .bigger, "bigger",
-        "switch to the large display, for projectors", in: .look, rank: 21),
+        "switch to big mode, the large display for projectors", in: .look, rank: 21),
       KeyBinding(
         [.character("-")], "-", .smaller, "smaller", "switch back to the normal display", in: .look),
       KeyBinding(

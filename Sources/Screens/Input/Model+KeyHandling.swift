@@ -235,7 +235,9 @@ extension Model {
     case .why:
       followSelectionToReplica()
       toggleWhy()
-    case .faults: toggle(.faults(choice: 0))
+    case .faults:
+      if overlay == nil { selectReplica(selection.replica ?? replica) }
+      toggle(.faults(choice: 0))
     case .crash, .restart, .equivocate, .silence, .delay, .fire, .members, .drop, .deliver, .hold,
       .dropAll, .deliverAll, .holdAll, .dropResent:
       actOnSelection(action)

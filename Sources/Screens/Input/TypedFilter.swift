@@ -1,5 +1,5 @@
-internal import Language
 internal import Cells
+internal import Language
 
 /// The text that narrows a list while it is typed.
 package struct TypedFilter: Hashable, Sendable {
@@ -82,7 +82,8 @@ extension Model {
     if activeFilter?.isEmpty == true, [.up, .down].contains(keys.standard(key)) { return false }
     let character: Character? = if case .character(let character) = key { character } else { nil }
     switch overlay {
-    case .faults where character?.isNumber == true: return false
+    // A digit selects another replica, unless it is part of a later word, as in `partition 2`.
+    case .faults where character?.isNumber == true && !filter.text.contains(" "): return false
     case .faults: overlay = .faults(choice: 0, filter: filter)
     case .help: overlay = .help(scroll: 0, filter: filter)
     case .retractions(let faults, _, _): overlay = .retractions(faults, choice: 0, filter: filter)

@@ -25,6 +25,19 @@ enum SelectedItem: Hashable, Sendable {
     }
   }
 
+  /// The replica whose faults concern it: the sender of a message, or else its recipient, or an end of a link.
+  var replica: ReplicaID? {
+    let ends: [Principal] =
+      switch self {
+      case .replica(let id): [.replica(id)]
+      case .link(let pair): [pair.first, pair.second]
+      case .copy, .message: copies.flatMap { [$0.from, $0.to] }
+      case .other: []
+      }
+    for case .replica(let id) in ends { return id }
+    return nil
+  }
+
   var copies: [MessageCopy] {
     switch self {
     case .copy(let copy): [copy]

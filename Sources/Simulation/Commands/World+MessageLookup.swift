@@ -62,6 +62,14 @@ extension World {
           : "messages in flight include \(all.prefix(6).map { "#\($0.envelope.id)" }.joined(separator: ", "))"
       )
     case .described(let pattern):
+      if let known = `protocol`, known.toleratesOnlyCrashes, let kind = pattern.only.kind,
+        !Message.Kind.all(in: known).contains(kind)
+      {
+        throw CommandError(
+          "\(protocolName) sends no \(kind.rawValue)",
+          help: "its messages are "
+            + Message.Kind.all(in: known).map(\.rawValue).joined(separator: ", "))
+      }
       let from = pattern.from.map { " from \($0)" } ?? ""
       let to = pattern.to.map { " to \($0)" } ?? ""
       throw CommandError(

@@ -43,6 +43,10 @@ import Testing
     driver.expect("Faults for R2: lie", ": misbehave R2 lie-to-clients")
     driver.keys("bksp bksp bksp e m p t y space d i s k")
     driver.expect("amnesia")
+    driver.keys("esc b p a r t space 2")
+    driver.expect("Faults for R2: part 2")
+    #expect(
+      driver.model.faultItems(try #require(driver.model.activeFilter)).first?.word == "partition 2")
   }
 
   @Test func `the common faults come first`() throws {

@@ -29,6 +29,25 @@ import Testing
     #expect(driver.model.history.end == 1)
   }
 
+  @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
+  func `the fault menu opens for the replica behind the selection, and selects it`(
+    keys: String, replica: Int
+  ) throws {
+    var driver = try ScreenDriver("")
+    driver.keys(keys + " b")
+    driver.expect("Faults for R\(replica)")
+    driver.keys("esc")
+    #expect(driver.model.selection == .replica(ReplicaID(replica)))
+  }
+
+  @Test func `a message that the protocol does not have is named as such`() throws {
+    var driver = try ScreenDriver("protocol=vr")
+    driver.command("deliver each VIEW-CHANGE")
+    #expect(
+      driver.model.prompt.refusal?.contains(#/sends no VIEW-CHANGE.*DO-VIEW-CHANGE/#) == true,
+      "\(driver.text)")
+  }
+
   @Test func `Enter lists each action with its key, and the key works in the menu`() throws {
     var driver = try newView()
     driver.keys("enter")

@@ -77,15 +77,15 @@ extension Model {
   /// is shown in full; returns whether it did.
   mutating func refuseIfMirrored(_ action: Action) -> Bool {
     guard tab == .compare, compareTab.isOpened, compareTab.choice > 0 else { return false }
-    switch action {
-    case .focus, .actions, .state, .why, .watchExpressions, .compare, .faults, .crash, .restart,
-      .equivocate,
-      .silence, .delay, .fire, .members, .drop, .deliver, .hold, .zoom:
-      notice = Notice(
-        refusal: "this view is read-only; press Esc, then act on all protocols at once")
-      return true
-    default: return false
-    }
+    let inspects: Bool =
+      switch action {
+      case .focus, .actions, .state, .why, .watchExpressions, .compare, .faults, .zoom: true
+      default: false
+      }
+    guard inspects || action.needsSelection else { return false }
+    notice = Notice(
+      refusal: "this view is read-only; press Esc, then act on all protocols at once")
+    return true
   }
 
   /// Brings the mirrored simulations to the moment that the main one is at.

@@ -1,7 +1,7 @@
-internal import Simulation
-internal import PBFT
-internal import Evidence
 internal import Cells
+internal import Evidence
+internal import PBFT
+internal import Simulation
 
 extension Tab {
   package static var ladder: Tab { Tab(LadderTab.self) }
