@@ -1,12 +1,11 @@
 package import PBFT
 package import Simulation
 
-/// One view change as a table: a row for each replica's report, a column for each sequence number, and the new
-/// primary's result below them.
+/// One view change as a table, without any layout.
 ///
-/// Each row also has the deliveries of its message.
-///
-/// A report is a VIEW-CHANGE in PBFT, a DO-VIEW-CHANGE in VR and a PROMISE in Multi-Paxos. The table knows no layout.
+/// It has a row for each replica's report, a column for each sequence number, and the new primary's result below them.
+/// Each row also has the deliveries of its message. A report is a VIEW-CHANGE in PBFT, a DO-VIEW-CHANGE in VR and a
+/// PROMISE in Multi-Paxos.
 package struct ViewChangeTable: Sendable {
   package enum RowID: Hashable, Sendable {
     /// A Byzantine replica may send several reports that differ; they are counted from zero.
@@ -92,7 +91,7 @@ package struct ViewChangeTable: Sendable {
   package private(set) var held: [ReplicaID: VoteCount] = [:]
   /// How many of the four stages are complete.
   package internal(set) var completeStages: Int = 0
-  /// Whether correct replicas have gone on to a later view before this one was established.
+  /// Whether the view can no longer start, because its primary or too many others have gone on to a later one.
   package private(set) var isAbandoned: Bool = false
 
   package var view: View { record.view }
@@ -126,7 +125,12 @@ package struct ViewChangeTable: Sendable {
     if completeStages == 3, entered.count >= settings.needs.quorum, isOver || !isAwaited {
       completeStages = 4
     }
-    isAbandoned = isOver && completeStages < 4
+    let gone: [ReplicaID] = members.filter {
+      record.movedOn[$0.index] != nil && !entered.contains($0)
+    }
+    isAbandoned =
+      hasBegun && completeStages < 4
+      && (gone.contains { $0 == primary } || members.count - gone.count < settings.needs.quorum)
   }
 
   /// The table without the entries of its results, for a student who is asked to compute them.

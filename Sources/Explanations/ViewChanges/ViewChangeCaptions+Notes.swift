@@ -1,4 +1,4 @@
-package import Evidence
+internal import Evidence
 internal import Language
 package import PBFT
 internal import Simulation
@@ -93,7 +93,11 @@ extension ViewChangeCaptions {
       return notes
     }
     return notes + [
-      ViewChangeNote(.waiting, ["No VIEW-CHANGE has come from \(EventFormatter.list(silent))."])
+      ViewChangeNote(
+        .waiting,
+        [
+          "\(EventFormatter.list(silent)) \(silent.count == 1 ? "has" : "have") sent no VIEW-CHANGE."
+        ])
     ]
   }
 
@@ -138,8 +142,9 @@ extension ViewChangeCaptions {
     -> [ViewChangeNote]
   {
     guard !derivation.members.isEmpty else {
-      let text: String =
-        "Nothing to re-propose yet: \(pbft.primary) holds no VIEW-CHANGE to compute O from."
+      let usable: String =
+        world.settings.usesMACs ? "acknowledged VIEW-CHANGE" : "VIEW-CHANGE to compute O from"
+      let text: String = "Nothing to re-propose yet: \(pbft.primary) holds no \(usable)."
       return table.hasBegun && !table.isAbandoned && !world.isCrashed(pbft.primary)
         ? [ViewChangeNote(.choice, [text])] : []
     }
@@ -187,111 +192,9 @@ extension ViewChangeCaptions {
   }
 
   /// `seq 5 gets B`.
-  private func lead(_ n: SequenceNumber) -> String {
+  func lead(_ n: SequenceNumber) -> String {
     guard case .proposed(let digest)? = table.results[0].entries[n] else { return n.label }
     return
       "\(n.label) \(table.results[0].status == .sent ? "gets" : "would get") \(formatter.name(of: digest))"
-  }
-
-  // MARK: VR and Multi-Paxos
-
-  private func crashTolerantNotes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
-    let result: ViewChangeTable.Row = table.results[0]
-    var notes: [ViewChangeNote] = [ViewChangeNote(.progress, [crashTolerantProgress + "."])]
-    let last: SequenceNumber? = result.entries.keys.max()
-    for n in result.entries.keys.sorted() where n == selected || n == last || known.hasBallots {
-      notes.append(
-        ViewChangeNote(
-          n == selected ? .selected : n == last ? .choice : .background,
-          ["\(lead(n)): \(reason(n))."]))
-    }
-    return notes
-      + formatter.leaderChangeTables(in: world).flatMap(\.remarks).map {
-        ViewChangeNote(.detail, [$0])
-      }
-  }
-
-  private var crashTolerantProgress: String {
-    guard table.hasBegun, let primary = table.primary else {
-      return
-        "No \(known.hasBallots ? "election" : "view change") yet. One \(known.terms.backup)'s timeout starts it"
-    }
-    let entered: [ReplicaID] = table.members.filter { table.record.entered[$0.index] != nil }
-    if table.results[0].status == .sent {
-      let others: [ReplicaID] = table.members.filter {
-        !entered.contains($0) && !world.isCrashed($0)
-      }
-      return "\(primary) is the \(known.terms.primary) of \(viewName)"
-        + (others.isEmpty
-          ? ""
-          : "; \(EventFormatter.list(others)) \(others.count == 1 ? "has" : "have") not followed")
-    }
-    if table.isAbandoned {
-      return "The replicas went on to a later \(known.terms.view) before \(primary) could lead"
-    }
-    if world.isCrashed(primary) {
-      return "\(primary) has crashed, so the others will time out again"
-    }
-    let have: Int =
-      world.summary(of: primary).view == table.view
-      ? world.viewChangeVotes(at: primary)?.have ?? 0 : 0
-    return
-      "\(primary) has \(have) of the \(need.now) \(known.viewChangeVoteKind.plural) it needs, counting its own"
-  }
-
-  private func reason(_ n: SequenceNumber) -> String {
-    guard known.hasBallots else {
-      return world.rulesOff.contains(.latestNormalView)
-        ? "the longest log is taken, as latest-normal-view is disabled"
-        : "the log with the latest normal view is taken, and the longest if several tie"
-    }
-    if table.results[0].entries[n] == .proposed(Batch.null.digest) {
-      return "a no-op fills the gap"
-    }
-    return
-      "the value of the \(world.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest") reported ballot is taken"
-  }
-
-  // MARK: Details
-
-  /// Every fact of the view change, one on each line.
-  package var lines: [String] {
-    if let pbft { return pbft.lines(table.derivations) }
-    return formatter.leaderChangeTables(in: world).flatMap(\.plainLines)
-      + notes(selecting: nil).filter { $0.importance < .detail }.map { $0.texts[0] }
-      + table.rows.flatMap(deliveryLines)
-  }
-
-  /// The facts about a replica: what it waits for, its timer, and its reports.
-  package func details(of id: ReplicaID) -> [String] {
-    guard let pbft, table.members.contains(id) else { return [] }
-    return pbft.standing(of: id) + pbft.timerDetails(id)
-      + table.record.viewChanges.filter { $0.sender == id }.flatMap(pbft.lines)
-  }
-
-  /// The facts about the message of a row.
-  package func details(of id: ViewChangeTable.RowID) -> [String] {
-    guard let pbft else { return table.rows.filter { $0.id == id }.flatMap(deliveryLines) }
-    return switch id {
-    case .report(let sender, let version):
-      table.record.viewChanges.filter { $0.sender == sender && $0.number == version }.flatMap(
-        pbft.lines)
-    case .result(let index): table.derivations.dropFirst(index).prefix(1).flatMap(pbft.lines)
-    }
-  }
-
-  /// The facts about a sequence number.
-  package func details(of n: SequenceNumber) -> [String] {
-    table.derivations.flatMap { derivation in
-      derivation.rows.filter { $0.sequence == n }.flatMap { pbft?.details($0, derivation) ?? [] }
-    }
-  }
-
-  private func deliveryLines(_ row: ViewChangeTable.Row) -> [String] {
-    table.columns.compactMap { column in
-      guard let delivery = row.deliveries[column], let id = delivery.record.id else { return nil }
-      return
-        "#\(id) \(delivery.kind.rawValue) from \(row.sender) to \(column.recipient): \(word(for: delivery))"
-    }
   }
 }

@@ -124,7 +124,7 @@ package struct ViewChangeCaptions: Sendable {
     case .joined: "joined"
     case .forged: "forged"
     case .sentByTwin: "2nd copy"
-    case .notAsked: table.isAbandoned ? "never asked" : "not yet"
+    case .notAsked: table.isAbandoned ? "did not ask" : "not yet"
     case .crashed: "crashed"
     case .entered: known.hasBallots ? "promised" : "entered"
     case .movedOn(let view): "in \(known.terms.view) \(view.name)"

@@ -1,6 +1,6 @@
-internal import Language
 internal import Cells
 internal import Explanations
+internal import Language
 internal import PBFT
 internal import Simulation
 

@@ -99,31 +99,41 @@ extension Scene {
     return Span(fitting(width, ["changing to \(view)", "to \(view)"]), Style(.viewChange, .bold))
   }
 
+  /// The index of its group in the partition; nil unless the network is partitioned.
+  func partitionSide(of id: ReplicaID) -> Int? {
+    guard linkConditions.first?.kind == .partitioned else { return nil }
+    return net.groups.firstIndex { $0.contains { $0.name == .replica(id) } }
+  }
+
+  func style(ofSide index: Int) -> Style {
+    Style(index.isMultiple(of: 2) ? .fault : .notice, .bold)
+  }
+
   /// `side 1: R0 R1`; nil unless the network is partitioned.
-  func partitionLabel(_ id: ReplicaID, timeout: String?, width: Int) -> Span? {
-    guard linkConditions.first?.kind == .partitioned,
-      let index = net.groups.firstIndex(where: { $0.contains { $0.name == .replica(id) } })
-    else { return nil }
+  private func partitionLabel(_ id: ReplicaID, timeout: String?, width: Int) -> Span? {
+    guard let index = partitionSide(of: id) else { return nil }
     let side: String = "side \(index + 1)"
     let names: [String] = net.groups[index].map(\.name).uniqued().compactMap {
       if case .replica = $0 { "\($0)" } else { nil }
     }
     let members: String = names.joined(separator: " ")
     let texts: [String] = ["partition \(side): \(members)", "\(side): \(members)", side]
-    return Span(
-      fitting(width, adding(timeout, to: texts)),
-      Style(index.isMultiple(of: 2) ? .fault : .notice, .bold))
+    return Span(fitting(width, adding(timeout, to: texts)), style(ofSide: index))
   }
+
+  func ownTimeout(of id: ReplicaID) -> String? { net.timeouts.first { $0.replica == id }?.text }
 
   private func adding(_ timeout: String?, to texts: [String]) -> [String] {
     timeout.map { timeout in [timeout, "T"].flatMap { end in texts.map { "\($0), \(end)" } } }
       ?? texts
   }
 
-  /// Its side of a partition, or else the gravest fault of its links to other replicas, and a timeout of its own; empty if there is neither.
+  /// Its side of a partition or else the gravest fault of its links, and a timeout of its own.
+  ///
+  /// Empty if there is nothing to say.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let own: Principal = .replica(id)
-    let timeout: String? = net.timeouts.first { $0.replica == id }?.text
+    let timeout: String? = ownTimeout(of: id)
     if let side = partitionLabel(id, timeout: timeout, width: width) { return [side] }
     let conditions: [LinkCondition] = linkConditions.filter {
       $0.links.contains { $0.from == own || $0.to == own }

@@ -88,7 +88,9 @@ extension Scene {
       votes.need > 5
       ? "\(votes.have)/\(votes.need)"
       : bar(votes.have, of: votes.need, glyphs.received, glyphs.kept)
-    return Span(fitting(width, ["\(name) \(count)", "votes \(count)", count]))
+    // Below a request, `votes` would seem to be votes for that request.
+    let short: String = votes.kind == .viewChange ? "new view" : "votes"
+    return Span(fitting(width, ["\(name) \(count)", "\(short) \(count)", count]))
   }
 
   /// The votes towards the next phase, or else a remark.

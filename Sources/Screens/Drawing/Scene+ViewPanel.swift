@@ -1,11 +1,21 @@
-internal import Explanations
 internal import Cells
+internal import Explanations
 internal import Language
 internal import PBFT
 internal import Simulation
 
 /// The view number in block digits, for big mode.
 extension Scene {
+  /// The view that a quorum still works in, or else the highest one that has been asked for.
+  var prevailingView: View {
+    let (asked, entered): (View, View?) = world.highestViews
+    let working: Int = world.members.replicas.count { id in
+      !world.isCrashed(id)
+        && world.viewStatus(of: id).map { $0.isActive && $0.view == entered } == true
+    }
+    return working >= settings.needs.quorum ? entered ?? asked : asked
+  }
+
   /// The widths that suit a view's number, the larger first.
   func viewPanelWidths(_ view: View) -> [Int] {
     let dots: Int = max(BlockLetters(view.name).width, 4)

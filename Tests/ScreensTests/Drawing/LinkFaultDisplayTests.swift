@@ -165,6 +165,17 @@ import Testing
     }
   }
 
+  @Test(arguments: ["] ]", "] ] +"])
+  func `the rows of 16 replicas keep their side of a partition`(_ keys: String) throws {
+    var driver = try ScreenDriver(
+      "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
+    driver.keys(keys)
+    driver.expect("side")
+    for index in 0..<16 {
+      #expect(driver.words(of: "R\(index)").hasSuffix(index < 8 ? " 1" : " 2"), "\(driver.text)")
+    }
+  }
+
   @Test func `a partition stands in the header as it was typed`() throws {
     var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")

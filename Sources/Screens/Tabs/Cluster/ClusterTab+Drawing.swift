@@ -122,7 +122,14 @@ extension Scene {
         column("votes", spare: 2) { quorumLabel(n, at: $0, width: isWide ? 18 : 5) },
         column("timer", spare: 4) { timerBar($0, width: 10) },
         column("watermarks", spare: 6) { watermarkLine($0, width: 0).first ?? "" },
-        column("links", spare: 5) { linkLabel($0, width: 14).first ?? "" },
+        column("side") { id in
+          partitionSide(of: id).map { Span("\($0 + 1)", style(ofSide: $0)) } ?? ""
+        },
+        column("links", spare: 5) { id in
+          partitionSide(of: id) == nil
+            ? linkLabel(id, width: 14).first ?? ""
+            : Span(ownTimeout(of: id) ?? "", Style(.notice, .bold))
+        },
       ], width: width)
   }
 }

@@ -22,7 +22,7 @@ extension Scene {
       return (ids.count + perRow - 1) / perRow
     }
     let rows: Int = rowCount(body.columns)
-    let view: View = world.highestViews.asked
+    let view: View = prevailingView
     guard rows * Self.leastBigCard.rows <= body.rows else {
       let (panel, table): (Region, Region) = region.split(
         left: region.columns >= 80 ? viewPanelWidths(view)[1] : 0)

@@ -5,24 +5,6 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One row of the View change tab, as pieces of text that can be clicked.
-struct ViewChangeLine {
-  struct Piece {
-    let columns: Range<Int>
-    let spans: [Span]
-    var target: ClickTarget?
-    var isSelected: Bool = false
-    /// The number of the copy whose delivery it shows.
-    var copy: Int?
-  }
-
-  var pieces: [Piece] = []
-
-  init(_ pieces: [Piece] = []) { self.pieces = pieces }
-
-  init(text spans: [Span], width: Int) { pieces = [Piece(columns: 0..<width, spans: spans)] }
-}
-
 /// The lines of a view-change table at one width: its headings, its rows and the line between reports and results.
 struct ViewChangeGrid {
   private typealias Piece = ViewChangeLine.Piece
@@ -73,9 +55,8 @@ struct ViewChangeGrid {
       spans: [Span(scene.text(scene.glyphs.light.vertical), Style(.frame))])
   }
   private var entryArea: Range<Int> {
-    min(
-      columns.base.isEmpty ? columns.base.lowerBound : columns.base.upperBound + 1, columns.divider)..<columns
-      .divider
+    let start: Int = columns.base.isEmpty ? columns.base.lowerBound : columns.base.upperBound + 1
+    return min(start, columns.divider)..<columns.divider
   }
 
   /// The two lines of headings.
@@ -106,16 +87,15 @@ struct ViewChangeGrid {
       let isLast: Bool = kind == columns.deliveries.last?.column.kind
       let area: Range<Int> =
         first.lowerBound..<(isLast ? max(width, last.upperBound) : last.upperBound)
-      let more: String =
-        isLast && columns.hiddenDeliveries > 0 ? " (\(columns.hiddenDeliveries) more)" : ""
+      let hidden: Int = isLast ? columns.hiddenDeliveries : 0
+      let titles: [String] =
+        hidden == 0
+        ? captions.deliveryHeading(kind)
+        : captions.deliveryHeading(kind).map { "\($0) (\(hidden) more)" } + [
+          "\(hidden) more", "+\(hidden)",
+        ]
       lines[0].pieces.append(
-        Piece(
-          columns: area,
-          spans: [
-            Span(
-              scene.fitting(area.count, captions.deliveryHeading(kind).map { $0 + more } + [""]),
-              heading)
-          ]))
+        Piece(columns: area, spans: [Span(scene.fitting(area.count, titles + [""]), heading)]))
     }
     lines[1].pieces += columns.sequences.map { n, span in
       Piece(
@@ -164,8 +144,15 @@ struct ViewChangeGrid {
     let lead: String = room >= 21 ? "times out in " : room >= 14 ? "timer " : ""
     let bar: Span = scene.timerBar(row.sender, width: min(room - lead.columns, 16))
     guard bar.text.isEmpty else { return [Span(lead), bar] }
+    let (terms, status): (Terminology, ViewStatus?) = (
+      scene.formatter.terms, scene.world.viewStatus(of: row.sender)
+    )
     let role: [String] =
-      scene.world.leads(row.sender) ? ["\(scene.formatter.terms.primary), timer off"] : []
+      if let status, !status.isActive {
+        ["changing to \(terms.view) \(status.view.name)", "to \(terms.view) \(status.view.name)"]
+      } else {
+        scene.world.leads(row.sender) ? ["\(terms.primary), timer off"] : []
+      }
     return [Span(scene.fitting(room, role + ["timer off"]), .quiet)]
   }
 
@@ -257,14 +244,12 @@ struct ViewChangeGrid {
       if: row.step == scene.world.step)
     let label: Piece = Piece(
       columns: columns.label, spans: [Span(captions.name(ofResult: index), style)])
+    let area: Range<Int> = columns.divider + 2..<max(width, columns.divider + 2)
+    let unsent: String = scene.fitting(
+      area.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
     let absence: [Piece] =
       row.status == .sent || columns.deliveries.isEmpty || !row.deliveries.isEmpty
-      ? []
-      : [
-        Piece(
-          columns: columns.divider + 2..<max(width, columns.divider + 2),
-          spans: [Span(table.isAbandoned ? "never sent" : "not sent yet", .quiet)])
-      ]
+      ? [] : [Piece(columns: area, spans: [Span(unsent, .quiet)])]
     return ViewChangeLine(
       [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row) + absence)
   }
@@ -315,14 +300,12 @@ struct ViewChangeGrid {
     }.map {
       "\(scene.symbol(of: $0)) \(captions.word(for: $0))"
     }.uniqued()
-    for case .prePrepared in table.reports.flatMap(\.entries.values)
-    where meanings.last != Self.prePreparedLegend {
-      meanings.append(Self.prePreparedLegend)
+    let hasPrePrepared: Bool = table.reports.flatMap(\.entries.values).contains {
+      if case .prePrepared = $0 { true } else { false }
     }
+    if hasPrePrepared { meanings.append("(Q) only pre-prepared") }
     return meanings.isEmpty ? nil : [Span(meanings.joined(separator: "   "), .quiet)]
   }
-
-  private static let prePreparedLegend: String = "(Q) only pre-prepared"
 }
 
 extension Scene {

@@ -1,9 +1,9 @@
-internal import Language
-internal import Scenarios
 internal import Cells
 internal import Evidence
 internal import Explanations
+internal import Language
 internal import PBFT
+internal import Scenarios
 internal import Simulation
 
 /// The state of the View change tab.
@@ -106,8 +106,7 @@ extension Model {
 
   /// A copy in flight: of the NEW-VIEW if there is one, and else of a report.
   ///
-  /// One from or to the selected replica
-  /// comes first.
+  /// One from or to the selected replica comes first.
   private func firstPendingDelivery(in table: ViewChangeTable) -> ViewChangeItem? {
     func pending(_ rows: [ViewChangeTable.Row], _ columns: [ViewChangeTable.Column])
       -> ViewChangeItem?
@@ -119,8 +118,8 @@ extension Model {
       }
       return nil
     }
-    return pending(table.results, table.columns.filter { $0.recipient == replica }) ?? pending(
-      table.results, table.columns)
+    let own: [ViewChangeTable.Column] = table.columns.filter { $0.recipient == replica }
+    return pending(table.results, own) ?? pending(table.results, table.columns)
       ?? pending(table.reports.filter { $0.sender == replica }, table.columns)
       ?? pending(table.reports, table.columns)
   }

@@ -128,6 +128,15 @@ import Testing
     try expectGolden(driver.picture(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
+  @Test func `big mode shows the old view as long as a quorum works in it`() throws {
+    var driver = try ScreenDriver("")
+    driver.keys("+ 2 f")
+    #expect(driver.scene.prevailingView == View(0) && driver.words(of: "view").hasPrefix("view"))
+    driver.keys("3 f")
+    #expect(driver.scene.prevailingView == View(1) && driver.words(of: "view").hasPrefix("to view"))
+    driver.expect("new view ●○○")
+  }
+
   static func moment(_ name: String) throws -> ScreenDriver {
     let prepared = "cut COMMIT *>* v0; run 400ms; crash R0"
     let moments = [
@@ -285,6 +294,42 @@ import Testing
       driver.press(.right)
     }
     #expect(seen.received > 3 && seen.coming > 3, "\(seen)")
+  }
+
+  @Test(arguments: ["", "auth=macs", "protocol=vr"])
+  func `a view is given up only when it can no longer start`(_ settings: String) throws {
+    var driver = try ScreenDriver(settings)
+    driver.keys("V 2 f 2 f 3 f 1 f /")
+    #expect(driver.shows("Change to view 1") && driver.shows("│ not sent yet"), "\(driver.text)")
+    #expect(!driver.words(of: "page").contains("✗"), "\(driver.text)")
+    // Without the new primary, or with only two replicas left, view 1 cannot start.
+    for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
+      var further = driver
+      further.keys(keys)
+      further.expect("Change to view 1", "✗")
+      #expect(further.shows("│ not sent") && !further.shows("│ not sent yet"), "\(further.text)")
+    }
+  }
+
+  @Test func `a replica that is changing to an earlier view says so in its row`() throws {
+    var driver = try ScreenDriver("")
+    driver.keys("V 2 f 2 f 3 f")
+    driver.expect("Change to view 2", "R3 not yet changing to view 1")
+  }
+
+  @Test func `with MACs, a VIEW-CHANGE that is held still needs its acknowledgement`() throws {
+    var driver = try ScreenDriver("auth=macs")
+    driver.keys("V 2 f down g")
+    driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
+  }
+
+  @Test func `the smallest screen counts the columns that it hides`() throws {
+    var driver = try ScreenDriver("")
+    driver.keys("V 2 f 3 f down")
+    let text = driver.picture(44, 16).text
+    #expect(
+      text.contains("│ 1 more") && text.contains("not sent") && !text.contains("not sent…"),
+      "\(text)")
   }
 
   @Test func `a message too few, and who is missing`() throws {

@@ -1,0 +1,19 @@
+internal import Cells
+
+/// One row of the View change tab, as pieces of text that can be clicked.
+struct ViewChangeLine {
+  struct Piece {
+    let columns: Range<Int>
+    let spans: [Span]
+    var target: ClickTarget?
+    var isSelected: Bool = false
+    /// The number of the copy whose delivery it shows.
+    var copy: Int?
+  }
+
+  var pieces: [Piece] = []
+
+  init(_ pieces: [Piece] = []) { self.pieces = pieces }
+
+  init(text spans: [Span], width: Int) { pieces = [Piece(columns: 0..<width, spans: spans)] }
+}
