@@ -1,6 +1,7 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
-.PHONY: run test test-one check-exports dist install uninstall bench pictures format lint clean
+.PHONY: run test build-tests test-one check-api check-client check-exports standalone dist install uninstall bench
+.PHONY: pictures format lint clean
 
 # `make run` is tuned for a short first build; Package.swift says which modules it optimises.
 QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope \
@@ -27,10 +28,12 @@ run:
 	@$(QUICK_BUILD)
 	@exec .build/release/pbftscope
 
-test:
+build-tests:
 	@.ci/set-up swift ncurses sodium tmux
 	@echo "pbftscope: building all tests; the first time this takes a few minutes …"
 	@PBFTSCOPE_BUILD=test swift build $(TEST_OPTIONS) --build-tests
+
+test: build-tests
 	@echo "pbftscope: running the module tests …"
 	@$(TEST) --skip '$(TERMINAL_TESTS)'
 	@echo "pbftscope: running the tests in a real terminal …"
@@ -46,9 +49,14 @@ test-one:
 	@swift build --product pbftscopePackageTests
 	@SWIFT_BACKTRACE=interactive=no swift test --skip-build --disable-xctest --filter "$${FILTER:-.}"
 
-# Has each export format read by its real reader, and installs those readers.
-check-exports:
-	@.ci/check-exports
+# Each of these scripts says what it checks, and installs what it needs.
+check-api check-client check-exports:
+	@.ci/$@
+
+# Builds the standalone program, which is fully optimised.
+standalone:
+	@.ci/set-up swift ncurses sodium
+	@.ci/package build
 
 # Builds a standalone program and packs it in .build/package.
 dist:
@@ -62,10 +70,7 @@ install:
 uninstall:
 	@.ci/package uninstall "$(PREFIX)"
 
-# Benchmarks the standalone program, which is fully optimised.
-bench:
-	@.ci/set-up swift ncurses sodium
-	@.ci/package build
+bench: standalone
 	@.build/package/build/release/pbftscope bench
 
 # Redraws the screenshots, the figure and the animation in demos/pictures.
