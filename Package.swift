@@ -136,7 +136,7 @@ let package = Package(
     // Embeds the demos and the files of the exported web page.
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
     .testTarget(
-      name: "ReplicationTests", dependencies: ["Replication"], swiftSettings: common),
+      name: "ReplicationTests", dependencies: ["Replication", "CSodium"], swiftSettings: common),
     .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: common),
     .testTarget(
       name: "SimulationTests",

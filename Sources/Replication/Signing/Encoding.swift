@@ -1,5 +1,3 @@
-internal import CSodium
-
 /// The canonical bytes of protocol values: what is digested and signed.
 ///
 /// Every value starts with a tag of its own, so that no two kinds of message ever have the same bytes;
@@ -42,16 +40,7 @@ public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   /// The digest of these bytes.
   public init(of bytes: [UInt8]) {
-    var words = (UInt64(), UInt64(), UInt64(), UInt64())
-    withUnsafeMutablePointer(to: &words) {
-      $0.withMemoryRebound(to: UInt8.self, capacity: 32) { hash in
-        _ = crypto_hash_sha256(hash, bytes, UInt64(bytes.count))
-      }
-    }
-    first = UInt64(bigEndian: words.0)
-    second = UInt64(bigEndian: words.1)
-    third = UInt64(bigEndian: words.2)
-    fourth = UInt64(bigEndian: words.3)
+    (first, second, third, fourth) = Sodium.shared.sha256(bytes)
   }
 
   public init(of encoder: Encoder) { self.init(of: encoder.bytes) }

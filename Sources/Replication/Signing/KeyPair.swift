@@ -1,5 +1,3 @@
-internal import CSodium
-
 /// An Ed25519 key pair (RFC 8032): the same seed gives the same keys, and the same bytes the same signature.
 struct KeyPair: Sendable {
   /// The 32 bytes that everybody may know.
@@ -9,26 +7,18 @@ struct KeyPair: Sendable {
 
   /// The pair that grows from 32 bytes; any 32 will do.
   init(seed: [UInt8]) {
-    precondition(seed.count == Int(crypto_sign_ed25519_SEEDBYTES), "a seed has 32 bytes")
-    var publicKey = [UInt8](repeating: 0, count: Int(crypto_sign_ed25519_PUBLICKEYBYTES))
-    var secretKey = [UInt8](repeating: 0, count: Int(crypto_sign_ed25519_SECRETKEYBYTES))
-    crypto_sign_ed25519_seed_keypair(&publicKey, &secretKey, seed)
-    (self.publicKey, self.secretKey) = (publicKey, secretKey)
+    (publicKey, secretKey) = Sodium.shared.keyPair(seed: seed)
   }
 
   /// The 64 bytes of the signature over these bytes.
   func signature(over content: [UInt8]) -> [UInt8] {
-    var signature = [UInt8](repeating: 0, count: Int(crypto_sign_ed25519_BYTES))
-    crypto_sign_ed25519_detached(&signature, nil, content, UInt64(content.count), secretKey)
-    return signature
+    Sodium.shared.signature(over: content, secretKey: secretKey)
   }
 
   /// Whether these are the bytes of a signature over the content under the public key.
   static func verifies(_ signature: [UInt8], over content: [UInt8], under publicKey: [UInt8])
     -> Bool
   {
-    signature.count == Int(crypto_sign_ed25519_BYTES)
-      && crypto_sign_ed25519_verify_detached(
-        signature, content, UInt64(content.count), publicKey) == 0
+    Sodium.shared.verifies(signature: signature, over: content, publicKey: publicKey)
   }
 }

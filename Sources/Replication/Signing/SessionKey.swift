@@ -1,5 +1,3 @@
-internal import CSodium
-
 /// Identifies the secret key that one sender shares with one receiver.
 struct SessionKeyName: Hashable, Sendable {
   /// The sender, and the epoch if the message belongs to one.
@@ -20,21 +18,15 @@ struct SessionKey: Sendable {
 
   /// Derives the key from a simulation's master key of 32 bytes.
   init(_ name: SessionKeyName, from master: [UInt8]) {
-    precondition(master.count == Int(crypto_kdf_blake2b_KEYBYTES), "a master key has 32 bytes")
-    var bytes: [UInt8] = [UInt8](repeating: 0, count: Int(crypto_auth_hmacsha512256_KEYBYTES))
-    crypto_kdf_derive_from_key(&bytes, bytes.count, name.identifier, "pbft-mac", master)
-    self.bytes = bytes
+    bytes = Sodium.shared.macKey(name.identifier, from: master)
   }
 
   func mac(over content: [UInt8]) -> [UInt8] {
-    var tag: [UInt8] = [UInt8](repeating: 0, count: Int(crypto_auth_hmacsha512256_BYTES))
-    crypto_auth(&tag, content, UInt64(content.count), bytes)
-    return tag
+    Sodium.shared.mac(over: content, key: bytes)
   }
 
   func verifies(_ tag: [UInt8], over content: [UInt8]) -> Bool {
-    tag.count == Int(crypto_auth_hmacsha512256_BYTES)
-      && crypto_auth_verify(tag, content, UInt64(content.count), bytes) == 0
+    Sodium.shared.verifies(mac: tag, over: content, key: bytes)
   }
 }
 

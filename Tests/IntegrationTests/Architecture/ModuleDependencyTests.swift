@@ -111,6 +111,13 @@ import Testing
     }
   }
 
+  @Test func `only the file that initialises libsodium imports it`() throws {
+    let files = try RepositoryFiles.swiftFiles(in: "Sources/Replication").filter {
+      try RepositoryFiles.imports(of: $0).contains("CSodium")
+    }
+    #expect(files == ["Sources/Replication/Signing/Sodium.swift"])
+  }
+
   @Test func `file names are unique`() throws {
     var places: [Substring: String] = [:]
     for file in try RepositoryFiles.swiftFiles(in: "Sources")
