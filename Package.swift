@@ -132,7 +132,9 @@ let package = Package(
         "Teaching", "Export", "Cells", "Screens", "Publishing", "Terminal", "Platform",
         argumentParser,
       ],
-      swiftSettings: executable, plugins: ["EmbedFiles"]),
+      // SwiftPM plans a build again only if a target's folder changes. With this link in the folder,
+      // it notices a new or removed demo.
+      exclude: ["demos"], swiftSettings: executable, plugins: ["EmbedFiles"]),
     // Embeds the demos and the files of the exported web page.
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
     .testTarget(
