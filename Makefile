@@ -3,10 +3,6 @@
 .PHONY: run test build-tests test-one check-api check-client check-exports standalone dist install uninstall bench
 .PHONY: pictures format lint clean
 
-# `make run` is tuned for a short first build; Package.swift says which modules it optimises.
-QUICK_BUILD = PBFTSCOPE_BUILD=run swift build -c release --product pbftscope \
-  -debug-info-format none
-
 # Tests build in their own folder, because their flags differ from those of `swift build`.
 TEST_OPTIONS = --scratch-path .build-test -debug-info-format none
 TEST = PBFTSCOPE_BUILD=test SWIFT_BACKTRACE=interactive=no \
@@ -24,8 +20,7 @@ WEB_FILES = --config-path=.ci/biome.json $(wildcard Sources/*/Assets/*.css Sourc
 
 run:
 	@.ci/set-up swift ncurses sodium
-	@[ -x .build/release/pbftscope ] || echo "pbftscope: building; the first time this takes about two minutes …"
-	@$(QUICK_BUILD)
+	@.ci/build
 	@exec .build/release/pbftscope
 
 build-tests:
@@ -76,7 +71,7 @@ bench: standalone
 # Redraws the screenshots, the figure and the animation in demos/pictures.
 pictures:
 	@.ci/set-up swift ncurses sodium
-	@$(QUICK_BUILD)
+	@.ci/build
 	@grep -v '^#' demos/pictures/list | while read -r name arguments; do \
 	  echo "demos/pictures/$$name.svg"; \
 	  case $$arguments in "export "*) ;; *) arguments="shot $$arguments" ;; esac; \
