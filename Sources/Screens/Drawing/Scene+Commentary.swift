@@ -11,16 +11,16 @@ extension Scene {
 
   func commentaryParts(_ bodyLayout: BodyLayout, of shown: Scene) -> [ScreenPart] {
     [
-      ScreenPart("lesson", bodyLayout.lesson) { drawLesson(&$0, bodyLayout.lesson) },
-      ScreenPart("next", bodyLayout.next) {
+      ScreenPart("lesson", bodyLayout.lesson) { [self] in drawLesson(&$0, bodyLayout.lesson) },
+      ScreenPart("next", bodyLayout.next) { [self] in
         guard bodyLayout.next.rows > 0 else { return }
         let texts: [String] = shown.nextEvent(hasHint: shown.hasHintInNextEvent)
         drawNamed(
           &$0, bodyLayout.next, "next",
           [Span(fitting(bodyLayout.next.columns - Self.indent - 2, texts), .quiet)])
       },
-      ScreenPart("watched", bodyLayout.watched) { drawWatched(&$0, bodyLayout.watched) },
-      ScreenPart("commentary", bodyLayout.commentary) {
+      ScreenPart("watched", bodyLayout.watched) { [self] in drawWatched(&$0, bodyLayout.watched) },
+      ScreenPart("commentary", bodyLayout.commentary) { [self] in
         let region: Region = bodyLayout.commentary.inset(horizontally: 1)
         let lines: [[Span]] = shown.commentary(region.size)
         put(&$0, lines, in: region.split(bottom: lines.count).bottom)

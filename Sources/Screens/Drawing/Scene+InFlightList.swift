@@ -21,7 +21,7 @@ extension Scene {
           }
           .map { .message($0.envelope.id) }
         }
-      ) { drawInFlight(&$0, region) }
+      ) { [self] in drawInFlight(&$0, region) }
     ]
   }
 

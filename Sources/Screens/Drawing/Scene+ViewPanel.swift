@@ -23,7 +23,7 @@ extension Scene {
   }
 
   func viewPanel(_ view: View, _ region: Region) -> ScreenPart {
-    ScreenPart("view", region) { buffer in
+    ScreenPart("view", region) { [self] buffer in
       let digits: BlockLetters = BlockLetters(view.name)
       let area: Region = region.centred(
         Size(columns: region.columns, rows: BlockLetters.height + 2))

@@ -6,13 +6,15 @@ internal import Simulation
 
 /// The drawing context of one frame: the model, and values derived from it that all parts of the
 /// screen read.
-struct Scene {
+///
+/// It is an immutable class, so that the parts share the model instead of copying it.
+final class Scene {
   let model: Model
   let world: World
   /// The world one step before; at the beginning the same, so that nothing is new.
   let before: World
   let glyphs: Glyphs
-  var formatter: EventFormatter
+  let formatter: EventFormatter
   let inFlight: [Envelope]
   let pendingTimers: [PendingTimer]
   let pendingTimersBefore: [PendingTimer]
@@ -22,15 +24,18 @@ struct Scene {
   /// The instant on the screen, which lies between two events while something moves.
   let now: Instant
 
-  init(_ model: Model) {
+  /// Creates a scene that names digests by `letters`, if given, instead of in its own order.
+  init(_ model: Model, letters: DigestList? = nil) {
     self.model = model
     world = model.world
     before = model.before ?? model.world
     glyphs = model.glyphs
-    formatter = EventFormatter(world, rounds: true)
+    var formatter: EventFormatter = EventFormatter(world, rounds: true)
+    if let letters { formatter.digests = letters }
+    self.formatter = formatter
     inFlight = world.inFlight
     pendingTimers = world.pendingTimers
-    pendingTimersBefore = model.before?.pendingTimers ?? pendingTimers
+    pendingTimersBefore = before.pendingTimers
     (net, linkConditions) = (NetworkSummary(world), world.linkConditions)
     now = model.shownInstant ?? world.now
   }

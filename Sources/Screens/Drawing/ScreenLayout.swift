@@ -49,7 +49,7 @@ extension Scene {
           scene.tabTitleRegions(layout.tabBar).first { $0.region.contains(position) }
             .map { .action(.showTab($0.page)) }
         }
-      ) { drawTabBar(&$0, layout.tabBar) },
+      ) { [self] in drawTabBar(&$0, layout.tabBar) },
       ScreenPart(
         "timeline", layout.timeline,
         click: { scene, position in
@@ -57,14 +57,14 @@ extension Scene {
           return bar.contains(position)
             ? .moment(scene.timelineBar(bar).step(at: position.x - bar.x)) : nil
         }
-      ) { drawTimeline(&$0, layout.timeline) },
+      ) { [self] in drawTimeline(&$0, layout.timeline) },
       ScreenPart(
         "footer", layout.footer,
         click: { scene, position in
           scene.hintPlaces(layout.footer).first { $0.region.contains(position) }
             .map { .action($0.action) }
         }
-      ) { drawFooter(&$0, layout.footer) },
+      ) { [self] in drawFooter(&$0, layout.footer) },
     ]
   }
 }

@@ -51,7 +51,7 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   guard model.hasRoom(in: size) else { return [] }
   // The lesson, branches and the line of time are those of the world that all pages show.
   let frame = Scene(model)
-  let scene = model.inOpenedWorld.map(Scene.init) ?? frame
+  let scene = model.inOpenedWorld.map { Scene($0) } ?? frame
   let layout = ScreenLayout(size)
   let bodyLayout = frame.bodyLayout(layout.body)
   let above = bodyLayout.above

@@ -27,6 +27,7 @@ package struct TypedFilter: Hashable, Sendable {
 
   /// Whether each typed word begins a word of the text.
   func matches(_ other: String) -> Bool {
+    if isEmpty { return true }
     let words: [Substring] = Self.words(other)
     return Self.words(text).allSatisfy { typed in words.contains { $0.hasPrefix(typed) } }
   }

@@ -10,7 +10,7 @@ package struct Model: Sendable {
   /// What happened and what could have.
   package internal(set) var history: History
   /// The world one step before the present moment, on the way that led here; nil at the beginning.
-  package internal(set) var before: World?
+  @CopyOnWrite package internal(set) var before: World?
   /// Where the world opened: the lasting number of the branch that has the step, and the step.
   let opened: (branch: Int, step: Int)
   /// The page with its words, if one is open.
@@ -36,7 +36,7 @@ package struct Model: Sendable {
   var logScroll: LogScroll?
   package internal(set) var startTab = StartTabState()
   /// Questions about this moment, while they are asked.
-  var quizSession: QuizSession?
+  @CopyOnWrite var quizSession: QuizSession?
   /// The tour for new users.
   package internal(set) var tour: Tour?
   /// Only the pane that has the focus is shown.
@@ -44,7 +44,7 @@ package struct Model: Sendable {
   /// The user wants fewer things, larger; see ``isBig`` for screens that have room for nothing else.
   package internal(set) var isLarge = false
   /// The last question of the window of reasons, while it is open, and its answer.
-  var answered: (question: WhyQuestion, answer: WhyAnswer)?
+  @CopyOnWrite var answered: (question: WhyQuestion, answer: WhyAnswer)?
   /// STATUS messages and what answers them are one line wherever they follow one another.
   package internal(set) var foldsStatus = true
   /// Messages and timer bars move between events.
@@ -87,7 +87,7 @@ package struct Model: Sendable {
   /// What has been violated, while the window of invariants is open.
   var violations = EventArchive(of: .violations)
   /// What the window of comparison shows.
-  var compared: Comparison?
+  @CopyOnWrite var compared: Comparison?
 
   /// Which way time moves by itself; nil while it is paused.
   package internal(set) var run: PlaybackDirection?
@@ -95,7 +95,7 @@ package struct Model: Sendable {
   package internal(set) var prompt = Prompt()
   var undoLog: UndoLog = UndoLog()
   /// What is done piece by piece, while it lasts.
-  var work: PendingWork?
+  @CopyOnWrite var work: PendingWork?
   /// The `search` or `needed` command in progress.
   var search: SearchWork?
   /// The lines that were pasted, until all are done.
@@ -132,11 +132,11 @@ package struct Model: Sendable {
     glyphs: Glyphs = .unicode
   ) {
     self.history = history
-    before = Self.world(before: history)
     opened = (history.branches[history.owner(of: history.step)].id, history.step)
     self.lesson = lesson
     self.theme = theme
     self.glyphs = glyphs
+    before = Self.world(before: history)
     // Who names several worlds wants to see them together.
     if comparesProtocols { tab = .compare }
   }

@@ -8,7 +8,8 @@ internal import Simulation
 ///
 /// It works on copies, so stopping it at any time leaves the history as it was.
 struct SearchWork: Sendable {
-  private enum Stage: Sendable {
+  /// Indirect, because each stage holds several worlds that every copy of the model would include.
+  private indirect enum Stage: Sendable {
     case searching(AttackSearch, SearchLimits)
     case reducing(NeededFaults)
     case retracting(Retraction)

@@ -27,7 +27,12 @@ package struct Tab: Sendable, CaseIterable {
   package var title: String { definition.title }
 
   /// The key that opens the tab.
-  package var letter: Character { word.uppercased().first ?? "?" }
+  package var letter: Character { Self.letters[self] ?? "?" }
+
+  /// Computed once, because the tab bar needs each letter several times in every frame.
+  private static let letters: [Tab: Character] = allCases.reduce(into: [:]) {
+    $0[$1] = $1.word.uppercased().first
+  }
 }
 
 extension Tab: Hashable {

@@ -1,13 +1,17 @@
-/// A box whose value is shared between copies until one of them changes it.
-struct CopyOnWrite<Value: Sendable>: Sendable {
-  /// A list of one: a list is a reference until it is written to.
-  private var list: [Value]
+/// Stores a large value on the heap, where copies share it until one of them changes it.
+///
+/// A struct is copied field by field, and an unoptimised build repeats that code in every file that
+/// uses the struct. Wrapping its large fields shortens both the copy and the build.
+@propertyWrapper
+package struct CopyOnWrite<Value: Sendable>: Sendable {
+  /// An array of one element, which provides the sharing.
+  private var storage: [Value]
 
-  init(_ value: Value) { list = [value] }
+  package init(wrappedValue: Value) { storage = [wrappedValue] }
 
-  var value: Value {
-    @inline(__always) _read { yield list[0] }
-    @inline(__always) _modify { yield &list[0] }
+  package var wrappedValue: Value {
+    @inline(__always) _read { yield storage[0] }
+    @inline(__always) _modify { yield &storage[0] }
   }
 }
 

@@ -40,13 +40,13 @@ struct RunRecord: Equatable, Sendable {
 
 extension World {
   var runRecord: RunRecord {
-    @inline(__always) _read { yield sharedRunRecord.value }
-    @inline(__always) _modify { yield &sharedRunRecord.value }
+    @inline(__always) _read { yield sharedRunRecord.wrappedValue }
+    @inline(__always) _modify { yield &sharedRunRecord.wrappedValue }
   }
 
   var invariantChecker: InvariantChecker {
-    @inline(__always) _read { yield sharedRunRecord.value.invariantChecker }
-    @inline(__always) _modify { yield &sharedRunRecord.value.invariantChecker }
+    @inline(__always) _read { yield sharedRunRecord.wrappedValue.invariantChecker }
+    @inline(__always) _modify { yield &sharedRunRecord.wrappedValue.invariantChecker }
   }
 
   /// The digests in order of their first PRE-PREPARE: A, B, ….

@@ -113,7 +113,7 @@ public struct World: Sendable {
       replicaCount: machines.count, clientCount: clients.count,
       hasAdministrator: settings.isReconfigurable)
     randomStreams = RandomStreams(seed: configuration.seed)
-    sharedRunRecord = CopyOnWrite(RunRecord(configuration, observing: records))
+    sharedRunRecord = CopyOnWrite(wrappedValue: RunRecord(configuration, observing: records))
     crashed = Array(repeating: false, count: machines.count)
     disks = Array(repeating: StableStorage(), count: machines.count)
     activeFaults = Array(repeating: [], count: machines.count)

@@ -56,11 +56,13 @@ extension Scene {
       places.cards.isEmpty
       ? replicaRowParts(places.replicas, discussedSequence)
       : cards(in: places.cards).map { card in
-        ScreenPart("\(card.id)", card.region, click: { $0.target(at: $1, in: card) }) {
+        ScreenPart("\(card.id)", card.region, click: { $0.target(at: $1, in: card) }) { [self] in
           draw(&$0, card)
         }
       }
-    return replicas + [ScreenPart("clients", places.clients) { drawClients(&$0, places.clients) }]
+    return replicas + [
+      ScreenPart("clients", places.clients) { [self] in drawClients(&$0, places.clients) }
+    ]
       + pictureParts(places.pictures) + inFlightListParts(bodyLayout)
   }
 
@@ -86,11 +88,11 @@ extension Scene {
     let perBlock: Int = (ids.count + blocks.count - 1) / blocks.count
     let table: Table = replicaTable(n, width: blocks.last?.columns ?? 0)
     return blocks.map { block in
-      ScreenPart("heading", block.row(0)) { put(&$0, [table.heading], in: block.row(0)) }
+      ScreenPart("heading", block.row(0)) { [self] in put(&$0, [table.heading], in: block.row(0)) }
     }
       + ids.map { id in
         let row: Region = blocks[id.index / perBlock].row(1 + id.index % perBlock)
-        return ScreenPart("\(id)", row, click: { _, _ in .replica(id) }) {
+        return ScreenPart("\(id)", row, click: { _, _ in .replica(id) }) { [self] in
           put(&$0, [table.row(id.index)], in: row)
         }
       }

@@ -36,12 +36,12 @@ extension Scene {
     let room: Size = cards[cards.count - 1].inset(by: 1).size
     return [
       viewPanel(view, panel),
-      ScreenPart("number", heading) {
+      ScreenPart("number", heading) { [self] in
         put(&$0, [bigHeading(n, width: heading.columns)], in: heading)
       },
     ]
       + zip(ids, cards).map { id, card in
-        ScreenPart("\(id)", card, click: { _, _ in .replica(id) }) { buffer in
+        ScreenPart("\(id)", card, click: { _, _ in .replica(id) }) { [self] buffer in
           drawReplicaFrame(&buffer, card, id, foot: linkLabel(id, width: room.columns)) {
             drawBigCard(&$0, $1.centred(room), id, n)
           }

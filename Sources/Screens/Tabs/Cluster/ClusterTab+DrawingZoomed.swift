@@ -10,13 +10,14 @@ extension Scene {
   func zoomParts(_ rest: Region) -> [ScreenPart] {
     guard model.focus == .replicas else {
       return [
-        ScreenPart("messages", rest, click: { $0.messageRow(at: $1, rest) }) {
+        ScreenPart("messages", rest, click: { $0.messageRow(at: $1, rest) }) { [self] in
           drawMessageTable(&$0, rest)
         }
       ]
     }
     return [
-      ScreenPart("\(model.replica)", rest, click: { _, _ in .replica(model.replica) }) {
+      ScreenPart("\(model.replica)", rest, click: { [self] _, _ in .replica(model.replica) }) {
+        [self] in
         drawZoomed(&$0, rest, model.replica)
       }
     ]
@@ -55,9 +56,9 @@ extension Scene {
     let links = net.labels(of: replica).prefix(1).map {
       [Span("links".left(9), .label), Span($0, Style(.notice))]
     }
-    let status =
-      [summary] + otherQuorums(replica, width: left.columns).map { [$0] } + links
-      + (isWide ? holdings.prefix(1) : holdings[...])
+    var status: [[Span]] = [summary] + otherQuorums(replica, width: left.columns).map { [$0] }
+    status += links
+    status += isWide ? holdings.prefix(1) : holdings[...]
     let least = isWide ? 0 : min(6, left.rows / 3)
     let told = Array(status.prefix(max(left.rows - least - 2, 1)))
     let rest = left.split(top: told.count).rest

@@ -19,7 +19,7 @@ extension Scene {
       ScreenPart(
         scenes[place].world.protocolName, region,
         click: { _, _ in .action(.onTab(CompareAction.choose(place))) }
-      ) {
+      ) { [self] in
         scenes[place].drawColumn(
           &$0, region, besideColumn(scenes[place], place, rows: 0), conflict,
           isChosen: place == model.compareTab.choice)
@@ -39,16 +39,10 @@ extension Scene {
     for digest in model.compareTab.mirroredSimulations.flatMap({ $0.world.letters.suffix(26) }) {
       letters.insert(digest)
     }
-    return
-      ([self]
-      + model.compareTab.mirroredSimulations.indices.map {
-        Scene(model.showing(mirroredSimulation: $0))
-      })
-      .map { scene in
-        var scene: Scene = scene
-        scene.formatter.digests = letters
-        return scene
-      }
+    let others: [Model] = model.compareTab.mirroredSimulations.indices.map {
+      model.showing(mirroredSimulation: $0)
+    }
+    return ([model] + others).map { Scene($0, letters: letters) }
   }
 
   private func besideColumn(_ scene: Scene, _ place: Int, rows: Int) -> TextTable {

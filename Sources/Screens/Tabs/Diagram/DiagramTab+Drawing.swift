@@ -55,7 +55,7 @@ extension Scene {
     }
     return ScreenPart(
       name, region,
-      click: { _, position in
+      click: { [self] _, position in
         let diagram: MessageDiagram = model.shownDiagram
         let places: DiagramLayout = places(diagram)
         let arrow: MessageDiagram.Arrow? = diagram.arrows.last {
@@ -68,7 +68,7 @@ extension Scene {
         return world.machines.first { places.y(.replica($0)) == position.y }.map(
           ClickTarget.replica)
       }
-    ) { buffer in
+    ) { [self] buffer in
       let diagram: MessageDiagram = model.shownDiagram
       let places: DiagramLayout = places(diagram)
       drawDiagram(&buffer, diagram, places)

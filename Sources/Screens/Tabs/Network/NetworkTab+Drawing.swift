@@ -7,7 +7,7 @@ internal import Simulation
 /// Draws the network, and finds what a click means.
 extension Scene {
   func networkPart(_ name: String, _ region: Region) -> ScreenPart {
-    ScreenPart(name, region, click: { $0.networkTarget(at: $1, region) }) { buffer in
+    ScreenPart(name, region, click: { $0.networkTarget(at: $1, region) }) { [self] buffer in
       let picture: NetworkPicture = networkPicture(region)
       for edge in shownLinks(picture) {
         drawLink(&buffer, edge, picture.faults[edge.pair]?.condition)

@@ -22,8 +22,6 @@ struct QuorumSection {
 /// What the page Quorums is made of.
 struct QuorumsContent {
   let table: QuorumTable
-  /// The same one step before; what differs is marked.
-  let then: QuorumTable
   let proposals: [VoteRow]
   let parts: [QuorumSection]
   let replies: [VoteRow]
@@ -77,18 +75,14 @@ extension Scene {
   var quorumsContent: QuorumsContent {
     let number = model.shownNumber
     let strays = model.quorums.strays
-    var (table, then) = (
-      QuorumTable(number, in: world, recalling: strays),
-      QuorumTable(number, in: before, recalling: strays)
-    )
+    var table = QuorumTable(number, in: world, recalling: strays)
     if table.isDiscarded {
       // What proves the checkpoint is all that is left.
       let stable = world.pbftReplicas.map(\.low).min() ?? number
       let replies = table.replies
       table = QuorumTable(max(stable, SequenceNumber(1)), in: world, recalling: strays)
-      then = QuorumTable(max(stable, SequenceNumber(1)), in: before, recalling: strays)
       return QuorumsContent(
-        table: table, then: then, proposals: [], parts: [part(table.checkpoints, table)],
+        table: table, proposals: [], parts: [part(table.checkpoints, table)],
         replies: replies.map { .reply($0.request) })
     }
     let isTaken = table.checkpoints.rows.contains { row in
@@ -97,7 +91,7 @@ extension Scene {
       }
     }
     return QuorumsContent(
-      table: table, then: then,
+      table: table,
       proposals: table.proposals.rows.map { .vote(.prePrepare, $0.sender) },
       parts: [part(table.prepares, table), part(table.commits, table)]
         + (isTaken ? [part(table.checkpoints, table)] : []),

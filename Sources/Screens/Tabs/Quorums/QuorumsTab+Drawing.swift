@@ -10,8 +10,11 @@ extension Scene {
     let places = quorumsLayout(region, content)
     put(&buffer, places.title, in: region.inset(horizontally: 1))
     drawHeading(&buffer, places, content.table)
+    // What differs from the table one step earlier is marked.
+    let then: QuorumTable = QuorumTable(
+      content.table.sequence, in: before, recalling: model.quorums.strays)
     for (row, line) in places.lines.enumerated() {
-      drawLine(&buffer, places, line, y: places.list.y + row, content)
+      drawLine(&buffer, places, line, y: places.list.y + row, content.table, since: then)
     }
     drawMore(&buffer, places, content)
     let voteStatus = voteStatusText(content)
@@ -128,9 +131,8 @@ extension Scene {
 
   private func drawLine(
     _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ line: QuorumLine, y: Int,
-    _ content: QuorumsContent
+    _ table: QuorumTable, since then: QuorumTable
   ) {
-    let (table, then) = (content.table, content.then)
     buffer.put(
       label(line, table, width: places.label - 1), at: Position(x: places.list.x, y: y),
       maxWidth: places.label)

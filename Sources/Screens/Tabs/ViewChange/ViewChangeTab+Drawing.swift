@@ -21,7 +21,7 @@ extension Scene {
     let page: ScreenPart = ScreenPart(
       "page", rest,
       click: { _, position in pieces.last { $0.region.contains(position) }?.piece.target }
-    ) { buffer in
+    ) { [self] buffer in
       for (piece, place) in pieces { put(&buffer, [piece.spans], in: place) }
       for (piece, place) in pieces where piece.isSelected {
         let marked: Region = Region(
