@@ -91,6 +91,14 @@ package struct Cell: Hashable, Sendable {
       place += 1
     }
   }
+
+  /// The same for UTF-8 bytes, which is several times faster.
+  func write(to bytes: inout [UInt8]) {
+    for place in 0..<Self.most {
+      guard let scalar = self[place] else { return }
+      UTF8.encode(scalar) { bytes.append($0) }
+    }
+  }
 }
 
 extension Style {

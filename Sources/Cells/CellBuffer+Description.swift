@@ -1,12 +1,12 @@
 extension CellBuffer {
   /// The rows from top to bottom, without their trailing blanks.
   package var text: String {
-    (0..<size.rows).map { y in
-      var line = String.UnicodeScalarView()
-      for cell in row(y) { cell.write(to: &line) }
-      let end = line.lastIndex { $0 != " " }.map(line.index(after:))
-      return String(line[..<(end ?? line.startIndex)])
+    var bytes: [UInt8] = []
+    for y in 0..<size.rows {
+      if y > 0 { bytes.append(UInt8(ascii: "\n")) }
+      for cell in row(y) { cell.write(to: &bytes) }
+      while bytes.last == UInt8(ascii: " ") { bytes.removeLast() }
     }
-    .joined(separator: "\n")
+    return String(decoding: bytes, as: UTF8.self)
   }
 }

@@ -18,9 +18,8 @@ package struct Segment: Hashable, Sendable {
 
   /// Some of its cells around a fraction of the way, the nearest first.
   package func cells(near fraction: Double, within distance: Double) -> [Position] {
-    let offsets: [Double] = (0...Int(distance * 10)).flatMap {
-      [Double($0) / 10, Double(-$0) / 10]
-    }
+    let tenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
+    let offsets: [Double] = tenths.map { Double($0) / 10 }
     return offsets.map { cell(at: min(max(fraction + $0, 0), 1)) }.reduce(into: []) {
       if !$0.contains($1) { $0.append($1) }
     }

@@ -54,10 +54,12 @@ extension [Span] {
     func isWord(_ index: Int) -> Bool {
       graphemes.indices.contains(index) && !graphemes[index].left.isBlank
     }
-    return [place - 1, place + 1].contains { sign in
-      isWord(sign - 2) && !isWord(sign - 1) && isWord(sign) && !isWord(sign + 1)
-        && isWord(sign + 2) && ["+", "="].contains(graphemes[sign].left.glyph)
+    func isOperator(_ sign: Int) -> Bool {
+      guard isWord(sign - 2), !isWord(sign - 1), isWord(sign), !isWord(sign + 1), isWord(sign + 2)
+      else { return false }
+      return ["+", "="].contains(graphemes[sign].left.glyph)
     }
+    return isOperator(place - 1) || isOperator(place + 1)
   }
 
   /// Whether a line may end between two characters without a blank.
@@ -70,11 +72,13 @@ extension [Span] {
   }
 
   private static func spans(of graphemes: ArraySlice<Grapheme>) -> [Span] {
-    graphemes.reduce(into: []) { spans, grapheme in
-      if spans.last?.style != grapheme.left.style { spans.append(Span("", grapheme.left.style)) }
-      grapheme.left.write(to: &spans[spans.count - 1].text.unicodeScalars)
-      grapheme.right?.write(to: &spans[spans.count - 1].text.unicodeScalars)
+    var runs: [(bytes: [UInt8], style: Style)] = []
+    for grapheme in graphemes {
+      if runs.last?.style != grapheme.left.style { runs.append(([], grapheme.left.style)) }
+      grapheme.left.write(to: &runs[runs.count - 1].bytes)
+      grapheme.right?.write(to: &runs[runs.count - 1].bytes)
     }
+    return runs.map { Span(String(decoding: $0.bytes, as: UTF8.self), $0.style) }
   }
 }
 

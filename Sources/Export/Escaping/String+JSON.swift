@@ -6,6 +6,11 @@ extension String {
   /// Terminal controls and text-direction marks are escaped too, so the result is safe to print.
   func appendQuotedForJSON(to output: inout String) {
     output += "\""
+    defer { output += "\"" }
+    // Most strings need no escapes, and appending them whole is much faster.
+    guard
+      unicodeScalars.contains(where: { $0 < " " || $0 == "\"" || $0 == "\\" || $0.disturbsLine })
+    else { return output += self }
     for scalar in unicodeScalars {
       switch scalar {
       case "\"": output += "\\\""
@@ -18,6 +23,5 @@ extension String {
       default: output.unicodeScalars.append(scalar)
       }
     }
-    output += "\""
   }
 }

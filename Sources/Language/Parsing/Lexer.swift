@@ -232,7 +232,7 @@ struct Lexer {
 
   /// Whether the scalar belongs to no text: a control character other than a tab.
   static func isControl(_ scalar: Unicode.Scalar) -> Bool {
-    scalar != "\t" && (scalar.value < 0x20 || (0x7f...0x9f).contains(scalar.value))
+    scalar != "\t" && (scalar.value < 0x20 || (scalar.value >= 0x7f && scalar.value <= 0x9f))
   }
 
   private func unprintable(_ scalar: Unicode.Scalar) -> LanguageError {

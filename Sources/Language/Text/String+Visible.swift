@@ -4,7 +4,8 @@ extension Unicode.Scalar {
   ///
   /// A tab is none of them.
   package var disturbsLine: Bool {
-    switch value {
+    if value >= 0x20, value < 0x7f { return false }
+    return switch value {
     case 0x09: false
     case ..<0x20, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069: true
     default: false

@@ -2,15 +2,14 @@
 package enum Typography {
   /// Whether a scalar separates words: a tab or any kind of space.
   static func isSpace(_ scalar: Unicode.Scalar) -> Bool {
-    switch scalar.value {
-    case ..<0xA0: scalar == " " || scalar == "\t"
-    default: scalar.properties.generalCategory == .spaceSeparator
-    }
+    scalar.value < 0xA0
+      ? scalar == " " || scalar == "\t" : scalar.properties.generalCategory == .spaceSeparator
   }
 
   /// Whether a scalar has no width and no meaning before or after a word.
   static func isInvisible(_ scalar: Unicode.Scalar) -> Bool {
-    switch scalar.value {
+    if scalar.isASCII { return false }
+    return switch scalar.value {
     case 0xAD, 0x200B, 0x200E, 0x200F, 0x202A...0x202C, 0x2060, 0xFEFF: true
     default: false
     }

@@ -147,7 +147,9 @@ struct EventQueue: Sendable {
 
   /// The keys of everything pending, in the order in which it will happen; held messages last, in the order
   /// in which they were sent.
-  private var keys: [EventQueueKey] {
+  private var keys: [EventQueueKey] { unorderedKeys.sorted() }
+
+  private var unorderedKeys: [EventQueueKey] {
     var keys: [EventQueueKey] = []
     keys.reserveCapacity(count)
     for place in timers.indices where timers[place].ticket != 0 {
@@ -158,7 +160,6 @@ struct EventQueue: Sendable {
       keys.append(
         EventQueueKey(due: due, ticket: messages.ticket(at: place), place: timers.count + place))
     }
-    keys.sort()
     return keys
   }
 
@@ -174,7 +175,11 @@ struct EventQueue: Sendable {
   }
 
   /// What happens next, without taking it out.
-  var first: PendingEvent? { all.first { $0.pending.due != nil }?.pending }
+  var first: PendingEvent? {
+    guard let key = unorderedKeys.min(), let event = pending(at: key.place), event.due != nil
+    else { return nil }
+    return event
+  }
 }
 
 extension EventQueue: Equatable {

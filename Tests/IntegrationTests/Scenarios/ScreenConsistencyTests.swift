@@ -105,7 +105,8 @@ private struct ConsistencyCheck {
 
   /// The number behind a formula is that of the cluster, whatever the rules make of it.
   private func formulas(_ line: String) -> [String] {
-    line.matches(of: formula).compactMap { match in
+    guard line.contains("=") else { return [] }
+    return line.matches(of: formula).compactMap { match in
       let formula = match.output.1.filter { $0 != " " }
       let right = ["2f+1": 2 * f + 1, "f+1": f + 1, "2f": 2 * f][formula]
       return Int(match.output.2) == right ? nil : "\(match.output.0) in a cluster of f = \(f)"
@@ -114,7 +115,7 @@ private struct ConsistencyCheck {
 
   /// Who is said to run no view-change timer has no alarm, and where nothing is said to wait nothing does.
   private func timers(_ line: String) -> [String] {
-    guard
+    guard line.contains("timer"),
       let match = line.firstMatch(of: noTimer) ?? line.firstMatch(of: stoppedTimer),
       let own = world.replicas.first(where: { $0.id.description == match.output.1 })
     else { return [] }
@@ -136,7 +137,7 @@ private struct ConsistencyCheck {
   /// What is called off is off, and nobody is said to do what only a rule that is off asks for.
   private func switches(_ line: String) -> [String] {
     var wrong: [String] = []
-    for match in line.matches(of: ruleOff) {
+    for match in line.contains(" is disabled") ? line.matches(of: ruleOff) : [] {
       guard let rule = Rule(name: String(match.output.1)) else { continue }
       if !world.rulesOff.contains(rule) { wrong.append("\(rule.name) is on") }
     }

@@ -86,7 +86,7 @@ import Testing
   /// Rows with an ellipsis though there is room behind it.
   private func cutShort(_ picture: CellBuffer) -> [String] {
     let cut = "…" + String(repeating: " ", count: 9)
-    return picture.lines(of: picture.region).filter { $0.contains(cut) }
+    return picture.lines(of: picture.region).filter { $0.contains("…") && $0.contains(cut) }
   }
 
   /// What the world has and the page does not show, though a large screen has room for it.

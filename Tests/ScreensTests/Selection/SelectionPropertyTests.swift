@@ -59,10 +59,10 @@ import Testing
     func note(_ driver: ScreenDriver) {
       guard driver.model.tab == start.model.tab, driver.model.overlay == nil,
         driver.model.history.step == start.model.history.step,
-        found[driver.model.selection] == nil
+        case let selection = driver.model.selection, found[selection] == nil
       else { return }
-      found[driver.model.selection] = driver
-      order.append(driver.model.selection)
+      found[selection] = driver
+      order.append(selection)
     }
     for key in [Key.down, .up, .tab, .character("/")] {
       var driver = start
