@@ -5,7 +5,7 @@ internal import Platform
 
 @main
 struct PBFTScope: ParsableCommand {
-  static let version = "0.1"
+  static let version: String = "0.4"
 
   /// The version, the commit that it was built from, and the versions of what it writes.
   static let fullVersion =

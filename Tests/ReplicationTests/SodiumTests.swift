@@ -4,7 +4,7 @@ import Testing
 
 @testable import Replication
 
-/// Each test runs in a new process. `sodium_init()` returns 1 if it has been called before.
+/// Each test runs in a new process, where `sodium_init()` returns 1 if it has been called before.
 @Suite struct `Initialising libsodium` {
   @Test func `happens when several threads compute their first digest`() async {
     await #expect(processExitsWith: .success) {

@@ -63,7 +63,7 @@ package enum Trace {
     if configuration.timerSpread != 5 {
       fields.append(("timerSpread", .number(configuration.timerSpread)))
     }
-    if let release = settings.compatibility { fields.append(("compat", .string(release.rawValue))) }
+    if let release = settings.compatibility { fields.append(("compat", .string(release.commit))) }
     if settings.spare > 0 { fields.append(("spare", .number(settings.spare))) }
     if let idle = settings.idleInterval {
       fields.append((settings.heartbeat == nil ? "idle" : "heartbeat", .number(idle.microseconds)))

@@ -51,7 +51,7 @@ extension Parser {
         at: token)
     }
     let program = try text(
-      "the program version in quotation marks, such as \"0.1\"", longest: longestVersion)
+      "the program version in quotation marks, such as \"0.4\"", longest: longestVersion)
     var engine: Int?
     if version > 1 {
       if !take("engine") { throw unexpected("engine \(engineRevision)", among: ["engine"]) }

@@ -159,11 +159,11 @@ extension Parser {
     throw unexpected("\(one) or \(other)", among: [one, other])
   }
 
-  /// The value of `compat=`; release 4009fe6 had only PBFT.
+  /// The value of `compat=`; release 0.1 had only PBFT.
   private mutating func release(having known: ReplicationProtocol) throws(LanguageError) -> Release?
   {
     let releases: [Release] = known == .pbft ? Release.allCases : [.second, .third]
-    for release in releases where take(release.rawValue) { return release }
+    for release in releases where take(release.rawValue) || take(release.commit) { return release }
     if take("off") { return nil }
     let names: [String] = releases.map(\.rawValue)
     throw unexpected(names.joined(separator: ", ") + " or off", among: names + ["off"])

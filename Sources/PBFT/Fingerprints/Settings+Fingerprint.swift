@@ -27,8 +27,10 @@ extension Settings: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
-    // Release 07f9d94 hashed nothing here, and its sessions are checked against this hash.
-    if compatibility == .first, !fingerprint.usesFirstLayout { fingerprint.combine("4009fe6") }
+    // Release 0.2 hashed nothing here, and its sessions are checked against this hash.
+    if compatibility == .first, !fingerprint.usesFirstLayout {
+      fingerprint.combine(Release.first.commit)
+    }
     if spare > 0 { fingerprint.combine(spare) }
     if outstanding > 1 { fingerprint.combine(outstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }

@@ -1,7 +1,7 @@
 extension StableStorage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isActive, viewChange, newView)
-    // Sessions of release 07f9d94 were hashed with a constant here.
+    // Sessions of release 0.2 were hashed with a constant here.
     fingerprint.combine(fingerprint.usesFirstLayout ? lastExecutionView : View(0))
     fingerprint.combine(stable, checkpoints, entries)
     if !epochs.isEmpty { fingerprint.combine(epochs) }

@@ -2,9 +2,18 @@
 ///
 /// It affects timers and catching up. It never restores a safety defect.
 package enum Release: String, Hashable, Sendable, CaseIterable {
-  case first = "4009fe6"
-  case second = "07f9d94"
-  case third = "93a83adb"
+  case first = "0.1"
+  case second = "0.2"
+  case third = "0.3"
+
+  /// The release's commit, which names it in traces and hashes, and which `compat=` also accepts.
+  package var commit: String {
+    switch self {
+    case .first: "4009fe6"
+    case .second: "07f9d94"
+    case .third: "93a83adb"
+    }
+  }
 }
 
 /// A behaviour that releases up to ``lastRelease`` had.
@@ -75,7 +84,7 @@ extension Settings {
     }
   }
 
-  /// Whether release 4009fe6 had all the features that these settings use.
+  /// Whether release 0.1 had all the features that these settings use.
   package var existedInFirstRelease: Bool {
     `protocol` == .pbft && spare == 0 && outstanding == 1 && clockBound == nil && !hasOptimisations
   }

@@ -30,7 +30,7 @@ public struct Replica: Hashable, Sendable {
 
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var future: [Message] = []
-  /// The last view in which it executed a new request; release 4009fe6 backs off from there.
+  /// The last view in which it executed a new request; release 0.1 backs off from there.
   var lastExecutionView: View = View(0)
 
   /// The checkpoint that it is fetching from others.

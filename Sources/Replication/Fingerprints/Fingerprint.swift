@@ -4,7 +4,7 @@
 /// does not promise. It keeps accidents apart, not attacks: what must withstand a liar has a `Digest`.
 public struct Fingerprint: Hashable, Sendable {
   @usableFromInline var state: UInt64 = 0x9E37_79B9_7F4A_7C15
-  /// Whether values combine as in release 4009fe6, whose sessions are checked against such hashes.
+  /// Whether values combine as in release 0.1, whose sessions are checked against such hashes.
   @usableFromInline package var usesFirstLayout: Bool = false
 
   @inlinable public init() {}

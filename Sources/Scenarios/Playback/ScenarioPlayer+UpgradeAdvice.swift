@@ -5,7 +5,7 @@ internal import Simulation
 extension ScenarioPlayer {
   /// What to write in a scenario that failed only because it relies on an earlier release.
   ///
-  /// Release 4009fe6 had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
+  /// Release 0.1 had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
   /// first group. Each edit is tried, and suggested only if the scenario then passes.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }

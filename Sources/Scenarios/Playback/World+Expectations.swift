@@ -2,7 +2,7 @@ internal import Explanations
 internal import PBFT
 package import Simulation
 
-/// The rules whose verdict on a repeated or late message was `refused` in release 4009fe6.
+/// The rules whose verdict on a repeated or late message was `refused` in release 0.1.
 private let formerlyRefusing: RuleSet = [
   .checkpointNew, .dataWanted, .newViewCurrent, .onePrePrepare, .oneVote, .requestFresh,
   .requestNewest, .viewChangeCurrent, .viewChangeOnce, .withinWatermarks,
@@ -11,8 +11,8 @@ private let formerlyRefusing: RuleSet = [
 extension World {
   /// Whether the `expect` or `control` line with this condition passes.
   ///
-  /// An expected `refused` also accepts `nothing new`, as scenarios written for 4009fe6 require. A
-  /// negated one keeps its strict meaning, as scenarios written for 07f9d94 require.
+  /// An expected `refused` also accepts `nothing new`, as scenarios written for 0.1 require. A
+  /// negated one keeps its strict meaning, as scenarios written for 0.2 require.
   package func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }

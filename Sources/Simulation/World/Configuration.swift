@@ -43,7 +43,7 @@ public struct Configuration: Hashable, Sendable {
   public var problem: String? {
     if let problem = settings.problem { return problem }
     if settings.compatibility == .first, settings.spare > 0 {
-      return "spare = \(settings.spare): release 4009fe6 had no reconfiguration (add compat=off)"
+      return "spare = \(settings.spare): release 0.1 had no reconfiguration (add compat=off)"
     }
     if !(1...64).contains(clientCount) {
       return "clients = \(clientCount): expected a number from 1 to 64"

@@ -13,7 +13,7 @@ extension World {
     return StateHash(bits: fingerprint.bits)
   }
 
-  /// The state hash as release 4009fe6 computed it.
+  /// The state hash as release 0.1 computed it.
   package var firstReleaseStateHash: StateHash {
     var fingerprint: Fingerprint = Fingerprint()
     fingerprint.usesFirstLayout = true

@@ -31,8 +31,8 @@ import Testing
 
   @Test func `are told to use the old timers, which works`() throws {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
-    #expect(try run(text).output.contains("add `compat=4009fe6`"))
-    #expect(try run("world compat=4009fe6\n" + text).status == 0)
+    #expect(try run(text).output.contains("add `compat=0.1`"))
+    #expect(try run("world compat=0.1\n" + text).status == 0)
     #expect(try run("world compat=4009fe6 spare=1\n" + text).output.contains("add compat=off"))
   }
 
@@ -42,7 +42,7 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `get the behaviour of 93a83adb back`(name: String) throws {
+  func `get the behaviour of the third release back`(name: String) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
@@ -51,7 +51,31 @@ import Testing
     let text = try RepositoryFiles.text(
       of: "Tests/IntegrationTests/ScenarioFiles/held-request-not-fetched.pbft"
     ).replacing("expect not R1 sent", with: "expect R1 sent")
-    #expect(try run(text).output.contains("add `compat=93a83adb`"))
+    #expect(try run(text).output.contains("add `compat=0.3`"))
+  }
+
+  @Test(arguments: [("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb")])
+  func `name a release by number or commit, and trace the commit`(number: String, commit: String)
+    throws
+  {
+    let scratch = try ScratchDirectory()
+    let traces = try [number, commit].map { name in
+      let text = "world compat=\(name)\nrequest alice get x\nrun 1s\n"
+      _ = try run(text, "run --trace \(scratch.path)/\(name)")
+      return try scratch.text(of: name)
+    }
+    #expect(traces[0] == traces[1])
+    #expect(traces[0].contains("\"compat\":\"\(commit)\""))
+  }
+
+  @Test(arguments: [
+    ("compat=0.4", "0.1, 0.2, 0.3 or off"), ("compat=0.10", "0.1, 0.2, 0.3 or off"),
+    ("protocol=vr compat=0.1", "0.2, 0.3 or off"),
+  ])
+  func `cannot name another release`(settings: String, expected: String) throws {
+    let result = try run("world \(settings)\n")
+    #expect(
+      result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
   }
 
   @Test func `are told to name the clients of a partition`() throws {

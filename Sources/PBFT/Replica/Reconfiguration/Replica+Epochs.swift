@@ -54,7 +54,7 @@ extension Replica {
       return
     }
     if settings.restores(.keepingSlotsAcrossEpochs) {
-      // Release 07f9d94 sent its FETCH last. That order is safe once no message names an old number.
+      // Release 0.2 sent its FETCH last. That order is safe once no message names an old number.
       future.removeAll { $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since }
     } else if let checkpoint {
       adopt(checkpoint, &effects)

@@ -7,7 +7,7 @@ struct ReplayVerifier: Sendable {
   private(set) var differences: [ReplayReport.Difference] = []
   /// The last line that matched.
   private(set) var lastMatch: Session.Line?
-  /// Whether a `state` line had a hash that only release 4009fe6 computed.
+  /// Whether a `state` line had a hash that only release 0.1 computed.
   private(set) var sawFirstRelease: Bool = false
   /// By the id of a branch: its last step that matched, and the place of its difference.
   private var matchedSteps: [Int: Int] = [:]

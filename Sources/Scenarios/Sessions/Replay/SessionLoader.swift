@@ -19,7 +19,7 @@ struct SessionLoader: Sendable {
     var failedOnHashOnly: Bool { if case .differs = failure { true } else { false } }
   }
 
-  /// The engine revision of release 93a83adb.
+  /// The engine revision of release 0.3.
   private static let thirdReleaseEngine: Int = 2
 
   let scenario: Scenario
@@ -28,7 +28,7 @@ struct SessionLoader: Sendable {
   private let node: (any Node.Type)?
   private(set) var replay: SessionReplay
   /// The pass that came closest to the saved run.
-  private var best: FailedPass?
+  @CopyOnWrite private var best: FailedPass?
 
   /// Nil for a scenario without a session.
   init?(
@@ -105,7 +105,7 @@ struct SessionLoader: Sendable {
     }
     if old.verifier.sawFirstRelease { return true }
     if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
-    // Nothing tells the releases apart. 4009fe6 is likelier, since it hashed invariants that were
+    // Nothing tells the releases apart. 0.1 is likelier, since it hashed invariants that were
     // corrected later; it is assumed where `reconnect` can matter.
     return restoresLinks
   }
