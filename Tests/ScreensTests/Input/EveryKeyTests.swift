@@ -46,9 +46,10 @@ import Testing
           var driver = shown
           let response = driver.press(key)
           // The notice of what was done before goes with any key; that alone is no answer.
+          let isSame = driver.picture(120, 40) == before
           #expect(
-            response != .none || driver.model.notice != nil || driver.model.overlay != nil
-              || driver.picture(120, 40) != before,
+            response != .none || driver.model.notice != nil || !isSame
+              || driver.model.overlay != nil,
             "\(key) (\(entry.hint)) on the page \(page), \(scene.name)")
         }
       }
