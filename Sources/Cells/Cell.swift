@@ -92,7 +92,7 @@ package struct Cell: Hashable, Sendable {
     }
   }
 
-  /// The same for UTF-8 bytes, which is several times faster.
+  /// Appends the cell's text as UTF-8 bytes.
   func write(to bytes: inout [UInt8]) {
     for place in 0..<Self.most {
       guard let scalar = self[place] else { return }

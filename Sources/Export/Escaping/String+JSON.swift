@@ -7,7 +7,7 @@ extension String {
   func appendQuotedForJSON(to output: inout String) {
     output += "\""
     defer { output += "\"" }
-    // Most strings need no escapes, and appending them whole is much faster.
+    // Most strings need no escapes, and can be appended whole.
     guard
       unicodeScalars.contains(where: { $0 < " " || $0 == "\"" || $0 == "\\" || $0.disturbsLine })
     else { return output += self }

@@ -86,6 +86,7 @@ import Testing
   /// Rows with an ellipsis though there is room behind it.
   private func cutShort(_ picture: CellBuffer) -> [String] {
     let cut = "…" + String(repeating: " ", count: 9)
+    // The search for one character is faster, and rules out most rows.
     return picture.lines(of: picture.region).filter { $0.contains("…") && $0.contains(cut) }
   }
 
