@@ -117,7 +117,7 @@ public final class Tmux: Sendable {
       let found = try value()
       if isRight(found) { return found }
       if ContinuousClock.now > deadline { throw TimeoutError(expected: what, found: "\(found)") }
-      try await Task.sleep(for: .milliseconds(5))
+      try await Task.sleep(for: .milliseconds(20))
     }
   }
 
