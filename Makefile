@@ -1,14 +1,18 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
 .PHONY: run test build-tests test-one check-api check-client check-exports standalone dist install uninstall bench
-.PHONY: pictures format lint clean
+.PHONY: check-rebuild module-tests terminal-tests pictures format lint clean
 
-# Tests build in their own folder, because their flags differ from those of `swift build`.
-TEST_OPTIONS = --scratch-path .build-test -debug-info-format none
-TEST = PBFTSCOPE_BUILD=test SWIFT_BACKTRACE=interactive=no \
-  swift test $(TEST_OPTIONS) --skip-build --disable-xctest
-# These tests wait for a real terminal, so they run apart from the tests that keep the CPU busy.
-TERMINAL_TESTS = ^(ProgramTests|TerminalTests|IntegrationTests)
+PROGRAM = .build/run/debug/pbftscope
+
+# `swift test` locks the build folder, so where the tests are a program, they are started directly.
+ifeq ($(shell uname -s),Linux)
+  TEST = .build-test/debug/pbftscopePackageTests.xctest --testing-library swift-testing
+else
+  TEST = PBFTSCOPE_BUILD=test swift test --scratch-path .build-test --skip-build --disable-xctest
+endif
+# These tests mostly wait for a real terminal. In their own process, they do not also wait for a free thread.
+TERMINAL_TESTS = ^(ProgramTests|TerminalTests)
 
 PREFIX = /usr/local
 
@@ -20,18 +24,20 @@ WEB_FILES = --config-path=.ci/biome.json $(wildcard Sources/*/Assets/*.css Sourc
 
 run:
 	@.ci/set-up swift ncurses sodium
-	@.ci/build
-	@exec .build/release/pbftscope
+	@.ci/build run
+	@exec $(PROGRAM)
 
 build-tests:
 	@.ci/set-up swift ncurses sodium tmux
-	@echo "pbftscope: building all tests; the first time this takes a few minutes …"
-	@PBFTSCOPE_BUILD=test swift build $(TEST_OPTIONS) --build-tests
+	@.ci/build test
 
 test: build-tests
-	@echo "pbftscope: running the module tests …"
+	@SWIFT_BACKTRACE=interactive=no $(MAKE) --no-print-directory --jobs=2 module-tests terminal-tests
+
+module-tests:
 	@$(TEST) --skip '$(TERMINAL_TESTS)'
-	@echo "pbftscope: running the tests in a real terminal …"
+
+terminal-tests:
 	@$(TEST) --filter '$(TERMINAL_TESTS)'
 
 # Runs the matching tests of one target, and builds only what they need, without optimisation.
@@ -45,7 +51,7 @@ test-one:
 	@SWIFT_BACKTRACE=interactive=no swift test --skip-build --disable-xctest --filter "$${FILTER:-.}"
 
 # Each of these scripts says what it checks, and installs what it needs.
-check-api check-client check-exports:
+check-api check-client check-exports check-rebuild:
 	@.ci/$@
 
 # Builds the standalone program, which is fully optimised.
@@ -71,11 +77,11 @@ bench: standalone
 # Redraws the screenshots, the figure and the animation in demos/pictures.
 pictures:
 	@.ci/set-up swift ncurses sodium
-	@.ci/build
+	@.ci/build run
 	@grep -v '^#' demos/pictures/list | while read -r name arguments; do \
 	  echo "demos/pictures/$$name.svg"; \
 	  case $$arguments in "export "*) ;; *) arguments="shot $$arguments" ;; esac; \
-	  eval ".build/release/pbftscope $$arguments -o demos/pictures/$$name.svg" || exit 1; \
+	  eval "$(PROGRAM) $$arguments -o demos/pictures/$$name.svg" || exit 1; \
 	done
 
 format:

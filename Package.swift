@@ -2,7 +2,7 @@
 
 import PackageDescription
 
-/// The kind of build that the Makefile asks for: `run` or `test`.
+/// The kind of debug build that `.ci/build` asks for: `run` or `test`.
 ///
 /// It is nil in every other build, so installed programs and dependent packages get SwiftPM's
 /// normal optimisation and no unsafe flags.
@@ -24,27 +24,17 @@ func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
   buildKind == kind ? [.unsafeFlags(flags)] : []
 }
 
-/// Compiler settings for the library modules.
+/// Settings for the modules that handle every simulated message or every cell of a frame.
 ///
-/// The tests run thousands of simulations, so `make test` optimises the libraries but keeps their
-/// assertions. With `-num-threads`, whole-module optimisation writes one object file per source
-/// file, as SwiftPM expects.
-let library: [SwiftSetting] =
-  common
-  + flags(
-    [
-      "-O", "-whole-module-optimization", "-disable-batch-mode", "-num-threads", "2",
-      "-assert-config", "Debug",
-    ], in: "test"
-  )
+/// `-Osize` compiles faster than `-O`. The tests run long enough to need `-O`, and keep assertions.
+let hot: [SwiftSetting] =
+  common + flags(["-Osize"], in: "run") + flags(["-O", "-assert-config", "Debug"], in: "test")
 
-/// Settings for a library that `make run` leaves unoptimised, to shorten the first build.
-///
-/// Only the simulator, the search and the cell buffer are hot enough to need optimisation there.
-let coldLibrary: [SwiftSetting] = library + flags(["-Onone"], in: "run")
+/// Settings for the modules that only the tests use enough to need optimisation.
+let hotInTests: [SwiftSetting] = common + flags(["-Osize", "-assert-config", "Debug"], in: "test")
 
-/// Settings for the executable, which neither `make run` nor `make test` optimises.
-let executable: [SwiftSetting] = common + flags(["-Onone"], in: "run")
+/// Settings for the test targets, with which the compiler expands each test macro only once.
+let tests: [SwiftSetting] = common + flags(["-no-emit-module-separately-wmo"], in: "test")
 
 let argumentParser: Target.Dependency = .product(
   name: "ArgumentParser", package: "swift-argument-parser")
@@ -65,47 +55,48 @@ let package = Package(
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
       providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
-    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: library),
-    .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: library),
-    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: library),
+    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot),
+    .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot),
+    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hotInTests),
     // The former name of CrashTolerant, for dependents that import it.
     .target(name: "Benign", dependencies: ["CrashTolerant"], swiftSettings: common),
     .target(
-      name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: library),
+      name: "Simulation", dependencies: ["PBFT", "CrashTolerant"], swiftSettings: hot),
     .target(
       name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
-      swiftSettings: coldLibrary),
-    .target(name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: coldLibrary),
+      swiftSettings: hotInTests),
+    .target(
+      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
-      swiftSettings: coldLibrary),
+      swiftSettings: common),
     .target(
       name: "Scenarios",
       dependencies: [
         "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations",
       ],
-      swiftSettings: coldLibrary),
+      swiftSettings: common),
     .target(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
-      swiftSettings: coldLibrary),
+      swiftSettings: hotInTests),
     .target(
-      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: library),
+      name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
     .target(
       name: "Teaching",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
         "Export",
       ],
-      swiftSettings: coldLibrary),
-    .target(name: "Cells", swiftSettings: library),
+      swiftSettings: common),
+    .target(name: "Cells", swiftSettings: hot),
     .target(
       name: "Screens",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
         "Teaching", "Cells",
       ],
-      swiftSettings: coldLibrary),
+      swiftSettings: hotInTests),
     .target(
       name: "Publishing",
       dependencies: [
@@ -113,7 +104,7 @@ let package = Package(
         "Cells",
         "Screens",
       ],
-      exclude: ["Assets"], swiftSettings: coldLibrary, plugins: ["EmbedFiles"]),
+      exclude: ["Assets"], swiftSettings: common, plugins: ["EmbedFiles"]),
     // Homebrew keeps its ncurses off the default search path; pkg-config locates it.
     .systemLibrary(name: "CNcurses", pkgConfig: "ncursesw", providers: [.brew(["ncurses"])]),
     .target(
@@ -123,8 +114,8 @@ let package = Package(
         .linkedLibrary("ncursesw"),
         .linkedLibrary("tinfo", .when(platforms: [.linux])),
       ]),
-    .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: coldLibrary),
-    .target(name: "Platform", swiftSettings: coldLibrary),
+    .target(name: "Terminal", dependencies: ["Cells", "CTerminal"], swiftSettings: common),
+    .target(name: "Platform", swiftSettings: common),
     .executableTarget(
       name: "pbftscope",
       dependencies: [
@@ -134,35 +125,35 @@ let package = Package(
       ],
       // SwiftPM plans a build again only if a target's folder changes. With this link in the folder,
       // it notices a new or removed demo.
-      exclude: ["demos"], swiftSettings: executable, plugins: ["EmbedFiles"]),
+      exclude: ["demos"], swiftSettings: common, plugins: ["EmbedFiles"]),
     // Embeds the demos and the files of the exported web page.
     .plugin(name: "EmbedFiles", capability: .buildTool(), path: "Sources/EmbedFiles"),
     .testTarget(
-      name: "ReplicationTests", dependencies: ["Replication", "CSodium"], swiftSettings: common),
-    .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: common),
+      name: "ReplicationTests", dependencies: ["Replication", "CSodium"], swiftSettings: tests),
+    .testTarget(name: "PBFTTests", dependencies: ["PBFT", "SeedSupport"], swiftSettings: tests),
     .testTarget(
       name: "SimulationTests",
       dependencies: [
         "PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Explanations", "Scenarios",
         "Search", "Export", "SeedSupport",
       ],
-      swiftSettings: common),
+      swiftSettings: tests),
     .testTarget(
       name: "SearchTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "SeedSupport",
         "pbftscope",
       ],
-      swiftSettings: common),
+      swiftSettings: tests),
     .testTarget(
       name: "TeachingTests",
       dependencies: [
         "PBFT", "Simulation", "Language", "Explanations", "Scenarios", "Search", "Teaching",
         "Export", "SeedSupport",
       ],
-      swiftSettings: common),
+      swiftSettings: tests),
     .testTarget(
-      name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: common),
+      name: "CellsTests", dependencies: ["Cells", "SeedSupport"], swiftSettings: tests),
     .testTarget(
       name: "IntegrationTests",
       dependencies: [
@@ -175,14 +166,14 @@ let package = Package(
         "ScenarioFiles", "CustomProtocol/Golden", "Exports/Golden",
         "Compatibility/engine-revision.txt",
       ],
-      swiftSettings: common),
+      swiftSettings: tests),
     .testTarget(
       name: "LanguageTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Cells",
         "Screens", "SeedSupport",
       ],
-      swiftSettings: common),
+      swiftSettings: tests),
     // A program that draws, echoes keys and crashes on demand, for TerminalTests to run.
     .executableTarget(
       name: "TerminalProbe", dependencies: ["Cells", "Terminal"], path: "Tests/TerminalProbe",
@@ -190,7 +181,7 @@ let package = Package(
     .testTarget(
       name: "TerminalTests",
       dependencies: ["Cells", "Terminal", "TerminalProbe", "TmuxSupport", "pbftscope"],
-      swiftSettings: common),
+      swiftSettings: tests),
     // Chooses the seeds of random tests and reports a failing seed.
     .target(name: "SeedSupport", path: "Tests/SeedSupport", swiftSettings: common),
     // Compares output with golden files.
@@ -203,18 +194,39 @@ let package = Package(
         "PBFT", "Simulation", "Language", "Scenarios", "Cells", "Screens", "Terminal",
         "TmuxSupport", "pbftscope",
       ],
-      swiftSettings: common),
+      swiftSettings: tests),
     .testTarget(
       name: "ScreensTests",
       dependencies: [
         "PBFT", "Simulation", "Evidence", "Language", "Explanations", "Scenarios", "Search",
         "Cells", "Screens", "SeedSupport", "GoldenSupport",
       ],
-      exclude: ["Golden"], swiftSettings: common),
+      exclude: ["Golden"], swiftSettings: tests),
   ]
 )
 
 // `make test-one` builds only the test target that it runs.
 if let selected = Context.environment["PBFTSCOPE_TEST_TARGET"] {
   package.targets.removeAll { $0.isTest && $0.name != selected }
+}
+
+/// The names of the targets that the named target depends on, directly or not.
+func allDependencies(of name: String, in targets: [Target]) -> Set<String> {
+  var names: Set<String> = []
+  for case .byNameItem(let direct, _) in targets.first(where: { $0.name == name })?.dependencies
+    ?? []
+  where names.insert(direct).inserted {
+    names.formUnion(allDependencies(of: direct, in: targets))
+  }
+  return names
+}
+
+// The driver that `.ci/build` uses rebuilds a target only for a change in a direct dependency, but
+// the layout of a type can also change with an indirect one.
+if buildKind != nil {
+  for target in package.targets {
+    var indirect = allDependencies(of: target.name, in: package.targets)
+    for case .byNameItem(let direct, _) in target.dependencies { indirect.remove(direct) }
+    target.dependencies += indirect.sorted().map { .byName(name: $0) }
+  }
 }
