@@ -57,7 +57,7 @@ let package = Package(
       providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
     .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot),
     .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot),
-    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hotInTests),
+    .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hot),
     // The former name of CrashTolerant, for dependents that import it.
     .target(name: "Benign", dependencies: ["CrashTolerant"], swiftSettings: common),
     .target(
