@@ -80,16 +80,15 @@ package struct EventFormatter: Hashable, Sendable {
     RuleCatalogue.section(section)
   }
 
+  private static let clientNames: Set<String> = Set((0...255).map { ClientID($0).description })
+
   /// Joins clauses as separate sentences, without a final full stop.
   ///
   /// Client names stay in lower case.
   static func joinedAsSentences(_ clauses: [String]) -> String {
     let rest: [String] = clauses.dropFirst().map { (clause: String) -> String in
       let word: String = String(clause.prefix { $0.isLetter || $0.isNumber })
-      let isClient: Bool = (0...255).contains { (number: Int) in
-        RuleValueFormatter.client(number) == word
-      }
-      return isClient ? clause : clause.sentenceCased
+      return clientNames.contains(word) ? clause : clause.sentenceCased
     }
     return (Array(clauses.prefix(1)) + rest).joined(separator: ". ")
   }

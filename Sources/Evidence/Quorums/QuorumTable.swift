@@ -49,10 +49,10 @@ public struct QuorumTable: Hashable, Sendable {
     self.sequence = sequence
     checkpoint = maker.checkpoint
     // Either copy of a replica has a log of its own, and hears other things.
-    let twins = world.pbftReplicas.compactMap { world.twin(of: $0.id) }
+    let receivers: [Replica] = Array(world.pbftReplicas)
+    let twins = receivers.compactMap { world.twin(of: $0.id) }
     let makers = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
-    let columns =
-      world.pbftReplicas.map { maker.column($0) } + zip(makers, twins).map { $0.column($1) }
+    let columns = receivers.map { maker.column($0) } + zip(makers, twins).map { $0.column($1) }
     self.columns = columns
     let replicas = world.machines
     func block(_ kind: VoteKind) -> QuorumBlock {
@@ -61,7 +61,7 @@ public struct QuorumTable: Hashable, Sendable {
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            statuses: world.pbftReplicas.map { maker.voteStatus(kind, from: sender, at: $0) }
+            statuses: receivers.map { maker.voteStatus(kind, from: sender, at: $0) }
               + zip(makers, twins).map { $0.voteStatus(kind, from: sender, at: $1) })
         }.filter { row in row.statuses.contains { $0.state != .unexpected } })
     }

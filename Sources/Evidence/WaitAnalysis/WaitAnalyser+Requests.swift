@@ -108,9 +108,10 @@ extension WaitAnalyser {
   /// The view in which a quorum works; one that is down is where it was.
   var workingView: View? {
     var best: View?
-    for own in members where own.isActive && own.view.epoch == world.members.epoch {
-      let count = members.count { $0.isActive && $0.view == own.view }
-      if count >= world.settings.needs.quorum, own.view > best ?? View(-1) { best = own.view }
+    let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
+    for view in views where view.epoch == world.members.epoch {
+      let count = views.count { $0 == view }
+      if count >= world.settings.needs.quorum, view > best ?? View(-1) { best = view }
     }
     return best
   }

@@ -46,10 +46,8 @@ extension World {
   /// Every fault that is in force on a link; all descriptions of link faults start from this list.
   package var activeLinkFaults: [ActiveLinkFault] {
     networkFaults.flatMap { fault in
-      fault.links.map { link in
-        ActiveLinkFault(
-          from: link.ends.from, to: link.ends.to, effect: fault.command.effectOnLinks)
-      }
+      let effect: String = fault.command.effectOnLinks
+      return fault.links.map { ActiveLinkFault(from: $0.ends.from, to: $0.ends.to, effect: effect) }
     }
   }
 

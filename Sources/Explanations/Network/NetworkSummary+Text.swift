@@ -122,24 +122,25 @@ extension NetworkSummary {
 
   /// Links with what happens on them, those of one end together: `R0>* +500ms`, `R1<>R2 cut`.
   private func phrases(_ faults: [ActiveLinkFault]) -> [String] {
+    func sent(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
+      ends.filter { $0.name != own.name }.map { (own, $0) }
+    }
+    func received(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
+      sent(own).map { ($1, $0) }
+    }
+    let all: [(LinkEndpoint, LinkEndpoint)] = ends.flatMap(sent)
     var left = Set(faults)
     return faults.compactMap { fault in
       guard left.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
       /// The name of these links, if all of them have the fault and none has been listed yet.
       func take(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
-        let those = Set(links.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) })
-        guard those.isSubset(of: left) else { return nil }
+        let those = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
+        guard those.allSatisfy({ left.contains($0) }) else { return nil }
         left.subtract(those)
         return "\(name) \(fault.effect)"
       }
-      func sent(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
-        ends.filter { $0.name != own.name }.map { (own, $0) }
-      }
-      func received(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
-        sent(own).map { ($1, $0) }
-      }
-      return take("*>*", ends.flatMap(sent))
+      return take("*>*", all)
         ?? take("\(from)<>*", sent(from) + received(from))
         ?? take("\(to)<>*", sent(to) + received(to)) ?? take("\(from)>*", sent(from))
         ?? take("*>\(to)", received(to)) ?? take("\(from)<>\(to)", [(from, to), (to, from)])

@@ -96,14 +96,15 @@ struct Lexer {
 
   private mutating func word() throws(LanguageError) -> Token {
     let start = column
-    var text = String.UnicodeScalarView()
+    var bytes: [UInt8] = []
     while index < scalars.count {
       let scalar = scalars[index]
       if isBlank(scalar) || Self.isControl(scalar) || isQuote(scalar) || isSign(scalar) { break }
       if scalar == "-" || scalar.value > 0x7f, arrow != nil { break }
-      try append(scalar, to: &text, at: column)
+      try append(scalar, to: &bytes, at: column)
       index += 1
     }
+    var text: String.UnicodeScalarView = String(decoding: bytes, as: UTF8.self).unicodeScalars
     while !isLiteral, let last = text.last, Typography.isInvisible(last) { text.removeLast() }
     return Token(kind: .word, text: String(text), column: start)
   }
@@ -113,15 +114,17 @@ struct Lexer {
     let isStraight: Bool = scalars[index] == "\""
     let end: Int? = scalars[index] == "‘" ? closingSingleQuote : closingQuote
     index += 1
-    var text = String.UnicodeScalarView()
+    var bytes: [UInt8] = []
     while index < scalars.count {
       var scalar = scalars[index]
       if Self.isControl(scalar) { throw unprintable(scalar) }
       if !isStraight, scalar != "\t", isBlank(scalar) { scalar = " " }
       let place = column
       index += 1
-      if index - 1 == end { return Token(kind: .quoted, text: String(text), column: start) }
-      try append(scalar == "\\" ? try escaped() : scalar, to: &text, at: place)
+      if index - 1 == end {
+        return Token(kind: .quoted, text: String(decoding: bytes, as: UTF8.self), column: start)
+      }
+      try append(scalar == "\\" ? try escaped() : scalar, to: &bytes, at: place)
     }
     throw parseError("this quotation mark is never closed", "a closing \"", at: start)
   }
@@ -167,7 +170,7 @@ struct Lexer {
   }
 
   private mutating func append(
-    _ scalar: Unicode.Scalar, to text: inout String.UnicodeScalarView, at column: Int
+    _ scalar: Unicode.Scalar, to bytes: inout [UInt8], at column: Int
   ) throws(LanguageError) {
     let isMark =
       scalar.value >= 0x300 && scalar.properties.canonicalCombiningClass != .notReordered
@@ -177,7 +180,7 @@ struct Lexer {
         "a letter has too many combining marks", "at most \(Self.mostMarks) on one letter",
         at: column)
     }
-    text.append(scalar)
+    if scalar.isASCII { bytes.append(UInt8(ascii: scalar)) } else { bytes += scalar.utf8 }
   }
 
   private mutating func escaped() throws(LanguageError) -> Unicode.Scalar {

@@ -33,10 +33,12 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 
   /// The setting with this name; `k` is K as well.
   init?(named word: String) {
-    let found = Self.allCases.first { $0.word.lowercased() == word.lowercased() }
-    guard let found else { return nil }
+    guard let found = Self.byName[word.lowercased()] else { return nil }
     self = found
   }
+
+  private static let byName: [String: Setting] = Dictionary(
+    allCases.map { ($0.word.lowercased(), $0) }, uniquingKeysWith: { first, _ in first })
 
   /// What it is, in a short sentence.
   package var explanation: String {

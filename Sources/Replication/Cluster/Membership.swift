@@ -13,7 +13,10 @@ public struct ReplicaSet: Hashable, Sendable {
 
   /// They in order.
   public var replicas: [ReplicaID] {
-    (0..<16).filter { mask & (1 << UInt16($0)) != 0 }.map { ReplicaID($0) }
+    var replicas: [ReplicaID] = []
+    replicas.reserveCapacity(mask.nonzeroBitCount)
+    for index in 0..<16 where mask & (1 << UInt16(index)) != 0 { replicas.append(ReplicaID(index)) }
+    return replicas
   }
 
   public mutating func insert(_ replica: ReplicaID) { mask |= 1 << UInt16(replica.number) }

@@ -64,15 +64,15 @@ extension Scene {
       model.selection, model.offeredActions
     )
     let isOnReplica: Bool = selection == .replica(model.replica)
-    for entry in model.keys.table {
+    let filter: TypedFilter? = model.activeFilter
+    for entry in model.keys.table where (entry.group.tab ?? model.tab) == model.tab {
       // What a key means elsewhere is not offered where it means something else.
       let offer: OfferedAction? = offers.first { $0.action == entry.action }
       guard let rank = entry.rank ?? offer?.hint.map({ _ in 15 }),
-        (entry.group.tab ?? model.tab) == model.tab,
         let key = entry.keys.first,
         world.knows(entry.action), model.keys.action(for: key, on: model.tab) == entry.action
       else { continue }
-      if let filter = model.activeFilter, case .character(let character) = key,
+      if let filter, case .character(let character) = key,
         filter.taking(key) != nil, !character.isUppercase || model.overlay != nil
       {
         continue

@@ -67,7 +67,7 @@ package enum Action: Hashable, Sendable {
   /// Drops all its copies, and any that are sent again.
   case dropResent
   /// What only one page does; its folder says how.
-  case own(AnyTabAction)
+  indirect case own(AnyTabAction)
   // How it looks
   /// One pane instead of all, and back.
   case zoom
@@ -93,13 +93,18 @@ package enum Action: Hashable, Sendable {
 extension Action {
   /// Whether it acts on the copies of a message.
   var isForCopies: Bool {
-    [.deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent].contains(self)
+    switch self {
+    case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent: true
+    default: false
+    }
   }
 
   /// Whether it changes the simulation at whatever is selected.
   var needsSelection: Bool {
-    isForCopies
-      || [.crash, .restart, .equivocate, .silence, .delay, .fire, .members].contains(self)
+    switch self {
+    case .crash, .restart, .equivocate, .silence, .delay, .fire, .members: true
+    default: isForCopies
+    }
   }
 }
 

@@ -25,11 +25,12 @@ struct OfferedAction: Hashable, Sendable {
 extension Model {
   /// The actions for the selection, those of the tab first.
   var offeredActions: [OfferedAction] {
+    let selection: SelectedItem = selection
     let common: [OfferedAction] =
       switch selection {
       case .replica(let id): actions(on: id)
       case .link(let pair): actions(on: pair)
-      case .copy, .message: inspection + actions(on: selectedEnvelopes)
+      case .copy, .message: inspection(of: selection) + actions(on: envelopes(of: selection))
       case .other: []
       }
     return (tab.definition.actions(in: self) + common).filter { world.knows($0.action) }
@@ -126,7 +127,7 @@ extension Model {
 
   // MARK: Copies of a message
 
-  private var inspection: [OfferedAction] {
+  private func inspection(of selection: SelectedItem) -> [OfferedAction] {
     selection.copies.contains { $0.id != nil } && tab != .message
       ? [.inspection] : []
   }

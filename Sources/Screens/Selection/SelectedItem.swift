@@ -77,7 +77,9 @@ extension Model {
   }
 
   /// The selected copies that are in flight.
-  var selectedEnvelopes: [Envelope] {
+  var selectedEnvelopes: [Envelope] { envelopes(of: selection) }
+
+  func envelopes(of selection: SelectedItem) -> [Envelope] {
     let ids: [Int] = selection.copies.compactMap(\.id)
     return ids.isEmpty ? [] : world.inFlight.filter { ids.contains($0.id) }
   }

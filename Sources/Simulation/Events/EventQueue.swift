@@ -149,12 +149,15 @@ struct EventQueue: Sendable {
   /// in which they were sent.
   private var keys: [EventQueueKey] { unorderedKeys.sorted() }
 
-  private var unorderedKeys: [EventQueueKey] {
-    var keys: [EventQueueKey] = []
-    keys.reserveCapacity(count)
-    for place in timers.indices where timers[place].ticket != 0 {
-      keys.append(EventQueueKey(due: timers[place].due, ticket: timers[place].ticket, place: place))
+  private var timerKeys: [EventQueueKey] {
+    timers.indices.filter { timers[$0].ticket != 0 }.map {
+      EventQueueKey(due: timers[$0].due, ticket: timers[$0].ticket, place: $0)
     }
+  }
+
+  private var unorderedKeys: [EventQueueKey] {
+    var keys: [EventQueueKey] = timerKeys
+    keys.reserveCapacity(count)
     for place in messages.places {
       let due = messages[place]?.due?.microseconds ?? .max
       keys.append(
@@ -164,7 +167,7 @@ struct EventQueue: Sendable {
   }
 
   /// What lies at a place, or nil.
-  private func pending(at place: Int) -> PendingEvent? {
+  func pending(at place: Int) -> PendingEvent? {
     isMessage(place)
       ? messages[place - timers.count].map { .delivery($0) } : timers[place].pending
   }
@@ -172,6 +175,11 @@ struct EventQueue: Sendable {
   /// Everything pending with its place, in the same order.
   var all: [(place: Int, pending: PendingEvent)] {
     keys.compactMap { key in pending(at: key.place).map { (key.place, $0) } }
+  }
+
+  /// The timers of the nodes that are set, in the same order.
+  var pendingTimers: [PendingTimer] {
+    timerKeys.sorted().compactMap { timers[$0.place].pendingTimer }
   }
 
   /// What happens next, without taking it out.

@@ -39,7 +39,12 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// Each in a list of its own: a list is a reference until it is written to.
   private var entries: [[Entry]]
 
-  init(_ members: [Member]) { entries = members.map { [Entry(member: $0)] } }
+  public let count: Int
+
+  init(_ members: [Member]) {
+    entries = members.map { [Entry(member: $0)] }
+    count = members.count
+  }
 
   /// A participant's contribution to the search key, recomputed if the participant has changed
   /// since the last call.
@@ -52,7 +57,10 @@ public struct ParticipantArray<Member: Participant>: Sendable {
 
 extension ParticipantArray: RandomAccessCollection {
   public var startIndex: Int { 0 }
-  public var endIndex: Int { entries.count }
+  public var endIndex: Int { count }
+
+  // The default implementation is slow in other modules, which cannot specialise it.
+  public func index(after index: Int) -> Int { index + 1 }
 
   public internal(set) subscript(index: Int) -> Member {
     _read { yield entries[index][0].member }

@@ -39,7 +39,8 @@ extension World {
 
   /// Processes the next event and returns it; nil if none is pending.
   package mutating func processOneEvent() -> PendingEvent? {
-    guard let event = next, event.due != nil else { return nil }
+    guard let place = eventQueue.next()?.place else { return nil }
+    let event: PendingEvent? = eventQueue.pending(at: place)
     var traceEvents: [TraceEvent] = []
     _ = processNextEvent(&traceEvents)
     return event

@@ -214,9 +214,7 @@ public struct World: Sendable {
   }
 
   /// The timers that are set, in order.
-  public var pendingTimers: [PendingTimer] {
-    eventQueue.all.compactMap { if case .alarm(let alarm) = $0.pending { alarm } else { nil } }
-  }
+  public var pendingTimers: [PendingTimer] { eventQueue.pendingTimers }
 
   /// What happens next, or nil when nothing will by itself.
   public var next: PendingEvent? { eventQueue.first }

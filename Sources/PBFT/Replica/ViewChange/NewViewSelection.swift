@@ -58,26 +58,26 @@ public struct Selection: Hashable, Sendable {
     for viewChange in viewChanges {
       for proof in viewChange.prepared { maxS = max(maxS, proof.sequence) }
     }
+    let proofs: [SequenceNumber: [Report]] = Self.reports(in: viewChanges)
     var rows: [Row] = []
     let last = min(maxS, minS + Self.mostRows)
     for number in minS.number..<last.number {
       let n = SequenceNumber(number + 1)
       // Of several proofs for n the one of the highest view is taken; without one, null (§4.4).
-      var chosen: PreparedProof?
-      for viewChange in viewChanges {
-        for proof in viewChange.prepared where proof.sequence == n {
-          let better =
-            rulesOff.contains(.highestView)
-            ? proof.view < chosen?.view ?? View(.max) : proof.view > chosen?.view ?? View(-1)
-          if better { chosen = proof }
-        }
+      let candidates: [Report] = proofs[n] ?? []
+      var chosen: Report?
+      for proof in candidates {
+        let better =
+          rulesOff.contains(.highestView)
+          ? proof.view < chosen?.view ?? View(.max) : proof.view > chosen?.view ?? View(-1)
+        if better { chosen = proof }
       }
       if let chosen {
-        let holders = viewChanges.filter { viewChange in
-          viewChange.prepared.contains {
-            $0.sequence == n && $0.view == chosen.view && $0.digest == chosen.digest
+        let holders = viewChanges.indices.filter { source in
+          candidates.contains {
+            $0.source == source && $0.view == chosen.view && $0.digest == chosen.digest
           }
-        }.map(\.replica).sorted()
+        }.map { viewChanges[$0].replica }.sorted()
         rows.append(
           Row(sequence: n, digest: chosen.digest, reason: .proof(chosen.view, from: holders)))
       } else if !rulesOff.contains(.nullRequest) {
@@ -93,6 +93,26 @@ public struct Selection: Hashable, Sendable {
 }
 
 extension Selection {
+  /// A prepared certificate, as far as the choice depends on it.
+  private struct Report {
+    let view: View
+    let digest: Digest
+    /// The index of its VIEW-CHANGE in V.
+    let source: Int
+  }
+
+  /// The certificates for each sequence number, in the order of V.
+  private static func reports(in viewChanges: [ViewChange]) -> [SequenceNumber: [Report]] {
+    var reports: [SequenceNumber: [Report]] = [:]
+    for source in viewChanges.indices {
+      for proof in viewChanges[source].prepared {
+        reports[proof.sequence, default: []].append(
+          Report(view: proof.view, digest: proof.digest, source: source))
+      }
+    }
+    return reports
+  }
+
   /// What claims have settled.
   init(minS: SequenceNumber, maxS: SequenceNumber, stable: StableProof, rows: [Row]) {
     (self.minS, self.maxS, self.stable, self.rows) = (minS, maxS, stable, rows)
@@ -103,6 +123,7 @@ extension Selection {
   static func ruleResults(
     on viewChanges: [ViewChange], _ selection: Selection, _ off: RuleSet
   ) -> [RuleResult] {
+    let proofs: [SequenceNumber: [Report]] = reports(in: viewChanges)
     var findings: [RuleResult] = []
     for row in selection.rows {
       let n = row.sequence
@@ -113,8 +134,7 @@ extension Selection {
       if !off.contains(.highestView) {
         findings.append(.accepted(.highestView, Values(.n, n.number, .view, view.number)))
         var losers: [View] = []
-        for proof in viewChanges.lazy.flatMap(\.prepared)
-        where proof.sequence == n && proof.view < view && !losers.contains(proof.view) {
+        for proof in proofs[n] ?? [] where proof.view < view && !losers.contains(proof.view) {
           losers.append(proof.view)
         }
         for loser in losers.sorted() {
