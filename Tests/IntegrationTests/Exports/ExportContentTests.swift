@@ -30,9 +30,9 @@ import Testing
       }
     }
     let run = ExportedRun(history)
-    #expect(
-      Set(try run.arrows(.html, "--to \(end) --housekeeping")) == Set(sent.keys), "seed \(seed)")
-    #expect(try run.page("--to \(end) --housekeeping").steps == Array(0...end), "seed \(seed)")
+    let html = try run.text(.html, "--to \(end) --housekeeping")
+    #expect(Set(ExportedRun.arrows(in: html)) == Set(sent.keys), "seed \(seed)")
+    #expect(try ExportedRun.page(in: html).steps == Array(0...end), "seed \(seed)")
     let usual = try run.arrows(.html, "--to \(end)")
     #expect(!usual.isEmpty && !usual.contains { sent[$0] == .status }, "seed \(seed)")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {

@@ -43,7 +43,11 @@ struct ExportedRun {
 
   /// The numbers of the messages that a figure or a web page draws.
   func arrows(_ format: ExportFormat, _ options: String = "") throws -> [Int] {
-    try text(format, options).components(separatedBy: " data-message=\"").dropFirst()
+    Self.arrows(in: try text(format, options))
+  }
+
+  static func arrows(in text: String) -> [Int] {
+    text.components(separatedBy: " data-message=\"").dropFirst()
       .compactMap { Int($0.prefix(while: \.isNumber)) }
   }
 
@@ -55,7 +59,11 @@ struct ExportedRun {
 
   /// The JSON in a web page.
   func page(_ options: String = "") throws -> PageContent {
-    let json = try text(.html, options).components(separatedBy: "id=\"data\">")[1].components(
+    try Self.page(in: text(.html, options))
+  }
+
+  static func page(in html: String) throws -> PageContent {
+    let json = html.components(separatedBy: "id=\"data\">")[1].components(
       separatedBy: "</script>")[0]
     return PageContent(
       data: try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any]))

@@ -126,7 +126,7 @@ import Testing
   private func expectCommands(for key: Key, _ before: ScreenDriver, _ place: Comment) -> Bool {
     var driver = before
     driver.press(key)
-    let (selection, world) = (before.model.selection, before.model.world)
+    let world = before.model.world
     let commands = driver.model.history.recordedCommands(upTo: driver.model.history.step).filter {
       $0.step > world.step
     }.map(\.command)
@@ -136,6 +136,7 @@ import Testing
         "\(key) \(place)")
       return false
     }
+    let selection = before.model.selection
     let names = first.text.split { !$0.isLetter && !$0.isNumber }.map(String.init)
     switch selection {
     case .other: Issue.record("\(key) gave \(first.text): \(place)")

@@ -56,8 +56,11 @@ extension CellBuffer {
   /// The lines of a region.
   func lines(of region: Region) -> [String] {
     (region.y..<region.endY).map { y in
-      String(
-        String.UnicodeScalarView(row(y).dropFirst(region.x).prefix(region.columns).map(\.glyph)))
+      var line = ""
+      for cell in Array(row(y).dropFirst(region.x).prefix(region.columns)) {
+        line.unicodeScalars.append(cell.glyph)
+      }
+      return line
     }
   }
 }

@@ -8,7 +8,7 @@ import Testing
 
 /// Drives a `Model` in tests: presses keys, types commands and reads the screen.
 struct ScreenDriver {
-  var model: Model
+  @CopyOnWrite var model: Model
   var size = Size(columns: 80, rows: 24)
 
   init(replicas: Int = 4, spare: Int = 0, lesson: Lesson? = nil, request: Bool = true) throws {

@@ -8,6 +8,7 @@ import Testing
 struct ViewChangeFuzzer {
   private(set) var history: History
   private(set) var traceEvents: [TraceEvent] = []
+  private var lastEvents: [Principal: [ViewChange: TraceEvent.Kind]] = [:]
   private var random: SplitMix64
   let seed: UInt64
 
@@ -54,7 +55,17 @@ struct ViewChangeFuzzer {
       default: .run(.milliseconds(20 + below(400)))
       }
     // What cannot be done now is not done.
-    if world.obstacle(to: command) == nil { traceEvents += try history.perform(command) }
+    guard world.obstacle(to: command) == nil else { return }
+    let events = try history.perform(command)
+    traceEvents += events
+    for event in events {
+      switch event.kind {
+      case .receive(_, .viewChange(let content), _, let to, _),
+        .drop(_, .viewChange(let content), _, let to, _):
+        lastEvents[to, default: [:]][content] = event.kind
+      default: break
+      }
+    }
   }
 
   /// The story of a view as the page has it.
@@ -81,14 +92,7 @@ extension ViewChangeFuzzer {
 
   /// What happened last to a copy of a VIEW-CHANGE for a replica.
   func last(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
-    traceEvents.last { traceEvent in
-      switch traceEvent.kind {
-      case .receive(_, .viewChange(content), _, .replica(replica), _),
-        .drop(_, .viewChange(content), _, .replica(replica), _):
-        true
-      default: false
-      }
-    }?.kind
+    lastEvents[.replica(replica)]?[content]
   }
 }
 
