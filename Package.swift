@@ -26,12 +26,14 @@ func flags(_ flags: [String], in kind: String) -> [SwiftSetting] {
 
 /// Settings for the modules that handle every simulated message or every cell of a frame.
 ///
-/// `-Osize` compiles faster than `-O`. The tests run long enough to need `-O`, and keep assertions.
-let hot: [SwiftSetting] =
-  common + flags(["-Osize"], in: "run") + flags(["-O", "-assert-config", "Debug"], in: "test")
+/// `-Osize` compiles faster than `-O`. The tests run long enough to need `-O`.
+let hot: [SwiftSetting] = common + flags(["-Osize"], in: "run") + flags(["-O"], in: "test")
 
 /// Settings for the modules that only the tests use enough to need optimisation.
-let hotInTests: [SwiftSetting] = common + flags(["-Osize", "-assert-config", "Debug"], in: "test")
+let hotInTests: [SwiftSetting] = common + flags(["-Osize"], in: "test")
+
+/// Keeps `assert` and the bounds checks of unsafe buffers in the tests of an optimised module.
+let checks: [SwiftSetting] = flags(["-assert-config", "Debug"], in: "test")
 
 /// Settings for the test targets, with which the compiler expands each test macro only once.
 let tests: [SwiftSetting] = common + flags(["-no-emit-module-separately-wmo"], in: "test")
@@ -55,8 +57,8 @@ let package = Package(
     .systemLibrary(
       name: "CSodium", pkgConfig: "libsodium",
       providers: [.apt(["libsodium-dev"]), .brew(["libsodium"])]),
-    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot),
-    .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot),
+    .target(name: "Replication", dependencies: ["CSodium"], swiftSettings: hot + checks),
+    .target(name: "PBFT", dependencies: ["Replication"], swiftSettings: hot + checks),
     .target(name: "CrashTolerant", dependencies: ["PBFT"], swiftSettings: hot),
     // The former name of CrashTolerant, for dependents that import it.
     .target(name: "Benign", dependencies: ["CrashTolerant"], swiftSettings: common),
@@ -66,7 +68,7 @@ let package = Package(
       name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
       swiftSettings: hotInTests),
     .target(
-      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests),
+      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests + checks),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
@@ -79,7 +81,7 @@ let package = Package(
       swiftSettings: common),
     .target(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
-      swiftSettings: hotInTests),
+      swiftSettings: hotInTests + checks),
     .target(
       name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
     .target(
