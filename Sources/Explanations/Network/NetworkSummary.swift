@@ -31,14 +31,16 @@ package struct NetworkSummary: Equatable, Sendable {
   }
 
   private mutating func findGroups(_ replicas: [LinkEndpoint], _ clients: [LinkEndpoint]) {
-    let cut = Set(faults.filter(\.isCut).map { [$0.from, $0.to] })
+    var cut: [LinkEndpoint: Set<LinkEndpoint>] = [:]
+    for fault in faults where fault.isCut { cut[fault.from, default: []].insert(fault.to) }
     guard !cut.isEmpty else { return }
+    func isCut(_ from: LinkEndpoint, _ to: LinkEndpoint) -> Bool { cut[from]?.contains(to) == true }
     func isWhole(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
-      !cut.contains([one, other]) && !cut.contains([other, one])
+      !isCut(one, other) && !isCut(other, one)
     }
     // Two copies of one replica never talk to each other: they fit into one group and into two.
     func areApart(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
-      one.name == other.name || (cut.contains([one, other]) && cut.contains([other, one]))
+      one.name == other.name || (isCut(one, other) && isCut(other, one))
     }
     var groups: [[LinkEndpoint]] = []
     for replica in replicas {

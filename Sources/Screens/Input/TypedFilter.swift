@@ -62,7 +62,16 @@ package struct TypedFilter: Hashable, Sendable {
   }
 
   private static func words(_ text: String) -> [Substring] {
-    text.lowercased().split { !$0.isLetter && !$0.isNumber && $0 != "." }
+    text.lowercased().split { !isPartOfWord($0) }
+  }
+
+  /// Takes a character of lowercased text; ASCII avoids the slow lookup of Unicode properties.
+  private static func isPartOfWord(_ character: Character) -> Bool {
+    guard let byte = character.asciiValue else { return character.isLetter || character.isNumber }
+    return switch Unicode.Scalar(byte) {
+    case "a"..."z", "0"..."9", ".": true
+    default: false
+    }
   }
 }
 

@@ -29,8 +29,15 @@ struct LinearizationFrontier: Equatable, Sendable {
   private struct State: Hashable, Sendable {
     /// A store that holds only this key.
     var store: KeyValueStore = KeyValueStore()
-    /// The positions of the open calls that have taken effect.
-    var applied: Set<Int> = []
+    /// The positions of the open calls that have taken effect, in ascending order.
+    var applied: [Int] = []
+
+    mutating func markApplied(_ position: Int) {
+      let index: Int = applied.partitionPoint { $0 >= position }
+      if index == applied.count || applied[index] != position {
+        applied.insert(position, at: index)
+      }
+    }
   }
 
   /// The most states that one acceptance may visit, beyond one for each open call.
@@ -63,7 +70,8 @@ struct LinearizationFrontier: Equatable, Sendable {
     // Neither the outcome nor the states reached depend on the order in which a set is visited.
     while var state = unexplored.popLast() {
       guard visited.count <= Self.mostStates + calls.count else { return .tooManyStates }
-      if state.applied.remove(target) != nil {
+      if let index = state.applied.firstIndex(of: target) {
+        state.applied.remove(at: index)
         reached.insert(state)
         continue
       }
@@ -79,7 +87,8 @@ struct LinearizationFrontier: Equatable, Sendable {
     states =
       closed.isEmpty
       ? reached
-      : Set(reached.map { State(store: $0.store, applied: $0.applied.subtracting(closed)) })
+      : Set(
+        reached.map { State(store: $0.store, applied: $0.applied.filter { !closed.contains($0) }) })
     calls.removeAll { $0.position == target || closed.contains($0.position) }
     position += 1
     return .explained
@@ -90,15 +99,15 @@ struct LinearizationFrontier: Equatable, Sendable {
     var tried: [Call] = []
     var successors: [State] = []
     for call in calls where !call.isRead && !state.applied.contains(call.position) {
-      var store: KeyValueStore = state.store
-      let result: String = store.execute(call.operation)
+      var next: State = state
+      let result: String = next.store.execute(call.operation)
       // Calls with the same operation and result are interchangeable, so the earliest deadline goes first.
       guard call.result == nil || call.result == result,
         !tried.contains(where: { $0.operation == call.operation && $0.result == call.result })
       else { continue }
       tried.append(call)
-      successors.append(
-        applyingReads(State(store: store, applied: state.applied.union([call.position]))))
+      next.markApplied(call.position)
+      successors.append(applyingReads(next))
     }
     return successors
   }
@@ -108,7 +117,7 @@ struct LinearizationFrontier: Equatable, Sendable {
     var state: State = state
     let value: String = state.store.entries.first?.value ?? KeyValueStore.missing
     for call in calls where call.isRead && call.result == value {
-      state.applied.insert(call.position)
+      state.markApplied(call.position)
     }
     return state
   }
