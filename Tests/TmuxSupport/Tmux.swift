@@ -140,7 +140,8 @@ public final class Tmux: Sendable {
 
   @discardableResult
   private func tmux(_ arguments: [String]) throws -> String {
-    try Self.shell("tmux -u -S \(socket.quoted) \(arguments.map(\.quoted).joined(separator: " "))")
+    try Self.shell(
+      "exec tmux -u -S \(socket.quoted) \(arguments.map(\.quoted).joined(separator: " "))")
   }
 
   /// Has the system's shell execute a command that must succeed, and returns what it wrote.

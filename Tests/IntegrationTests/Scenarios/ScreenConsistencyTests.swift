@@ -162,7 +162,7 @@ private struct ConsistencyCheck {
 
   /// How many VIEW-CHANGEs a replica is said to hold is how many it holds.
   private func viewChanges(_ line: String) -> [String] {
-    guard let match = line.firstMatch(of: holder),
+    guard line.hasPrefix("R"), let match = line.firstMatch(of: holder),
       line.contains("VIEW-CHANGEs and waits")
         || line.hasPrefix("\(match.output.1) has \(match.output.2) of "),
       let own = world.replicas.first(where: { $0.id.description == match.output.1 })

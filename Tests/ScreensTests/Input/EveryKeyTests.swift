@@ -39,6 +39,8 @@ import Testing
         shown.press(.character(page.letter))
         #expect(shown.model.tab == page)
       }
+      // A search is the same on every tab, so it runs to its end on only one of them.
+      shown.model.runsWorkInSlices = page != .cluster
       let before = shown.picture(120, 40)
       for entry in KeyTable.table {
         // Escape leads out of things; where one is in nothing, it is harmless.

@@ -13,10 +13,14 @@ import Testing
       driver.resize(columns, rows)
       driver.type(open)
       let top = driver.picture(columns, rows).text
-      driver.press(.down, times: 700)
+      // Under the state window, Page Down lets time go on instead of scrolling.
+      if open == "?" { driver.press(.pageDown, times: 70) }
+      driver.press(.down, times: 100)
       let end = driver.picture(columns, rows).text
       guard end != top else { continue }
       scrolled.append(open)
+      driver.press(.down)
+      #expect(driver.picture(columns, rows).text == end, "\(open)")
       driver.press(.up)
       #expect(driver.picture(columns, rows).text != end, "\(open)")
     }
