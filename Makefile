@@ -1,7 +1,7 @@
 # Commands to build, test and install PBFTScope. The README and the manual describe them.
 
 .PHONY: run test build-tests test-one check-api check-client check-exports standalone dist install uninstall bench
-.PHONY: check-rebuild module-tests terminal-tests pictures format lint clean
+.PHONY: check-rebuild integration-tests module-tests terminal-tests pictures format lint clean
 
 PROGRAM = .build/run/debug/pbftscope
 
@@ -31,11 +31,16 @@ build-tests:
 	@.ci/set-up swift ncurses sodium tmux
 	@.ci/build test
 
+# The groups that wait for other programs start first, so that both cores are busy until the end.
 test: build-tests
-	@SWIFT_BACKTRACE=interactive=no $(MAKE) --no-print-directory --jobs=2 module-tests terminal-tests
+	@SWIFT_BACKTRACE=interactive=no $(MAKE) --no-print-directory --keep-going --jobs=2 \
+	  integration-tests terminal-tests module-tests
+
+integration-tests:
+	@$(TEST) --filter '^IntegrationTests'
 
 module-tests:
-	@$(TEST) --skip '$(TERMINAL_TESTS)'
+	@$(TEST) --skip '^IntegrationTests|$(TERMINAL_TESTS)'
 
 terminal-tests:
 	@$(TEST) --filter '$(TERMINAL_TESTS)'

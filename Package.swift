@@ -68,7 +68,7 @@ let package = Package(
       name: "Evidence", dependencies: ["PBFT", "CrashTolerant", "Simulation"],
       swiftSettings: hotInTests),
     .target(
-      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests + checks),
+      name: "Language", dependencies: ["PBFT", "Simulation"], swiftSettings: hotInTests),
     .target(
       name: "Explanations",
       dependencies: ["PBFT", "CrashTolerant", "Simulation", "Evidence", "Language", "Search"],
@@ -81,7 +81,7 @@ let package = Package(
       swiftSettings: common),
     .target(
       name: "Export", dependencies: ["PBFT", "Simulation", "Language", "Cells"],
-      swiftSettings: hotInTests + checks),
+      swiftSettings: hotInTests),
     .target(
       name: "Search", dependencies: ["PBFT", "Simulation"], swiftSettings: hot),
     .target(
@@ -210,6 +210,14 @@ let package = Package(
 // `make test-one` builds only the test target that it runs.
 if let selected = Context.environment["PBFTSCOPE_TEST_TARGET"] {
   package.targets.removeAll { $0.isTest && $0.name != selected }
+}
+
+// IntegrationTests runs the program without importing it. `make test` builds the program anyway, so
+// this large target need not wait for it.
+if buildKind == "test" {
+  package.targets.first { $0.name == "IntegrationTests" }?.dependencies.removeAll {
+    if case .byNameItem("pbftscope", _) = $0 { true } else { false }
+  }
 }
 
 /// The names of the targets that the named target depends on, directly or not.
