@@ -12,6 +12,7 @@ struct ReferenceProtocolChecker {
     let digest: Digest
   }
 
+  private var replicas: Set<ReplicaID> = []
   private var prepared: Set<Reached> = []
   /// At how many replicas, at least, something was prepared when one found it committed.
   private var fewestPrepared = Int.max
@@ -41,11 +42,12 @@ struct ReferenceProtocolChecker {
       promises.take(traceEvent.kind)
       switch traceEvent.kind {
       case .observed(.replica(let replica), .phase(.prepared, let view, let n, let digest, _)):
+        replicas.insert(replica)
         prepared.insert(Reached(replica: replica, view: view, sequence: n, digest: digest))
       case .observed(_, .phase(.committed, let view, let n, let digest, _)):
         // What is committed-local at one is prepared at f + 1 by then.
-        let holders = prepared.count {
-          $0.view == view && $0.sequence == n && $0.digest == digest
+        let holders = replicas.count {
+          prepared.contains(Reached(replica: $0, view: view, sequence: n, digest: digest))
         }
         fewestPrepared = min(fewestPrepared, holders)
       case .observed(.replica(let replica), .executedBatch(let n, let digest)):

@@ -5,14 +5,19 @@ internal import Simulation
 struct LinkFaultGroup {
   /// The first of its faults.
   private let condition: LinkCondition
-  /// Each link as its sender and its receiver.
-  private var links: Set<[LinkEndpoint]> = []
+  private var links: Set<Ends> = []
+
+  /// The sender and the receiver of a link.
+  private struct Ends: Hashable {
+    let from: LinkEndpoint
+    let to: LinkEndpoint
+  }
 
   /// Groups faults, and keeps their order.
   static func groups(of conditions: [LinkCondition]) -> [LinkFaultGroup] {
     var groups: [LinkFaultGroup] = []
     for condition in conditions {
-      let links: Set<[LinkEndpoint]> = Set(condition.links.map { [$0.ends.from, $0.ends.to] })
+      let links: Set<Ends> = Set(condition.links.map { Ends(from: $0.ends.from, to: $0.ends.to) })
       if let index = groups.firstIndex(where: { $0.condition.isLike(condition) }) {
         groups[index].links.formUnion(links)
       } else if !links.isEmpty {
@@ -28,26 +33,27 @@ struct LinkFaultGroup {
   /// `COMMITs to R3 lost`, given all the ends of the network and a way to name some of them.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
     // Clients send nothing to each other, and neither do the two copies of a replica.
-    let all: [[LinkEndpoint]] = ends.flatMap { from in
-      ends.filter { $0.name != from.name && ($0.isReplica || from.isReplica) }.map { [from, $0] }
+    let all: [Ends] = ends.flatMap { from in
+      ends.filter { $0.name != from.name && ($0.isReplica || from.isReplica) }
+        .map { Ends(from: from, to: $0) }
     }
-    let faulty: [[LinkEndpoint]] = all.filter(links.contains)
+    let faulty: [Ends] = all.filter(links.contains)
     guard faulty != all else {
       return condition.messages == .everything ? "all " + shortText : shortText
     }
-    let senders: [LinkEndpoint] = ends.filter { end in faulty.contains { $0[0] == end } }
-    let receivers: [LinkEndpoint] = ends.filter { end in faulty.contains { $0[1] == end } }
+    let senders: [LinkEndpoint] = ends.filter { end in faulty.contains { $0.from == end } }
+    let receivers: [LinkEndpoint] = ends.filter { end in faulty.contains { $0.to == end } }
     let isolated: [LinkEndpoint] = ends.filter { end in
-      all.allSatisfy { !$0.contains(end) || links.contains($0) }
+      all.allSatisfy { ($0.from != end && $0.to != end) || links.contains($0) }
     }
     let way: String
-    if faulty == all.filter({ receivers.contains($0[1]) }) {
+    if faulty == all.filter({ receivers.contains($0.to) }) {
       way = "to \(names(receivers))"
-    } else if faulty == all.filter({ senders.contains($0[0]) }) {
+    } else if faulty == all.filter({ senders.contains($0.from) }) {
       way = "from \(names(senders))"
-    } else if faulty == all.filter({ $0.contains(where: isolated.contains) }) {
+    } else if faulty == all.filter({ isolated.contains($0.from) || isolated.contains($0.to) }) {
       way = "of \(names(isolated))"
-    } else if faulty == all.filter({ senders.contains($0[0]) && receivers.contains($0[1]) }) {
+    } else if faulty == all.filter({ senders.contains($0.from) && receivers.contains($0.to) }) {
       way =
         senders == receivers
         ? "between \(names(senders))" : "from \(names(senders)) to \(names(receivers))"

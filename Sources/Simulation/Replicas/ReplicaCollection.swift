@@ -52,7 +52,8 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   func state(of replica: ReplicaID) -> Snapshot { self[replica.index].state }
 
   func viewStatus(of replica: ReplicaID) -> ViewStatus? {
-    ViewStatus(self[replica.index].view, isActive: self[replica.index].isActive)
+    let own: Replica = self[replica.index]
+    return ViewStatus(own.view, isActive: own.isActive)
   }
 
   func baseTimeout(of replica: ReplicaID) -> Duration {

@@ -56,7 +56,8 @@ public struct TraceEvent: Hashable, Sendable {
     case fault(Command)
     /// A replica or a client tells this of itself; what it made of a message stands in `receive`.
     case observed(Principal, Observation)
-    case violation(Violation)
+    /// Stored indirectly, because it is rare and would nearly double the size of every event.
+    indirect case violation(Violation)
     /// An act of the second of two copies of a replica; its messages are reported like all others.
     indirect case ofTwin(Kind)
 
