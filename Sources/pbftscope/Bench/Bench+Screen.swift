@@ -28,7 +28,7 @@ extension Bench {
     var cells = 0
     // On these tabs, `l` would search the list.
     let step: Key = page == .rules || page == .start ? .right : .character("l")
-    for _ in 0..<300 {
+    for _ in 0..<frames {
       let before = ContinuousClock.now
       _ = model.update(.key(step))
       let start = ContinuousClock.now

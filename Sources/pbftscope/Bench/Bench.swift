@@ -13,8 +13,15 @@ struct Bench: ParsableCommand {
   @Option(help: "The number of steps in the history benchmarks.")
   var steps = 100_000
 
+  @Option(help: "The number of frames in each frame benchmark.")
+  var frames: Int = 300
+
   @Option(help: "Run only the benchmarks whose name contains this text.")
   var only = ""
+
+  func validate() throws {
+    guard frames > 0 else { throw ValidationError("--frames must be at least 1.") }
+  }
 
   func run() throws {
     // The first, while nothing that was freed can be used again.

@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test func `every page is measured`() throws {
-    let result = try Program.run("bench --only frame-200x60 --steps 2000")
+    let result = try Program.run("bench --only frame-200x60 --steps 2000 --frames 10")
     #expect(result.status == 0)
     for page in [
       "cluster", "network", "diagram", "late-cluster", "ladder", "quorums", "view-change",
@@ -35,6 +35,11 @@ import Testing
     ] {
       #expect(result.output.contains("\"figure\":\"frame-200x60-\(page)\""), "\(page)")
     }
-    #expect(result.output.matches(of: #/"cells":3600000/#).count == 22)
+    #expect(result.output.matches(of: #/"cells":120000\}/#).count == 22)
+  }
+
+  @Test func `a frame benchmark needs at least one frame`() throws {
+    let result = try Program.run("bench --only frame --frames 0")
+    #expect(result.status != 0 && result.output.contains("--frames must be at least 1"))
   }
 }
