@@ -144,23 +144,25 @@ public struct Slot: Hashable, Sendable {
   }
 
   /// The PREPAREs or the COMMITs.
-  private(set) subscript(round: Round) -> VoteSet {
-    @inline(__always) get { round == .prepare ? prepareVotes : commitVotes }
-    @inline(__always) _modify {
-      if round == .prepare { yield &prepareVotes } else { yield &commitVotes }
-    }
-  }
+  @inline(__always)
+  subscript(round: Round) -> VoteSet { round == .prepare ? prepareVotes : commitVotes }
 
   @inline(__always)
   mutating func add(_ vote: Vote, in round: Round, _ settings: Settings) {
     assert(vote.sequence == sequence)
-    self[round].append(vote)
+    append(vote, in: round)
     guard hasAcceptedDigest(vote, in: settings) else { return }
     if round == .commit {
       commitTally += 1
     } else if isFromBackup(vote, in: settings) {
       prepareTally += 1
     }
+  }
+
+  /// Kept out of line, so that `add` is small enough to be inlined and does not copy the settings.
+  @inline(never)
+  private mutating func append(_ vote: Vote, in round: Round) {
+    if round == .prepare { prepareVotes.append(vote) } else { commitVotes.append(vote) }
   }
 
   @inline(__always)

@@ -12,10 +12,10 @@ struct VoteSet: Hashable, Sendable {
   }
 
   private var content = Content.none
-  /// As long as they are alike: who has voted, four bits each, the first lowest.
-  private var order = UInt64(0)
   /// Bit i: replica i has voted.
   private(set) var senders = UInt16(0)
+  /// As long as they are alike: who has voted, four bits each, the first lowest.
+  private var order = UInt64(0)
   private(set) var count = 0
 
   /// Adds a vote at the end.
@@ -92,7 +92,8 @@ struct Vote: Hashable, Sendable {
   let view: View
   let sequence: SequenceNumber
   let digest: Digest
-  let replica: ReplicaID
+  /// As wide as the verdict, so that the two fill a word without padding.
+  private let sender: Int32
   /// The verdict without the authenticator, so that a vote is copied in seven words.
   private let verdict: Int32
 
@@ -100,9 +101,11 @@ struct Vote: Hashable, Sendable {
   init(
     view: View, sequence: SequenceNumber, digest: Digest, replica: ReplicaID, signature: Signature
   ) {
-    (self.view, self.sequence, self.digest, self.replica) = (view, sequence, digest, replica)
-    verdict = signature.word
+    (self.view, self.sequence, self.digest) = (view, sequence, digest)
+    (sender, verdict) = (Int32(replica.number), signature.word)
   }
+
+  var replica: ReplicaID { ReplicaID(Int(sender)) }
 
   var signature: Signature { @inline(__always) get { Signature(word: verdict) } }
 

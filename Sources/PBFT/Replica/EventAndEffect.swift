@@ -14,7 +14,7 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   case keyRefresh
 
   /// How many there are.
-  public static let count = allCases.count
+  public static var count: Int { allCases.count }
 
   /// The word of the language.
   public var word: String {

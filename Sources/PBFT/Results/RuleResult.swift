@@ -63,61 +63,50 @@ public enum Quantity: UInt8, Hashable, Sendable {
 
 /// Up to four named values on which a rule result is based.
 public struct Values: Hashable, Sendable {
+  private var numbers: (Int, Int, Int, Int) = (0, 0, 0, 0)
   private var names: (Quantity, Quantity, Quantity, Quantity) = (.none, .none, .none, .none)
-  private var first = 0
-  private var second = 0
-  private var third = 0
-  private var fourth = 0
 
   public static let none = Values()
 
   public init() {}
 
-  public init(_ one: Quantity, _ a: Int) {
-    names.0 = one
-    first = a
-  }
+  public init(_ one: Quantity, _ a: Int) { self.init(one, a, .none, 0) }
 
   public init(_ one: Quantity, _ a: Int, _ two: Quantity, _ b: Int) {
-    self.init(one, a)
-    names.1 = two
-    second = b
+    self.init(one, a, two, b, .none, 0)
   }
 
   public init(_ one: Quantity, _ a: Int, _ two: Quantity, _ b: Int, _ three: Quantity, _ c: Int) {
-    self.init(one, a, two, b)
-    names.2 = three
-    third = c
+    self.init(one, a, two, b, three, c, .none, 0)
   }
 
   public init(
     _ one: Quantity, _ a: Int, _ two: Quantity, _ b: Int, _ three: Quantity, _ c: Int,
     _ four: Quantity, _ d: Int
   ) {
-    self.init(one, a, two, b, three, c)
-    names.3 = four
-    fourth = d
+    names = (one, two, three, four)
+    numbers = (a, b, c, d)
   }
 
   /// The number with this name, or nil.
   public subscript(name: Quantity) -> Int? {
-    if names.0 == name { return first }
-    if names.1 == name { return second }
-    if names.2 == name { return third }
-    if names.3 == name { return fourth }
+    if names.0 == name { return numbers.0 }
+    if names.1 == name { return numbers.1 }
+    if names.2 == name { return numbers.2 }
+    if names.3 == name { return numbers.3 }
     return nil
   }
 
   /// Every name with its number, in the order in which they were given.
   public var all: [(name: Quantity, number: Int)] {
-    [(names.0, first), (names.1, second), (names.2, third), (names.3, fourth)]
-      .filter { $0.0 != .none }.map { (name: $0.0, number: $0.1) }
+    [(names.0, numbers.0), (names.1, numbers.1), (names.2, numbers.2), (names.3, numbers.3)]
+      .filter { $0.name != .none }
   }
 
   public static func == (one: Self, other: Self) -> Bool {
-    one.names == other.names && one.first == other.first && one.second == other.second
-      && one.third == other.third && one.fourth == other.fourth
+    one.names == other.names && one.numbers == other.numbers
   }
+
   public func hash(into hasher: inout Hasher) {
     for (name, number) in all {
       hasher.combine(name)
@@ -135,9 +124,9 @@ extension Values: CustomStringConvertible {
 /// The result of applying a protocol rule: the rule, its verdict, and the values that it was
 /// decided on.
 public struct RuleResult: Hashable, Sendable {
+  public let values: Values
   public let rule: Rule
   public let verdict: Verdict
-  public let values: Values
 
   public init(_ rule: Rule, _ verdict: Verdict, _ values: Values = .none) {
     self.rule = rule

@@ -74,22 +74,30 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
 ///
 /// Its digest is computed from the requests when it is made, so *d = D(m)* can be checked by comparing.
 public struct Batch: Hashable, Sendable {
-  public let requests: [Request]
-  /// D(m): over the digests of the requests.
-  public let digest: Digest
+  /// Shared by all messages and slots that hold the batch.
+  @usableFromInline final class Content: Sendable {
+    @usableFromInline let requests: [Request]
+    @usableFromInline let digest: Digest
+    @usableFromInline let clock: Int?
 
-  /// What the primary's clock showed, in milliseconds, where clocks are agreed on.
-  public let clock: Int?
-
-  public init(_ requests: [Request], clock: Int? = nil) {
-    self.requests = requests
-    self.clock = clock
-    var encoder = Encoder(tag: "BATCH")
-    encoder.append(requests.count)
-    for request in requests { encoder.append(request.digest) }
-    if let clock { encoder.append(clock) }
-    digest = Digest(of: encoder)
+    init(_ requests: [Request], _ clock: Int?) {
+      var encoder = Encoder(tag: "BATCH")
+      encoder.append(requests.count)
+      for request in requests { encoder.append(request.digest) }
+      if let clock { encoder.append(clock) }
+      (self.requests, self.clock, digest) = (requests, clock, Digest(of: encoder))
+    }
   }
+
+  @usableFromInline let content: Content
+
+  @inlinable public var requests: [Request] { content.requests }
+  /// D(m): over the digests of the requests.
+  @inlinable public var digest: Digest { content.digest }
+  /// What the primary's clock showed, in milliseconds, where clocks are agreed on.
+  @inlinable public var clock: Int? { content.clock }
+
+  public init(_ requests: [Request], clock: Int? = nil) { content = Content(requests, clock) }
 
   /// The null request: goes through the protocol like another, and its execution does nothing (§4.4).
   public static let null = Batch([])

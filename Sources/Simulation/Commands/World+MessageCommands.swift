@@ -71,19 +71,19 @@ extension World {
 extension Envelope {
   func copy(message: Message) -> Envelope {
     Envelope(
-      message: message, id: id, from: from, to: to, sent: sent, due: due, heldByLink: heldByLink,
+      message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: heldByLink,
       toTwin: toTwin, fromTwin: fromTwin)
   }
 
   fileprivate func copy(due: Instant?) -> Envelope {
     Envelope(
-      message: message, id: id, from: from, to: to, sent: sent, due: due, heldByLink: false,
+      message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: false,
       toTwin: toTwin, fromTwin: fromTwin)
   }
 
   fileprivate func copy(id: Int, sent: Instant, due: Instant) -> Envelope {
     Envelope(
-      message: message, id: id, from: from, to: to, sent: sent, due: due, heldByLink: false,
+      message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: false,
       toTwin: toTwin, fromTwin: fromTwin)
   }
 }

@@ -7,12 +7,12 @@ public struct Envelope: Hashable, Sendable {
   ///
   /// Written `#31`.
   public let id: Int
-  /// The link that it travels on: this shows the real sender.
-  public let from: Principal
-  public let to: Principal
   public let sent: Instant
   /// When it will arrive; nil while it is held.
   public let due: Instant?
+  /// The real sender, whichever one the message names.
+  public let from: Principal
+  public let to: Principal
   /// It stays until the link is healed, not until it is released by itself.
   package let heldByLink: Bool
   /// It goes to the second of two copies of its recipient.

@@ -89,6 +89,7 @@ extension World {
 
   /// Applies the effects that a principal has returned, then sends the messages that its
   /// adversaries add.
+  @inline(__always)
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
     if byzantineMask != 0, !actsAsTwin, case .replica(let replica) = owner, misbehaves(replica) {
@@ -99,7 +100,7 @@ extension World {
   @inline(never)
   private mutating func drainPendingEffects(of owner: Principal, _ traceEvents: inout [TraceEvent])
   {
-    // Taken out meanwhile: what follows at once is answered too.
+    // Applying an effect may make another node act, which needs the buffer.
     var effects: [Effect] = []
     swap(&effects, &pendingEffects)
     // Removing each from the end moves it out of the array, where reading it would copy it.

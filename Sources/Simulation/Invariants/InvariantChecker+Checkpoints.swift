@@ -57,22 +57,21 @@ extension InvariantChecker {
     return found
   }
 
-  /// A replica has taken in or executed a number: it must lie within its watermarks (§4.2, §4.3).
-  ///
-  /// What it has discarded, the numbers up to h, counts only where a message for them was taken in.
+  /// Whether n is at most a replica's H and, if the replica `discards` its log, above its h.
   @inline(__always)
+  func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, discards: Bool) -> Bool {
+    n <= lows[replica.index] + settings.logSize && (n > lows[replica.index] || !discards)
+  }
+
+  /// A replica has accepted or executed a sequence number, which must be within its watermarks (§4.2, §4.3).
   mutating func uses(
     _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discards: Bool
   ) -> [Violation] {
-    let low = lows[replica.index]
-    let high = low + settings.logSize
-    if n <= high && (n > low || !discards) { return [] }
-    guard !isFaulty(replica) else { return [] }
+    guard !isInWindow(n, of: replica, discards: discards), !isFaulty(replica) else { return [] }
+    let low: SequenceNumber = lows[replica.index]
+    let window = Violation.Window(low: low, high: low + settings.logSize)
     var found: [Violation] = []
-    report(
-      Violation(
-        .withinWindow, n, view, [.init(replica, nil)],
-        window: Violation.Window(low: low, high: high)), &found)
+    report(Violation(.withinWindow, n, view, [.init(replica, nil)], window: window), &found)
     return found
   }
 }

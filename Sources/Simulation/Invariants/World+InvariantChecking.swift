@@ -26,12 +26,8 @@ extension World {
   @inline(__always)
   private mutating func remember(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
-    case .judgedLater(_, let finding):
-      guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
-        return
-      }
-      runRecord.refusedRules[replica.index].insert(finding.rule)
-    case .held(let finding) where finding.rule.isOfReconfiguration:
+    case .judgedLater(_, let finding),
+      .held(let finding) where finding.rule.isOfReconfiguration:
       guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
         return
       }
@@ -134,7 +130,8 @@ extension World {
       reportViolations(
         invariantChecker.reached(phase, view, n, digest, replica), at: .replica(replica),
         &traceEvents)
-    case .executedBatch(let n, _):
+    case .executedBatch(let n, _)
+    where !invariantChecker.isInWindow(n, of: replica, discards: false):
       reportViolations(
         invariantChecker.uses(n, replicas[replica.index].view, replica, discards: false),
         at: .replica(replica), &traceEvents)
@@ -170,6 +167,7 @@ extension World {
     case .prePrepare(let prePrepare, _): (n, view) = (prePrepare.sequence, prePrepare.view)
     default: return
     }
+    if invariantChecker.isInWindow(n, of: replica, discards: true) { return }
     // What is kept for a view to come is judged there.
     guard finding.verdict == .accepted || finding.verdict == .kept,
       finding.rule != .higherViewKept

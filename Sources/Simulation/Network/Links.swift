@@ -81,7 +81,7 @@ package struct Links: Hashable, Sendable {
   let replicaCount: Int
   let clientCount: Int
   /// Whether the last client is the administrator.
-  private let hasAdministrator: Bool
+  let hasAdministrator: Bool
   /// In order of the commands that made them.
   private(set) var faults: [LinkFault] = []
   /// What those faults come to that concern all messages, link by link.

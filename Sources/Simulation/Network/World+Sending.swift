@@ -6,7 +6,7 @@ extension World {
   mutating func broadcast(
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !settings.isReconfigurable
+    guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
       for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
         send(message, from: from, to: .replica(other), isBroadcast: true, &traceEvents)
@@ -87,15 +87,16 @@ extension World {
     // Most links are whole, and that is the way that has to be fast.
     guard !links.areFaulty else {
       let envelope = Envelope(
-        message: message, id: id, from: from, to: to, sent: now,
-        due: now + Duration(microseconds: latency), heldByLink: false, toTwin: toTwin,
+        message: message, id: id, sent: now,
+        due: now + Duration(microseconds: latency), from: from, to: to, heldByLink: false,
+        toTwin: toTwin,
         fromTwin: fromTwin)
       return transmit(envelope, latency, &traceEvents)
     }
     let due = now + Duration(microseconds: latency)
     eventQueue.add(
       Envelope(
-        message: message, id: id, from: from, to: to, sent: now, due: due, heldByLink: false,
+        message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: false,
         toTwin: toTwin, fromTwin: fromTwin))
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
   }
@@ -119,7 +120,7 @@ extension World {
     }
     let due = link.isHeld ? nil : now + Duration(microseconds: latency)
     let envelope = Envelope(
-      message: message, id: id, from: from, to: to, sent: now, due: due, heldByLink: link.isHeld,
+      message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: link.isHeld,
       toTwin: whole.toTwin, fromTwin: whole.fromTwin)
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)

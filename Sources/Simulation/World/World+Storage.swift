@@ -90,7 +90,7 @@ extension World {
   mutating func checkRestartConsistency(
     _ message: Message, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    guard invariantChecker.hasRestarted(owner), records.contains(.invariants) else { return }
+    guard records.contains(.invariants), invariantChecker.hasRestarted(owner) else { return }
     reportViolations(
       invariantChecker.checkAfterRestart(message, by: owner), at: owner, &traceEvents)
   }

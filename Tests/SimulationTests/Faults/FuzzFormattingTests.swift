@@ -21,8 +21,9 @@ import Testing
       guard !world.isCrashed(to) else { continue }
       world.deliver(
         Envelope(
-          message: fuzzer.message(), id: index, from: .replica(own), to: .replica(to),
-          sent: world.now, due: world.now, heldByLink: false), &traceEvents)
+          message: fuzzer.message(), id: index,
+          sent: world.now, due: world.now, from: .replica(own), to: .replica(to), heldByLink: false),
+        &traceEvents)
     }
     let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
     for traceEvent in traceEvents {

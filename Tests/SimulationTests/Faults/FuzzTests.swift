@@ -69,8 +69,9 @@ import Testing
         by: world.replicas[liar.index].signer)
       world.deliver(
         Envelope(
-          message: .viewChange(viewChange), id: 0, from: .replica(liar), to: .replica(r0),
-          sent: world.now, due: world.now, heldByLink: false), &traceEvents)
+          message: .viewChange(viewChange), id: 0,
+          sent: world.now, due: world.now, from: .replica(liar), to: .replica(r0), heldByLink: false
+        ), &traceEvents)
     }
     #expect(world.replicas[0].view == highest)
     for _ in 0..<2 { traceEvents += try world.perform(.fire(.replica(r0), .viewChange)) }

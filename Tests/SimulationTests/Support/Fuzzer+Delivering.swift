@@ -30,7 +30,7 @@ extension Fuzzer {
     var traceEvents: [TraceEvent] = []
     world.deliver(
       Envelope(
-        message: message, id: 0, from: .replica(own), to: to, sent: world.now, due: world.now,
+        message: message, id: 0, sent: world.now, due: world.now, from: .replica(own), to: to,
         heldByLink: false), &traceEvents)
     return traceEvents.contains { if case .receive = $0.kind { true } else { false } }
   }

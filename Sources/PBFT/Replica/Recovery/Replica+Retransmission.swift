@@ -32,7 +32,8 @@ extension Replica {
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { periodsInVain = 0 }
-    if isSomethingMissing {
+    // The usual reason comes first, because a call of `isSomethingMissing` copies the replica.
+    if (isMember && !waiting.isEmpty && periodsInVain == 0) || isSomethingMissing {
       setResendTimer(&effects)
     } else if resendToken != nil {
       resendToken = nil
