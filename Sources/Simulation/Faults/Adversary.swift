@@ -5,6 +5,12 @@ internal import PBFT
 /// It sees each message that the honest code sends and decides, for each recipient, what is really
 /// sent. It can sign only with the replica's own key.
 protocol Adversary: Equatable, Sendable {
+  /// Returns the message that every recipient gets instead, or nil to leave it as it is.
+  ///
+  /// An adversary that needs more than this implements `outgoing`.
+  func replacement(for message: Message, from replica: Replica) -> Message?
+  func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message?
+
   /// Returns the messages to send to this recipient in place of `message`; an empty array withholds
   /// it.
   mutating func outgoing(
@@ -48,10 +54,13 @@ struct Outgoing: Hashable, Sendable {
 typealias AddressedMessage = (message: Message, to: Principal)
 
 extension Adversary {
+  func replacement(for message: Message, from replica: Replica) -> Message? { nil }
+  func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? { nil }
+
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
-    [Outgoing(message)]
+    [Outgoing(replacement(for: message, from: replica) ?? message)]
   }
 
   mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] { [] }
@@ -61,7 +70,7 @@ extension Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
-    [Outgoing(message)]
+    [Outgoing(replacement(for: message, from: nodeContext) ?? message)]
   }
 
   mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
@@ -74,6 +83,8 @@ extension Adversary {
 }
 
 extension Replica {
+  var otherMembers: [ReplicaID] { settings.members.replicas.filter { $0 != id } }
+
   /// This replica's own PRE-PREPARE in the message, with its requests.
   ///
   /// A proposal that it only relays for another replica is not its to alter.

@@ -18,9 +18,7 @@ struct AskForView: Adversary {
         : ViewChange(
           view: view, stable: replica.stable, prepared: replica.log.slots.compactMap(\.certificate),
           replica: replica.id, by: replica.signer))
-    return replica.settings.members.replicas.filter { $0 != replica.id }.map {
-      (message, .replica($0))
-    }
+    return replica.otherMembers.map { (message, .replica($0)) }
   }
 
   func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }

@@ -20,22 +20,15 @@ struct BogusState: Adversary {
 
   static let digest = state.digest
 
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  func replacement(for message: Message, from replica: Replica) -> Message? {
     switch message {
     case .checkpoint(let checkpoint) where checkpoint.replica == replica.id && lie == .checkpoint:
-      return [
-        Outgoing(message.altered(.digest(Self.digest, nil), by: replica.signer.matching(message)))
-      ]
+      return message.altered(.digest(Self.digest, nil), by: replica.signer.matching(message))
     case .data(let data):
-      guard case .state = data.item else { return [Outgoing(message)] }
-      return [
-        Outgoing(
-          .data(DataMessage(data.item, .state(Self.state), replica: replica.id, by: replica.signer))
-        )
-      ]
-    default: return [Outgoing(message)]
+      guard case .state = data.item else { return nil }
+      return .data(
+        DataMessage(data.item, .state(Self.state), replica: replica.id, by: replica.signer))
+    default: return nil
     }
   }
 

@@ -4,15 +4,11 @@ internal import PBFT
 struct Censor: Adversary {
   let client: ClientID
 
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, batch) = replica.ownProposal(in: message), let batch,
       batch.requests.contains(where: { $0.client == client })
-    else { return [Outgoing(message)] }
+    else { return nil }
     let rest = Batch(batch.requests.filter { $0.client != client })
-    return [
-      Outgoing(replica.proposal(rest, at: prePrepare.sequence, in: prePrepare.view))
-    ]
+    return replica.proposal(rest, at: prePrepare.sequence, in: prePrepare.view)
   }
 }

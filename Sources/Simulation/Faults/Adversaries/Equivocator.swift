@@ -7,6 +7,8 @@ internal import PBFT
 /// for what it was told. As a backup it sends its true vote to the lower half and a vote for a bogus digest
 /// to the rest.
 struct Equivocator: Adversary {
+  private typealias Share = (request: Request, replicas: [ReplicaID])
+
   let plan: Equivocation
   /// The two stories, once it has told them.
   var told: SentProposals?
@@ -45,7 +47,7 @@ struct Equivocator: Adversary {
     }
 
     private func votes(from replica: Replica, _ vote: (Digest) -> Message) -> [AddressedMessage] {
-      replica.settings.members.replicas.filter { $0 != replica.id }.compactMap { other in
+      replica.otherMembers.compactMap { other in
         digests[other.index].map { (vote($0), .replica(other)) }
       }
     }
@@ -95,7 +97,8 @@ struct Equivocator: Adversary {
   }
 
   private mutating func propose(as replica: Replica) -> [AddressedMessage] {
-    guard told == nil, replica.isActive, replica.isPrimary, let shares = shares(for: replica)
+    guard told == nil, replica.isActive, replica.isPrimary,
+      let shares = shares(of: replica.waiting.map(\.request), among: replica.otherMembers)
     else { return [] }
     // The number that the honest code gave to the first of them.
     guard
@@ -108,12 +111,10 @@ struct Equivocator: Adversary {
     var messages: [AddressedMessage] = []
     for share in shares {
       let batch = Batch([share.request])
-      let prePrepare = PrePrepare(
-        view: replica.view, sequence: slot.sequence, digest: batch.digest, replica: replica.id,
-        by: replica.signer)
+      let proposal: Message = replica.proposal(batch, at: slot.sequence, in: replica.view)
       for backup in share.replicas where backup != replica.id {
         digests[backup.index] = batch.digest
-        messages.append((.prePrepare(prePrepare, batch), .replica(backup)))
+        messages.append((proposal, .replica(backup)))
       }
     }
     told = SentProposals(
@@ -131,19 +132,16 @@ struct Equivocator: Adversary {
   }
 
   /// Which request goes to which backups, once the replica has them all.
-  private func shares(for replica: Replica) -> [(request: Request, replicas: [ReplicaID])]? {
-    let known = replica.waiting.map(\.request)
+  private func shares(of known: [Request], among others: [ReplicaID]) -> [Share]? {
     if plan.shares.isEmpty {
       guard known.count >= 2 else { return nil }
-      let backups = replica.settings.members.replicas.filter {
-        $0 != replica.id && !accomplices.contains($0)
-      }
+      let backups: [ReplicaID] = others.filter { !accomplices.contains($0) }
       let half = (backups.count + 1) / 2
       return [
         (known[0], backups.prefix(half) + accomplices), (known[1], Array(backups.dropFirst(half))),
       ]
     }
-    var shares: [(request: Request, replicas: [ReplicaID])] = []
+    var shares: [Share] = []
     for share in plan.shares {
       guard let request = known.first(where: { RequestName($0) == share.request }) else {
         return nil
@@ -173,7 +171,9 @@ extension Equivocator {
   mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
-    guard told == nil, nodeContext.leads, let shares = shares(for: nodeContext),
+    guard told == nil, nodeContext.leads,
+      let shares = shares(
+        of: nodeContext.open.flatMap(\.batch.requests), among: nodeContext.others),
       let n = nodeContext.open.first?.sequence
     else { return [] }
     var digests: [Digest?] = Array(repeating: nil, count: nodeContext.settings.machineCount)
@@ -188,28 +188,5 @@ extension Equivocator {
     told = SentProposals(
       view: nodeContext.view, sequence: n, digests: digests, requests: shares.map(\.request))
     return letters
-  }
-
-  /// Which request goes to whom, once it has them all.
-  private func shares(
-    for nodeContext: FaultyNodeContext
-  ) -> [(request: Request, replicas: [ReplicaID])]? {
-    let known = nodeContext.open.flatMap(\.batch.requests)
-    if plan.shares.isEmpty {
-      guard known.count >= 2 else { return nil }
-      let half = (nodeContext.others.count + 1) / 2
-      return [
-        (known[0], Array(nodeContext.others.prefix(half))),
-        (known[1], Array(nodeContext.others.dropFirst(half))),
-      ]
-    }
-    var shares: [(request: Request, replicas: [ReplicaID])] = []
-    for share in plan.shares {
-      guard let request = known.first(where: { RequestName($0) == share.request }) else {
-        return nil
-      }
-      shares.append((request, share.replicas))
-    }
-    return shares
   }
 }

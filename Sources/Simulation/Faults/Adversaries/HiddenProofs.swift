@@ -4,14 +4,12 @@ internal import PBFT
 ///
 /// With MACs it also hides Q and its later checkpoints, which would vouch for the claims of others.
 struct HiddenProofs: Adversary {
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let viewChange = replica.ownViewChange(in: message) else { return [Outgoing(message)] }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let viewChange = replica.ownViewChange(in: message) else { return nil }
     let hiding: ViewChange =
       viewChange.claims.map { viewChange.claiming($0.withoutProgress, by: replica.signer) }
       ?? viewChange.withoutProofs(by: replica.signer)
-    return [Outgoing(.viewChange(hiding))]
+    return .viewChange(hiding)
   }
 }
 

@@ -13,10 +13,8 @@ struct InsufficientNewView: Adversary {
 
   let flaw: Flaw
 
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let old = replica.ownNewView(in: message) else { return [Outgoing(message)] }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let old = replica.ownNewView(in: message) else { return nil }
     // With MACs, V can hold more than a quorum.
     var members: [ViewChange] =
       replica.settings.usesMACs
@@ -35,6 +33,6 @@ struct InsufficientNewView: Adversary {
       ?? NewView(
         view: old.view, viewChanges: members, prePrepares: old.prePrepares, replica: replica.id,
         by: replica.signer)
-    return [Outgoing(.newView(thin))]
+    return .newView(thin)
   }
 }

@@ -6,25 +6,20 @@ internal import PBFT
 /// It can sign the CHECKPOINTs of the proof with its own key only. With MACs there is no proof, and
 /// the claim alone goes into *C*.
 struct InventedCheckpoint: Adversary {
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let old = replica.ownViewChange(in: message) else { return [Outgoing(message)] }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let old = replica.ownViewChange(in: message) else { return nil }
     let interval = replica.settings.checkpointInterval
     let n = SequenceNumber((replica.lastExecuted.number / interval + 1) * interval)
     if let claims = old.claims {
       let lie: Claims = claims.starting(at: n, BogusState.digest)
-      return [Outgoing(.viewChange(old.claiming(lie, by: replica.signer)))]
+      return .viewChange(old.claiming(lie, by: replica.signer))
     }
     let stable = StableProof.invented(
       n, BogusState.digest, from: replica.settings.members.replicas, by: replica.signer)
-    return [
-      Outgoing(
-        .viewChange(
-          ViewChange(
-            view: old.view, stable: stable, prepared: old.prepared.filter { $0.sequence > n },
-            replica: replica.id, by: replica.signer)))
-    ]
+    return .viewChange(
+      ViewChange(
+        view: old.view, stable: stable, prepared: old.prepared.filter { $0.sequence > n },
+        replica: replica.id, by: replica.signer))
   }
 }
 

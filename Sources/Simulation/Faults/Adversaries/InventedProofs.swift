@@ -5,12 +5,8 @@ internal import PBFT
 ///
 /// It can sign the PRE-PREPARE and the PREPAREs of the proof with its own key only.
 struct InventedProofs: Adversary {
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let old = replica.ownViewChange(in: message), old.view > View(0) else {
-      return [Outgoing(message)]
-    }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let old = replica.ownViewChange(in: message), old.view > View(0) else { return nil }
     let n = old.stable.sequence.next
     let proven = old.prepared.first { $0.sequence == n }
     let digest =
@@ -24,13 +20,10 @@ struct InventedProofs: Adversary {
       prepares: backups.prefix(replica.settings.members.cluster.prepares).map {
         Prepare(view: view, sequence: n, digest: digest, replica: $0, by: replica.signer)
       })
-    return [
-      Outgoing(
-        .viewChange(
-          ViewChange(
-            view: old.view, stable: old.stable,
-            prepared: [invented] + old.prepared.filter { $0.sequence != n },
-            replica: replica.id, by: replica.signer)))
-    ]
+    return .viewChange(
+      ViewChange(
+        view: old.view, stable: old.stable,
+        prepared: [invented] + old.prepared.filter { $0.sequence != n }, replica: replica.id,
+        by: replica.signer))
   }
 }

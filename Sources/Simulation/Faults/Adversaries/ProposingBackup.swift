@@ -19,9 +19,7 @@ struct ProposingBackup: Adversary {
       proposed.append(entry.request)
       let message = replica.proposal(
         Batch([entry.request]), at: replica.lastExecuted.next, in: replica.view)
-      for other in replica.settings.members.replicas where other != replica.id {
-        letters.append((message, .replica(other)))
-      }
+      letters += replica.otherMembers.map { (message, .replica($0)) }
     }
     return letters
   }

@@ -2,12 +2,10 @@ internal import PBFT
 
 /// Gives in its CHECKPOINTs a digest of no state at all.
 struct WrongCheckpoints: Adversary {
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  func replacement(for message: Message, from replica: Replica) -> Message? {
     guard case .checkpoint(let checkpoint) = message, checkpoint.replica == replica.id else {
-      return [Outgoing(message)]
+      return nil
     }
-    return [Outgoing(message.altered(.digest(.bogus, nil), by: replica.signer.matching(message)))]
+    return message.altered(.digest(.bogus, nil), by: replica.signer.matching(message))
   }
 }

@@ -2,22 +2,18 @@ internal import PBFT
 
 /// The fault `lie-to-clients`: replies to every client with a result that no execution produced.
 struct WrongReplies: Adversary {
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard case .reply(let reply) = message else { return [Outgoing(message)] }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard case .reply(let reply) = message else { return nil }
     // A tentative reply, an answer to a READ and a digest reply each keep their form.
     let lie: Reply = Reply(
       reply.kind, view: reply.view, timestamp: reply.timestamp, client: reply.client,
       replica: replica.id, result: reply.isDigest ? Reply.digest(of: "LIE") : "LIE",
       isDigest: reply.isDigest, version: reply.version, by: replica.signer)
-    return [Outgoing(.reply(lie))]
+    return .reply(lie)
   }
 
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
-  ) -> [Outgoing] {
-    guard case .reply = message else { return [Outgoing(message)] }
-    return [Outgoing(message.altered(.result("LIE"), by: nodeContext.signer))]
+  func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
+    guard case .reply = message else { return nil }
+    return message.altered(.result("LIE"), by: nodeContext.signer)
   }
 }

@@ -8,10 +8,8 @@ struct WrongVotes: Adversary {
 
   let part: Part
 
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard replica.isOwnVote(message) else { return [Outgoing(message)] }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard replica.isOwnVote(message) else { return nil }
     let wrong =
       switch part {
       case .digest: replica.falsified(message)
@@ -19,6 +17,6 @@ struct WrongVotes: Adversary {
       case .number:
         message.altered(message.sequence.map { .sequence($0.next) }, by: replica.signer)
       }
-    return [Outgoing(wrong)]
+    return wrong
   }
 }

@@ -7,11 +7,9 @@ struct InventedClaims: Adversary {
   /// Whether the claim is in *P*, backed by its own *Q*, or only in *Q*.
   let isPrepared: Bool
 
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
+  func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let old = replica.ownViewChange(in: message), let claims = old.claims, old.view.place > 0
-    else { return [Outgoing(message)] }
+    else { return nil }
     let n: SequenceNumber = claims.low.next
     let real: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
     let digest: Digest = batches(at: replica).map(\.digest).first { $0 != real } ?? .bogus
@@ -24,7 +22,7 @@ struct InventedClaims: Adversary {
     let lie: Claims = claims.with(
       prepared: isPrepared ? replacing(claims.prepared) : nil,
       prePrepared: replacing(claims.prePrepared))
-    return [Outgoing(.viewChange(old.claiming(lie, by: replica.signer)))]
+    return .viewChange(old.claiming(lie, by: replica.signer))
   }
 
   /// Supplies a request that it has claimed, which its honest code does not hold at that sequence number.

@@ -5,11 +5,9 @@ internal import PBFT
 /// Each claims that nothing has prepared, so the empty *O* follows from them. It can make their MACs
 /// only with its own keys.
 struct InventedViewChanges: Adversary {
-  mutating func outgoing(
-    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
-  ) -> [Outgoing] {
-    guard let old = replica.ownNewView(in: message) else { return [Outgoing(message)] }
+  func replacement(for message: Message, from replica: Replica) -> Message? {
+    guard let old = replica.ownNewView(in: message) else { return nil }
     let invented: [ViewChange] = old.viewChanges.map { $0.withoutProofs(by: replica.signer) }
-    return [Outgoing(.newView(replica.newView(old.view, from: invented) ?? old))]
+    return .newView(replica.newView(old.view, from: invented) ?? old)
   }
 }
