@@ -12,22 +12,19 @@ package struct LineGlyphs: Hashable, Sendable {
   package var teeLeft: Unicode.Scalar
   /// A line that goes on downwards from a horizontal one: `┬`.
   package var teeDown: Unicode.Scalar
-  /// A line that goes on upwards from a horizontal one: `┴`.
-  package var teeUp: Unicode.Scalar
-  package var cross: Unicode.Scalar
 
-  static let light = LineGlyphs("─│┌┐└┘├┤┬┴┼")
-  static let heavy = LineGlyphs("━┃┏┓┗┛┣┫┳┻╋")
-  static let ascii = LineGlyphs("-|+++++++++")
-  static let asciiHeavy = LineGlyphs("=|#########")
+  static let light = LineGlyphs("─│┌┐└┘├┤┬")
+  static let heavy = LineGlyphs("━┃┏┓┗┛┣┫┳")
+  static let ascii = LineGlyphs("-|+++++++")
+  static let asciiHeavy = LineGlyphs("=|#######")
 
-  /// Eleven pieces in the order of the properties above.
+  /// Nine pieces in the order of the properties above.
   private init(_ pieces: StaticString) {
     let all = Array(pieces.description.unicodeScalars)
-    precondition(all.count == 11, "a set of line pieces has 11, not \(all.count)")
-    (horizontal, vertical, cross) = (all[0], all[1], all[10])
+    precondition(all.count == 9, "a set of line pieces has 9, not \(all.count)")
+    (horizontal, vertical) = (all[0], all[1])
     (topLeft, topRight, bottomLeft, bottomRight) = (all[2], all[3], all[4], all[5])
-    (teeRight, teeLeft, teeDown, teeUp) = (all[6], all[7], all[8], all[9])
+    (teeRight, teeLeft, teeDown) = (all[6], all[7], all[8])
   }
 }
 

@@ -54,7 +54,7 @@ extension CrashTolerantReplica {
   mutating func remindLagging(_ effects: inout [Effect]) {
     reminders += 1
     for replica in settings.cluster.replicas where isLagging(replica) {
-      effects.append(.send(makeMessage(.commit(executed)), to: .replica(replica)))
+      send(.commit(executed), to: replica, &effects)
     }
   }
 }

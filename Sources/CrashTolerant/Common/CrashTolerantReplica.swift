@@ -62,6 +62,11 @@ extension CrashTolerantReplica {
     executor.message(content, in: currentView)
   }
 
+  func send(_ content: CrashTolerantMessage.Content, to other: ReplicaID, _ effects: inout [Effect])
+  {
+    effects.append(.send(makeMessage(content), to: .replica(other)))
+  }
+
   /// The message's view and this replica's view, as the values of a rule result.
   func values(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
@@ -109,5 +114,13 @@ extension CrashTolerantReplica {
   /// A new leader proposes the waiting requests that its log does not hold.
   mutating func proposeWaiting(_ effects: inout [Effect]) {
     for request in executor.waiting where !isOrdered(request) { _ = propose(request, &effects) }
+  }
+}
+
+extension RuleResult {
+  /// Whether a view or ballot has the votes that a rule requires.
+  static func tally(_ rule: Rule, have: Int, need: Int, in view: View) -> RuleResult {
+    let values: Values = Values(.have, have, .need, need, .view, view.number)
+    return RuleResult(rule, have >= need ? .accepted : .notYet, values)
   }
 }

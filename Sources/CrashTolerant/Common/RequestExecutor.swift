@@ -13,13 +13,6 @@ struct RequestExecutor: Hashable, Sendable {
   /// The newest request of each client that is not executed, in order of receipt.
   private(set) var waiting: [Request] = []
 
-  init(_ id: ReplicaID, settings: Settings, signer: Signer, telling tells: ReportingOptions) {
-    self.id = id
-    self.settings = settings
-    self.signer = signer
-    self.tells = tells
-  }
-
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
   func message(_ content: CrashTolerantMessage.Content, in view: View) -> Message {

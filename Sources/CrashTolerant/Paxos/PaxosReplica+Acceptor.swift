@@ -20,7 +20,7 @@ extension PaxosReplica {
       RuleResult(
         .promiseTells, held.isEmpty ? .notYet : .accepted,
         Values(.n, start.number, .have, held.count)), &effects)
-    effects.append(.send(makeMessage(.promise(held)), to: .replica(message.replica)))
+    send(.promise(held), to: message.replica, &effects)
     return isNew
       ? .accepted(.promiseHigher, values(message)) : .nothingNew(.promiseHigher, values(message))
   }
@@ -46,9 +46,7 @@ extension PaxosReplica {
   private func refuse(
     _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    if !isOff(.nackTells) {
-      effects.append(.send(makeMessage(.nack), to: .replica(message.replica)))
-    }
+    if !isOff(.nackTells) { send(.nack, to: message.replica, &effects) }
     return .refused(rule, values(message))
   }
 

@@ -41,10 +41,7 @@ extension PaxosReplica {
   }
 
   private var tally: RuleResult {
-    let need = settings.needs.newView
-    return RuleResult(
-      .majorityPromises, promises.count >= need ? .accepted : .notYet,
-      Values(.have, promises.count, .need, need, .view, promised.number))
+    .tally(.majorityPromises, have: promises.count, need: settings.needs.newView, in: promised)
   }
 
   /// It leads with q promises, its own among them: it proposes again what may have been chosen, then what waits.

@@ -47,7 +47,7 @@ extension PaxosReplica {
       let values = Values(.n, n.number, .executed, executed.number)
       guard n <= executed else { return .refused(.acceptedByMajority, values) }
       // Who says it again has not heard that it is chosen.
-      effects.append(.send(makeMessage(.commit(executed)), to: .replica(message.replica)))
+      send(.commit(executed), to: message.replica, &effects)
       return .nothingNew(.acceptedByMajority, values)
     }
     let isRepeated = votes[place].senders.contains(message.replica)
@@ -55,9 +55,7 @@ extension PaxosReplica {
     let have = votes[place].senders.count
     let values = Values(.have, have, .need, settings.needs.quorum, .n, n.number)
     guard n > executed else {
-      if isRepeated {
-        effects.append(.send(makeMessage(.commit(executed)), to: .replica(message.replica)))
-      }
+      if isRepeated { send(.commit(executed), to: message.replica, &effects) }
       return .nothingNew(.acceptedByMajority, values)
     }
     choose(&effects)

@@ -32,8 +32,7 @@ extension PaxosReplica {
 
   func send(_ question: CatchUpRequest, _ effects: inout [Effect]) {
     guard question.replica != id else { return }
-    effects.append(
-      .send(makeMessage(.catchUp(from: executed.next)), to: .replica(question.replica)))
+    send(.catchUp(from: executed.next), to: question.replica, &effects)
   }
 
   /// Answers a CATCH-UP; any replica that knows the chosen values can.
@@ -41,9 +40,7 @@ extension PaxosReplica {
     from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let known = entries[firstPlace(from: start)...].filter(\.isChosen)
-    if !known.isEmpty {
-      effects.append(.send(makeMessage(.learn(known)), to: .replica(message.replica)))
-    }
+    if !known.isEmpty { send(.learn(known), to: message.replica, &effects) }
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, known.count))
   }
 

@@ -49,7 +49,7 @@ extension PaxosReplica {
     case .follower:
       for entry in open
       where entry.ballot == promised && leader != id {
-        effects.append(.send(makeMessage(.accepted(entry.sequence)), to: .replica(leader)))
+        send(.accepted(entry.sequence), to: leader, &effects)
       }
     }
     if var question {

@@ -71,7 +71,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
   ) {
-    executor = RequestExecutor(id, settings: settings, signer: signer, telling: tells)
+    executor = RequestExecutor(id: id, settings: settings, signer: signer, tells: tells)
     promised = disk.view
     round = disk.view.epoch
     entries = disk.log

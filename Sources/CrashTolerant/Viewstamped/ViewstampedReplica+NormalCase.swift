@@ -163,9 +163,7 @@ extension ViewstampedReplica {
     let values = Values(.have, have, .need, needed, .n, n.number)
     guard n > executed else {
       // Who says it again has not heard that it is committed.
-      if n <= before {
-        effects.append(.send(makeMessage(.commit(executed)), to: .replica(message.replica)))
-      }
+      if n <= before { send(.commit(executed), to: message.replica, &effects) }
       return .nothingNew(.prepareOkCounts, values)
     }
     commit(&effects)

@@ -32,17 +32,14 @@ extension ViewstampedReplica {
     // Who is in another view, or changes it, has no log of this one (VRR 5.2).
     guard isOfThisView(message) else {
       // It has missed that a view has begun (added here).
-      if leads, message.view < view {
-        effects.append(.send(makeMessage(.startView(ownLog)), to: .replica(message.replica)))
-      }
+      if leads, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
       return .refused(.stateFromNormal, values(message))
     }
     reportRule(.accepted(.stateFromNormal, values(message)), &effects)
     let after = entries.dropFirst(max(start.number, 0))
-    effects.append(
-      .send(
-        makeMessage(.newState(ViewLog(after: start, Array(after), committed: executed))),
-        to: .replica(message.replica)))
+    send(
+      .newState(ViewLog(after: start, Array(after), committed: executed)), to: message.replica,
+      &effects)
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, after.count))
   }
 
@@ -67,7 +64,7 @@ extension ViewstampedReplica {
       adopt(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
       becomeNormal(&effects)
     }
-    if !isPrimary { effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary))) }
+    if !isPrimary { send(.prepareOk(end), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
     return .accepted(.transferKeepsLog, values)
   }
@@ -95,10 +92,7 @@ extension ViewstampedReplica {
       enter(isLeader ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, values(message))
     }
-    effects.append(
-      .send(
-        makeMessage(.recoveryResponse(nonce: nonce, isPrimary ? ownLog : nil)),
-        to: .replica(message.replica)))
+    send(.recoveryResponse(nonce: nonce, isPrimary ? ownLog : nil), to: message.replica, &effects)
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, 1))
   }
 
@@ -129,9 +123,7 @@ extension ViewstampedReplica {
     view = highest
     adopt(log.batches, &effects)
     becomeNormal(&effects)
-    if end > log.committed {
-      effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary)))
-    }
+    if end > log.committed { send(.prepareOk(end), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
     return .accepted(.recoveryQuorum, values)
   }

@@ -45,9 +45,7 @@ extension ViewstampedReplica {
       if hasOffered, !isPrimary { sendLog(&effects) }
     case .normal where leads: tellAgain(&effects)
     case .normal:
-      if end > executed {
-        effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary)))
-      }
+      if end > executed { send(.prepareOk(end), to: primary, &effects) }
     }
     if var question {
       // Whoever is in that view can answer: the next one is asked.

@@ -40,15 +40,11 @@ extension ViewstampedReplica {
 
   /// Whether q - 1 others are known to be in its view.
   private var exchange: RuleResult {
-    let need = settings.needs.quorum - 1
-    return RuleResult(
-      .twoExchanges, callers.count >= need ? .accepted : .notYet,
-      Values(.have, callers.count, .need, need, .view, view.number))
+    .tally(.twoExchanges, have: callers.count, need: settings.needs.quorum - 1, in: view)
   }
 
   func sendLog(_ effects: inout [Effect]) {
-    effects.append(
-      .send(makeMessage(.doViewChange(ownLog, lastNormal: lastNormal)), to: .replica(primary)))
+    send(.doViewChange(ownLog, lastNormal: lastNormal), to: primary, &effects)
   }
 
   var ownLog: ViewLog { ViewLog(after: .zero, log, committed: executed) }
@@ -74,9 +70,7 @@ extension ViewstampedReplica {
       return nil
     }
     // It has missed that a view has begun.
-    if leads {
-      effects.append(.send(makeMessage(.startView(ownLog)), to: .replica(message.replica)))
-    }
+    if leads { send(.startView(ownLog), to: message.replica, &effects) }
     return .nothingNew(.oneVoiceCalls, values(message))
   }
 
@@ -103,10 +97,7 @@ extension ViewstampedReplica {
 
   /// Whether it holds the logs of q replicas.
   private var tally: RuleResult {
-    let need = settings.needs.newView
-    return RuleResult(
-      .doViewChangeQuorum, offers.count >= need ? .accepted : .notYet,
-      Values(.have, offers.count, .need, need, .view, view.number))
+    .tally(.doViewChangeQuorum, have: offers.count, need: settings.needs.newView, in: view)
   }
 
   /// The new primary begins with the logs of q replicas, its own among them (VRR 4.2).
@@ -162,9 +153,7 @@ extension ViewstampedReplica {
     view = message.view
     adopt(log.batches, &effects)
     becomeNormal(&effects)
-    if end > log.committed {
-      effects.append(.send(makeMessage(.prepareOk(end)), to: .replica(primary)))
-    }
+    if end > log.committed { send(.prepareOk(end), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
     return .accepted(.startViewOnce, values)
   }

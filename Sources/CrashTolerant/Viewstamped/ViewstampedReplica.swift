@@ -95,7 +95,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
   ) {
-    executor = RequestExecutor(id, settings: settings, signer: signer, telling: tells)
+    executor = RequestExecutor(id: id, settings: settings, signer: signer, tells: tells)
     acknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
     view = disk.view
     guard !disk.isEmpty else {

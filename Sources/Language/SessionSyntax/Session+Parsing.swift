@@ -7,15 +7,6 @@ private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
 /// The longest text of a program's version, in bytes of UTF-8.
 private let longestVersion = 100
 
-extension Session.Entry {
-  /// Reads one line of a session.
-  package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
-      try parser.entry()
-    }
-  }
-}
-
 extension Session.Heading {
   /// What a line after this heading says, if anything.
   package func entry(

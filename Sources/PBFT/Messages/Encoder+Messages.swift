@@ -5,15 +5,10 @@ extension Encoder {
     _ result: String, _ kind: Reply.Kind, _ isDigest: Bool, _ version: SequenceNumber
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "REPLY")
-    encoder.append(view.number)
-    encoder.append(timestamp.number)
-    encoder.append(client.index)
-    encoder.append(replica.index)
+    encoder.append(each: view.number, timestamp.number, client.index, replica.index)
     encoder.append(result)
     if kind != .committed || isDigest {
-      encoder.append(Int(kind.rawValue))
-      encoder.append(isDigest ? 1 : 0)
-      encoder.append(version.number)
+      encoder.append(each: Int(kind.rawValue), isDigest ? 1 : 0, version.number)
     }
     return encoder
   }
@@ -22,8 +17,7 @@ extension Encoder {
     _ view: View, _ subject: ReplicaID, _ digest: Digest, _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "VIEW-CHANGE-ACK")
-    encoder.append(view.number)
-    encoder.append(subject.index)
+    encoder.append(each: view.number, subject.index)
     encoder.append(digest)
     encoder.append(replica.index)
     return encoder
@@ -31,8 +25,7 @@ extension Encoder {
 
   static func newKey(_ counter: Int, _ replica: ReplicaID) -> Encoder {
     var encoder: Encoder = Encoder(tag: "NEW-KEY")
-    encoder.append(counter)
-    encoder.append(replica.index)
+    encoder.append(each: counter, replica.index)
     return encoder
   }
 
@@ -40,16 +33,14 @@ extension Encoder {
     _ view: View, _ viewChanges: [ViewChange], _ prePrepares: [PrePrepare], _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "NEW-VIEW")
-    encoder.append(view.number)
-    encoder.append(viewChanges.count)
+    encoder.append(each: view.number, viewChanges.count)
     for viewChange in viewChanges {
       encoder.append(viewChange.replica.index)
       encoder.append(viewChange.digest)
     }
     encoder.append(prePrepares.count)
     for prePrepare in prePrepares {
-      encoder.append(prePrepare.view.number)
-      encoder.append(prePrepare.sequence.number)
+      encoder.append(each: prePrepare.view.number, prePrepare.sequence.number)
       encoder.append(prePrepare.digest)
       encoder.append(prePrepare.signature.signedBy)
     }
@@ -62,19 +53,14 @@ extension Encoder {
     _ lacks: [MissingMessages], _ periods: Int, _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "STATUS")
-    encoder.append(view.number)
-    encoder.append(isActive ? 1 : 0)
-    encoder.append(lowWatermark.number)
-    encoder.append(lastExecuted.number)
-    encoder.append(lacks.count)
+    encoder.append(
+      each: view.number, isActive ? 1 : 0, lowWatermark.number, lastExecuted.number, lacks.count)
     for lack in lacks {
-      encoder.append(lack.sequence.number)
-      encoder.append(lack.hasPrePrepare ? 1 : 0)
-      encoder.append(Int(lack.prepares))
-      encoder.append(Int(lack.commits))
+      encoder.append(
+        each: lack.sequence.number, lack.hasPrePrepare ? 1 : 0, Int(lack.prepares),
+        Int(lack.commits))
     }
-    encoder.append(periods)
-    encoder.append(replica.index)
+    encoder.append(each: periods, replica.index)
     return encoder
   }
 
@@ -95,8 +81,7 @@ extension Encoder {
     _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: tag)
-    encoder.append(view.number)
-    encoder.append(sequence.number)
+    encoder.append(each: view.number, sequence.number)
     encoder.append(digest)
     encoder.append(replica.index)
     return encoder

@@ -171,23 +171,9 @@ public indirect enum Message: Hashable, Sendable {
   /// Whether a replica can tell that the principal that it names has sent it (§4).
   public func isAuthentic(for receiver: ReplicaID) -> Bool {
     switch self {
-    case .request(let message): message.isAuthentic(for: receiver)
-    case .prePrepare(let message, _): message.isAuthentic(for: receiver)
-    case .prepare(let message): message.isAuthentic(for: receiver)
-    case .commit(let message): message.isAuthentic(for: receiver)
-    case .reply(let message): message.isAuthentic(for: receiver)
-    case .checkpoint(let message): message.isAuthentic(for: receiver)
-    case .viewChange(let message): message.isAuthentic(for: receiver)
-    case .newView(let message): message.isAuthentic(for: receiver)
-    case .status(let message): message.isAuthentic(for: receiver)
-    case .fetch(let message): message.isAuthentic(for: receiver)
-    case .data(let message): message.isAuthentic(for: receiver)
-    case .epoch(let message): message.signature.signedBy == message.sender
+    case .epoch: isOfAuthor
     case .benign(let message): message.signature.isSignedBy(message.replica)
-    case .read(let message): message.request.isAuthentic(for: receiver)
-    case .viewChangeAck(let message): message.isAuthentic(for: receiver)
-    case .newKey(let message): message.isAuthentic(for: receiver)
-    case .decided(let message): message.isAuthentic(for: receiver)
+    default: isOfAuthor && signature.canTell(receiver)
     }
   }
 

@@ -83,8 +83,7 @@ extension StableProof {
     if let digest { encoder.append(digest) }
     encoder.append(checkpoints.count)
     for checkpoint in checkpoints {
-      encoder.append(checkpoint.replica.index)
-      encoder.append(checkpoint.sequence.number)
+      encoder.append(each: checkpoint.replica.index, checkpoint.sequence.number)
       encoder.append(checkpoint.digest)
       encoder.append(checkpoint.signature.signedBy)
     }
@@ -104,8 +103,7 @@ extension PreparedProof {
 
 extension Vote {
   fileprivate func append(to encoder: inout Encoder) {
-    encoder.append(view.number)
-    encoder.append(sequence.number)
+    encoder.append(each: view.number, sequence.number)
     encoder.append(digest)
     encoder.append(replica.index)
     encoder.append(signature.signedBy)

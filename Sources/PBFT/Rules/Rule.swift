@@ -74,9 +74,8 @@ extension RuleDefinition {
         protocols: [.pbft, .vr, .paxos], topic: .byzantine, purpose: .safety, quantities: [],
         variants: [
           Variant(
-            scope: .macs, title: "Valid MAC or signature",
-            statement:
-              "A message counts only if it has a valid MAC for the receiver, or a signature, from the sender that it names."
+            .macs, title: "Valid MAC or signature",
+            "A message counts only if it has a valid MAC for the receiver, or a signature, from the sender that it names."
           )
         ])
     case .knownSender:
@@ -105,7 +104,7 @@ extension RuleDefinition {
         protocols: [.pbft, .vr, .paxos], topic: .normalCase, purpose: .resources,
         quantities: [.timestamp, .lastTimestamp],
         disabling: .onlyInPBFT,
-        variants: [Variant(scope: .vr, source: .vrr("4.1"))])
+        variants: [Variant(.vr, source: .vrr("4.1"))])
     case .requestNewest:
       RuleDefinition(
         name: "request-newest", title: "Newest request", source: .addition,
@@ -120,10 +119,9 @@ extension RuleDefinition {
         protocols: [.pbft, .vr, .paxos], topic: .normalCase, purpose: .liveness, quantities: [.n],
         disabling: .onlyInPBFT,
         variants: [
-          Variant(scope: .vr, source: .vrr("4.1")), Variant(scope: .paxos, source: .pms("3")),
+          Variant(.vr, source: .vrr("4.1")), Variant(.paxos, source: .pms("3")),
           Variant(
-            scope: .crashTolerant,
-            statement: "The leader accepts a new request and assigns it a sequence number."),
+            .crashTolerant, "The leader accepts a new request and assigns it a sequence number."),
         ])
     case .relayRequest:
       RuleDefinition(
@@ -134,9 +132,8 @@ extension RuleDefinition {
         disabling: .onlyInPBFT,
         variants: [
           Variant(
-            scope: .crashTolerant,
-            statement:
-              "A follower relays a new request to the leader and waits for the request to execute.")
+            .crashTolerant,
+            "A follower relays a new request to the leader and waits for the request to execute.")
         ])
     case .requestDuringViewChange:
       RuleDefinition(
@@ -148,9 +145,8 @@ extension RuleDefinition {
         disabling: .onlyInPBFT,
         variants: [
           Variant(
-            scope: .crashTolerant,
-            statement:
-              "A replica buffers a request that arrives during a leader change until there is a new leader."
+            .crashTolerant,
+            "A replica buffers a request that arrives during a leader change until there is a new leader."
           )
         ])
     case .flowControl:
@@ -194,11 +190,10 @@ extension RuleDefinition {
         disabling: .onlyInPBFT,
         variants: [
           Variant(
-            scope: .vr, source: .vrr("4.1"),
-            statement: "A message counts only in the view in which it was sent."),
+            .vr, source: .vrr("4.1"), "A message counts only in the view in which it was sent."),
           Variant(
-            scope: .paxos, source: .pms("2.5"),
-            statement: "A message counts only in the ballot in which it was sent."),
+            .paxos, source: .pms("2.5"), "A message counts only in the ballot in which it was sent."
+          ),
         ])
     case .higherViewKept:
       RuleDefinition(
@@ -230,10 +225,8 @@ extension RuleDefinition {
         quantities: [.replica, .need, .view],
         disabling: .onlyInPBFT,
         variants: [
-          Variant(scope: .vr, source: .vrr("4.1")), Variant(scope: .paxos, source: .pms("3")),
-          Variant(
-            scope: .crashTolerant,
-            statement: "Only the primary of a view may send PREPAREs for that view."),
+          Variant(.vr, source: .vrr("4.1")), Variant(.paxos, source: .pms("3")),
+          Variant(.crashTolerant, "Only the primary of a view may send PREPAREs for that view."),
         ])
     case .digestMatches:
       RuleDefinition(
@@ -247,9 +240,8 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .byzantine, purpose: .safety, quantities: [.client],
         variants: [
           Variant(
-            scope: .requestMACs, title: "Authentic requests",
-            statement:
-              "A backup accepts a request only if the client's MAC for it is valid, or if other replicas vouch for the request."
+            .requestMACs, title: "Authentic requests",
+            "A backup accepts a request only if the client's MAC for it is valid, or if other replicas vouch for the request."
           )
         ])
     case .onePrePrepare:
@@ -266,11 +258,10 @@ extension RuleDefinition {
         quantities: [.replica, .view],
         disabling: .onlyInPBFT,
         variants: [
-          Variant(scope: .vr, source: .vrr("4.1")), Variant(scope: .paxos, source: .pms("3")),
+          Variant(.vr, source: .vrr("4.1")), Variant(.paxos, source: .pms("3")),
           Variant(
-            scope: .crashTolerant,
-            statement:
-              "The primary does not send PREPARE-OKs, so a PREPARE-OK from the primary does not count."
+            .crashTolerant,
+            "The primary does not send PREPARE-OKs, so a PREPARE-OK from the primary does not count."
           ),
         ])
     case .prepareCounts:
@@ -330,11 +321,10 @@ extension RuleDefinition {
         quantities: [.n, .executed],
         disabling: .onlyInPBFT,
         variants: [
-          Variant(scope: .vr, source: .vrr("4.1")), Variant(scope: .paxos, source: .pms("3")),
+          Variant(.vr, source: .vrr("4.1")), Variant(.paxos, source: .pms("3")),
           Variant(
-            scope: .crashTolerant,
-            statement:
-              "A replica executes an operation once the operation is decided and all lower sequence numbers have been executed."
+            .crashTolerant,
+            "A replica executes an operation once the operation is decided and all lower sequence numbers have been executed."
           ),
         ])
     case .exactlyOnce:
@@ -344,7 +334,7 @@ extension RuleDefinition {
         protocols: [.pbft, .vr, .paxos], topic: .normalCase, purpose: .safety,
         quantities: [.client, .timestamp, .n],
         disabling: .onlyInPBFT,
-        variants: [Variant(scope: .vr, source: .vrr("4.1"))])
+        variants: [Variant(.vr, source: .vrr("4.1"))])
     case .replyCurrent:
       RuleDefinition(
         name: "reply-current", title: "Reply to the outstanding request", source: .osdi("4.1"),
@@ -368,7 +358,7 @@ extension RuleDefinition {
         "A client that times out waiting for replies sends its request to all replicas.",
         protocols: [.pbft, .vr, .paxos], topic: .normalCase, purpose: .liveness,
         quantities: [.client, .timestamp, .have],
-        variants: [Variant(scope: .vr, source: .vrr("4.1"))])
+        variants: [Variant(.vr, source: .vrr("4.1"))])
     case .checkpointInterval:
       RuleDefinition(
         name: "checkpoint-interval", title: "Checkpoint interval", source: .osdi("4.3"),
@@ -468,14 +458,12 @@ extension RuleDefinition {
         quantities: [.ownView, .view],
         variants: [
           Variant(
-            scope: .vr, source: .vrr("4.2"),
-            statement:
-              "When a backup's view-change timer expires, the backup leaves its view and starts a view change to the next view."
+            .vr, source: .vrr("4.2"),
+            "When a backup's view-change timer expires, the backup leaves its view and starts a view change to the next view."
           ),
           Variant(
-            scope: .paxos, source: .pms("2.4"),
-            statement:
-              "When a follower's timer expires, the follower picks a higher ballot of its own and asks for promises."
+            .paxos, source: .pms("2.4"),
+            "When a follower's timer expires, the follower picks a higher ballot of its own and asks for promises."
           ),
         ])
     case .backOff:
@@ -486,9 +474,8 @@ extension RuleDefinition {
         quantities: [.view, .duration],
         variants: [
           Variant(
-            scope: .crashTolerant,
-            statement:
-              "The timeout grows with each consecutive expiry, so that it eventually exceeds the network delay."
+            .crashTolerant,
+            "The timeout grows with each consecutive expiry, so that it eventually exceeds the network delay."
           )
         ])
     case .resend:
@@ -499,8 +486,7 @@ extension RuleDefinition {
         quantities: [.executed, .low, .view],
         variants: [
           Variant(
-            scope: .crashTolerant,
-            statement: "A replica periodically resends messages that have not been answered.")
+            .crashTolerant, "A replica periodically resends messages that have not been answered.")
         ])
     case .viewChangeCurrent:
       RuleDefinition(
@@ -524,9 +510,8 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .viewChanges, purpose: .safety, quantities: [.have, .need, .n],
         variants: [
           Variant(
-            scope: .macs,
-            statement:
-              "With MACs, a VIEW-CHANGE has no checkpoint proof. The rule checkpoint-choice applies instead."
+            .macs,
+            "With MACs, a VIEW-CHANGE has no checkpoint proof. The rule checkpoint-choice applies instead."
           )
         ])
     case .preparedProofs:
@@ -537,9 +522,8 @@ extension RuleDefinition {
         quantities: [.n, .view, .have, .need],
         variants: [
           Variant(
-            scope: .macs,
-            statement:
-              "With MACs, a VIEW-CHANGE has no prepared certificates. The rules no-conflict and vouched-prepared apply instead."
+            .macs,
+            "With MACs, a VIEW-CHANGE has no prepared certificates. The rules no-conflict and vouched-prepared apply instead."
           )
         ])
     case .viewChangeCounts:
@@ -598,9 +582,8 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .viewChanges, purpose: .safety, quantities: [.have, .n, .view],
         variants: [
           Variant(
-            scope: .macs,
-            statement:
-              "A VIEW-CHANGE lists in P every batch that the sender has prepared since its last stable checkpoint."
+            .macs,
+            "A VIEW-CHANGE lists in P every batch that the sender has prepared since its last stable checkpoint."
           )
         ])
     case .highestView:
@@ -610,9 +593,8 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .viewChanges, purpose: .safety, quantities: [.n, .view, .need],
         variants: [
           Variant(
-            scope: .macs,
-            statement:
-              "With MACs, a VIEW-CHANGE has no prepared certificates. The rules no-conflict and vouched-prepared apply instead."
+            .macs,
+            "With MACs, a VIEW-CHANGE has no prepared certificates. The rules no-conflict and vouched-prepared apply instead."
           )
         ])
     case .nullRequest:
@@ -622,9 +604,8 @@ extension RuleDefinition {
         protocols: [.pbft], topic: .viewChanges, purpose: .liveness, quantities: [.n],
         variants: [
           Variant(
-            scope: .macs,
-            statement:
-              "The new primary proposes the null request for each gap below the last batch that it re-proposes."
+            .macs,
+            "The new primary proposes the null request for each gap below the last batch that it re-proposes."
           )
         ])
     case .durablePrePrepared:
@@ -760,9 +741,7 @@ extension RuleDefinition {
         feature: .reconfiguration,
         disabling: .impossible(because: "an erased key cannot be restored"),
         variants: [
-          Variant(
-            scope: .macs,
-            statement: "A replica erases its keys for an epoch when the next epoch starts.")
+          Variant(.macs, "A replica erases its keys for an epoch when the next epoch starts.")
         ])
     case .repliesOfEpoch:
       RuleDefinition(
@@ -951,7 +930,7 @@ extension RuleDefinition {
         name: "majority", title: "Majority", source: .vrr("2.2"),
         "A quorum is a majority of n - f replicas, so any two quorums share a replica. One shared replica is enough because replicas are assumed not to lie.",
         protocols: [.vr, .paxos], topic: .otherProtocols, purpose: .safety, quantities: [],
-        variants: [Variant(scope: .paxos, source: .pms("2.2"))])
+        variants: [Variant(.paxos, source: .pms("2.2"))])
     case .firstReply:
       RuleDefinition(
         name: "first-reply", title: "First reply", source: .vrr("4.1"),
@@ -960,7 +939,7 @@ extension RuleDefinition {
         quantities: [.timestamp],
         disabling: .impossible(
           because: "only the leader replies, so there is no second reply to wait for"),
-        variants: [Variant(scope: .paxos, source: .pms("3"))])
+        variants: [Variant(.paxos, source: .pms("3"))])
     case .logInOrder:
       RuleDefinition(
         name: "log-in-order", title: "Log in order", source: .vrr("4.1"),
@@ -988,7 +967,7 @@ extension RuleDefinition {
         quantities: [.n, .executed],
         disabling: .impossible(
           because: "followers do not receive votes, so they cannot count them"),
-        variants: [Variant(scope: .paxos, source: .pms("2.3"))])
+        variants: [Variant(.paxos, source: .pms("2.3"))])
     case .viewChangingSilent:
       RuleDefinition(
         name: "view-changing-silent", title: "No votes during a view change", source: .vrr("4.1"),

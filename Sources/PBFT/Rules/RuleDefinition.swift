@@ -47,9 +47,13 @@ package struct RuleDefinition: Sendable {
     enum Scope { case vr, paxos, crashTolerant, macs, requestMACs }
 
     let scope: Scope
-    var title: String?
-    var source: Citation?
-    var statement: String?
+    let title, statement: String?
+    let source: Citation?
+
+    init(_ scope: Scope, title: String? = nil, source: Citation? = nil, _ statement: String? = nil)
+    {
+      (self.scope, self.title, self.source, self.statement) = (scope, title, source, statement)
+    }
   }
 
   /// One part of the first variant that has it and applies to a cluster.

@@ -14,6 +14,9 @@ public struct Encoder {
     withUnsafeBytes(of: Int64(number).bigEndian) { bytes.append(contentsOf: $0) }
   }
 
+  /// Appends each number, without a length.
+  package mutating func append(each numbers: Int...) { for number in numbers { append(number) } }
+
   public mutating func append(_ text: String) {
     append(text.utf8.count)
     bytes.append(contentsOf: text.utf8)

@@ -70,7 +70,7 @@ public struct Signature: Hashable, Sendable {
   }
 
   /// Whether it is good for a replica, whoever has made it.
-  @inlinable func canTell(_ receiver: ReplicaID) -> Bool {
+  @inlinable package func canTell(_ receiver: ReplicaID) -> Bool {
     verdict != -1 && word >> (16 + Int32(receiver.number & 15)) & 1 == 0
       && authenticator.isAddressed(to: receiver)
   }

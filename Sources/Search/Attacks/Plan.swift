@@ -45,8 +45,6 @@ struct Plan: Hashable, Sendable {
     let isCounted: Bool
   }
 
-  var actions: [Action] { stages.flatMap(\.actions) }
-
   /// The same plan with only some of its actions.
   func filter(_ isKept: (Action) -> Bool) -> Plan {
     Plan(stages: stages.map { Stage(actions: $0.actions.filter(isKept), end: $0.end) })

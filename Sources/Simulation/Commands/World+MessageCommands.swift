@@ -19,10 +19,7 @@ extension World {
     case .drop(let reference):
       let (place, envelope) = checked(try find(reference))
       eventQueue.removeMessage(at: place)
-      emit(
-        .drop(
-          id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .dropped),
-        &traceEvents)
+      emit(envelope.dropEvent(.dropped), &traceEvents)
     case .duplicate(let reference):
       let envelope = checked(try findOrRecall(reference))
       copy(envelope, due: now + Duration(microseconds: drawLatency()), &traceEvents)
@@ -75,13 +72,9 @@ extension Envelope {
       toTwin: toTwin, fromTwin: fromTwin)
   }
 
-  fileprivate func copy(due: Instant?) -> Envelope {
-    Envelope(
-      message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: false,
-      toTwin: toTwin, fromTwin: fromTwin)
-  }
+  fileprivate func copy(due: Instant?) -> Envelope { copy(id: id, sent: sent, due: due) }
 
-  fileprivate func copy(id: Int, sent: Instant, due: Instant) -> Envelope {
+  fileprivate func copy(id: Int, sent: Instant, due: Instant?) -> Envelope {
     Envelope(
       message: message, id: id, sent: sent, due: due, from: from, to: to, heldByLink: false,
       toTwin: toTwin, fromTwin: fromTwin)

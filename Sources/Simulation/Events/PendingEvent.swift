@@ -22,6 +22,14 @@ public struct Envelope: Hashable, Sendable {
 
   public var isHeld: Bool { due == nil }
   public var link: Link { Link(from, to, fromTwin: fromTwin, toTwin: toTwin) }
+
+  func dropEvent(_ reason: TraceEvent.Loss) -> TraceEvent.Kind {
+    .drop(id: id, message, from: from, to: to, reason)
+  }
+
+  func receiveEvent(_ result: RuleResult) -> TraceEvent.Kind {
+    .receive(id: id, message, from: from, to: to, result)
+  }
 }
 
 /// A timer that is set and has not fired yet.

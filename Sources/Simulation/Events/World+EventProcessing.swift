@@ -33,10 +33,7 @@ extension World {
 
   mutating func deliver(_ envelope: Envelope, _ traceEvents: inout [TraceEvent]) {
     if case .replica(let replica) = envelope.to, crashed[replica.index] {
-      emit(
-        .drop(
-          id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .crashed),
-        &traceEvents)
+      emit(envelope.dropEvent(.crashed), &traceEvents)
       return
     }
     if envelope.toTwin, case .replica(let replica) = envelope.to {
@@ -57,10 +54,7 @@ extension World {
       finding = clients[client.index].receive(envelope.message, into: &pendingEffects)
     }
     if records.contains(.traceEvents) {
-      emit(
-        .receive(
-          id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, finding),
-        &traceEvents)
+      emit(envelope.receiveEvent(finding), &traceEvents)
       recentDeliveries.keep(envelope)
       if finding.verdict == .refused, case .replica(let replica) = envelope.to {
         runRecord.refusedRules[replica.index].insert(finding.rule)

@@ -67,10 +67,7 @@ extension World {
     switch alteration {
     case .withheld:
       eventQueue.removeMessage(at: place)
-      emit(
-        .drop(
-          id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .withheld),
-        &traceEvents)
+      emit(envelope.dropEvent(.withheld), &traceEvents)
     case .repeated(let duration):
       copy(envelope, due: (envelope.due ?? now) + duration, &traceEvents)
     case .stale:

@@ -80,10 +80,7 @@ extension World {
         envelope.to == .replica(replica)
       else { continue }
       eventQueue.removeMessage(at: place)
-      emit(
-        .drop(
-          id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, .stopped),
-        &traceEvents)
+      emit(envelope.dropEvent(.stopped), &traceEvents)
     }
     twins[replica.index] = nil
     if links.areFaulty { links.endTwin(of: replica) }
@@ -123,9 +120,7 @@ extension World {
         envelope.message, over: envelope.from, into: &pendingEffects)
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
     actsAsTwin = true
-    emit(
-      .receive(id: envelope.id, envelope.message, from: envelope.from, to: envelope.to, finding),
-      &traceEvents)
+    emit(envelope.receiveEvent(finding), &traceEvents)
     if records.contains(.traceEvents) { recentDeliveries.keep(envelope) }
     applyEffects(of: envelope.to, &traceEvents)
     actsAsTwin = false

@@ -96,36 +96,26 @@ extension World {
   mutating func checkCrashTolerantInvariants(
     _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
+    func report(_ found: [Violation]) {
+      reportViolations(found, at: .replica(replica), &traceEvents)
+    }
     switch observation {
     case .phase(let phase, let view, let n, let digest, _):
       switch phase {
       case .logged, .accepted:
-        reportViolations(
-          invariantChecker.holds(digest, at: n, in: view, replica, phase), at: .replica(replica),
-          &traceEvents)
+        report(invariantChecker.holds(digest, at: n, in: view, replica, phase))
       case .committed, .chosen:
-        reportViolations(
-          invariantChecker.decides(digest, at: n, in: view, replica, phase), at: .replica(replica),
-          &traceEvents
-        )
+        report(invariantChecker.decides(digest, at: n, in: view, replica, phase))
       default: break
       }
     case .view(let view, active: true, _):
-      // From now on it holds its whole log by this view.
+      // The replica's whole log now counts as logged in this view.
       guard let own = viewstamped(replica), own.view == view else { return }
-      for (index, batch) in own.log.enumerated() {
-        let n = SequenceNumber(index + 1)
-        reportViolations(
-          invariantChecker.holds(batch.digest, at: n, in: view, replica, .logged),
-          at: .replica(replica),
-          &traceEvents)
+      let log: [Digest] = own.log.map(\.digest)
+      for (n, digest) in zip(1..., log) {
+        report(invariantChecker.holds(digest, at: SequenceNumber(n), in: view, replica, .logged))
       }
-      if own.isPrimary {
-        reportViolations(
-          invariantChecker.begins(view, with: own.log.map(\.digest), replica),
-          at: .replica(replica),
-          &traceEvents)
-      }
+      if own.isPrimary { report(invariantChecker.begins(view, with: log, replica)) }
     default: break
     }
   }

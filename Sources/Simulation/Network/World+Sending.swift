@@ -84,20 +84,12 @@ extension World {
       runRecord.sent.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
     }
     let latency = drawLatency() + delay.microseconds + voteDelay
-    // Most links are whole, and that is the way that has to be fast.
-    guard !links.areFaulty else {
-      let envelope = Envelope(
-        message: message, id: id, sent: now,
-        due: now + Duration(microseconds: latency), from: from, to: to, heldByLink: false,
-        toTwin: toTwin,
-        fromTwin: fromTwin)
-      return transmit(envelope, latency, &traceEvents)
-    }
-    let due = now + Duration(microseconds: latency)
-    eventQueue.add(
-      Envelope(
-        message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: false,
-        toTwin: toTwin, fromTwin: fromTwin))
+    let due: Instant = now + Duration(microseconds: latency)
+    let envelope: Envelope = Envelope(
+      message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: false,
+      toTwin: toTwin, fromTwin: fromTwin)
+    guard !links.areFaulty else { return transmit(envelope, latency, &traceEvents) }
+    eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
   }
 

@@ -12,20 +12,21 @@ extension World {
   public func executed(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
-    guard let digest, n <= lastExecuted(of: replica) else { return nil }
-    let bit = UInt16(1) << UInt16(replica.index)
-    let executions =
-      invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
-    let own = executions.filter { $0.replicas & bit != 0 }.map(\.digest)
+    guard let digest else { return nil }
+    let own: [Digest] = executedDigests(at: n, by: replica)
     return own.contains(digest) ? nil : own.last
   }
 
   /// What a replica has executed at a number, the last of several; nil where that is not known.
   public func executed(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
-    guard n <= lastExecuted(of: replica) else { return nil }
+    executedDigests(at: n, by: replica).last
+  }
+
+  private func executedDigests(at n: SequenceNumber, by replica: ReplicaID) -> [Digest] {
+    guard n <= lastExecuted(of: replica) else { return [] }
     let bit = UInt16(1) << UInt16(replica.index)
     let executions =
       invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
-    return executions.last { $0.replicas & bit != 0 }?.digest
+    return executions.filter { $0.replicas & bit != 0 }.map(\.digest)
   }
 }
