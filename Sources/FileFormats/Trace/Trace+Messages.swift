@@ -27,19 +27,22 @@ extension Message {
     return first + macFields() + ownFields
   }
 
+  /// v, n and d of a PRE-PREPARE, PREPARE or COMMIT, and n and d of a CHECKPOINT.
+  private var voteFields: [(String, JSON)] {
+    (view.map { [("view", .view($0))] } ?? [])
+      + [("sequence", sequence.map { .number($0.number) } ?? .null), ("digest", .digest(digest))]
+  }
+
+  /// One of those messages as an item of a certificate.
+  fileprivate var quoted: JSON {
+    .object(voteFields + [("author", .name(author)), ("signedBy", .signer(signature))])
+  }
+
   private var ownFields: [(String, JSON)] {
     switch self {
     case .request(let request): return request.fields
-    case .prePrepare(let prePrepare, let batch):
-      return vote(prePrepare.view, prePrepare.sequence, prePrepare.digest)
-        + (batch?.fields ?? [("requests", .null)])
-    case .prepare(let prepare): return vote(prepare.view, prepare.sequence, prepare.digest)
-    case .commit(let commit): return vote(commit.view, commit.sequence, commit.digest)
-    case .checkpoint(let checkpoint):
-      return [
-        ("sequence", .number(checkpoint.sequence.number)),
-        ("digest", .digest(checkpoint.digest)),
-      ]
+    case .prePrepare(_, let batch): return voteFields + (batch?.fields ?? [("requests", .null)])
+    case .prepare, .commit, .checkpoint: return voteFields
     case .reply(let reply):
       return [
         ("view", .view(reply.view)), ("client", .name(reply.client)),
@@ -50,7 +53,7 @@ extension Message {
       return [
         ("view", .view(newView.view)),
         ("V", .array(newView.viewChanges.map { .object($0.memberFields) })),
-        ("O", .array(newView.prePrepares.map { .object($0.fields) })),
+        ("O", .array(newView.prePrepares.map { Message.prePrepare($0, nil).quoted })),
       ]
     case .status(let status): return status.fields
     case .fetch(let fetch): return fetch.item.fields
@@ -75,15 +78,6 @@ extension Message {
       ] + decided.batch.fields
     }
   }
-
-  private func vote(
-    _ view: View, _ sequence: SequenceNumber, _ digest: Digest
-  ) -> [(String, JSON)] {
-    [
-      ("view", .view(view)), ("sequence", .number(sequence.number)),
-      ("digest", .digest(digest)),
-    ]
-  }
 }
 
 extension Request {
@@ -104,24 +98,6 @@ extension Batch {
   }
 }
 
-extension PrePrepare {
-  fileprivate var fields: [(String, JSON)] {
-    [
-      ("view", .view(view)), ("sequence", .number(sequence.number)),
-      ("digest", .digest(digest)), ("author", .name(replica)), ("signedBy", .signer(signature)),
-    ]
-  }
-}
-
-extension Checkpoint {
-  fileprivate var fields: [(String, JSON)] {
-    [
-      ("sequence", .number(sequence.number)), ("digest", .digest(digest)),
-      ("author", .name(replica)), ("signedBy", .signer(signature)),
-    ]
-  }
-}
-
 extension Membership {
   /// Who they are, in the order in which they lead, and the last number that those before them decide on.
   var fields: [(String, JSON)] {
@@ -136,7 +112,7 @@ extension EpochProof {
   fileprivate var fields: [(String, JSON)] {
     members.fields + [
       ("serviceDigest", .digest(service)),
-      ("checkpoints", .array(checkpoints.map { .object($0.fields) })),
+      ("checkpoints", .array(checkpoints.map { Message.checkpoint($0).quoted })),
     ]
   }
 }
@@ -150,11 +126,7 @@ extension ViewChange {
     return [
       ("view", .view(view)), ("stable", .number(stable.sequence.number)),
       ("stableDigest", .digest(stable.digest)),
-      (
-        "C",
-        .array(
-          stable.checkpoints.map { .object($0.fields) })
-      ),
+      ("C", .array(stable.checkpoints.map { Message.checkpoint($0).quoted })),
       ("P", .array(prepared.map { .object($0.fields) })),
     ]
   }
@@ -169,19 +141,8 @@ extension ViewChange {
 extension PreparedProof {
   fileprivate var fields: [(String, JSON)] {
     [
-      ("prePrepare", .object(prePrepare.fields)),
-      (
-        "prepares",
-        .array(
-          prepares.map { prepare in
-            .object([
-              ("view", .view(prepare.view)),
-              ("sequence", .number(prepare.sequence.number)),
-              ("digest", .digest(prepare.digest)), ("author", .name(prepare.replica)),
-              ("signedBy", .signer(prepare.signature)),
-            ])
-          })
-      ),
+      ("prePrepare", Message.prePrepare(prePrepare, nil).quoted),
+      ("prepares", .array(prepares.map { Message.prepare($0).quoted })),
     ]
   }
 }
@@ -226,22 +187,13 @@ extension DataMessage.Content {
     switch self {
     case .batch(let batch): return batch.fields
     case .state(let snapshot):
-      return [
-        (
-          "state",
-          .array(
-            snapshot.store.entries.map { .array([.string($0.key), .string($0.value)]) })
-        ),
-        (
-          "replies",
-          .array(
-            snapshot.replies.all.map { client, entry in
-              .array([
-                .name(client), .number(entry.timestamp.number), .string(entry.result),
-              ])
-            })
-        ),
-      ]
+      let state: [JSON] = snapshot.store.entries.map {
+        .array([.string($0.key), .string($0.value)])
+      }
+      let replies: [JSON] = snapshot.replies.all.map { client, entry in
+        .array([.name(client), .number(entry.timestamp.number), .string(entry.result)])
+      }
+      return [("state", .array(state)), ("replies", .array(replies))]
     }
   }
 }
