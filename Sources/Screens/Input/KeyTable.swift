@@ -80,6 +80,16 @@ package struct KeyBinding: Hashable, Sendable {
     self.rank = rank
   }
 
+  /// A binding of one character, which is also its label.
+  init(
+    _ key: Character, _ action: Action, _ hint: String, _ effect: String, _ aside: String? = nil,
+    in group: Group, command: String? = nil, rank: Int? = nil
+  ) {
+    self.init(
+      [.character(key)], String(key), action, hint, effect, aside, in: group, command: command,
+      rank: rank)
+  }
+
   /// A sentence for the help.
   package var help: String {
     effect.sentenceCased + (aside.map { " (\($0))" } ?? "")
@@ -93,49 +103,40 @@ package enum KeyTable {
 
   private static let replica = [
     KeyBinding(
-      [.character("b")], "b", .faults, "faults",
-      "open the menu of all faults", "type to search it", in: .replica,
+      "b", .faults, "faults", "open the menu of all faults", "type to search it", in: .replica,
       rank: 6),
     KeyBinding(
       (0...9).map { .character(Character(String($0))) }, "0-9", .focus(0), "focus",
       "select replica R0 to R9", "use Tab for higher numbers", in: .replica),
     KeyBinding(
-      [.character("c")], "c", .crash, "crash", "crash the replica", "press again to restart it",
-      in: .replica, command: "crash R0", rank: 2),
+      "c", .crash, "crash", "crash the replica", "press again to restart it", in: .replica,
+      command: "crash R0", rank: 2),
     KeyBinding(
-      [.character("r")], "r", .restart, "restart", "restart the replica from its disk",
-      in: .replica, command: "restart R0"),
+      "r", .restart, "restart", "restart the replica from its disk", in: .replica,
+      command: "restart R0"),
     KeyBinding(
-      [.character("d")], "d", .delay, "delay",
-      "delay the replica's outgoing messages by 500 ms", "press again to restore its links",
-      in: .replica,
-      command: "delay R0>* 500ms", rank: 2),
+      "d", .delay, "delay", "delay the replica's outgoing messages by 500 ms",
+      "press again to restore its links", in: .replica, command: "delay R0>* 500ms", rank: 2),
     KeyBinding(
-      [.character("e")], "e", .equivocate, "equivocate",
+      "e", .equivocate, "equivocate",
       "make the replica send conflicting messages to two halves of the cluster",
       "press again to stop; for a primary, this also sends two client requests; a second one colludes with the primary",
       in: .replica, command: "equivocate R0", rank: 2),
     KeyBinding(
-      [.character("u")], "u", .silence, "silence",
-      "silence the replica, so that it receives but never sends", "press again to stop",
-      in: .replica,
-      command: "silence R0", rank: 11),
+      "u", .silence, "silence", "silence the replica, so that it receives but never sends",
+      "press again to stop", in: .replica, command: "silence R0", rank: 11),
     KeyBinding(
-      [.character("f")], "f", .fire, "fire timer",
-      "make the replica's view-change timer expire now",
-      in: .replica, command: "fire R0 view-change"),
+      "f", .fire, "fire timer", "make the replica's view-change timer expire now", in: .replica,
+      command: "fire R0 view-change"),
     KeyBinding(
-      [.character("&")], "&", .members, "members",
-      "request a reconfiguration that adds or removes the replica", in: .replica,
-      command: "request admin members 0: +R0"),
+      "&", .members, "members", "request a reconfiguration that adds or removes the replica",
+      in: .replica, command: "request admin members 0: +R0"),
     KeyBinding(
-      [.character("y")], "y", .why, "why",
-      "explain the last event, and what the selected replica is waiting for", in: .replica, rank: 3
-    ),
+      "y", .why, "why", "explain the last event, and what the selected replica is waiting for",
+      in: .replica, rank: 3),
     KeyBinding(
-      [.character("k")], "k", .state, "state",
-      "show the replica's key-value store, disk, last replies and pending requests",
-      in: .replica,
+      "k", .state, "state",
+      "show the replica's key-value store, disk, last replies and pending requests", in: .replica,
       rank: 12),
   ]
 
@@ -150,23 +151,19 @@ package enum KeyTable {
       "list the actions for whatever is selected", "a click on it does the same",
       in: .message, rank: 9),
     KeyBinding(
-      [.character("g")], "g", .deliver, "deliver", "deliver the message now", in: .message,
-      command: "deliver #1", rank: 13),
+      "g", .deliver, "deliver", "deliver the message now", in: .message, command: "deliver #1",
+      rank: 13),
+    KeyBinding("x", .drop, "drop", "drop the message", in: .message, command: "drop #1", rank: 8),
     KeyBinding(
-      [.character("x")], "x", .drop, "drop", "drop the message", in: .message, command: "drop #1",
-      rank: 8),
+      "w", .hold, "hold", "hold back the message", "press again to release it", in: .message,
+      command: "hold #1", rank: 14),
     KeyBinding(
-      [.character("w")], "w", .hold, "hold", "hold back the message", "press again to release it",
-      in: .message, command: "hold #1", rank: 14),
-    KeyBinding(
-      [.character("G")], "G", .deliverAll, "deliver all",
-      "deliver all copies of the message that are in flight",
+      "G", .deliverAll, "deliver all", "deliver all copies of the message that are in flight",
       in: .message, command: "deliver each NEW-VIEW"
     ).optional,
     KeyBinding(
-      [.character("X")], "X", .dropAll, "drop all",
-      "drop all copies of the message that are in flight",
-      in: .message, command: "drop each NEW-VIEW", rank: 15
+      "X", .dropAll, "drop all", "drop all copies of the message that are in flight", in: .message,
+      command: "drop each NEW-VIEW", rank: 15
     ).optional,
     KeyBinding(
       [.control("x")], "Ctrl-X", .dropResent, "drop resent",
@@ -174,9 +171,8 @@ package enum KeyTable {
       in: .message
     ).optional,
     KeyBinding(
-      [.character("W")], "W", .holdAll, "hold all", "hold back all copies of the message",
-      "press again to release them",
-      in: .message, command: "hold each NEW-VIEW"
+      "W", .holdAll, "hold all", "hold back all copies of the message",
+      "press again to release them", in: .message, command: "hold each NEW-VIEW"
     ).optional,
   ]
 
@@ -194,70 +190,56 @@ package enum KeyTable {
         in: .look),
       KeyBinding([.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .look),
       KeyBinding(
-        [.character("z")], "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back",
-        in: .look, rank: 16),
+        "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back", in: .look, rank: 16),
       KeyBinding(
         [.character("+"), .character("=")], "+", .bigger, "bigger",
         "switch to big mode, the large display for projectors", in: .look, rank: 21),
+      KeyBinding("-", .smaller, "smaller", "switch back to the normal display", in: .look),
       KeyBinding(
-        [.character("-")], "-", .smaller, "smaller", "switch back to the normal display", in: .look),
+        "!", .invariants, "invariants", "list the invariants, and when and where any was violated",
+        in: .look, rank: 23),
       KeyBinding(
-        [.character("!")], "!", .invariants, "invariants",
-        "list the invariants, and when and where any was violated", in: .look,
-        rank: 23),
-      KeyBinding(
-        [.character(";")], ";", .foldStatus, "STATUS",
+        ";", .foldStatus, "STATUS",
         "collapse or expand STATUS messages and their answers in logs and on the Ladder tab, and repeats in logs",
         in: .look),
       KeyBinding(
-        [.character("#")], "#", .details, "details",
+        "#", .details, "details",
         "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
         in: .look, rank: 10
       ).optional,
       KeyBinding(
-        [.character("t")], "t", .theme, "theme",
-        "switch theme: dark, light, high contrast or no colour",
-        in: .look, rank: 18),
+        "t", .theme, "theme", "switch theme: dark, light, high contrast or no colour", in: .look,
+        rank: 18),
       KeyBinding(
-        [.character("i")], "i", .glyphs, "ASCII",
-        "toggle between ASCII and line-drawing characters",
+        "i", .glyphs, "ASCII", "toggle between ASCII and line-drawing characters", in: .look),
+      KeyBinding(
+        "m", .mouse, "mouse", "toggle mouse support", "turn it off to select text in the terminal",
         in: .look),
-      KeyBinding(
-        [.character("m")], "m", .mouse, "mouse",
-        "toggle mouse support", "turn it off to select text in the terminal", in: .look),
-      KeyBinding(
-        [.character("s")], "s", .picture, "picture",
-        "save a screenshot as SVG and as text", in: .look),
+      KeyBinding("s", .picture, "picture", "save a screenshot as SVG and as text", in: .look),
       KeyBinding(
         [.control("l")], "Ctrl-L", .redraw, "redraw", "redraw the screen", in: .look),
     ]
 
   private static let program = [
     KeyBinding(
-      [.character("n")], "n", .request, "request", "send a new client request", in: .program,
+      "n", .request, "request", "send a new client request", in: .program,
       command: "request alice append x a", rank: 4),
     KeyBinding(
-      [.character("a")], "a", .load, "auto",
-      "send requests at regular intervals", "press again to stop",
-      in: .program, command: "load 300ms", rank: 19),
+      "a", .load, "auto", "send requests at regular intervals", "press again to stop", in: .program,
+      command: "load 300ms", rank: 19),
+    KeyBinding(":", .palette, "cmd", "open the command prompt", in: .program, rank: 6),
     KeyBinding(
-      [.character(":")], ":", .palette, "cmd", "open the command prompt",
-      in: .program, rank: 6),
-    KeyBinding(
-      [.character("F")], "F", .search, "find attack",
+      "F", .search, "find attack",
       "search for faults that violate agreement, starting from this step", "Esc stops the search",
       in: .program, command: "search violated agreement", rank: 17
     ).optional,
     KeyBinding(
-      [.character("A")], "A", .ask, "ask",
-      "get a quiz question about the current step, or answer the open question", in: .program,
-      rank: 9),
+      "A", .ask, "ask", "get a quiz question about the current step, or answer the open question",
+      in: .program, rank: 9),
     KeyBinding(
-      [.character("E")], "E", .exercises, "exercises",
-      "list the exercises and select the next unsolved one", in: .program),
-    KeyBinding(
-      [.character("H")], "H", .hands, "hands",
-      "record how many students chose each answer", in: .program),
+      "E", .exercises, "exercises", "list the exercises and select the next unsolved one",
+      in: .program),
+    KeyBinding("H", .hands, "hands", "record how many students chose each answer", in: .program),
     KeyBinding(
       [.character("?"), .function(1)], "? F1", .help, "help", "show this help", "type to search it",
       in: .program),
@@ -297,14 +279,10 @@ extension KeyTable {
       [.left], "←", .skip(-1), "backward",
       "step back to the previous event that changed protocol state", in: .time, rank: 5),
     KeyBinding(
-      [.character("l")], "l", .forward, "step", "step forward exactly one event", in: .time,
-      command: "step 1"
+      "l", .forward, "step", "step forward exactly one event", in: .time, command: "step 1"
     ).optional,
-    KeyBinding(
-      [.character("h")], "h", .back, "back", "step back exactly one event", in: .time,
-      command: "back"
-    )
-    .optional,
+    KeyBinding("h", .back, "back", "step back exactly one event", in: .time, command: "back")
+      .optional,
     KeyBinding(
       [.pageDown], "PgDn", .turn(1), "next page",
       "step forward one event", "in a lesson, go to the next stop",
@@ -313,42 +291,35 @@ extension KeyTable {
       [.pageUp], "PgUp", .turn(-1), "page back",
       "step back one event", "in a lesson, go to the previous stop", in: .time),
     KeyBinding(
-      [.character("]")], "]", .next(.phase), "phase",
-      "jump to the next phase of a request", in: .time, command: "next phase", rank: 7),
+      "]", .next(.phase), "phase", "jump to the next phase of a request", in: .time,
+      command: "next phase", rank: 7),
     KeyBinding(
-      [.character("[")], "[", .previous(.phase), "phase back", "jump to the previous phase",
-      in: .time, command: "back phase", rank: 15),
+      "[", .previous(.phase), "phase back", "jump to the previous phase", in: .time,
+      command: "back phase", rank: 15),
     KeyBinding(
-      [.character("}")], "}", .next(.event), "event",
+      "}", .next(.event), "event",
       "jump to the next major event: a view change, fault, timeout, rejected message, "
-        + "stable checkpoint, state transfer or invariant violation",
-      in: .time,
-      command: "next event",
-      rank: 10),
+        + "stable checkpoint, state transfer or invariant violation", in: .time,
+      command: "next event", rank: 10),
     KeyBinding(
-      [.character("{")], "{", .previous(.event), "event back", "jump to the previous major event",
-      in: .time, command: "back event", rank: 16),
+      "{", .previous(.event), "event back", "jump to the previous major event", in: .time,
+      command: "back event", rank: 16),
     KeyBinding(
-      [.character(")")], ")", .next(.view), "view", "jump to the start of the next view",
-      in: .time,
-      command: "next view",
-      rank: 20),
+      ")", .next(.view), "view", "jump to the start of the next view", in: .time,
+      command: "next view", rank: 20),
     KeyBinding(
-      [.character("(")], "(", .previous(.view), "view back", "jump back to the start of a view",
-      in: .time, command: "back view"),
+      "(", .previous(.view), "view back", "jump back to the start of a view", in: .time,
+      command: "back view"),
     KeyBinding(
-      [.character(">")], ">", .scrub(1), "scrub",
-      "move one column forward on the timeline at the bottom",
-      in: .time),
+      ">", .scrub(1), "scrub", "move one column forward on the timeline at the bottom", in: .time),
     KeyBinding(
-      [.character("<")], "<", .scrub(-1), "scrub back",
-      "move one column back on the timeline at the bottom",
-      in: .time),
+      "<", .scrub(-1), "scrub back", "move one column back on the timeline at the bottom", in: .time
+    ),
     KeyBinding(
-      [.character("p")], "p", .places, "places",
-      "open the jump menu, which counts the events of each kind", in: .time, rank: 12),
+      "p", .places, "places", "open the jump menu, which counts the events of each kind", in: .time,
+      rank: 12),
     KeyBinding(
-      [.character("'")], "'", .watchExpressions, "values",
+      "'", .watchExpressions, "values",
       "list the selected replica's variables, such as its view, to watch one or find its changes",
       in: .time, command: "watch R1 view", rank: 22),
     KeyBinding(
@@ -360,31 +331,27 @@ extension KeyTable {
       command: "goto end"
     ),
     KeyBinding(
-      [.character(".")], ".", .runOrPause, "run/pause", "run the simulation",
+      ".", .runOrPause, "run/pause", "run the simulation",
       "press again to pause; a lesson pauses at its next stop", in: .time, command: "run 1s"),
     KeyBinding(
-      [.character(",")], ",", .runBackOrPause, "run back",
-      "run backwards or pause", "a breakpoint set with :break stops a run in either direction",
-      in: .time),
+      ",", .runBackOrPause, "run back", "run backwards or pause",
+      "a breakpoint set with :break stops a run in either direction", in: .time),
     KeyBinding(
       [.function(5)], "F5", .runFromStart, "replay", "replay from the start, or start the lesson",
       "press twice to restart a lesson", in: .time),
-    KeyBinding([.character("*")], "*", .faster, "faster", "run faster", in: .time),
-    KeyBinding([.character("_")], "_", .slower, "slower", "run slower", in: .time),
-    KeyBinding(
-      [.character("\"")], "\"", .note, "note", "add a note to the current step", in: .time),
+    KeyBinding("*", .faster, "faster", "run faster", in: .time),
+    KeyBinding("_", .slower, "slower", "run slower", in: .time),
+    KeyBinding("\"", .note, "note", "add a note to the current step", in: .time),
     KeyBinding(
       [.character("U"), .delete], "Del U", .retract, "take back",
       "go on without the command that comes next, or choose an earlier fault to take back",
       "the other commands are replayed on a new branch", in: .time, command: "retract"
     ).optional,
     KeyBinding(
-      [.character("v")], "v", .compare, "compare",
-      "compare two branches of the history side by side", in: .time,
+      "v", .compare, "compare", "compare two branches of the history side by side", in: .time,
       rank: 13),
     KeyBinding(
-      [.character("o")], "o", .nextBranch, "other branch",
-      "switch to the next branch", "going back and doing something different creates a branch",
-      in: .time),
+      "o", .nextBranch, "other branch", "switch to the next branch",
+      "going back and doing something different creates a branch", in: .time),
   ]
 }
