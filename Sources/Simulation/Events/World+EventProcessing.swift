@@ -94,7 +94,7 @@ extension World {
   @inline(never)
   private mutating func drainPendingEffects(of owner: Principal, _ traceEvents: inout [TraceEvent])
   {
-    // Applying an effect may make another node act, which needs the buffer.
+    // The buffer is put back afterwards, so that its memory is reused.
     var effects: [Effect] = []
     swap(&effects, &pendingEffects)
     // Removing each from the end moves it out of the array, where reading it would copy it.

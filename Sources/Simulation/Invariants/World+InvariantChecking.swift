@@ -26,6 +26,7 @@ extension World {
   @inline(__always)
   private mutating func remember(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
+    // The condition applies only to `held`.
     case .judgedLater(_, let finding),
       .held(let finding) where finding.rule.isOfReconfiguration:
       guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {

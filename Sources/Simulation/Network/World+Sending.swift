@@ -6,6 +6,7 @@ extension World {
   mutating func broadcast(
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
+    // Only an administrator can change the members, so without one every machine is a recipient.
     guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
       for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
