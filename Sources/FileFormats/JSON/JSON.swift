@@ -13,10 +13,10 @@ package enum JSON: Sendable, Equatable {
 
   package static func number(_ value: Int) -> JSON { .decimal(JSONNumber(value)) }
 
-  /// The most arrays and objects that may be nested in each other.
+  /// The maximum nesting depth of arrays and objects.
   package static let depthLimit: Int = 64
 
-  /// The most values at all depths, which bounds the memory that a long line takes.
+  /// The maximum total number of values in a document, which bounds the memory needed to parse it.
   package static let valueLimit: Int = 5_000_000
 
   /// Reads one value from UTF-8, such as a line of a trace.
@@ -34,7 +34,7 @@ package enum JSON: Sendable, Equatable {
   /// The value on one line, with its keys in their original order.
   package var text: String { text(sortingKeys: false) }
 
-  /// The value as the content of an HTML `script` element, which no string in it can end.
+  /// The JSON text with `<` escaped, so that it can be embedded safely in an HTML `script` element.
   package var textForScriptElement: String {
     var bytes: [UInt8] = []
     for byte in text.utf8 {

@@ -1,11 +1,11 @@
-/// An exact decimal number, in one notation for all the ways in which JSON can write it.
+/// An exact decimal number, normalised so that equal numbers have the same text.
 ///
-/// It is never converted to floating point, which would make large integers equal that are not.
+/// It is never converted to floating point, which would make distinct large integers compare equal.
 package struct JSONNumber: Hashable, Sendable {
   /// Plain decimal notation, or digits and an exponent if that would need many zeros.
   package let text: String
 
-  /// The most zeros that plain notation adds to the significant digits.
+  /// The maximum number of zeros that plain notation may add to the significant digits.
   private static let paddingLimit: Int = 20
 
   init(_ integer: Int) { text = String(integer) }

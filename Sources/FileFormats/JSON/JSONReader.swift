@@ -9,10 +9,10 @@ struct JSONReader {
   private var offset: Int = 0
   private var valueCount: Int = 0
 
-  /// The most digits of an exponent, which keeps arithmetic on it from overflowing.
+  /// The maximum number of digits in an exponent, which prevents arithmetic overflow.
   private static let exponentDigitLimit: Int = 9
 
-  /// The most keys of one object; a line of a trace has a few dozen.
+  /// The maximum number of keys in an object; a line of a trace has a few dozen.
   private static let keyLimit: Int = 1_000
 
   init(_ bytes: [UInt8], valueLimit: Int) { (self.bytes, self.valueLimit) = (bytes, valueLimit) }

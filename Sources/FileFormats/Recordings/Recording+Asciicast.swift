@@ -17,7 +17,8 @@ extension Recording {
     add(0, "o", "\u{1b}[?25l\u{1b}[2J")
     for frame in frames {
       add(frame.start, "o", frame.changedRows.map { output(of: $0.cells, row: $0.y) }.joined())
-      // After the output, so that a player that pauses at a marker shows its screen.
+      // The marker follows the output, so that a player that pauses at the marker shows the marked
+      // screen.
       if let marker = frame.marker { add(frame.start, "m", marker) }
     }
     add(milliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")

@@ -5,7 +5,7 @@ package import Cells
 /// It keeps only the rows that change, so a long recording stays small.
 package struct Recording: Sendable {
   struct Frame: Sendable {
-    /// When it appears, in milliseconds.
+    /// The time at which the frame appears, in milliseconds from the start of the recording.
     let start: Int
     let changedRows: [(y: Int, cells: CellBuffer)]
     let marker: String?

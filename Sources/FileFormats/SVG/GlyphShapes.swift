@@ -2,6 +2,7 @@ internal import Cells
 
 /// A box-drawing character: a piece of a frame, a rule or a tree.
 struct BoxDrawingGlyph {
+  /// The directions in which lines extend from the centre of the cell.
   struct Arms: OptionSet {
     let rawValue: Int
     static let up = Arms(rawValue: 1)
@@ -11,11 +12,11 @@ struct BoxDrawingGlyph {
   }
 
   let arms: Arms
-  /// How thick it is, in units; even, so that its middle is on a whole number.
+  /// The line thickness in drawing units; it is even, so that half of it is an integer.
   let weight: Int
   var isDashed = false
 
-  /// The pieces in the order of their arms below.
+  /// The thin box-drawing characters, in the same order as `heavy` and the static `arms` table.
   private static let light = Array("─│┌┐└┘├┤┬┴┼╵╷╴╶".unicodeScalars)
   private static let heavy = Array("━┃┏┓┗┛┣┫┳┻╋╹╻╸╺".unicodeScalars)
   private static let arms: [Arms] = [
@@ -24,7 +25,7 @@ struct BoxDrawingGlyph {
     [.up, .down, .left, .right], .up, .down, .left, .right,
   ]
 
-  /// The piece that this glyph is; nil for what is none.
+  /// Looks up a box-drawing character, and returns nil for any other character.
   init?(_ glyph: Unicode.Scalar) {
     if let index = Self.light.firstIndex(of: glyph) {
       (arms, weight) = (Self.arms[index], 2)
@@ -43,7 +44,8 @@ struct BoxDrawingGlyph {
 /// The glyphs that are drawn as paths rather than text, because some fonts lack them and others
 /// give them another width.
 enum GlyphShapes {
-  /// The outline of a glyph in the cell whose corner this is; nil for what is written as text.
+  /// Returns the SVG path of a glyph in the cell with this top-left corner, or nil if the glyph is
+  /// drawn as text.
   static func path(of glyph: Unicode.Scalar, _ left: Int, _ top: Int) -> String? {
     let (width, height) = (CellMetrics.width, CellMetrics.height)
     let (x, y) = (left + width / 2, top + height / 2)
@@ -96,7 +98,8 @@ enum GlyphShapes {
       + "a\(radius) \(radius) 0 1 1 -\(2 * radius) 0z"
   }
 
-  /// The other way round: what it encloses is left out.
+  /// Returns a circle drawn in the opposite direction to `disc`, so that it cuts a hole in the
+  /// filled shape.
   private static func hole(_ x: Int, _ y: Int, _ radius: Int) -> String {
     "M\(x - radius) \(y)a\(radius) \(radius) 0 1 0 \(2 * radius) 0"
       + "a\(radius) \(radius) 0 1 0 -\(2 * radius) 0z"
@@ -106,7 +109,8 @@ enum GlyphShapes {
     "M\(x) \(y)h\(width)v\(height)h-\(width)z"
   }
 
-  /// Five points; the corners are those of a star of nine units, rounded.
+  /// Returns the path of a five-pointed star with a radius of 9 units, with its vertices rounded to
+  /// integers.
   private static func star(_ x: Int, _ y: Int) -> String {
     "M\(x) \(y - 9)l2 6h7l-5 5l2 6l-6 -4l-6 4l2 -6l-5 -5h7z"
   }

@@ -1,19 +1,19 @@
 package import Cells
 internal import Language
 
-/// A picture of cells as an SVG document, for a handout, a README or a slide.
+/// Renders a grid of terminal cells as an SVG document, for a handout, a README or a slide.
 ///
-/// The same cells and the same theme give the same bytes. Whatever must meet its neighbour without a gap is a
-/// shape (lines, blocks, arrow heads, dots); words are text, each with its own place and width, so that they
-/// stand in their columns whatever font there is, and can be found, copied and read aloud.
+/// The same cells and theme always give the same bytes. Lines, blocks, arrowheads and dots are
+/// drawn as shapes, so that they join without gaps. Words remain text that can be searched, copied
+/// and read aloud; each has an explicit position and width, so that columns line up in any font.
 package enum SVG {
-  /// The document.
+  /// Renders a cell buffer as an SVG document.
   ///
   /// - Parameters:
-  ///   - buffer: The picture.
-  ///   - theme: How it looks; with its 256 colours. A theme without colour gives black on white.
-  ///   - title: Its name, for readers who cannot see it.
-  ///   - description: What there is to see.
+  ///   - buffer: The cells to draw.
+  ///   - theme: The theme, used with 256 colours. A theme without colour gives black on white.
+  ///   - title: The image's title, for screen readers.
+  ///   - description: The image's description, for screen readers.
   /// - Returns: The text of the file.
   package static func picture(
     _ buffer: CellBuffer, theme: Theme, title: String, description: String
@@ -24,7 +24,7 @@ package enum SVG {
       body: canvas.backgrounds + withFont(canvas.layers.flatMap(\.lines)))
   }
 
-  /// The elements that draw some cells, given the font.
+  /// Returns the SVG elements that draw the cells; the caller wraps them in `withFont`.
   static func content(of buffer: CellBuffer, theme: Theme) -> [String] {
     let canvas: SVGCanvas = SVGCanvas(painting: buffer, theme)
     return canvas.backgrounds + canvas.layers.flatMap(\.lines)
@@ -34,7 +34,7 @@ package enum SVG {
     ["<g font-family=\"\(fonts)\" font-size=\"\(CellMetrics.fontSize)\">"] + elements + ["</g>"]
   }
 
-  /// A document with the background of a screen, and these elements on it.
+  /// Returns an SVG document with the theme's background colour and the elements of `body` on top.
   static func document(
     _ size: Size, theme: Theme, title: String, description: String, body: [String]
   ) -> String {
@@ -53,7 +53,8 @@ package enum SVG {
     return (lines + body + ["</svg>"]).joined(separator: "\n") + "\n"
   }
 
-  /// Fonts whose letters are six tenths as wide as they are high; any other is spread to the same width.
+  /// The preferred monospace fonts, whose glyphs are about 0.6 em wide; other fonts are spaced to
+  /// the same width.
   private static let fonts =
     "'DejaVu Sans Mono',Menlo,'SF Mono','Cascadia Mono',Consolas,'Liberation Mono',monospace"
 }
@@ -65,13 +66,13 @@ enum CellMetrics {
   static let width = 18
   static let height = 36
   static let fontSize = 30
-  /// Paper around the picture.
+  /// The blank margin around the image.
   static let margin = 12
-  /// From the top of a cell to the line that its letters stand on.
+  /// The distance from the top of a cell to the text baseline.
   static let baseline = 27
 }
 
 extension RGB {
-  /// `#1c1c1c`.
+  /// The colour in CSS notation, such as `#1c1c1c`.
   var hexadecimal: String { "#" + String(packed, radix: 16).leftPadded(6, with: "0") }
 }

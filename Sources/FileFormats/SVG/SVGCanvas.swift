@@ -6,7 +6,7 @@ struct SVGCanvas {
   private let theme: Theme
   /// The background colour of most of the picture.
   private let pageColour: String
-  /// Rectangles of other colours.
+  /// The SVG rectangles for cells whose background differs from `pageColour`.
   private(set) var backgrounds: [String] = []
   /// The layers, in the order in which their styles first appear.
   private(set) var layers: [SVGLayer] = []
@@ -22,9 +22,9 @@ struct SVGCanvas {
     colours(theme.attributes(for: .plain, depth: .indexed256)).background
   }
 
-  /// The two colours of an ink, the reversed ones if it is reversed.
+  /// Returns the foreground and background colours of text attributes, swapped for reverse video.
   ///
-  /// Where a theme leaves a colour to the terminal, a picture on paper is black on white.
+  /// The terminal's default colours become black on white.
   private static func colours(_ ink: TextAttributes) -> (foreground: String, background: String) {
     func hexadecimal(_ colour: Colour, _ standard: RGB) -> String {
       switch colour {
@@ -67,7 +67,9 @@ struct SVGCanvas {
     return layers.count - 1
   }
 
-  /// Runs of one colour; equal runs below each other are one rectangle, so that no seam shows between them.
+  /// Builds a background rectangle for each run of cells of one colour.
+  ///
+  /// Identical runs in adjacent rows are merged, so that no seam shows between them.
   private mutating func paintBackgrounds(_ colour: (Style) -> String) {
     var open: [Run] = []
     var rectangles: [Run] = []

@@ -13,10 +13,10 @@ struct SVGLayer {
     self.isBold = isBold
   }
 
-  /// Letters side by side that are equally wide and run the same way, without a blank between them.
+  /// A run of adjacent non-blank characters with the same width and writing direction.
   ///
-  /// Each is a paragraph of its own to whoever shows it: Hebrew runs to the left in its columns, and all else stays
-  /// where it is.
+  /// Each word is a separate `text` element, so that right-to-left text such as Hebrew is reordered
+  /// only within its own columns.
   private struct Word {
     enum Kind {
       case narrow
@@ -31,16 +31,17 @@ struct SVGLayer {
     var columns = 0
   }
 
-  /// A straight line; what touches it in the same direction is made one with it.
+  /// A straight line segment; segments that touch on the same line are merged before output.
   private struct Stroke {
     let isHorizontal: Bool
     let weight: Int
-    /// The row or column, and how far it goes along it, in units.
+    /// The y coordinate of a horizontal stroke or the x coordinate of a vertical one, in drawing
+    /// units.
     let line: Int
     var start: Int
     var end: Int
 
-    /// What can only be joined to what has the same.
+    /// The direction, weight and position, which must be equal for two strokes to be merged.
     var key: (Int, Int, Int) { (isHorizontal ? 0 : 1, weight, line) }
 
     var path: String {
@@ -48,7 +49,7 @@ struct SVGLayer {
     }
   }
 
-  /// Draws a cell; the right half of a wide character goes with its left one.
+  /// Draws a cell; the right half of a wide character is drawn together with the left half.
   mutating func draw(_ cell: Cell, _ right: Cell?, _ x: Int, _ y: Int) {
     let (left, top) = (x * CellMetrics.width, y * CellMetrics.height)
     if cell.isBlank || cell.isRightHalf { return }
@@ -110,7 +111,7 @@ struct SVGLayer {
         start: left, end: left + CellMetrics.width))
   }
 
-  /// The elements of the document.
+  /// The SVG elements of the layer, one per line.
   var lines: [String] {
     guard !(words.isEmpty && strokes.isEmpty && shapes.isEmpty) else { return [] }
     var lines = ["<g fill=\"\(colour)\"" + (isBold ? " font-weight=\"bold\">" : ">")]
@@ -126,7 +127,8 @@ struct SVGLayer {
     lines += words.map { word in
       let width =
         word.columns > 1 ? " textLength=\"\(word.columns * CellMetrics.width)\"" : ""
-      // A wide letter is as wide as it is high, which is less than two columns; not everybody knows textLength.
+      // A wide character is square, so narrower than two columns. Add spacing, because some viewers
+      // ignore `textLength`.
       let spacing =
         word.kind == .wide
         ? " letter-spacing=\"\(2 * CellMetrics.width - CellMetrics.fontSize)\"" : ""
@@ -138,7 +140,8 @@ struct SVGLayer {
     return lines
   }
 
-  /// Strokes as long as they can be: where two met there would be a seam when the picture is enlarged.
+  /// The strokes with touching segments merged, because a joint would show as a seam in an enlarged
+  /// image.
   private var joinedStrokes: [Stroke] {
     let sorted = strokes.sorted { one, other in
       one.key == other.key ? one.start < other.start : one.key < other.key
@@ -154,7 +157,7 @@ struct SVGLayer {
 }
 
 extension Unicode.Scalar {
-  /// Whether it is a letter of Hebrew, Arabic or another script that runs to the left.
+  /// Whether the scalar belongs to a right-to-left script, such as Hebrew or Arabic.
   fileprivate var isRightToLeft: Bool {
     switch value {
     case 0x590..<0x900, 0xFB1D..<0xFE00, 0xFE70..<0xFF00, 0x10800..<0x11000, 0x1E800..<0x1F000: true

@@ -1,8 +1,9 @@
 internal import PBFT
 
 extension CrashTolerantMessage {
-  /// The view or ballot, and what else the message says: whole logs, so that whoever has nothing but the trace can see
-  /// which of them was taken, and why.
+  /// The message's trace fields: its view or ballot, and its content.
+  ///
+  /// Logs are written in full, so that the trace alone shows which log was chosen and why.
   var fields: [(String, JSON)] { [("view", .view(view))] + content.fields }
 }
 

@@ -4,7 +4,7 @@ internal import Simulation
 
 extension JSON {
   static func name(_ name: some CustomStringConvertible) -> JSON { .string(name.description) }
-  /// A number; that of a later epoch is a text, `1.0`.
+  /// Encodes a view as a number in epoch 0, and as a string such as `1.0` in later epochs.
   static func view(_ view: View) -> JSON {
     view.epoch == 0 ? .number(view.number) : .string(view.name)
   }
@@ -18,7 +18,7 @@ extension JSON {
 }
 
 extension Message {
-  /// The whole message, with the owner of the key that really signed it and each item of its certificates.
+  /// The message's trace fields, including its actual signer and every entry of its certificates.
   var fields: [(String, JSON)] {
     let first: [(String, JSON)] = [
       ("type", .string(kind.rawValue)), ("author", .name(author)),
@@ -33,7 +33,7 @@ extension Message {
       + [("sequence", sequence.map { .number($0.number) } ?? .null), ("digest", .digest(digest))]
   }
 
-  /// One of those messages as an item of a certificate.
+  /// A PRE-PREPARE, PREPARE or CHECKPOINT in the short form used inside another message.
   fileprivate var quoted: JSON {
     .object(voteFields + [("author", .name(author)), ("signedBy", .signer(signature))])
   }
@@ -99,7 +99,8 @@ extension Batch {
 }
 
 extension Membership {
-  /// Who they are, in the order in which they lead, and the last number that those before them decide on.
+  /// The trace fields: the epoch, the last sequence number of the previous epoch, and the members
+  /// in primary order.
   var fields: [(String, JSON)] {
     [
       ("epoch", .number(epoch)), ("since", .number(since.number)),
@@ -118,7 +119,8 @@ extension EpochProof {
 }
 
 extension ViewChange {
-  /// h, C and P written out; with MACs, its claims and the digest by which acknowledgements name it.
+  /// The trace fields h, C and P; with MACs, the sender's claims and the digest that
+  /// VIEW-CHANGE-ACKs refer to.
   fileprivate var fields: [(String, JSON)] {
     if let claims {
       return [("view", .view(view)), ("digest", .digest(digest)), ("claims", claims.json)]
@@ -131,7 +133,8 @@ extension ViewChange {
     ]
   }
 
-  /// As a member of V it also tells whose it is.
+  /// The trace fields of a VIEW-CHANGE inside a NEW-VIEW's set V, which include its author and
+  /// signer.
   fileprivate var memberFields: [(String, JSON)] {
     [("author", .name(replica)), ("signedBy", .signer(signature))]
       + Message.viewChange(self).macFields() + fields
@@ -203,7 +206,8 @@ extension RuleResult {
     let numbers = values.all.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
-      // Whatever is held goes by one name.
+      // The trace uses the key `held` for a stored timestamp or view, as it does for a stored
+      // digest.
       case .heldTimestamp, .heldView: ("held", .number(number))
       case .client: (String(describing: name), .number(ClientID(number).index))
       case .view, .ownView: (String(describing: name), .view(View(number)))
@@ -216,14 +220,16 @@ extension RuleResult {
     ]
   }
 
-  /// The first eight bytes of a digest.
+  /// Formats the first eight bytes of a digest, given as an integer, as 16 hexadecimal digits.
   private static func hexadecimal(_ number: Int) -> String {
     String(UInt64(bitPattern: Int64(number)), radix: 16).leftPadded(16, with: "0")
   }
 }
 
 extension Selection {
-  /// min-s, max-s, and O row by row with the reason of each; where the NEW-VIEW had something else, that too.
+  /// The trace fields: min-s, max-s and each entry of O with its justification.
+  ///
+  /// If the NEW-VIEW contained a different O, that set is added under the key `believed`.
   var fields: [(String, JSON)] {
     let believed = believed.map { proposals in
       JSON.array(

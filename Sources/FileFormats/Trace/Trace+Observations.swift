@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// What replicas and clients tell of themselves, in the trace.
+/// Encodes the observations that replicas and clients report as trace lines.
 extension Trace {
-  /// The kind of the line, and its fields.
+  /// Returns the kind and the fields of the trace line for an observation.
   static func content(
     of observation: Observation, at owner: Principal
   ) -> (String, [(String, JSON)]) {
@@ -51,14 +51,16 @@ extension Trace {
     }
   }
 
-  /// A number and what stands there: a batch, or the state after it.
+  /// Returns the fields for a sequence number and a digest, which is that of a batch or of the
+  /// state after it.
   private static func state(_ n: SequenceNumber, _ digest: Digest) -> [(String, JSON)] {
     [("sequence", .number(n.number)), ("digest", .digest(digest))]
   }
 }
 
 extension StableRecord {
-  /// What is written: its kind, view, sequence number and digest, where it has them.
+  /// The trace fields of a stable-storage record: its kind, and its view, sequence number, digest
+  /// and rule if present.
   var fields: [(String, JSON)] {
     var fields: [(String, JSON)] = [("record", .string(word))]
     if let view { fields.append(("view", .view(view))) }

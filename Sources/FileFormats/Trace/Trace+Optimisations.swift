@@ -19,7 +19,7 @@ extension Message {
 }
 
 extension Reply {
-  /// How it differs from a full reply to a committed request.
+  /// The extra trace fields that mark a reply as a digest, tentative or read-only.
   var optimisationFields: [(String, JSON)] {
     let digest: [(String, JSON)] = isDigest ? [("isDigest", .bool(true))] : []
     return switch kind {

@@ -2,7 +2,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What the lines of a session say, part by part; each leaves the reader where the next one expects it.
+/// The methods that write each part of a session.
+///
+/// Each method keeps `cursor` at the position that a ``SessionReader`` reaches by replaying the
+/// lines so far.
 extension SessionWriter {
   private mutating func tell(_ command: TimeCommand) { lines.append(command.text) }
 
@@ -40,7 +43,7 @@ extension SessionWriter {
         let index = waiting.remove(at: free)
         rename(index, to: history.branches[index].name)
       } else {
-        // Names that go round: one steps aside, and the others follow.
+        // The renames form a cycle, so give one branch a temporary name to break the cycle.
         var number = 1
         while !isFree("aside-\(number)", for: first)
           || history.index(named: "aside-\(number)") != nil
@@ -50,7 +53,7 @@ extension SessionWriter {
     }
   }
 
-  /// Whether no other branch that the reader knows has this name.
+  /// Whether no other written branch has this name, ignoring case.
   private func isFree(_ name: String, for index: Int) -> Bool {
     !branches.indices.contains {
       $0 != index && branches[$0].name.lowercased() == name.lowercased()
@@ -89,7 +92,8 @@ extension SessionWriter {
     place = Cursor(branch: branch.id, step: branch.end)
   }
 
-  /// A branch's first action opens it at the point where it diverges; the branch is then named.
+  /// Writes the first action of a new branch, which creates the branch at its fork, and then the
+  /// branch's name.
   private mutating func open(_ index: Int, _ history: History) {
     let branch = history.branches[index]
     guard let parent = branch.parent.map({ history.branches[$0] }) else { return }
@@ -103,7 +107,7 @@ extension SessionWriter {
     place = Cursor(branch: branch.id, step: first)
   }
 
-  // MARK: What is kept with a history
+  // MARK: Notes, stops, breakpoints and watch expressions
 
   mutating func writeNotes(of index: Int, _ history: History) {
     let (old, new) = (branches[index].notes, history.branches[index].notes)
@@ -133,8 +137,7 @@ extension SessionWriter {
     stops = new
   }
 
-  /// Writes the changes to the breakpoints or watch expressions: a list with one command to add and
-  /// one to remove.
+  /// Writes the commands that update the written list of breakpoints or watch expressions to `new`.
   mutating func writeListChanges<Kept: Equatable>(
     _ list: WritableKeyPath<Self, [Kept]>, now new: [Kept], _ add: (Kept) -> TimeCommand,
     _ takeAway: (Kept?) -> TimeCommand
@@ -151,9 +154,10 @@ extension SessionWriter {
 }
 
 extension RecordedAction {
-  /// The line of the language that does this again.
+  /// Returns the session line that replays this action.
   ///
-  /// A single event is a command: where a branch parts, `step 1` would go along what is known.
+  /// A single event is written as the command `step`, because at a fork `step 1` would follow the
+  /// existing branch.
   fileprivate func text(in history: History) -> String {
     switch self {
     case .steps(1): Command.step.text

@@ -2,9 +2,10 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// Where a stop of a page was reached.
+/// The point in a history at which a scenario reached one of its stops, where it pauses for the
+/// user.
 package struct ReachedStop: Hashable, Sendable {
-  /// Counted from one.
+  /// The position of the stop in its scenario, counted from 1.
   package let number: Int
   package let moment: Moment
 
@@ -19,7 +20,8 @@ package struct ReachedStop: Hashable, Sendable {
 /// A writer remembers what it has written, and each later call writes only what is new. The first
 /// call writes the whole session.
 package struct SessionWriter: Sendable {
-  /// There is a `check` line at every step that is a multiple of this, and after each part of a branch.
+  /// The number of steps between `check` lines; each batch of written actions also ends with a
+  /// `check` line.
   package static let interval: Int = 1_024
 
   /// What has been written of a branch so far.
@@ -42,20 +44,21 @@ package struct SessionWriter: Sendable {
     let place: Cursor
   }
 
-  /// Those of the history that the reader knows: the first ones, in the same order.
+  /// The branches written so far, which are the first branches of the history, in the same order.
   var branches = [WrittenBranch(id: 0, parent: nil, name: "main", end: 0)]
-  /// Where the reader stands.
+  /// The position that a ``SessionReader`` reaches by replaying the lines written so far.
   var place = Cursor(branch: 0, step: 0)
   var breakpoints: [Condition] = []
   var watched: [WatchExpression] = []
   var stops: [Stop] = []
-  /// What is being told.
+  /// The lines produced by the current call of `lines(_:reached:)`.
   var lines: [String] = []
   private var checksum: TextChecksum = TextChecksum()
-  /// Written before the first new line in a file of another format or engine revision.
+  /// The heading to write before the first new line, if the file was last written by another engine
+  /// revision.
   private var pendingHeading: Session.Heading?
 
-  /// A writer whose reader stands at the beginning of a world and knows nothing else.
+  /// Creates a writer for a new session, with nothing written yet.
   package init() {}
 
   /// A writer that appends to the file of a session, whose replay gave this history.
@@ -77,7 +80,7 @@ package struct SessionWriter: Sendable {
     stops = Self.stops(reached, history)
   }
 
-  /// The lines that bring a reader from what was told to what is now.
+  /// Returns the lines that record all changes to the history since the previous call.
   package mutating func lines(_ history: History, reached: [ReachedStop] = []) -> [String] {
     lines = []
     writeDeletedBranches(history)
@@ -100,7 +103,7 @@ package struct SessionWriter: Sendable {
     return lines + [Session.Entry.checksum(checksum.finish()).text]
   }
 
-  /// The whole file of a session: the page that was played, or nothing but its world, and all that was done.
+  /// Returns the text of a complete session file: the scenario, followed by the recorded history.
   package static func file(
     _ page: Scenario, _ history: History, reached: [ReachedStop] = [], program: String
   ) -> String {
@@ -122,7 +125,7 @@ package struct SessionWriter: Sendable {
     Cursor(branch: history.branches[history.branch].id, step: history.step)
   }
 
-  /// The stops that lie on a branch that there still is.
+  /// Converts reached stops to `Stop` values, omitting any whose branch or step no longer exists.
   private static func stops(_ reached: [ReachedStop], _ history: History) -> [Stop] {
     reached.compactMap { stop in
       let moment = stop.moment

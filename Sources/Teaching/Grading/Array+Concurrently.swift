@@ -1,7 +1,7 @@
 internal import Dispatch
 
 extension [Int] {
-  /// Works something out for each number below this, on as many processors as there are; the answers are in order.
+  /// Calls `body` in parallel for each index below `count`, and returns the results in index order.
   package static func concurrently<Value: Sendable>(
     _ count: Int, _ body: @Sendable (Int) -> Value
   ) -> [Value] {

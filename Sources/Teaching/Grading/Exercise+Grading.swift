@@ -44,9 +44,10 @@ extension Exercise {
     }
   }
 
-  /// The goals that give points to a submission of only `run` and `step`, with their line numbers.
+  /// The goals that a submission reaches with only `run` and `step`, with their line numbers.
   ///
-  /// A `keep` is listed only if the task has no `goal`, since otherwise it counts only with one.
+  /// A `keep` line is listed only if the task has no `goal` line; otherwise it earns points only
+  /// when a `goal` is reached too.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
     // Between two events only the time changes, so it is enough to stop at each time that a goal names.
     let start: Instant = history.world.now

@@ -71,7 +71,9 @@ extension Exercise {
     return run
   }
 
-  /// Replaces message numbers, which keys record and which depend on the seed, with descriptions.
+  /// Rewrites commands to select messages by description if the session used another seed.
+  ///
+  /// Key presses are recorded with message numbers, which depend on the seed.
   private func described(_ lines: [Submission.Line], recordedWith seed: UInt64) -> [Submission.Line]
   {
     guard seed != history.world.configuration.seed,

@@ -7,11 +7,11 @@ package import Simulation
 package struct Exercise: Sendable {
   package let title: String
   package let assignment: Assignment
-  /// The cluster as the learner gets it.
+  /// The history of the simulation at the point where the student takes control.
   package let history: History
   let scenario: Scenario
 
-  /// How far a submission may go: what takes more never ends, or might as well not.
+  /// The maximum number of steps that a submission may take; a longer run is treated as endless.
   package static let mostSteps = 20_000
 
   /// Plays a scenario up to its task.
@@ -30,7 +30,8 @@ package struct Exercise: Sendable {
     before.lines = Array(scenario.lines[..<line])
     before.session = nil
     if let seed { before.configuration.seed = seed }
-    // A submission cannot tell the difference, and real signatures take nearly all of the time.
+    // Use ideal signatures: they behave the same for a submission, and real ones would take nearly
+    // all of the time.
     before.configuration.scheme = .ideal
     var player = ScenarioPlayer(before, limit: 10 * Self.mostSteps)
     try player.play()

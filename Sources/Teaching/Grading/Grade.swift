@@ -1,22 +1,25 @@
-/// What a submission is worth, and why no more.
+/// The points that a submission earned, with the reasons for each missed goal.
 package struct Grade: Hashable, Sendable {
   /// The file that was graded.
   package let name: String
-  /// Who handed it in, if that is known.
+  /// The student who handed in the file, if known.
   package var student: String?
   package let goals: [Goal]
-  /// What stopped it: a line that is wrong, refused or against the rules of the task.
+  /// The line that stopped the run because it is invalid, was rejected or breaks the rules of the
+  /// task.
   package internal(set) var problem: Problem?
-  /// How many commands it took.
+  /// The number of commands that the submission used.
   package let commands: Int
 
   package struct Goal: Hashable, Sendable {
     package let text: String
     package let points: Int
     package let isReached: Bool
-    /// Where it came true, or was broken; nil where neither happened.
+    /// The step at which the goal was reached or a `keep` condition was broken; nil if neither
+    /// happened.
     package let step: Int?
-    /// Why it did not come true, as `why` tells it; a cause further in than what it causes.
+    /// The reasons why the goal was missed, as the `why` command prints them, with each cause
+    /// indented under its effect.
     package let reasons: [String]
   }
 

@@ -1,7 +1,7 @@
 internal import FileFormats
 internal import Language
 
-/// Reports in JSON: our own, and those of platforms.
+/// The JSON reports, in PBFTScope's own format and in the formats of grading platforms.
 extension GradeReport {
   var json: JSON {
     .object([
@@ -40,7 +40,8 @@ extension GradeReport {
     ])
   }
 
-  /// As gradescope-autograders.readthedocs.io/en/latest/specs describes it.
+  /// Returns a Gradescope result, as specified at
+  /// gradescope-autograders.readthedocs.io/en/latest/specs.
   func gradescope(_ grade: Grade) -> JSON {
     let problem = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
     // Gradescope renders output as HTML unless told otherwise, and output quotes the submission.
@@ -66,7 +67,8 @@ extension GradeReport {
     ])
   }
 
-  /// The schema classroom50/result/v1 of foundation50/classroom50.
+  /// Returns a Classroom 50 result, in the schema classroom50/result/v1 of
+  /// foundation50/classroom50.
   func classroom50(_ grade: Grade, _ context: Context) -> JSON {
     .object(
       [("schema", .string("classroom50/result/v1"))] + context.map { ($0.0, .string($0.1)) } + [
@@ -87,9 +89,10 @@ extension GradeReport {
       ])
   }
 
-  /// Version 3 of exercism.org/docs/building/tooling/test-runners/interface.
+  /// Returns an Exercism result, following version 3 of
+  /// exercism.org/docs/building/tooling/test-runners/interface.
   func exercism(_ grade: Grade) -> JSON {
-    // `error` is for what could not be run at all.
+    // The status `error` means that the submission could not be run at all.
     if let problem = grade.problem, grade.commands == 0, grade.points == 0 {
       return .object([
         ("version", .number(3)), ("status", .string("error")),

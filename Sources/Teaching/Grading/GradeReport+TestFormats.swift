@@ -1,6 +1,6 @@
 internal import FileFormats
 
-/// Reports that every build server reads.
+/// The reports in the standard test formats of CI servers.
 extension GradeReport {
   /// JUnit XML, a suite for each submission.
   var junit: String {
@@ -28,7 +28,8 @@ extension GradeReport {
     return (lines + ["</testsuites>", ""]).joined(separator: "\n")
   }
 
-  /// The Test Anything Protocol, version 13: perl's `prove` knows no later one.
+  /// The report in version 13 of the Test Anything Protocol, the latest that Perl's `prove`
+  /// supports.
   var tap: String {
     let all = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
     var lines = ["TAP version 13", "1..\(all.count)"]

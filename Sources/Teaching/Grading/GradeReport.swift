@@ -1,7 +1,7 @@
 internal import FileFormats
 internal import Language
 
-/// Grades in the formats that people and courses read.
+/// The grades for one exercise, which can be written as plain text or in a machine-readable format.
 package struct GradeReport: Sendable {
   package let exercise: String
   package let grades: [Grade]
@@ -15,11 +15,13 @@ package struct GradeReport: Sendable {
   package enum Format: String, Hashable, Sendable, CaseIterable {
     case text, json, gradescope, classroom50, exercism, junit, tap, ctrf, csv
 
-    /// It tells of one submission, so that several need a file each.
+    /// Whether the format describes a single submission, so that each submission needs its own
+    /// file.
     package var isOfOne: Bool { [.gradescope, .classroom50, .exercism].contains(self) }
   }
 
-  /// What Classroom 50 says of a submission, which its result has to repeat.
+  /// The key-value pairs that Classroom 50 supplies about a submission and expects back in the
+  /// result.
   package typealias Context = [(String, String)]
 
   package func text(_ format: Format, context: Context = []) -> String {
@@ -56,7 +58,7 @@ package struct GradeReport: Sendable {
 }
 
 extension Grade {
-  /// Why a goal was not reached, in lines.
+  /// Returns the reasons why a goal was missed, one per line, or an empty string if it was reached.
   func explanation(_ goal: Goal) -> String {
     let problem = problem.map { ["line \($0.line): \($0.text)"] } ?? []
     return goal.isReached ? "" : (problem + goal.reasons).map(\.visible).joined(separator: "\n")

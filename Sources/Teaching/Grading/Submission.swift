@@ -12,10 +12,11 @@ package struct Submission: Sendable {
   }
 
   enum Act: Sendable {
-    /// Parsed when its turn comes, because `primary` means the primary at that moment.
+    /// Raw text, parsed only just before it runs, because `primary` means the primary at that
+    /// moment.
     case typed(String)
     case command(Command)
-    /// `step 12`: this many events.
+    /// Advances the simulation by this many events, as in `step 12`.
     case steps(Int)
   }
 
@@ -28,11 +29,11 @@ package struct Submission: Sendable {
   package let name: String
   let content: Content
 
-  /// The most commands that are carried out.
+  /// The maximum number of commands that are run for one submission.
   static let mostCommands: Int = 1_000
-  /// The longest list of commands, in bytes.
+  /// The maximum size of a submitted list of commands.
   private static let longestList: Int = 100_000
-  /// The longest file, in bytes; only a session can be this long.
+  /// The maximum size of a submitted file; only a saved session may be this large.
   package static let longest: Int = 16_000_000
 
   /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.
@@ -51,7 +52,7 @@ package struct Submission: Sendable {
     } catch { content = .unreadable(Grade.Problem(error)) }
   }
 
-  /// One that cannot be read at all.
+  /// Creates a submission for a file that could not be read.
   package init(_ name: String, unreadable problem: String) {
     self.name = name
     content = .unreadable(Grade.Problem(line: 1, text: problem))
@@ -69,7 +70,7 @@ package struct Submission: Sendable {
 }
 
 extension Submission.Act {
-  /// The act with its text parsed; anything but a command or `step` is refused.
+  /// Returns the action with its text parsed, and throws unless the text is a command or `step`.
   func parsed(in world: World) throws(LanguageError) -> Submission.Act {
     guard case .typed(let text) = self else { return self }
     switch try Scenario.Statement(typed: text, in: world) {

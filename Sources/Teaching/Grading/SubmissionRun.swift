@@ -8,9 +8,11 @@ internal import Simulation
 struct SubmissionRun {
   private(set) var history: History
   private(set) var attempt: Attempt
-  /// What stopped the run; later lines are ignored.
+  /// The problem that stopped the run; later lines are ignored.
   private(set) var problem: Grade.Problem?
-  /// Whether the lines come from a session, where `step 12` may ask for more events than another seed gives.
+  /// Whether the lines come from a saved session.
+  ///
+  /// A session recorded with another seed may step past the last event, which is not an error.
   private let isRecorded: Bool
   private var stepsLeft: Int = Exercise.mostSteps
   private var commandsLeft: Int = Submission.mostCommands
@@ -32,7 +34,7 @@ struct SubmissionRun {
   /// Lets time pass for as long as a goal can still be reached.
   mutating func wait() { attempt.wait(in: &history, atMost: stepsLeft) }
 
-  /// Returns why the act cannot be carried out, if it cannot.
+  /// Performs the action, and returns an error message if it fails.
   private mutating func play(_ act: Submission.Act) -> String? {
     switch act {
     case .typed:
@@ -55,15 +57,18 @@ struct SubmissionRun {
       }
       let before: (History, Attempt) = (history, attempt)
       let failure: String? = proceed(ResumableOperation(command), command.text)
-      // A command over a limit has no effect, like one that is forbidden by name.
+      // Undo a command that exceeds a limit of the task, so that it has no effect, like a forbidden
+      // command.
       if attempt.breach != nil { (history, attempt) = before }
       return failure
     }
   }
 
-  /// Refuses a made-up sequence number so high that a view change would take all memory to fill the gap.
+  /// Returns an error if the command forges a sequence number so high that a view change would run
+  /// out of memory.
   ///
-  /// The watermarks prevent that, so it is refused only where they can be missing.
+  /// A view change fills the gap below that number. Watermarks bound the gap, so the check applies
+  /// only where they may be missing.
   private func gap(leftBy command: Command) -> String? {
     guard let claimed = command.claimedSequence else { return nil }
     let world: World = history.world
@@ -81,7 +86,9 @@ struct SubmissionRun {
   private static let tooLong: String =
     "the submission is too long (expected at most \(Submission.mostCommands) commands)"
 
-  /// Goes one step at a time, so that the attempt sees each of them.
+  /// Runs the operation one step at a time, so that the goals are checked after each step.
+  ///
+  /// Returns an error message if the operation fails or exceeds a limit.
   private mutating func proceed(
     _ resumableOperation: ResumableOperation, _ text: @autoclosure () -> String
   )

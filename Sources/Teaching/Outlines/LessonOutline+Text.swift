@@ -2,9 +2,9 @@ internal import FileFormats
 package import Language
 package import Scenarios
 
-/// The teacher's page of a lesson, as Markdown and as one HTML file.
+/// Renders the teacher's outline of a lesson as Markdown or as a single HTML file.
 extension LessonOutline {
-  /// What it is, for whom, how long, and what it shows: one line each.
+  /// The lesson's metadata, such as audience and duration, without empty entries.
   private var facts: [(name: String, text: String)] {
     let about = scenario.about
     return [
@@ -49,7 +49,8 @@ extension LessonOutline {
     return (lines + ["</body></html>", ""]).joined(separator: "\n")
   }
 
-  /// The choices of a question, its answer with the reason, or what is to be done.
+  /// Returns the bullet points for a stop: a question's answer or choices, or a task's goals, hints
+  /// and solution.
   private func details(_ stop: Stop) -> [String] {
     if let question = stop.question, let solution = stop.solution {
       return ["Answer: \(question.answer(solution))"] + solution.reasons
@@ -69,7 +70,7 @@ extension LessonOutline {
 
 /// The index of the course: its lessons in order, and which of them cover each topic.
 package struct CourseIndex: Sendable {
-  /// The name of each lesson with what it says of itself.
+  /// The name and scenario of each lesson.
   private let lessons: [(name: String, scenario: Scenario)]
   private let exercises: [(name: String, scenario: Scenario)]
 

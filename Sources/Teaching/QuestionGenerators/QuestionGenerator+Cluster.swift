@@ -5,10 +5,10 @@ internal import Simulation
 
 /// Questions about sizes, views and costs.
 extension QuestionGenerator {
-  /// n = 3f + 1 (§3).
+  /// Cluster sizes of the form n = 3f + 1 (§3).
   private static var sizesOfPaper: [Int] { [4, 7, 10, 13] }
 
-  /// f = floor((n - 1) / 3) (§3).
+  /// Asks how many faulty replicas a cluster tolerates: f = floor((n - 1) / 3) (§3).
   func tolerance(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let n = randomSource.number(4...16)
     let f = (n - 1) / 3
@@ -26,7 +26,8 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Two quorums share at least f + 1 replicas, one of them correct (§4).
+  /// Asks how many replicas two quorums share: at least f + 1, so at least one correct replica
+  /// (§4).
   func overlap(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let size = randomSource.one(of: Self.sizesOfPaper)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
@@ -44,7 +45,8 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// (n - 1)^2 PREPAREs and n (n - 1) COMMITs (§4.2).
+  /// Asks how many messages of one kind a request needs, such as (n - 1)^2 PREPAREs or n (n - 1)
+  /// COMMITs (§4.2).
   func messageCount(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let size = randomSource.one(of: Self.sizesOfPaper)
     guard let cluster = Cluster(replicaCount: size) else { return nil }
@@ -81,7 +83,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// p = v mod n (§4).
+  /// Asks which replica is the primary of a view: p = v mod n (§4).
   func leader(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
     let view = View(randomSource.below(3 * cluster.replicaCount))
@@ -100,7 +102,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// More than f faulty ones, and the protocol promises nothing; fewer than n - f, and it stops (§3).
+  /// Asks what happens when some replicas crash: execution stops if fewer than n - f remain (§3).
   func losing(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard world.faultCount == 0, correct.count >= 3 else { return nil }
     var left = correct.map(\.id)

@@ -6,7 +6,8 @@ internal import Simulation
 
 /// Questions about single messages, and about clients (§4.1, §4.2).
 extension QuestionGenerator {
-  /// Makes up a message, lets it arrive in a copy of the world, and sees which rule refuses it.
+  /// Asks which rule rejects a forged message, found by delivering the message in a copy of the
+  /// simulation.
   func refusal(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let active = correct.filter { $0.isActive && $0.transfer == nil && $0.startOfView == $0.low }
     guard active.count > 2 else { return nil }
@@ -29,7 +30,7 @@ extension QuestionGenerator {
         refused = (finding.rule, message)
       }
     }
-    // The question does not say which key a MAC uses.
+    // Skip rejections for an outdated key, because the question does not show which key a MAC uses.
     guard let (rule, message) = refused, rule != .keyCurrent else { return nil }
     let accepted =
       own.lastExecuted.next <= own.high
@@ -47,7 +48,7 @@ extension QuestionGenerator {
           ?? ""),
       text: "\(after.formatter.short(message)) arrives from \(sender.id). Which rule rejects it?",
       right: rule.name, reasons: [rule.sentence])
-    // What would refuse it as well is no wrong answer.
+    // A rule that would also reject the message must not be offered as a wrong answer.
     let leads = sender.id == own.primary
     let isOutside = message.sequence.map { $0 <= own.low || $0 > own.high } ?? false
     let isProposal = message.kind == .prePrepare
@@ -79,7 +80,8 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// What a liar may send that is refused, whatever else is so.
+  /// Returns messages that a Byzantine sender could forge and that the recipient is certain to
+  /// reject.
   private func contents(from sender: Replica, to own: Replica) -> [Forgery.Content] {
     let beyond = SequenceNumber(own.high.number + 3)
     var contents: [Forgery.Content] = [
@@ -97,7 +99,7 @@ extension QuestionGenerator {
     return contents
   }
 
-  /// f + 1 equal replies (§4.1).
+  /// Asks how many more replies a client needs to have f + 1 matching replies (§4.1).
   func replies(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // Under these settings, f + 1 matching replies are not always enough (section 5.1).
     guard !settings.executesTentatively, !settings.needsReplyQuorum, !settings.usesDigestReplies
@@ -135,7 +137,8 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Lets the client's timer run out in a copy of the world, and sees what it sends (§4.1).
+  /// Asks what a client sends on a timeout, checked by firing its timer in a copy of the simulation
+  /// (§4.1).
   func retry(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let clients = world.clients.filter { $0.outstanding != nil && !$0.isReading }
     guard !clients.isEmpty else { return nil }

@@ -5,8 +5,9 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Questions about one number at one replica (§4.2).
+/// Questions about one sequence number at one replica (§4.2).
 extension QuestionGenerator {
+  /// Asks which phase a sequence number has reached at a replica.
   func phase(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard let (own, facts) = place(&randomSource, where: { _, facts in facts.prePrepare != nil })
     else {
@@ -44,13 +45,14 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// 2f PREPAREs, 2f + 1 COMMITs.
+  /// Asks how many more votes a replica needs to reach 2f PREPAREs or 2f + 1 COMMITs.
   func missing(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuestionDraft? {
     func tally(_ facts: SlotSummary) -> QuorumTally {
       kind == .prepare ? facts.prepares : facts.commits
     }
     func missing(_ facts: SlotSummary) -> Int { tally(facts).need - tally(facts).have }
-    /// Votes count in the view that they are for alone, and nobody waits for those that it has passed (4.2).
+    /// Whether the replica is still collecting votes for the slot: it is in the current view and
+    /// not yet executed (§4.2).
     func isOpen(_ own: Replica, _ facts: SlotSummary) -> Bool {
       own.isActive && facts.prePrepare?.view == own.view && facts.sequence > own.lastExecuted
     }
@@ -86,9 +88,10 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Lets each message arrive in a copy of the world, and sees what follows.
+  /// Asks which in-flight message lets a replica execute, found by delivering each in a copy of the
+  /// simulation.
   func executes(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // A PREPARE, not a COMMIT, then leads to the execution (section 5.1).
+    // With tentative execution a PREPARE, not a COMMIT, triggers the execution (§5.1).
     guard !settings.executesTentatively else { return nil }
     let inFlight = world.inFlight
     var (right, wrong): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])
@@ -108,7 +111,7 @@ extension QuestionGenerator {
     }
     guard !right.isEmpty else { return nil }
     let (envelope, own) = randomSource.one(of: right)
-    // Of copies that say the same, one is enough.
+    // Keep only one of several messages that would appear as the same choice.
     var others: [Envelope] = []
     for (other, _) in wrong
     where other.to == envelope.to && told(other) != told(envelope)
@@ -131,7 +134,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Whether an event rejects a message for a reason that the question would not show.
+  /// Whether the event rejects a message because of its MAC, which the question does not show.
   private func isRejectionOfMAC(_ event: TraceEvent) -> Bool {
     guard case .receive(_, _, _, _, let result) = event.kind else { return false }
     return result.rejectsMAC
@@ -141,7 +144,7 @@ extension QuestionGenerator {
     "\(formatter.short(envelope.message)) from \(envelope.from)"
   }
 
-  /// h < n <= H (§4.2, §4.3).
+  /// Asks which sequence numbers a replica accepts: h < n <= H (§4.2, §4.3).
   func window(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard !correct.isEmpty else { return nil }
     let own = randomSource.one(of: correct)

@@ -7,7 +7,8 @@ internal import Simulation
 
 /// Questions about checkpoints and view changes (§4.3, §4.4).
 extension QuestionGenerator {
-  /// 2f + 1 CHECKPOINTs (§4.3).
+  /// Asks how many more CHECKPOINTs a replica needs for the 2f + 1 that make a checkpoint stable
+  /// (§4.3).
   func checkpoint(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let places = correct.compactMap { own in
       world.nextCheckpoint(at: own).flatMap { tally in
@@ -36,7 +37,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// The VIEW-CHANGE that a replica would send now; nil where it would send none.
+  /// Fires a replica's view-change timer and returns the VIEW-CHANGE that it sends, if any.
   private func viewChange(of id: ReplicaID, in world: inout World) -> ViewChange? {
     guard let traceEvents = try? world.perform(.fire(.replica(id), .viewChange)) else { return nil }
     for traceEvent in traceEvents {
@@ -55,7 +56,8 @@ extension QuestionGenerator {
     numbers.isEmpty ? "nothing" : numbers.map(\.label).joined(separator: ", ")
   }
 
-  /// Lets the timer of a replica run out in a copy of the world, and reads P.
+  /// Asks what the set P of a replica's VIEW-CHANGE covers, found by firing its timer in a copy of
+  /// the simulation.
   func prepared(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // With MACs, P holds claims rather than certificates.
     guard !settings.usesMACs else { return nil }
@@ -99,9 +101,11 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Lets the timers of a quorum run out in a copy of the world, and computes O from their VIEW-CHANGEs.
+  /// Asks for the set O of a NEW-VIEW, computed by firing the timers of a quorum in a copy of the
+  /// simulation.
   func proposals(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // With MACs, one claim is not enough, and O follows from other rules.
+    // With MACs, O is computed by other rules, because one replica's claim to have prepared is not
+    // enough.
     guard !settings.usesMACs else { return nil }
     var candidates = correct.filter(\.isActive).map(\.id)
     while candidates.count > cluster.quorum {
@@ -117,7 +121,8 @@ extension QuestionGenerator {
     func told(_ rows: [(SequenceNumber, Digest)]) -> String {
       AnswerValue.proposals(rows.map { AnswerValue.Proposal($0.0, names.name(of: $0.1)) }).text
     }
-    // Of two proofs for one number the view decides.
+    // If two certificates for one sequence number conflict, the higher view wins, so the question
+    // must show views.
     let all = changes.flatMap(\.prepared)
     let isDisputed = all.contains { one in
       all.contains { $0.sequence == one.sequence && $0.digest != one.digest }
@@ -170,7 +175,7 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// The primary of the new view sends it, alone (§4.4).
+  /// Asks which replica sends the NEW-VIEW: only the primary of the new view (§4.4).
   func newView(_ randomSource: inout RandomSource) -> QuestionDraft? {
     guard settings.primaries == .inTurn else { return nil }
     let present = correct.map(\.view).max() ?? View(0)
@@ -196,7 +201,8 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Lets VIEW-CHANGEs of some replicas reach another in a copy of the world, and sees what it does (§4.5.2).
+  /// Asks whether a replica joins a view change, found by delivering VIEW-CHANGEs in a copy of the
+  /// simulation (§4.5.2).
   func joins(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let active = correct.filter { $0.isActive && $0.transfer == nil && $0.viewChanges.isEmpty }
     guard let view = active.first?.view, active.allSatisfy({ $0.view == view }),
@@ -204,7 +210,7 @@ extension QuestionGenerator {
     else { return nil }
     var others = active.map(\.id)
     let own = others.remove(at: randomSource.below(others.count))
-    // Whoever leads the next view does more than join it.
+    // Skip the primary of the next view, which does more than join the view change.
     guard settings.primary(of: View(view.number + 1)) != own else { return nil }
     let count = randomSource.number(1...min(cluster.weak, others.count))
     var after = world
@@ -217,7 +223,7 @@ extension QuestionGenerator {
         $0.id > first && $0.to == .replica(own) && $0.message.kind == .viewChange
       }
       guard let copy, (try? after.perform(.deliver(.number(copy.id)))) != nil else { return nil }
-      // It is rejected if its MAC uses an old key.
+      // The recipient rejects a VIEW-CHANGE whose MAC uses an outdated key.
       guard
         !settings.usesMACs
           || after.pbft(own)?.viewChanges.contains(where: { $0.replica == sender }) == true

@@ -18,10 +18,10 @@ struct QuestionGenerator {
   var cluster: Cluster { world.cluster }
   var settings: Settings { world.settings }
 
-  /// The correct replicas; one of them is asked about.
+  /// The non-faulty replicas, which are the ones that questions ask about.
   var correct: [Replica] { world.correct.compactMap(world.pbft) }
 
-  /// A correct replica and a number that it works on, among those for which something is true.
+  /// Picks a random correct replica and one of its log slots that satisfy `isWanted`.
   func place(
     _ randomSource: inout RandomSource, where isWanted: (Replica, SlotSummary) -> Bool
   ) -> (own: Replica, facts: SlotSummary)? {
@@ -34,12 +34,12 @@ struct QuestionGenerator {
 
   func name(_ digest: Digest) -> String { formatter.name(of: digest) }
 
-  /// `R1, R2 and R3`, or `no replica`.
+  /// Formats replicas as `R1, R2 and R3`, or as `no replica` if there are none.
   func list(_ replicas: [ReplicaID]) -> String {
     replicas.isEmpty ? "no replica" : replicas.sorted().map(\.description).listed()
   }
 
-  /// What a replica holds for a number, in a sentence.
+  /// Describes the PRE-PREPARE and the matching votes that a replica has for a sequence number.
   func evidence(_ own: Replica, _ facts: SlotSummary) -> String {
     let proposal =
       facts.prePrepare.map { "\($0.replica)'s PRE-PREPARE for \(name($0.digest))" }
@@ -56,7 +56,7 @@ struct QuestionGenerator {
       + "\(votes(facts.preparers, "PREPARE")), and \(votes(facts.committers, "COMMIT"))."
   }
 
-  /// Another correct replica of which something else is true, for a wrong answer.
+  /// Finds another correct replica for which `value` differs, to use its value as a wrong answer.
   func other<Value: Equatable>(
     than own: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {

@@ -1,13 +1,13 @@
-/// What people often believe of PBFT, and what is wrong about it.
+/// A common false belief about PBFT.
 ///
-/// A wrong answer that comes from one of these says so.
+/// A wrong quiz answer that stems from a misconception gets its `remark` as feedback.
 package enum Misconception: String, Hashable, Sendable, CaseIterable {
   case primaryPrepares, onePrepareMore, phasesAddUp, preparedIsDecided, conflictChangesView
   case oneViewChangeIsEnough, newViewIsVotedOn, uncommittedIsDropped, executedTwice
   case weakCheckpoint, clientsQuorumInside, safetyNeedsClocks, primaryIsElected, majority
   case timeoutsCatchAll
 
-  /// What is said to somebody who answers so.
+  /// The feedback that corrects the misconception.
   package var remark: String {
     switch self {
     case .primaryPrepares:

@@ -3,12 +3,13 @@ internal import Scenarios
 internal import Search
 package import Simulation
 
-/// Questions about a cluster, one after the other: the same moment and the same seed give the same ones.
+/// Generates a series of questions about a cluster; the same state and seed always give the same
+/// questions.
 package struct Quiz: Sendable {
   private var randomSource: RandomSource
-  /// The kinds that are asked for.
+  /// The kinds of questions to generate.
   private let kinds: [QuizKind]
-  /// Those that have been asked last, so that no kind comes again too soon.
+  /// The most recently asked kinds, kept so that no kind repeats too soon.
   private var recent: [QuizKind] = []
 
   package init(seed: UInt64, kinds: [QuizKind] = QuizKind.allCases) {
@@ -16,7 +17,7 @@ package struct Quiz: Sendable {
     self.kinds = kinds.isEmpty ? QuizKind.allCases : kinds
   }
 
-  /// Why nothing can be asked about a world; nil where something can.
+  /// Returns the reason why no questions can be generated for this cluster, or nil if they can.
   package static func obstacle(in world: World) -> String? {
     if !world.supports(.generatedLessons) { return world.refusalForGuests }
     if !world.rulesOff.isEmpty || !world.cluster.hasRightSize {
@@ -29,7 +30,8 @@ package struct Quiz: Sendable {
     return nil
   }
 
-  /// The next question about this moment; nil where no kind that is asked for finds one.
+  /// Returns the next question about the cluster's state, or nil if none of the requested kinds
+  /// applies.
   package mutating func next(about world: World) -> QuizItem? {
     guard Self.obstacle(in: world) == nil else { return nil }
     var left = kinds.filter { !recent.contains($0) }
@@ -48,9 +50,10 @@ package struct Quiz: Sendable {
   /// How many draws in a row must find nothing new before the questions count as exhausted.
   package static let patience: Int = 200
 
-  /// Up to `count` distinct questions, each about a step of the history that the seed selects.
+  /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
-  /// The search ends early only after `count` + 20 failed draws, the last `patience` of them in a row.
+  /// The search ends early only after `count` + 20 failed draws, of which the last `patience` were
+  /// consecutive.
   package mutating func items(
     _ count: Int, about history: History, patience: Int = Quiz.patience
   ) -> [QuizItem] {

@@ -2,15 +2,16 @@ package import PBFT
 package import Scenarios
 internal import Search
 
-/// A question that the cluster has made about one of its moments, with its answer.
+/// A generated question about one state of the cluster, with its answer.
 package struct QuizItem: Hashable, Sendable {
   package let kind: QuizKind
   package let question: Question
   package let solution: Solution
-  /// What it is about, so that the answer can be found in another way.
+  /// The replicas, messages and numbers that the question refers to, so that its answer can be
+  /// checked independently.
   package let subject: QuizSubject
 
-  /// The choice that is right, counted from zero.
+  /// The index of the correct choice.
   package var right: Int { solution.right.first ?? 0 }
   package var answer: String { question.choices[right] }
 }
@@ -21,11 +22,11 @@ package struct QuizSubject: Hashable, Sendable {
   package var sequence: SequenceNumber?
   package var view: View?
   package var client: ClientID?
-  /// A number of replicas in a cluster.
+  /// The number of replicas in the cluster that the question describes.
   package var size: Int?
-  /// Other replicas that play a part, in order.
+  /// The other replicas that the question mentions, sorted by ID.
   package var others: [ReplicaID] = []
-  /// The copies of messages that can be chosen, by their numbers, in the order of the choices.
+  /// The IDs of the in-flight messages that are offered as choices, in the order of the choices.
   package var messages: [Int] = []
   package var message: Message.Kind?
 }
@@ -33,11 +34,12 @@ package struct QuizSubject: Hashable, Sendable {
 /// A quiz question under construction.
 struct QuestionDraft {
   var subject = QuizSubject()
-  /// What one must know to answer without seeing the screen.
+  /// The facts that a student needs to answer the question without seeing the screen.
   var given = ""
   var text = ""
   var right = ""
-  /// Wrong answers, each with what is wrong about it; those that say what the right one says are left out.
+  /// The wrong answers with their feedback; any that equals the correct answer is dropped by
+  /// `item`.
   var wrong: [(text: String, remark: String)] = []
   var reasons: [String] = []
 
@@ -47,7 +49,8 @@ struct QuestionDraft {
 
   mutating func add(_ text: String, _ remark: String) { wrong.append((text, remark)) }
 
-  /// The question with its choices in random order; nil if no wrong answer is left.
+  /// Builds the question with the correct choice at a random position; nil if there is no distinct
+  /// wrong answer.
   func item(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
     var choices: [(text: String, remark: String?, message: Int?)] = []
     for (place, wrong) in wrong.enumerated()

@@ -3,7 +3,7 @@ package import Language
 internal import Search
 internal import Simulation
 
-/// The kinds of questions that the cluster can make about a moment.
+/// The kinds of quiz questions that can be generated from a state of the cluster.
 package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   case tolerance, overlap, messages, leader
   case phase
@@ -18,10 +18,10 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   case joins
   case losing
 
-  /// How it is typed.
+  /// The name of the kind, as typed after `--kind`.
   package var word: String { rawValue }
 
-  /// What it asks, in a few words.
+  /// A short description of what this kind of question asks.
   package var title: String {
     switch self {
     case .tolerance: "how many faults a cluster tolerates"
@@ -45,7 +45,7 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// What courses ask that this is a case of.
+  /// The course topic that this kind of question tests.
   package var topic: CourseTopic {
     switch self {
     case .tolerance: .tolerance
@@ -67,7 +67,7 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// A question of this kind about a moment; nil where it gives none.
+  /// Generates a question of this kind, or returns nil if the cluster's state offers none.
   func item(_ world: World, _ randomSource: inout RandomSource) -> QuizItem? {
     let moment = QuestionGenerator(world)
     let draft: QuestionDraft? =

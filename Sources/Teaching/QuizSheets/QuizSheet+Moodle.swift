@@ -4,7 +4,7 @@ internal import Scenarios
 
 /// The formats that Moodle imports.
 extension QuizSheet {
-  /// As docs.moodle.org/en/GIFT_format describes it.
+  /// The questions in GIFT format, as specified at docs.moodle.org/en/GIFT_format.
   var gift: String {
     var lines = ["// \(title.visible)", ""]
     for (number, item) in items.enumerated() {
@@ -20,10 +20,11 @@ extension QuizSheet {
     return lines.joined(separator: "\n")
   }
 
-  /// The name of a question in a bank, which has only digits, letters, hyphens and a space.
+  /// Returns a question's name in a question bank; the name has only digits, letters, hyphens and a
+  /// space.
   func name(_ number: Int, _ item: QuizItem) -> String { "\(number + 1) \(item.kind.word)" }
 
-  /// As docs.moodle.org/en/Moodle_XML_format describes it.
+  /// The questions in Moodle XML, as specified at docs.moodle.org/en/Moodle_XML_format.
   var moodle: String {
     func text(_ tag: String, _ text: String, _ attributes: String = " format=\"plain_text\"")
       -> String

@@ -1,7 +1,7 @@
 internal import FileFormats
 internal import Scenarios
 
-/// Sheets for people: Markdown, and one HTML file that is printed as it is.
+/// The printable formats: Markdown and a self-contained HTML file.
 extension QuizSheet {
   var markdown: String {
     var lines = ["# \(title.escapedForMarkdown)", ""]

@@ -4,10 +4,11 @@ internal import Scenarios
 /// Quiz questions with their answer key, for printing or for the question banks of learning
 /// platforms.
 package struct QuizSheet: Sendable {
-  /// What is asked, and by which seed: the same seed gives the same sheet again.
+  /// The title, which names the subject and the seed, so that the same sheet can be generated
+  /// again.
   package let title: String
   package let items: [QuizItem]
-  /// Printed sheets tell the answers at their end; question banks always know them.
+  /// Whether a printable sheet ends with an answer key; question banks always include the answers.
   package let hasKey: Bool
 
   package init(title: String, items: [QuizItem], hasKey: Bool) {
@@ -47,7 +48,7 @@ package struct QuizSheet: Sendable {
     return archive.bytes
   }
 
-  /// `a`, `b`, ….
+  /// Returns the letter that labels a choice: `a` for index 0, `b` for 1, and so on.
   static func letter(_ place: Int) -> String {
     String(Character(Unicode.Scalar(UInt8(97 + min(place, 25)))))
   }
