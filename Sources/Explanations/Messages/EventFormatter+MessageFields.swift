@@ -55,7 +55,7 @@ extension EventFormatter {
     }
   }
 
-  /// What a field stands for; nil where its value says it.
+  /// Explains what a field means; nil if its value needs no explanation.
   package func meaning(
     of field: MessageField, in message: Message, under settings: Settings
   ) -> String? {
@@ -102,14 +102,15 @@ extension EventFormatter {
     }
   }
 
-  /// How two messages of one kind differ, field by field: `d digest` is a in the one and b in the other.
+  /// Returns the fields in which two messages of the same kind differ, each with its short value in
+  /// both messages.
   package func differences(
     _ one: Message, _ other: Message
   ) -> [(kind: MessageField.Kind, one: String, other: String)] {
     var theirs = fields(other)
     var rows: [(kind: MessageField.Kind, one: String, other: String)] = []
     for field in fields(one) {
-      // A name may stand more than once, as in the VIEW-CHANGEs of a NEW-VIEW.
+      // The same kind of field can occur more than once, as in the VIEW-CHANGEs of a NEW-VIEW.
       let place = theirs.firstIndex { $0.kind == field.kind && $0.isNested == field.isNested }
       let there = place.map { theirs.remove(at: $0) }
       if there?.value != field.value {

@@ -2,7 +2,7 @@ internal import Language
 package import PBFT
 
 extension EventFormatter {
-  /// A message in short, without its sender: `PREPARE v0 seq 1 A`.
+  /// Summarises a message without its sender, as in `PREPARE v0 seq 1 A`.
   package func short(_ message: Message) -> String {
     let kind = message.kind.rawValue
     switch message {
@@ -54,7 +54,8 @@ extension EventFormatter {
     let signer =
       message.signedBy.map(\.description) ?? "nobody"
     let honest = message.isOfAuthor ? "" : ", but the message names \(message.author) as its sender"
-    // Replicas that trust one another believe the name.
+    // Protocols without signatures trust the sender's name, so the signer is shown only for a
+    // forged message.
     let isImplicit: Bool = !`protocol`.signsMessages && message.isOfAuthor
     let proof: MessageField =
       message.authenticator.isEmpty
@@ -114,7 +115,8 @@ extension EventFormatter {
     }
   }
 
-  /// Who the members are, from which number on, and who of those before them has signed it.
+  /// Returns the fields of an epoch proof: the members, the sequence number after which they take
+  /// over, and the previous members that signed the checkpoint.
   private func epoch(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])
@@ -149,20 +151,20 @@ extension EventFormatter {
     }
   }
 
-  /// The requests that a PRE-PREPARE brings.
+  /// Lists the requests of a batch; `batch` is nil if the message has no requests attached.
   func requests(_ batch: Batch?) -> String {
     guard let batch else { return "not attached" }
     if batch.isNull { return null }
     return batch.requests.map { "\($0) \($0.operation.text)" }.joined(separator: ", ")
   }
 
-  /// The name of a digest and all of its digits, in groups of sixteen.
+  /// Returns a field with a digest's short name and all its digits, in groups of sixteen.
   func field(_ kind: MessageField.Kind, _ digest: Digest) -> MessageField {
     let name: String = name(of: digest)
     return MessageField(kind, "\(name) = \(Self.grouped(digest.description))", brief: name)
   }
 
-  /// Digits in groups of sixteen.
+  /// Separates the digits into groups of sixteen.
   static func grouped(_ digits: String) -> String {
     stride(from: 0, to: digits.count, by: 16).map { digits.dropFirst($0).prefix(16) }
       .joined(separator: " ")

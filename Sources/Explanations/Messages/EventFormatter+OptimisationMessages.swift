@@ -3,7 +3,7 @@ internal import PBFT
 
 /// The labels and fields of the messages that MACs and the optimisations of section 5 add or change.
 extension EventFormatter {
-  /// What a reply says: `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
+  /// Formats a reply's result, as in `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
   func outcome(of reply: Reply) -> String {
     let result: String = reply.isDigest ? "digest \(reply.result.prefix(4))" : written(reply.result)
     return switch reply.kind {
@@ -13,7 +13,8 @@ extension EventFormatter {
     }
   }
 
-  /// The result of a reply or its digest, and how the result came about unless it has committed.
+  /// Returns the field for a reply's result or result digest, plus the fields that mark a tentative
+  /// or read-only execution.
   func resultFields(of reply: Reply) -> [MessageField] {
     let result: MessageField =
       reply.isDigest
@@ -31,7 +32,8 @@ extension EventFormatter {
     }
   }
 
-  /// `C {seq 0} P {seq 1 v0 A} Q {seq 1 v0 A}`.
+  /// Summarises the sets of a MAC-authenticated VIEW-CHANGE, as in `C {seq 0} P {seq 1 v0 A} Q {seq
+  /// 1 v0 A}`.
   func short(_ claims: Claims) -> String {
     func list(_ entries: [Claims.Entry]) -> String {
       entries.map { "\(label($0.sequence)) \($0.view) \(name(of: $0.digest))" }
@@ -41,7 +43,7 @@ extension EventFormatter {
     return "C {\(checkpoints)} P {\(list(claims.prepared))} Q {\(list(claims.prePrepared))}"
   }
 
-  /// *h*, *C*, *P* and *Q*, one field each.
+  /// Returns one field each for *h*, *C*, *P* and *Q* of a MAC-authenticated VIEW-CHANGE.
   func fields(of claims: Claims) -> [MessageField] {
     func field(_ kind: MessageField.Kind, _ entries: [Claims.Entry], hasViews: Bool = true)
       -> MessageField
@@ -59,7 +61,7 @@ extension EventFormatter {
     ]
   }
 
-  /// The claims in *V* on which a proposal of *O* rests.
+  /// Describes which claims in a NEW-VIEW's set *V* justify a proposal in its set *O*.
   func claimedGround(of proposal: PrePrepare, in message: NewView) -> String {
     func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in
@@ -80,7 +82,8 @@ extension EventFormatter {
     return "claimed as prepared by \(Self.list(prepared)), and as pre-prepared by \(vouchers)"
   }
 
-  /// Whose keys made the MACs of a message, and the replicas at which they are invalid.
+  /// Returns a field that names the node that made a message's MACs and the replicas whose MAC is
+  /// invalid.
   func authenticationField(of message: Message) -> MessageField {
     let maker: String = message.signedBy.map(\.description) ?? "nobody"
     let failing: [ReplicaID] = message.authenticator.receivers.filter {
@@ -93,7 +96,7 @@ extension EventFormatter {
     return MessageField(.authenticator, maker + note)
   }
 
-  /// What a field means where MACs or an optimisation add it or change its meaning; otherwise nil.
+  /// Explains a field that MACs or an optimisation add or redefine; nil for any other field.
   func optimisedMeaning(of field: MessageField, in message: Message) -> String? {
     switch (message, field.kind) {
     case (.viewChange(let viewChange), _) where viewChange.claims != nil:

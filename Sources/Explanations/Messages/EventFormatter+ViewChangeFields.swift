@@ -28,7 +28,8 @@ extension EventFormatter {
     return fields
   }
 
-  /// *V* with every VIEW-CHANGE opened, and *O* with what each of its choices rests on.
+  /// Returns the fields of a NEW-VIEW: the contents of each VIEW-CHANGE in *V*, and each proposal
+  /// in *O* with its justification.
   func newView(_ message: NewView) -> [MessageField] {
     var fields = [MessageField(.view, "\(message.view.name)")]
     for change in message.viewChanges {
@@ -54,8 +55,10 @@ extension EventFormatter {
     return fields
   }
 
-  /// What in *V* makes this the digest to propose again: the proof of the highest view, or that there is none
-  /// (§4.4).
+  /// Explains why a NEW-VIEW re-proposes a digest (§4.4).
+  ///
+  /// Either the digest has the prepared certificate of the highest view in *V*, or *V* has no
+  /// certificate for the sequence number.
   private func ground(of prePrepare: PrePrepare, in message: NewView) -> String {
     if message.viewChanges.contains(where: { $0.claims != nil }) {
       return claimedGround(of: prePrepare, in: message)

@@ -2,9 +2,9 @@
 package struct MessageField: Hashable, Sendable {
   package let kind: Kind
   package let value: String
-  /// The value where there is little room: of a digest, its letter.
+  /// A short form of the value for narrow layouts, such as a digest's name without its digits.
   package let brief: String
-  /// Whether it belongs to a VIEW-CHANGE inside a NEW-VIEW.
+  /// Whether the field belongs to a VIEW-CHANGE inside a NEW-VIEW.
   package let isNested: Bool
 
   init(_ kind: Kind, _ value: String, brief: String? = nil, isNested: Bool = false) {
@@ -17,12 +17,12 @@ package struct MessageField: Hashable, Sendable {
     case type, view, ballot, sequence, digest, requestDigest, requests, operation, timestamp,
       client, result, stateDigest, checkpoint, checkpoints, lowWatermark, sender, execution,
       resultDigest, version, author, counter, prepared, prePrepared, signer, authenticator
-    /// A field that is only shown, with the paper's letter if it has one.
+    /// A field without an explanation, given by the paper's symbol, if it has one, and its name.
     case other(String?, String)
 
-    /// With the paper's letter: `d digest`.
+    /// The field's name with the paper's symbol, as in `d digest`.
     package var name: String { (words.letter.map { $0 + " " } ?? "") + words.noun }
-    /// Without it: `digest`.
+    /// The field's name without the paper's symbol, as in `digest`.
     package var word: String { self == .sequence ? "seq" : words.noun }
 
     private var words: (letter: String?, noun: String) {

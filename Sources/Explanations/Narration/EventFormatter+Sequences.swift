@@ -5,7 +5,7 @@ internal import Simulation
 
 /// The progress of a sequence number in words.
 extension EventFormatter {
-  /// At most twelve characters.
+  /// Names the phase of a sequence number in at most twelve characters.
   package func phaseWord(_ progress: SequenceProgress) -> String {
     switch progress.remark {
     case .withheld: "not sent"
@@ -33,7 +33,7 @@ extension EventFormatter {
     }
   }
 
-  /// `seq 1 A prepared (2 of 3 COMMITs)`.
+  /// Describes a sequence number's progress, as in `seq 1 A prepared (2 of 3 COMMITs)`.
   package func sentence(_ progress: SequenceProgress) -> String {
     let detail: String? =
       progress.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? remark(progress)

@@ -11,7 +11,7 @@ extension Narrator {
     let sender: Principal
     var recipients: [Principal] = []
     var copies: Int = 0
-    /// When it arrives, if that is later than the usual latency.
+    /// The arrival time, if the message takes longer than the maximum latency; otherwise nil.
     var lateArrival: Instant?
   }
 
@@ -32,7 +32,8 @@ extension Narrator {
     return found
   }
 
-  /// `R0 equivocates: seq 1 is A for R1 and R2, B for R3`; nil if all recipients are sent the same request.
+  /// Describes an equivocation, as in `R0 equivocates: seq 1 is A for R1 and R2, B for R3`; nil if
+  /// all recipients are sent the same request.
   func equivocation(in event: [TraceEvent]) -> [String]? {
     let all: [Multicast] = multicasts(in: event).filter { $0.message.author == $0.sender }
     for first in all {
@@ -75,7 +76,8 @@ extension Narrator {
     } + withheld.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
   }
 
-  /// ` with an invalid MAC for R1`; empty if no recipient's MAC is spoilt.
+  /// Returns a phrase such as ` with an invalid MAC for R1`; empty if every recipient's MAC is
+  /// valid.
   private func invalidMACs(in sent: Multicast) -> String {
     guard !sent.message.authenticator.isEmpty, sent.message.isOfAuthor else { return "" }
     let rejecting: [Principal] = sent.recipients.filter {
@@ -89,7 +91,7 @@ extension Narrator {
     nodes.count > 4 ? "\(nodes.count) replicas" : EventFormatter.list(nodes.map(\.description))
   }
 
-  /// A message with every field that a faulty sender may have changed.
+  /// Describes a message, including every field that a faulty sender may have changed.
   private func content(_ message: Message) -> String {
     func entries(_ pairs: [(SequenceNumber, Digest)]) -> String {
       pairs.isEmpty
@@ -119,7 +121,8 @@ extension Narrator {
     return "\(message.kind.rawValue) (\(fields.joined(separator: ", ")))"
   }
 
-  /// What is wrong with the payload, which the digest does not show.
+  /// Names a defect in a message's attached requests or state, which the displayed digest would not
+  /// reveal.
   private func flaw(in message: Message) -> [String] {
     switch message {
     case .prePrepare(let proposal, let batch?):

@@ -3,7 +3,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The second half of the waiting line: what will advance a wait, or why nothing will.
+/// The second half of the "Waiting for" line: the next event that will help, or the reason that
+/// none will.
 extension Narrator {
   /// The endings for a wait's description, the longest first.
   func endings(of wait: Wait) -> [String] {

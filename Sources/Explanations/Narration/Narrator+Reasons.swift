@@ -3,7 +3,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Reasons that the verdict on a message does not show: why it is sent again, and why it does not match.
+/// Explanations that a rule's verdict does not give: why a message is resent, and how it conflicts
+/// with an earlier message.
 extension Narrator {
   /// Why a replica answers a STATUS or NEW-KEY with messages that it has sent before.
   func reasonForResending(in event: [TraceEvent]) -> String? {
@@ -26,7 +27,7 @@ extension Narrator {
 
   /// How a REPLY or CHECKPOINT that was accepted differs from one that its recipient already holds.
   func mismatch(in cause: TraceEvent) -> String? {
-    // Only the present step shows what the recipient held then.
+    // The recipient's state is available only for the simulation's current step.
     guard cause.step == world.step,
       case .receive(_, let message, _, let to, let finding) = cause.kind,
       finding.verdict == .accepted || finding.verdict == .notYet || finding.verdict == .kept,

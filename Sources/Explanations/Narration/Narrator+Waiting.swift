@@ -5,15 +5,16 @@ internal import Simulation
 
 /// What the cluster is waiting for.
 extension Narrator {
-  /// Something awaited, with its descriptions, the longest first.
+  /// A condition that the cluster is waiting for, with its descriptions, the longest first.
   package struct Wait {
     package let subject: Awaited
     let phrases: [String]
-    /// The chain of reasons behind it.
+    /// The chain of reasons why the condition is not met yet.
     let reason: Reason?
   }
 
-  /// The words after "Waiting for", the longest first; empty if nothing is awaited.
+  /// The alternative texts to show after "Waiting for", the longest first; empty if nothing is
+  /// awaited.
   package var awaited: [String] {
     guard world.supports(.inspection) else {
       return world.clients.compactMap(\.outstanding).prefix(1).map { "a reply to \($0.client)" }
@@ -23,7 +24,7 @@ extension Narrator {
     return all.dropFirst().filter { $0 != first }.map { "\(first[0]). Also for \($0[0])" } + first
   }
 
-  /// Sequence numbers are executed in order, so the request with the lowest comes first.
+  /// The unanswered requests, lowest sequence number first, because that is the order of execution.
   package var waitingRequests: [WaitingRequest] {
     func order(_ waiting: WaitingRequest) -> Int {
       switch waiting.reason.fact {
@@ -65,7 +66,7 @@ extension Narrator {
       (suggestsCommands ? clauses : clauses.withoutRemedies) + NetworkSummary(world).sentences)
   }
 
-  /// What is still open when every client has its result.
+  /// Descriptions of what the replicas still wait for once every client has its result.
   private var awaitedByReplicas: [String] {
     let replicas: [ReplicaID] = world.correct
     let changing: [ReplicaID] = replicas.filter { world.viewStatus(of: $0)?.isActive == false }
@@ -102,7 +103,8 @@ extension Narrator {
   /// What a client's request waits for now.
   package func wait(of waiting: WaitingRequest) -> Wait {
     var reason: Reason = waiting.reason
-    // What a tentative or undone execution waits for is said by its cause.
+    // A tentative or rolled-back execution does not name what is missing, so use the underlying
+    // cause.
     while [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
       reason = reason.causes[0]
     }
@@ -116,7 +118,8 @@ extension Narrator {
 
   private typealias Missing = (subject: Awaited, phrases: [String])
 
-  /// What is missing, where the first reason names it.
+  /// Returns the condition that a reason is waiting for, with its descriptions; nil if the reason
+  /// names none.
   private func missing(_ reason: Reason, for name: RequestName) -> Missing? {
     let primary: String = formatter.terms.primary
     switch reason.fact {
@@ -168,7 +171,9 @@ extension Narrator {
     }
   }
 
-  /// A replica that gets a sequence number with the state of a checkpoint never executes it itself.
+  /// Describes the wait of a replica that needs a checkpoint's state; nil for other facts.
+  ///
+  /// Such a replica never executes the skipped sequence numbers itself.
   private func stateTransfer(_ fact: Reason.Fact) -> Missing? {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):

@@ -27,7 +27,7 @@ package struct Narrator {
     if case .command = cause.kind, let all = actionOnCopies(Array(event.dropFirst())) {
       return all
     }
-    // What follows a command says what it did.
+    // For a command, describe its first effect, which is the next trace event.
     if case .command = cause.kind, event.count > 1 { cause = event[1] }
     if let equivocation = equivocation(in: event) { return equivocation }
     guard let actor = cause.kind.place else { return incident(cause) }
@@ -56,7 +56,8 @@ package struct Narrator {
       + (results.isEmpty ? [] : [sentence(results + sent)]) + short
   }
 
-  /// What a node does that starts an event; nil if the event merely happens to it.
+  /// Describes the action with which a node starts an event, such as "times out"; nil if the node
+  /// takes no action.
   private func action(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     switch cause {
     case .receive(_, let message, let from, _, let finding):
@@ -74,7 +75,9 @@ package struct Narrator {
     }
   }
 
-  /// `PREPARE for A`, `VIEW-CHANGE for view 1`; with its author if another node passes it on.
+  /// Names a message, as in `PREPARE for A` or `VIEW-CHANGE for view 1`.
+  ///
+  /// The name of a forwarded message includes its author.
   package func name(_ message: Message, sentBy sender: Principal) -> String {
     let kind: String =
       (message.author == sender ? "" : "\(message.author)'s ") + message.kind.rawValue
@@ -90,7 +93,8 @@ package struct Narrator {
     return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
   }
 
-  /// The most important change at the node, after the reason for joining a view change if there is one.
+  /// Describes the most important state change at the node, preceded by any joining of a view
+  /// change and any rollback.
   private func outcomes(of event: [TraceEvent], at actor: Principal, isFaulty: Bool) -> [String] {
     var best: (rank: Int, text: String)?
     var joining: [String] = []
@@ -154,12 +158,13 @@ package struct Narrator {
       (3, "tentatively executes seq \(execution.sequence.number)")
     case .answeredRead(let request, let result, _):
       (3, "answers \(request.client)'s read with \(quoted(result))")
-    // It is reported beside the outcome that causes it.
+    // `outcomes(of:at:isFaulty:)` reports a rollback next to the outcome that causes it.
     case .rolledBack: nil
     }
   }
 
-  /// What a correct node sends.
+  /// Describes the messages that a correct node sends: one clause for resent messages and one for
+  /// new ones.
   private func sending(in event: [TraceEvent], after cause: TraceEvent.Kind) -> [String] {
     let copies: [TraceEvent.Kind] = event.map(\.kind).filter {
       if case .send = $0 { true } else { false }
@@ -195,7 +200,8 @@ package struct Narrator {
     return have > need ? "quorum already reached" : "it has \(have) of the \(need) needed"
   }
 
-  /// What `each` has done to several copies in one step; nil for any other events.
+  /// Describes how the `each` command dropped, held or released several messages in one step; nil
+  /// for any other events.
   private func actionOnCopies(_ events: [TraceEvent]) -> [String]? {
     let outcomes: [String] = events.compactMap { event in
       switch event.kind {
@@ -217,7 +223,7 @@ package struct Narrator {
     ]
   }
 
-  /// An event that no node starts: a loss, a fault, or another command.
+  /// Describes an event that no node starts: a message loss, a fault, or another command.
   private func incident(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
     case .drop(_, let message, let from, let to, let loss):
@@ -264,7 +270,7 @@ package struct Narrator {
 }
 
 extension World {
-  /// A clause with a capital and a full stop; the names of clients stay in lower case.
+  /// Capitalises a clause and adds a full stop; a leading client name stays in lower case.
   func asSentence(_ clause: String) -> String {
     let isName: Bool = clients.contains { clause.hasPrefix($0.id.description) }
     return (isName ? clause : clause.sentenceCased) + "."

@@ -2,10 +2,11 @@ internal import Language
 package import PBFT
 package import Simulation
 
-/// One end of a link: a client, a replica or a replica's twin.
+/// One end of a link: a client, a replica, or a twin (a second instance of a replica with the same
+/// identity).
 package struct LinkEndpoint: Hashable, Sendable, CustomStringConvertible {
   package let name: Principal
-  /// It is the second of two copies.
+  /// Whether the endpoint is the second instance of a replica that runs twice.
   package var isTwin = false
 
   package init(name: Principal, isTwin: Bool = false) {
@@ -14,7 +15,7 @@ package struct LinkEndpoint: Hashable, Sendable, CustomStringConvertible {
 
   package var isReplica: Bool { if case .replica = name { true } else { false } }
 
-  /// `R3`; its second copy is `R3'`, as everywhere on the screen.
+  /// The name shown on screen, such as `R3`, or `R3'` for the replica's second instance.
   package var description: String { "\(name)\(isTwin ? "'" : "")" }
 }
 
@@ -28,17 +29,18 @@ extension Link {
 package struct ActiveLinkFault: Hashable, Sendable {
   package let from: LinkEndpoint
   package let to: LinkEndpoint
-  /// What it does to what is sent there: `cut`, `+500ms`, `loses 33% COMMIT n1..3`.
+  /// The fault's effect on the link's messages, such as `cut`, `+500ms` or `loses 33% COMMIT
+  /// n1..3`.
   package let effect: LinkEffect
 
-  /// Nothing at all comes through.
+  /// Whether the fault blocks every message on the link.
   package var isCut: Bool { effect == .cut }
 }
 
 /// A replica whose view-change timeout differs from that of the others.
 package struct TimeoutOverride: Hashable, Sendable {
   package let replica: ReplicaID
-  /// `T=500ms`.
+  /// The timeout as shown on screen, such as `T=500ms`.
   package let text: String
 }
 
@@ -61,11 +63,11 @@ extension World {
 }
 
 extension Command {
-  /// What a fault does to messages on links, and to which of them where it is not to all.
+  /// The effect of this fault command on a link, including its message filter if it has one.
   var effectOnLinks: LinkEffect {
     func effectLabel(_ effect: String, _ links: LinkPattern, isNone: Bool = false) -> LinkEffect {
       let words = LinkPattern(from: nil, to: nil, only: links.only).text.split(separator: " ")
-      // What does nothing is an exception to a fault of more.
+      // A fault of zero size exempts messages from a broader fault, so it is labelled "normal".
       return .other(
         ([isNone ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))
@@ -82,7 +84,7 @@ extension Command {
       effectLabel("loses \(percent)%", links, isNone: percent == 0)
     case .duplicateLink(let links, let percent):
       effectLabel("duplicates \(percent)%", links, isNone: percent == 0)
-    // A partition, which cuts.
+    // The remaining link fault is a partition, which cuts its links.
     default: .cut
     }
   }

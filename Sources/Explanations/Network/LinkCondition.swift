@@ -1,9 +1,9 @@
 internal import PBFT
 package import Simulation
 
-/// One fault of the network in a word, with the links that have it.
+/// A network fault's kind and short label, with the links that it affects.
 package struct LinkCondition: Hashable, Sendable {
-  /// From the mildest to the gravest.
+  /// The kinds of link fault, from the least to the most severe.
   package enum Kind: Hashable, Comparable, Sendable {
     case duplicating, slow, lossy, held, cut, partitioned
   }
@@ -14,23 +14,24 @@ package struct LinkCondition: Hashable, Sendable {
   }
 
   package let kind: Kind
-  /// `slow +500ms`, `cut COMMIT`.
+  /// The label shown on screen, such as `slow +500ms` or `cut COMMIT`.
   package let text: String
   package var links: [Link]
-  /// The same as ``ActiveLinkFault/effect``.
+  /// The fault's effect, for matching against ``ActiveLinkFault/effect``.
   let effect: LinkEffect
-  /// The messages that it is limited to.
+  /// The messages that the fault applies to.
   let messages: MessageFilter
   let outcome: Outcome
 
   package var word: String { "\(kind)" }
 
-  /// `COMMITs`; `links` if it concerns all messages.
+  /// A plural noun for the affected messages, such as `COMMITs`; `links` if all messages are
+  /// affected.
   var subject: String {
     messages.kind?.plural ?? (messages == .everything ? "links" : "some messages")
   }
 
-  /// Whether both have the same outcome for the same kind of message.
+  /// Returns whether both faults have the same outcome for the same kind of message.
   func isLike(_ other: LinkCondition) -> Bool {
     outcome == other.outcome && messages.kind == other.messages.kind
       && (messages == .everything) == (other.messages == .everything)
@@ -46,7 +47,8 @@ extension [LinkCondition] {
     return merged
   }
 
-  /// `COMMITs cut`, if all of these faults do the same to one kind of message; otherwise nil.
+  /// A label such as `COMMITs cut`, if all the faults have the same outcome for one kind of
+  /// message; otherwise nil.
   package var messagesLabel: String? {
     guard let first, first.messages.kind != nil, allSatisfy(first.isLike) else { return nil }
     return "\(first.subject) \(first.outcome.rawValue)"
@@ -54,7 +56,7 @@ extension [LinkCondition] {
 }
 
 extension World {
-  /// The faults of links that are in force, the gravest first.
+  /// The link faults that are in force, the most severe first.
   package var linkConditions: [LinkCondition] {
     networkFaults.compactMap { fault -> LinkCondition? in
       let effect: LinkEffect = fault.command.effectOnLinks

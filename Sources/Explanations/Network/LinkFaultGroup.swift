@@ -3,7 +3,7 @@ internal import Simulation
 
 /// The links on which the same thing happens to the same kind of message, however many commands caused it.
 struct LinkFaultGroup {
-  /// The first of its faults.
+  /// The group's first fault, which represents all of them.
   private let condition: LinkCondition
   private var links: Set<Ends> = []
 
@@ -27,10 +27,12 @@ struct LinkFaultGroup {
     return groups
   }
 
-  /// `COMMITs lost`.
+  /// A description that omits the endpoints, such as `COMMITs lost`.
   var shortText: String { "\(subject) \(condition.outcome.rawValue)" }
 
-  /// `COMMITs to R3 lost`, given all the ends of the network and a way to name some of them.
+  /// Describes the group, as in `COMMITs to R3 lost`.
+  ///
+  /// `ends` lists every endpoint of the network, and `names` formats a list of endpoints.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
     // Clients send nothing to each other, and neither do the two copies of a replica.
     let all: [Ends] = ends.flatMap { from in

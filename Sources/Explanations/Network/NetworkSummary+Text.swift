@@ -2,9 +2,10 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// The faults of the network in words, as many as there is room for.
+/// Descriptions of the network's faults, in several lengths to fit the available width.
 extension NetworkSummary {
-  /// What is in force, for the first row of the screen, the longest way to say it first; empty where nothing is.
+  /// Alternative summaries of the active faults for the screen's top row, the longest first; empty
+  /// if there are no faults.
   package var labels: [String] { Self.together([toldOfLinks, toldOfTimeouts], "  ") }
 
   private var toldOfLinks: [String] {
@@ -57,7 +58,8 @@ extension NetworkSummary {
     ]
   }
 
-  /// The same to be read aloud, a fact each.
+  /// One phrase for the partition, for each other link fault and for each timeout override,
+  /// suitable for reading aloud.
   package var sentences: [String] {
     let partition = groups.map(Self.all).joined(separator: " | ")
     return (groups.isEmpty ? [] : ["partition \(partition)"]) + phrases(rest).map { "link \($0)" }
@@ -69,8 +71,8 @@ extension NetworkSummary {
     faults.contains { $0.from.name == principal || $0.to.name == principal }
   }
 
-  /// What is the matter with the links of a replica and with its timeout, the longest way to say it first; empty where
-  /// nothing is.
+  /// Returns alternative descriptions of a replica's link faults and timeout override, the longest
+  /// first; empty if it has neither.
   package func labels(of id: ReplicaID) -> [String] {
     let own = Principal.replica(id)
     let timeout = timeouts.first { $0.replica == id }.map { [$0.text, "T"] } ?? []
@@ -86,7 +88,8 @@ extension NetworkSummary {
     return Self.together([links, timeout], ", ")
   }
 
-  /// The faults between a replica and the others; where its two copies differ, those of each copy.
+  /// Describes the faults between a replica and `others`, separately for each instance of the
+  /// replica if their faults differ.
   private func phrases(
     of own: Principal, _ others: [LinkEndpoint], _ names: ([LinkEndpoint]) -> String
   ) -> String {
@@ -120,7 +123,8 @@ extension NetworkSummary {
     }.joined(separator: ", ")
   }
 
-  /// Links with what happens on them, those of one end together: `R0>* +500ms`, `R1<>R2 cut`.
+  /// Describes link faults, merging the links of one endpoint into a pattern, as in `R0>* +500ms`
+  /// or `R1<>R2 cut`.
   private func phrases(_ faults: [ActiveLinkFault]) -> [String] {
     func sent(_ own: LinkEndpoint) -> [(LinkEndpoint, LinkEndpoint)] {
       ends.filter { $0.name != own.name }.map { (own, $0) }
@@ -133,7 +137,8 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard left.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// The name of these links, if all of them have the fault and none has been listed yet.
+      /// Describes the links as `name` and marks them as listed; nil unless all of them have the
+      /// fault and are still unlisted.
       func take(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let those = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
         guard those.allSatisfy({ left.contains($0) }) else { return nil }
@@ -150,8 +155,10 @@ extension NetworkSummary {
 
   // MARK: Names
 
-  /// Several things in one line, each as short as the room demands: a thing with fewer lengths keeps its longest as
-  /// long as it can.
+  /// Joins several items, each given in variants from long to short, into line variants from long
+  /// to short.
+  ///
+  /// An item with fewer variants is shortened last.
   private static func together(_ things: [[String]], _ separator: String) -> [String] {
     let things = things.filter { !$0.isEmpty }
     let most = things.map(\.count).max() ?? 0
@@ -164,7 +171,7 @@ extension NetworkSummary {
     names.map(\.description).joined(separator: " ")
   }
 
-  /// Three and more that follow each other by the first and the last: `R0-R6`.
+  /// Lists endpoints, abbreviating three or more consecutive replicas as a range such as `R0-R6`.
   private static func short(_ names: [LinkEndpoint]) -> String {
     var runs: [[LinkEndpoint]] = []
     for name in names {

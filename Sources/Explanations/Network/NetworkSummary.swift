@@ -4,16 +4,17 @@ package import Simulation
 /// A summary of the network faults in force at one moment, including any partition that they form.
 package struct NetworkSummary: Equatable, Sendable {
   package let faults: [ActiveLinkFault]
-  /// Who can still talk to whom, where the cuts are a partition of the replicas; empty where they are not.
+  /// The sides of the partition that the cut links form; empty if they do not partition the
+  /// replicas.
   ///
-  /// A client is in a group where it reaches that one alone.
+  /// A client belongs to a side if it reaches only that side.
   package private(set) var groups: [[LinkEndpoint]] = []
-  /// What the partition does not tell of.
+  /// The faults that are not part of the partition.
   package private(set) var rest: [ActiveLinkFault] = []
   /// Every replica, followed by its second copy while there is one, and then the clients.
   package let ends: [LinkEndpoint]
   package let timeouts: [TimeoutOverride]
-  /// The same faults as the commands that caused them, the gravest first.
+  /// The link faults grouped by the command that caused them, the most severe first.
   let conditions: [LinkCondition]
 
   package init(_ world: World) {
@@ -38,7 +39,8 @@ package struct NetworkSummary: Equatable, Sendable {
     func isWhole(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
       !isCut(one, other) && !isCut(other, one)
     }
-    // Two copies of one replica never talk to each other: they fit into one group and into two.
+    // Two instances of one replica never exchange messages, so they may be on the same side or on
+    // different sides.
     func areApart(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
       one.name == other.name || (isCut(one, other) && isCut(other, one))
     }

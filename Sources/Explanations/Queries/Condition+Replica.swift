@@ -2,7 +2,7 @@ package import PBFT
 package import Simulation
 
 extension Condition {
-  /// The same condition, about another replica.
+  /// Returns this condition with `replica` in place of the replicas that it refers to.
   package func about(_ replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {

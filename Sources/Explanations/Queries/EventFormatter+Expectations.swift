@@ -5,7 +5,8 @@ package import Simulation
 
 /// Why a condition is not true.
 extension EventFormatter {
-  /// The reasons, line by line, as `why` gives them; a cause stands further in than what it causes.
+  /// Explains why a condition is false, in the format of the `why` command: one reason per line,
+  /// with causes indented.
   package func whyNot(_ condition: Condition, in world: World) -> [String] {
     if world.protocol == nil || world.holds(condition) { return [] }
     switch condition {
@@ -61,7 +62,8 @@ extension EventFormatter {
     }
   }
 
-  /// Why a number has not come so far at a replica of which that was expected; or that it has, with another request.
+  /// Explains why sequence number `n` has not reached a milestone at a replica in `scope`, or names
+  /// the other request that it holds.
   private func cell(
     _ milestone: Milestone?, _ n: SequenceNumber, _ scope: Scope, _ condition: Condition,
     _ name: DigestName?, in world: World
@@ -77,7 +79,8 @@ extension EventFormatter {
     return answer(.cell(replica, milestone, n), in: world)
   }
 
-  /// The first replica that is meant and of which the condition is not true.
+  /// Returns the replica that `scope` names, or else the first correct replica at which the
+  /// condition is false.
   private func failing(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID? {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
@@ -85,7 +88,7 @@ extension EventFormatter {
     return world.correct.first { !world.holds(condition.about($0)) }
   }
 
-  /// What makes a condition true that should not be.
+  /// Explains why a condition that was expected to be false is true.
   private func whyTrue(_ condition: Condition, in world: World) -> [String] {
     switch condition {
     case .violated(let invariant):
@@ -104,11 +107,12 @@ extension EventFormatter {
   }
 }
 
-/// Why a condition does not become true by itself.
+/// Explanations of why a condition can no longer become true.
 extension EventFormatter {
-  /// What has gone past it, in a sentence; nil where it may still come true by itself.
+  /// Explains why a condition can no longer become true; nil if it still can.
   ///
-  /// Views, last executed numbers and h never go back (§4.2, §4.3, §4.4), but by a restart with an empty disk.
+  /// The view, the last executed sequence number and h never decrease (§4.2, §4.3, §4.4), except
+  /// after a restart with an empty disk.
   package func whyPassed(_ condition: Condition, in world: World) -> String? {
     if !world.supports(.inspection) || world.holds(condition) { return nil }
     switch condition {
@@ -133,7 +137,10 @@ extension EventFormatter {
     }
   }
 
-  /// What is so at the one replica that is meant, or at those of all correct ones that it takes.
+  /// Returns a reason why the scope cannot satisfy a condition, given each replica's `reason`.
+  ///
+  /// One replica with a reason rules out `.allCorrect`; `.anyCorrect` needs a reason from every
+  /// correct replica.
   private func passed(
     _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
   ) -> String? {
@@ -147,14 +154,15 @@ extension EventFormatter {
     }
   }
 
-  /// What is missing and its first cause on one line, for learners; empty where nobody knows.
+  /// Explains a false condition to a learner in one line, with its first cause; empty if no reason
+  /// is known.
   package func briefly(whyNot condition: Condition, in world: World) -> String {
     whyNot(condition, in: world).withoutRemedies.prefix(2).map(\.trimmed).joined(separator: " ")
   }
 }
 
 extension [String] {
-  /// Reasons without the commands that would help: those are left to the learner to find.
+  /// The reasons without their suggested commands, which a learner should find unaided.
   package var withoutRemedies: [String] {
     map { $0.replacing(#/ \((try |start with )?`[^`]*`\)/#, with: "") }
   }

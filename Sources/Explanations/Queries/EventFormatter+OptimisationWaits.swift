@@ -5,7 +5,7 @@ internal import Simulation
 
 /// The reasons for waiting that arise with MACs and the optimisations of section 5.
 extension EventFormatter {
-  /// The clause for such a fact; nil for any other.
+  /// Describes a fact that arises from MACs or an optimisation; nil for any other fact.
   func optimisationClause(_ fact: Reason.Fact) -> String? {
     replyClause(fact) ?? executionClause(fact) ?? macClause(fact)
   }
@@ -99,7 +99,8 @@ extension EventFormatter {
     }
   }
 
-  /// Who vouches for a request, counted in PREPAREs as on the Quorums tab.
+  /// Describes how many replicas vouch for a request and how many PREPAREs are missing, counted as
+  /// on the Quorums tab.
   private func vouching(backups: Int, missing: Int) -> String {
     let who: String =
       backups == 0
@@ -109,7 +110,8 @@ extension EventFormatter {
     return "only \(who) for it; \(missing) \(backups == 0 ? "" : "more ")\(votes) needed"
   }
 
-  /// What holds up a new primary, to follow its name.
+  /// Describes why a new primary cannot send NEW-VIEW yet, as a verb phrase to follow the primary's
+  /// name.
   func predicate(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .acknowledgements(let have, let need):
@@ -121,7 +123,7 @@ extension EventFormatter {
     }
   }
 
-  /// The counts behind an obstacle, to follow its predicate.
+  /// Returns the counts that explain an obstacle, to append to its verb phrase.
   func details(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .checkpoint(let holders, let quorum):

@@ -3,9 +3,9 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// Answers to questions about a world.
+/// Answers to `why` queries about the simulation.
 extension EventFormatter {
-  /// The answer, line by line; a cause stands further in than what it causes.
+  /// Answers a query with one reason per line, indenting each cause below its effect.
   package func answer(_ query: Query, in world: World) -> [String] {
     guard world.supports(.inspection) else { return [world.refusalForGuests] }
     switch query {
@@ -29,20 +29,23 @@ extension EventFormatter {
     }
   }
 
-  /// The answer for one who has just heard the question: its reasons alone, each a sentence without its place in the
-  /// chain.
+  /// Answers a query with only its reasons, without indentation or the heading that repeats the
+  /// question.
   package func reasons(_ query: Query, in world: World) -> [String] {
     let lines = answer(query, in: world)
     let reasons = lines.count > 1 && lines[0].hasSuffix(":") ? lines.dropFirst() : lines[...]
     return reasons.map(\.trimmed)
   }
 
-  /// What to do first: ` (try `run until R2 committed 3`)`.
+  /// Suggests the first remedy as a suffix in parentheses; empty if there is no remedy.
   private static func act(_ remedies: Remedies) -> String {
     remedies.acts.first.map { " (\(remedies.isEnough ? "try " : "start with ")`\($0.text)`)" } ?? ""
   }
 
-  /// A chain as lines; a rule that is off, and that no link of it names, comes last.
+  /// Formats a chain of reasons as lines.
+  ///
+  /// If the first remedy enables a rule that no reason mentions, a last line reports the rule as
+  /// disabled.
   package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
     let lines = lines(reason)
     guard case .rule(let rule, isOn: true)? = remedies.acts.first else { return lines }
@@ -54,12 +57,13 @@ extension EventFormatter {
     ["\(waiting.request) is waiting:"] + lines(waiting.reason).map { "  " + $0 }
   }
 
-  /// ` (A)`, what a replica holds at a number.
+  /// Names the digest that a replica holds at sequence number `n`, as a suffix such as ` (A)`.
   private func holding(_ n: SequenceNumber, at replica: ReplicaID, in world: World) -> String {
     world.digest(at: n, of: replica).map { " (\(name(of: $0)))" } ?? ""
   }
 
-  /// Why a cell is not empty: what it rests on, as far as that is still held.
+  /// Explains how a replica reached a milestone for `n`, from the messages that are still in its
+  /// log.
   private func reached(
     _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
   ) -> String {
@@ -104,7 +108,8 @@ extension EventFormatter {
 }
 
 extension EventFormatter {
-  /// What there is at the end of a branch: `view 1, executed seq 3, no violations`.
+  /// Summarises the final state of a timeline branch, as in `view 1, executed seq 3, no
+  /// violations`.
   package func summary(_ branch: BranchSummary) -> String {
     let violations =
       switch branch.violations {

@@ -3,26 +3,28 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// Reasons in sentences: why a request waits, why a number has not come further.
+/// Sentences that explain why a request is waiting or a sequence number has not advanced.
 extension EventFormatter {
-  /// Why a request waits, in one line: each link of the chain with the command that helps.
+  /// Explains in one line why a request is waiting, giving each reason with any command that would
+  /// help.
   package func sentence(_ waiting: WaitingRequest) -> String {
     "\(waiting.request) is waiting: \(sentence(waiting.reason))"
   }
 
-  /// A chain in one line.
+  /// Formats a reason and all its causes as one line.
   package func sentence(_ reason: Reason) -> String {
     Self.joinedAsSentences(clauses(of: reason, under: nil).map(\.text))
   }
 
-  /// The first link of a chain, with the first command that helps anywhere in it.
+  /// Describes a reason without its causes, and suggests the first helpful command from the reason
+  /// or its causes.
   package func head(_ reason: Reason) -> String {
     let head = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
     let remedy = reason.remedies.first(where: Self.isWorthSaying)
     return head + (remedy.map { " (try `\($0.text)`)" } ?? "")
   }
 
-  /// The first link of a chain, without which view a primary is primary of.
+  /// Describes a fact briefly, omitting the view that a primary leads.
   package func brief(_ fact: Reason.Fact) -> String {
     switch fact {
     case .requestMissing(let request, let primary, _):
@@ -40,7 +42,8 @@ extension EventFormatter {
     }
   }
 
-  /// How far the second copy of a replica has come with a request: `R0' has proposed the request as seq 1`.
+  /// Describes a request's progress at a replica's second instance, as in `R0' has proposed the
+  /// request as seq 1`.
   package func sentence(_ copy: TwinProgress) -> String {
     let done =
       switch copy.progress {
@@ -52,12 +55,13 @@ extension EventFormatter {
     return "\(copy.replica)' has \(done)"
   }
 
-  /// A chain as lines, each cause further in than what it causes.
+  /// Formats a reason as lines, indenting each cause below its effect.
   package func lines(_ reason: Reason) -> [String] {
     clauses(of: reason, under: nil).map { String(repeating: "  ", count: $0.depth) + $0.text }
   }
 
-  /// Each link of a chain once: a repeated link is left out with all its reasons.
+  /// Flattens a reason and its causes into clauses, omitting any repeated reason together with its
+  /// causes.
   private func clauses(of reason: Reason, under parent: Reason.Fact?) -> [Clause] {
     var found: [Clause] = []
     add(reason, under: parent, depth: 0, to: &found)
@@ -69,7 +73,7 @@ extension EventFormatter {
   private func add(
     _ reason: Reason, under parent: Reason.Fact?, depth: Int, to found: inout [Clause]
   ) {
-    // The next link counts the votes, so this one need not say that the number has not come this far.
+    // Skip "has not reached this phase" if its only cause is a vote count, which implies it.
     if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
       case .votes(_, _, replica, _, _) = reason.causes[0].fact
     {
@@ -77,19 +81,20 @@ extension EventFormatter {
     }
     var text = clause(reason.fact, under: parent) + choice(reason)
     if let remedy = reason.remedy, Self.isWorthSaying(remedy) { text += " (try `\(remedy.text)`)" }
-    // A link that was only mentioned before is repeated with its causes.
+    // Repeat a clause only if it appeared without causes earlier and has causes here.
     guard !found.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     found.append((text, depth, !reason.causes.isEmpty))
     for cause in reason.causes { add(cause, under: reason.fact, depth: depth + 1, to: &found) }
   }
 
-  /// `1 of 3 required COMMITs`.
+  /// Formats a message count, as in `1 of 3 required COMMITs`.
   private static func share(_ have: Int, of need: Int, _ kind: Message.Kind) -> String {
     "\(have) of \(need) required \(need == 1 ? kind.rawValue : kind.plural)"
   }
 
-  /// `; any 2 of R0, R1 and R3 would be enough`, where more votes are missing than it takes.
+  /// Returns a suffix such as `; any 2 of R0, R1 and R3 would be enough` if only some of the
+  /// missing votes are needed.
   private func choice(_ reason: Reason) -> String {
     let missing: Int
     var counter: ReplicaID?
@@ -98,11 +103,11 @@ extension EventFormatter {
     case .votes(_, _, let replica, let have, let need): (missing, counter) = (need - have, replica)
     case .viewChanges(_, _, _, let have, let need):
       missing = need - have
-      // Views never go back: who is beyond this one does not ask for it any more.
+      // Views never decrease, so a replica in a later view will not request this view.
       causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
     default: return ""
     }
-    // Two copies may be on their way from one.
+    // A set, because two messages from the same sender may be in flight.
     let senders = Set(causes.compactMap { Self.sender($0, to: counter) })
     guard missing > 0, senders.count > missing else { return "" }
     let list = Self.list(senders.sorted())
@@ -111,10 +116,11 @@ extension EventFormatter {
       : "; any \(missing) of \(list) would be enough"
   }
 
-  /// Whose vote is missing, where that is what a cause tells; not where it has voted otherwise.
+  /// Returns the replica whose missing vote `cause` explains; nil for other causes, such as a vote
+  /// for another request.
   private static func sender(_ cause: Reason, to counter: ReplicaID?) -> ReplicaID? {
     switch cause.fact {
-    // What it would vote for has not reached it.
+    // The voter has not yet received the message that it would vote on.
     case .message(_, .replica(counter), .replica(let voter), _): voter
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
       .misbehaves(let replica, _),
@@ -126,7 +132,7 @@ extension EventFormatter {
     }
   }
 
-  /// Time passes whether it is said or not.
+  /// Returns false for `run`, which only lets time pass and so needs no suggestion.
   private static func isWorthSaying(_ remedy: Command) -> Bool {
     if case .run = remedy { false } else { true }
   }
@@ -266,7 +272,8 @@ extension EventFormatter {
     }
   }
 
-  /// A missing message: only `R2's COMMIT` where the parent has named the recipient.
+  /// Describes a missing message, shortened to `R2's COMMIT` if the parent fact already names the
+  /// recipient.
   private func clause(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ trace: Reason.DeliveryProblem,
     under parent: Reason.Fact?

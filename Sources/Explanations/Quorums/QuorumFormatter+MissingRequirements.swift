@@ -2,9 +2,10 @@ internal import Evidence
 package import PBFT
 internal import Simulation
 
-/// What a replica lacks of a number, and why each of it.
+/// Descriptions of what a replica still needs for a sequence number, and why each item is missing.
 extension QuorumFormatter {
-  /// What a replica lacks of a number; where it runs as two copies, what each of them does.
+  /// Describes what a replica still needs for sequence number `n`, for each instance if the replica
+  /// runs twice.
   package func lacks(_ id: ReplicaID, of n: SequenceNumber) -> String {
     table.columns.indices.filter { table.columns[$0].replica == id }.map { place in
       let column = table.columns[place]
@@ -56,7 +57,7 @@ extension QuorumFormatter {
       return "has only the digest of \(accepted) and is fetching the request"
     case .votes(let kind):
       let tally = column.tally(kind)
-      // While its view changes it accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
+      // During a view change, a replica accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
       let next: View = world.holder(of: column)?.view ?? column.view
       if case .rolledBack(let left)? = progress?.remark, !column.isActive {
         return "has rolled back \(n.label) and left view \(left.name). "
@@ -79,11 +80,12 @@ extension QuorumFormatter {
     }
   }
 
-  /// Why each vote does not count that a replica has not counted: `. Missing: R1 R2 (voted for A), R0 (crashed)`.
+  /// Lists the votes that a replica has not counted, with reasons, as in `. Missing: R1 R2 (voted
+  /// for A), R0 (crashed)`.
   private func reasons(_ block: QuorumBlock, _ place: Int) -> String {
     let column = table.columns[place]
     var groups: [(reason: String, names: [String])] = []
-    // Those on their way are named together, with the one that arrives first.
+    // Votes in flight form one group, labelled with the earliest arrival.
     let coming = block.rows.map { $0.statuses[place] }.filter {
       $0.state.fate?.arrives != nil && !column.isLeftBehind(by: $0)
         && !isForOtherRequest($0, column)
@@ -119,7 +121,8 @@ extension QuorumFormatter {
       && voteStatus.digest != column.accepted
   }
 
-  /// What is the matter with a vote, in a few words after its sender's name; nil where nothing is.
+  /// Returns a short reason why a vote is not counted, to follow its sender's name; nil if there is
+  /// none to show.
   private func reason(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> String? {
     if column.isLeftBehind(by: voteStatus) {
       return "in view \((voteStatus.view ?? column.view).name)"
@@ -149,7 +152,7 @@ extension QuorumFormatter {
     case .judged(let finding):
       finding.verdict == .refused
         ? formatter.rejection(by: finding.rule) : "arrived too late"
-    // It has not been lost on any way that it never went.
+    // A withheld message was never sent, so it is not described as lost.
     case .lost(.withheld): "withheld"
     case .lost(let loss): "lost, \(formatter.brief(loss))"
     case .unsent, .gone, .unknown: "not sent"

@@ -5,7 +5,8 @@ internal import Simulation
 
 /// How replies count under tentative execution, fast reads and digest replies (§5.1).
 extension QuorumFormatter {
-  /// How far a client has come with a request; nil unless the cluster uses an optimisation of section 5.
+  /// Describes how many of the required replies a client has; nil unless the cluster uses an
+  /// optimisation of section 5.
   package func summary(of row: ReplyRow) -> String? {
     guard let count = row.count else { return nil }
     let start: String =
@@ -14,7 +15,7 @@ extension QuorumFormatter {
     return start + ", but only digests, so it still needs the result itself"
   }
 
-  /// What has become of a reply, where these settings decide that; otherwise nil.
+  /// Describes the status of a reply if a §5.1 optimisation determines it; otherwise returns nil.
   func sentence(_ status: VoteStatus, in row: ReplyRow, named reply: String) -> String? {
     guard let count = row.count else { return nil }
     let client: ClientID = row.request.client
@@ -40,7 +41,7 @@ extension QuorumFormatter {
     }
   }
 
-  /// `3 replies needed (2f + 1 in one view)`.
+  /// Describes the reply quorum, as in `3 replies needed (2f + 1 in one view)`.
   private func requirement(_ count: ReplyCount) -> String {
     let formula: String =
       world.rulesOff.contains(count.rule)

@@ -18,7 +18,7 @@ package struct QuorumFormatter: Sendable {
 
   // MARK: A vote
 
-  /// What has become of a vote at the replica of a column.
+  /// Describes the status of a vote at the replica that the column represents.
   package func sentence(_ voteStatus: VoteStatus, at own: QuorumColumn) -> String {
     let n = voteStatus.kind == .checkpoint ? table.checkpoint : table.sequence
     let view: String = voteStatus.kind == .checkpoint ? "" : " \(voteStatus.view ?? own.view)"
@@ -101,7 +101,7 @@ package struct QuorumFormatter: Sendable {
 
   // MARK: A reply
 
-  /// What has become of a replica's reply to a request.
+  /// Describes the status of a replica's reply to a request.
   package func sentence(_ voteStatus: VoteStatus, replyTo request: RequestName) -> String {
     let row = table.replies.first { $0.request == request }
     let result = row?.results[voteStatus.sender.index].map { " \"\($0)\"" } ?? ""

@@ -3,13 +3,14 @@ internal import Language
 internal import PBFT
 
 extension RequestCost {
-  /// `5 message delays`, or why there is no such number.
+  /// The latency, as in `5 message delays`, or the reason why it cannot be given.
   package var delayText: String {
     messageDelays.map { pluralised($0, "message delay") }
       ?? (isAccepted ? "delayed by a view change" : "not accepted yet")
   }
 
-  /// `13 signatures made, 32 checked`, and the same for MACs; each only if any were used.
+  /// The counts of signatures and of MACs, as in `13 signatures made, 32 checked`, omitting an
+  /// unused kind.
   package var operationTexts: [String] {
     usedOperations.map {
       "\(pluralised($0.counts.made, $0.noun)) made, \($0.counts.checked) checked"

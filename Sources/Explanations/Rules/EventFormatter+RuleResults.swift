@@ -6,25 +6,26 @@ extension EventFormatter {
   struct VerdictSentences {
     var accepted: String?
     var kept: String?
-    /// Why it turns something away, or does not hold yet.
+    /// The reason why the rule rejects a message; also used if `notYet` is nil.
     var refused: String?
-    /// Why it does not hold yet, where that differs from a rejection.
+    /// The reason why the rule is not satisfied yet, if that is worded differently from a
+    /// rejection.
     var notYet: String?
     /// Why a message or a timeout changes nothing.
     var ignored: String = "the message contains nothing new"
-    /// Why it rejects a message, in few enough words for a table cell, the longest wording first.
+    /// Rejection reasons short enough for a table cell, the longest first.
     var brief: [String] = []
   }
 
-  /// A rule result as one sentence, with its values and, if something does not count, the section
-  /// of the paper.
+  /// Describes a rule's result in one sentence, citing the paper's section unless the message was
+  /// accepted or ignored.
   package func sentence(_ finding: RuleResult) -> String {
     let reason: String = reason(finding)
     guard finding.verdict != .accepted, finding.verdict != .nothingNew else { return reason }
     return "\(reason) (\(finding.rule.source(in: `protocol`).phrase))"
   }
 
-  /// The same without the section, for where there is little room.
+  /// Describes a rule's result without citing the paper, for narrow layouts.
   package func reason(_ finding: RuleResult) -> String {
     let facts = RuleValueFormatter(values: finding.values, formatter: self)
     let rule = finding.rule
@@ -39,7 +40,7 @@ extension EventFormatter {
     }
   }
 
-  /// `rejected: changing view`.
+  /// Returns a short rejection label, such as `rejected: changing view`.
   func rejection(by rule: Rule) -> String {
     briefReasons(rejectedBy: rule).first.map { "rejected: \($0)" }
       ?? "rejected by rule \(rule.name)"

@@ -73,7 +73,7 @@ extension EventFormatter {
     }
   }
 
-  /// What a restarted replica said before, and what it says now.
+  /// Describes how a restarted replica contradicts a message that it sent before the restart.
   func contradiction(_ violation: Violation) -> String {
     guard let then = violation.witnesses.first, let now = violation.witnesses.last else {
       return ""

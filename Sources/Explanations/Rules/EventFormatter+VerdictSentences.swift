@@ -368,7 +368,8 @@ extension EventFormatter {
       let proof = "a signed PRE-PREPARE and \(facts.need(.prepares)) matching signed PREPAREs"
       return VerdictSentences(
         accepted: "all prepared certificates are valid",
-        // Enough signatures may be of the wrong view, or for a number outside the window or told twice.
+        // A certificate with enough signatures can still be for the wrong view, outside the
+        // watermarks, or a duplicate.
         refused: facts.isEnough
           ? "the prepared certificate for \(facts.n) is invalid; certificates must be in order, "
             + "one per sequence number, within the watermarks, from an earlier view and proposed "
@@ -408,7 +409,8 @@ extension EventFormatter {
     case .newViewQuorum:
       return VerdictSentences(
         accepted: "\(facts.tally(.newView, "VIEW-CHANGEs")), so \(facts.view) starts",
-        // V may hold one more that is not valid, or another one of the same sender.
+        // Besides a valid quorum, V may contain an invalid VIEW-CHANGE or a second one from the
+        // same sender.
         refused: facts.isEnough
           ? "the NEW-VIEW includes an invalid or duplicate VIEW-CHANGE besides the \(facts.have) "
             + "valid ones"
@@ -943,7 +945,10 @@ extension EventFormatter {
     }
   }
 
-  /// A checkpoint can fail either count: the one reported is f + 1 holders or a quorum not beyond it.
+  /// Returns the sentences for choosing a new view's checkpoint.
+  ///
+  /// A checkpoint needs f + 1 replicas that hold it and a quorum that has not moved past it;
+  /// `facts` reports the count that failed.
   private func checkpointChoice(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpoint: String = "the checkpoint at \(facts.n)"
     let held: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"
@@ -978,14 +983,15 @@ extension EventFormatter {
       + "is for \(facts.digest(.held))"
   }
 
-  /// The watermarks that n lies between, where they are known.
+  /// Returns a suffix that names the watermarks around n; empty if they are unknown or n is outside
+  /// them.
   private func window(_ facts: RuleValueFormatter) -> String {
     guard let low = facts[.low], let high = facts[.high], let n = facts[.n], low < n, n <= high
     else { return "" }
     return ", within the watermarks (h = \(low), H = \(high))"
   }
 
-  /// min-s and max-s, where they are known.
+  /// Returns a suffix that gives a NEW-VIEW's min-s and max-s; empty if they are unknown.
   private func span(_ facts: RuleValueFormatter) -> String {
     guard let minS = facts[.minS], let maxS = facts[.maxS] else { return "" }
     return ", with min-s = \(minS) and max-s = \(maxS)"

@@ -11,7 +11,8 @@ package enum RuleCatalogue {
     }
   }
 
-  /// The whole entry of a rule, for a terminal, as it stands in worlds of a protocol; without one, in the first that has it.
+  /// Returns a rule's full catalogue entry for a terminal, worded for `protocol`, or by default for
+  /// the first protocol that has the rule.
   package static func entry(of rule: Rule, in protocol: ReplicationProtocol? = nil) -> [String] {
     let known = `protocol` ?? ReplicationProtocol.allCases.first(where: rule.isOf) ?? .pbft
     var lines = [
@@ -27,12 +28,14 @@ package enum RuleCatalogue {
     return lines
   }
 
-  /// `PRE-PREPAREs and PREPAREs`: the messages that go through this rule.
+  /// Lists the kinds of message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if it
+  /// checks none.
   package static func kinds(passing rule: Rule) -> String? {
     let all = Message.Kind.all(in: .pbft) + Message.Kind.optional
     let kinds = all.filter { Rule.path(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
-    // A client's requests name no replica.
+    // REQUESTs and READs come from clients and name no replica, so some rules apply to every other
+    // kind.
     let others = all.filter { $0 != .request && $0 != .read }
     if kinds == all { return "all messages" }
     if kinds == others { return "all messages except REQUESTs and READs" }

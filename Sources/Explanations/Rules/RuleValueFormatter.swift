@@ -8,7 +8,7 @@ struct RuleValueFormatter {
 
   subscript(_ quantity: Quantity) -> Int? { values[quantity] }
 
-  /// `seq 14`, or `the sequence number`.
+  /// The sequence number, as in `seq 14`, or a generic phrase if it is missing.
   var n: String { values[.n].map { "seq \($0)" } ?? "the sequence number" }
   var low: String { "the low watermark" + (values[.low].map { " (h = \($0))" } ?? "") }
   var high: String { "the high watermark" + (values[.high].map { " (H = \($0))" } ?? "") }
@@ -18,17 +18,18 @@ struct RuleValueFormatter {
   var replica: String { Self.replica(values[.replica]) ?? "the sender" }
   var timestamp: String { values[.timestamp].map { "timestamp \($0)" } ?? "the timestamp" }
 
-  /// `the client's last executed timestamp, 2`.
+  /// A phrase such as `the client's last executed timestamp, 2`.
   var lastTimestamp: String {
     "the client's last executed timestamp" + (values[.lastTimestamp].map { ", \($0)" } ?? "")
   }
 
-  /// `view 1`, or in Multi-Paxos `ballot 1.1`; nil if the rule result lacks the value.
+  /// Formats a value as a view, as in `view 1` or, in Multi-Paxos, `ballot 1.1`; nil if the value
+  /// is missing.
   func viewLabel(_ quantity: Quantity) -> String? {
     values[quantity].map { formatter.label(View($0)) }
   }
 
-  /// `the window (W = 5 past seq 4)`.
+  /// The primary's flow-control window, as in `the window (W = 5 past seq 4)`.
   var reach: String {
     guard let executed = values[.executed], let window = values[.window] else {
       return "the window (W)"
@@ -36,7 +37,7 @@ struct RuleValueFormatter {
     return "the window (W = \(window) past seq \(executed))"
   }
 
-  /// `alice/3`.
+  /// The request's client and timestamp, as in `alice/3`.
   var request: String {
     guard values[.client] != nil, let number = values[.timestamp] else { return "the request" }
     return "\(client)/\(number)"
@@ -44,9 +45,10 @@ struct RuleValueFormatter {
 
   var client: String { Self.client(values[.client]) ?? "the client" }
 
-  /// `2 s`.
+  /// The timer's duration, as in `2 s`.
   var duration: String { values[.duration].map { TimeLiteral.text(microseconds: $0) } ?? "a while" }
 
+  /// The number of votes or other items that the rule counted.
   var have: String { values[.have].map { "\($0)" } ?? "some" }
 
   func named(_ name: String, _ quantity: Quantity) -> String {
@@ -57,7 +59,8 @@ struct RuleValueFormatter {
     values[quantity].map { formatter.name(ofDigestNumbered: $0) } ?? "another digest"
   }
 
-  /// `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` where the paper's formula does not apply.
+  /// Formats a vote count, as in `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` if the
+  /// paper's formula does not apply.
   func tally(_ step: VoteRequirement.Step, _ votes: String) -> String {
     let need = need(step)
     let formula: String? =
@@ -73,23 +76,25 @@ struct RuleValueFormatter {
     return "\(have) of \(need.now) \(votes) (\(formula) needed)"
   }
 
-  /// What a step took when this was decided.
+  /// Returns the number of votes that a protocol step required when the rule was evaluated.
   func need(_ step: VoteRequirement.Step) -> VoteRequirement {
     let clusters = [formatter.cluster] + formatter.earlier
     let then = clusters.first { VoteRequirement(step, in: $0).paper == values[.need] }
     return VoteRequirement(step, in: then ?? formatter.cluster, now: values[.need])
   }
 
-  /// Why this number is enough: at most f of them may lie.
+  /// A clause that says whether the required count exceeds the f replicas that may be faulty.
   ///
-  /// With a rule off all of them may.
+  /// A disabled rule can lower the count to f or fewer.
   var assurance: String {
     let f = formatter.cluster.faultsTolerated
     return (values[.need] ?? f + 1) > f
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
   }
 
-  /// What follows from a tally; from one that is too small it does only where the rule is off.
+  /// Returns the clause that draws `conclusion` from a vote count.
+  ///
+  /// If the count is too small, the clause attributes the conclusion to the disabled rule.
   func followed(by conclusion: String, of rule: Rule) -> String {
     guard let have = values[.have], let need = values[.need], have < need else {
       return "so \(conclusion)"
@@ -97,7 +102,7 @@ struct RuleValueFormatter {
     return "but \(conclusion) because the rule \(rule.name) is disabled"
   }
 
-  /// Whether as many are there as it takes.
+  /// Whether the counted votes reach the required number.
   var isEnough: Bool {
     guard let have = values[.have], let need = values[.need] else { return false }
     return have >= need
@@ -131,18 +136,18 @@ struct RuleValueFormatter {
       : "the receiver is already in \(ownView), not \(view)"
   }
 
-  /// `key 2`, or `a key`.
+  /// Names a MAC key by its number, as in `key 2`, or returns `a key` if the value is missing.
   func key(_ quantity: Quantity) -> String {
     values[quantity].map { "key \($0)" } ?? "a key"
   }
 
-  /// `2 acknowledgements of R1's VIEW-CHANGE (3 needed)`.
+  /// Formats a count with its threshold, as in `2 acknowledgements of R1's VIEW-CHANGE (3 needed)`.
   func count(_ noun: String, of subject: String) -> String {
     guard let have = values[.have], let need = values[.need] else { return "\(noun)s \(subject)" }
     return "\(pluralised(have, noun)) \(subject) (\(need) needed)"
   }
 
-  /// `ballot 1.2`.
+  /// The message's Multi-Paxos ballot, as in `ballot 1.2`.
   var ballot: String { values[.view].map { "ballot \(View($0).name)" } ?? "its ballot" }
 
   var ownBallot: String {

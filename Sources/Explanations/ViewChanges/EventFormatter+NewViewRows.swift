@@ -1,9 +1,10 @@
 package import Evidence
 package import PBFT
 
-/// Why a number is carried into a new view (§4.4).
+/// Explanations of what a NEW-VIEW proposes at each sequence number (§4.4).
 extension EventFormatter {
-  /// Why a number carries this digest into the new view: the longest way to say it first.
+  /// Explains the digest that the new view gets at a row's sequence number, in several wordings,
+  /// the longest first.
   package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
     if row.isWrong { return wrong(row) }
     guard let computed = row.computed else {

@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The sentences below the table under VR and Multi-Paxos.
+/// The notes below the view-change table for Viewstamped Replication and Multi-Paxos.
 extension ViewChangeCaptions {
   func crashTolerantNotes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
     let result: ViewChangeTable.Row = table.results[0]

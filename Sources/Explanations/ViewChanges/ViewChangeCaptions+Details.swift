@@ -2,9 +2,9 @@ package import Evidence
 package import PBFT
 internal import Simulation
 
-/// The facts behind the table, one on each line, for the details window and for plain mode.
+/// The details of a view change, one fact per line, for the details window and for plain-text mode.
 extension ViewChangeCaptions {
-  /// Every fact of the view change.
+  /// A full description of the view change, one fact per line.
   package var lines: [String] {
     if let pbft { return pbft.lines(table.derivations) }
     return formatter.leaderChangeTables(in: world).flatMap(\.plainLines)
@@ -12,14 +12,14 @@ extension ViewChangeCaptions {
       + table.rows.flatMap(deliveryLines)
   }
 
-  /// The facts about a replica: what it waits for, its timer, and its reports.
+  /// Describes what a replica is waiting for, its timer, and the VIEW-CHANGEs that it sent.
   package func details(of id: ReplicaID) -> [String] {
     guard let pbft, table.members.contains(id) else { return [] }
     return pbft.standing(of: id) + pbft.timerDetails(id)
       + table.record.viewChanges.filter { $0.sender == id }.flatMap(pbft.lines)
   }
 
-  /// The facts about the message of a row.
+  /// Describes the message that a table row represents, one fact per line.
   package func details(of id: ViewChangeTable.RowID) -> [String] {
     guard let pbft else { return table.rows.filter { $0.id == id }.flatMap(deliveryLines) }
     return switch id {
@@ -30,7 +30,7 @@ extension ViewChangeCaptions {
     }
   }
 
-  /// The facts about a sequence number.
+  /// Describes how the new view's proposal for sequence number `n` is chosen.
   package func details(of n: SequenceNumber) -> [String] {
     table.derivations.flatMap { derivation in
       derivation.rows.filter { $0.sequence == n }.flatMap { pbft?.details($0, derivation) ?? [] }

@@ -5,13 +5,13 @@ internal import Simulation
 
 /// One sentence below a `ViewChangeTable`.
 package struct ViewChangeNote: Hashable, Sendable {
-  /// Where there is too little room for all notes, those of an earlier case are shown first.
+  /// A note's priority: if not all notes fit, those of an earlier case are shown first.
   package enum Importance: Hashable, Comparable, Sendable {
     case selected, progress, problem, waiting, choice, rejection, background, detail
   }
 
   package let importance: Importance
-  /// The longest wording comes first.
+  /// Alternative wordings of the note, the longest first.
   package let texts: [String]
 
   init(_ importance: Importance, _ texts: [String]) {
@@ -88,7 +88,8 @@ extension ViewChangeCaptions {
       notes.append(ViewChangeNote(.waiting, subjects.map { "\($0) for \(awaited)." }))
     }
     let silent: [ReplicaID] = table.reports.filter { !$0.hasEntries }.map(\.sender)
-    // A larger cluster may have rows out of sight.
+    // In a larger cluster some rows may be off screen, so name the replicas that sent no
+    // VIEW-CHANGE.
     guard table.members.count > 4, table.completeStages < 2, (1...8).contains(silent.count) else {
       return notes
     }
@@ -115,7 +116,7 @@ extension ViewChangeCaptions {
     }
   }
 
-  /// The replicas that wait longer than at first, because view changes have followed one another (§4.5.2).
+  /// A note on the replicas whose timeout has doubled after consecutive view changes (§4.5.2).
   private var timeoutNotes: [ViewChangeNote] {
     let base: Duration = world.settings.viewChangeTimeout
     let patient: [ReplicaID] = table.members.filter { id in
@@ -182,7 +183,8 @@ extension ViewChangeCaptions {
     return notes
   }
 
-  /// Whether the choice for a sequence number is more than taking the one request that V reports.
+  /// Returns whether a sequence number has conflicting reports, no usable report, or a wrong entry
+  /// in the NEW-VIEW.
   func isDisputed(_ row: NewViewRow) -> Bool {
     guard let claims = row.claims else {
       return row.isWrong || Set(row.proofs.map(\.digest)).count != 1
@@ -191,7 +193,7 @@ extension ViewChangeCaptions {
       || claims.outcome != .chosen(claims.candidates[0].entry)
   }
 
-  /// `seq 5 gets B`.
+  /// Returns the start of a note about sequence number `n`, such as `seq 5 gets B`.
   func lead(_ n: SequenceNumber) -> String {
     guard case .proposed(let digest)? = table.results[0].entries[n] else { return n.label }
     return

@@ -10,7 +10,7 @@ package struct ViewChangeCaptions: Sendable {
   let table: ViewChangeTable
   let world: World
   let formatter: EventFormatter
-  /// Nil under VR and Multi-Paxos.
+  /// The formatter for a PBFT view change; nil for Viewstamped Replication and Multi-Paxos.
   let pbft: ViewChangeFormatter?
 
   package init(
@@ -26,9 +26,11 @@ package struct ViewChangeCaptions: Sendable {
 
   var known: ReplicationProtocol { world.settings.protocol }
   var viewName: String { "\(known.terms.view) \(table.view.name)" }
+  /// The number of view-change votes that the new primary needs.
   var need: VoteRequirement { world.settings(of: table.view).need(.newView) }
 
-  /// The name of the table, and what follows it.
+  /// The table's name, and alternative texts about the new primary and its quorum to append, the
+  /// longest first.
   package var title: (name: String, facts: [String]) {
     let reports: String = known.viewChangeVoteKind.plural
     guard let primary = table.primary else {
@@ -49,7 +51,7 @@ package struct ViewChangeCaptions: Sendable {
     )
   }
 
-  /// The names of the four stages.
+  /// The names of the four stages of a view change, in a long and a short version.
   package var stages: [[String]] {
     switch known {
     case .pbft:
@@ -70,17 +72,20 @@ package struct ViewChangeCaptions: Sendable {
     }
   }
 
-  /// The two lines above the senders.
+  /// The two-line heading of the sender column.
   package var senderHeading: [String] {
     [known.viewChangeVoteKind.rawValue, pbft == nil ? "from" : "from (V)"]
   }
 
-  /// The two lines above the checkpoints or last normal views; none in Multi-Paxos.
+  /// The two-line heading of the column of checkpoints (PBFT) or last normal views (VR); empty in
+  /// Multi-Paxos.
   package var baseHeading: [String] {
     known.hasBallots ? [] : pbft == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
-  /// The line above the sequence numbers; it says what they are if their own headings have no room for that.
+  /// Returns alternative headings for the sequence-number columns.
+  ///
+  /// Set `namesSequences` if the columns' own headings are too narrow to include "seq".
   package func entryHeading(namesSequences: Bool) -> [String] {
     let (verb, unit): (String, String) =
       switch known {
@@ -97,7 +102,7 @@ package struct ViewChangeCaptions: Sendable {
       + (namesSequences ? ["at seq", "seq"] : [verb])
   }
 
-  /// The line above the recipients of one kind of message.
+  /// Returns alternative headings for the columns that show the delivery of one kind of message.
   package func deliveryHeading(_ kind: Message.Kind) -> [String] {
     guard pbft == nil else { return ["delivery"] }
     return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
@@ -108,7 +113,7 @@ package struct ViewChangeCaptions: Sendable {
     table.derivations.first?.rows.first(where: isDisputed)?.sequence
   }
 
-  /// The name of a row below the line.
+  /// Returns the label of a result row, such as `NEW-VIEW (O)`.
   package func name(ofResult index: Int) -> String {
     let name: String =
       known.hasBallots
@@ -136,7 +141,7 @@ package struct ViewChangeCaptions: Sendable {
     }
   }
 
-  /// What has become of a copy, in a word or two; empty if none was sent.
+  /// Describes a message's delivery to one recipient in a word or two; empty if it was not sent.
   package func word(for delivery: ViewChangeTable.Delivery) -> String {
     if delivery.needsAcknowledgement { return "needs ACK" }
     let isResult: Bool = delivery.kind == .newView || delivery.kind == .startView

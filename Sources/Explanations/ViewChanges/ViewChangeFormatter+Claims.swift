@@ -5,7 +5,7 @@ internal import Simulation
 
 /// The view change with MACs: what each replica claims, and how the claims are weighed (TOCS 2002, §4.5).
 extension ViewChangeFormatter {
-  /// `3 (need 2)`; "3 of 3" would read as a share of all replicas.
+  /// Formats a count as `3 (need 2)`, because "3 of 3" would read as a share of all replicas.
   package static func tally(_ have: Int, _ need: Int) -> String {
     "\(have) (need \(need))"
   }
@@ -16,12 +16,13 @@ extension ViewChangeFormatter {
       + row.candidates.filter { row.outcome != .chosen($0.entry) }
   }
 
-  /// `R3's VIEW-CHANGE`, or `the VIEW-CHANGEs of R2 and R3`.
+  /// Names VIEW-CHANGEs by author, as in `R3's VIEW-CHANGE` or `the VIEW-CHANGEs of R2 and R3`.
   func possessive(_ authors: [ReplicaID]) -> String {
     authors.count == 1 ? "\(authors[0])'s VIEW-CHANGE" : "the VIEW-CHANGEs of \(list(authors))"
   }
 
-  /// What holds up the new primary and what would help, to follow its name.
+  /// Describes what the new primary needs before it can send NEW-VIEW, as a verb phrase to follow
+  /// its name.
   func state(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .acknowledgements(let have, let need):
@@ -32,7 +33,7 @@ extension ViewChangeFormatter {
     }
   }
 
-  /// `R1 and R2 (2 needed)`.
+  /// Lists replicas with the required count, as in `R1 and R2 (2 needed)`.
   private func counted(_ replicas: [ReplicaID], _ need: Int) -> String {
     "\(replicas.isEmpty ? "no replica" : list(replicas)) (\(need) needed)"
   }
@@ -68,9 +69,11 @@ extension ViewChangeFormatter {
     return lines
   }
 
-  // MARK: The choice
+  // MARK: Choosing the checkpoint and proposals
 
-  /// A line for each checkpoint down to the chosen one, each in several lengths, the longest first.
+  /// Explains why each candidate checkpoint is rejected or chosen, ending with the chosen one.
+  ///
+  /// Each explanation has several wordings, the longest first.
   package func checkpointChoice(_ decision: ClaimDecision, of count: Int) -> [[String]] {
     guard count >= decision.quorum || decision.checkpoint != nil else {
       let have: String = "V has \(count) of the \(decision.quorum) VIEW-CHANGEs needed"
@@ -172,7 +175,8 @@ extension ViewChangeFormatter {
     return ["it passes too, but the claim above comes first", "the claim above wins"]
   }
 
-  /// Every count for a sequence number, with the replicas behind it.
+  /// Lists the replicas that support each claim for a sequence number and, if no claim is chosen,
+  /// those that allow a null request.
   package func counts(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
     let claims: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "

@@ -5,7 +5,7 @@ internal import Simulation
 
 /// Every fact of a PBFT view change, one on each line, for the details window and for plain mode.
 extension ViewChangeFormatter {
-  /// The whole view change.
+  /// Describes the whole view change, one fact per line.
   package func lines(_ derivations: [NewViewDerivation]) -> [String] {
     let title: String =
       "the primary of \(name) is \(primary) (\(order)), which needs \(need(.newView)) VIEW-CHANGEs"
@@ -15,7 +15,8 @@ extension ViewChangeFormatter {
       + rollbacks.map { $0[0] } + derivations.flatMap(lines) + replicas
   }
 
-  /// What a replica and its second copy wait for, and its timer.
+  /// Describes a replica's progress and timer, and the progress of its second instance if it runs
+  /// twice.
   package func standing(of id: ReplicaID) -> [String] {
     ["\(id) " + [sentence(id), timer(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
       + (secondCopy(id).map { ["\(id)' \($0)"] } ?? [])
@@ -75,7 +76,8 @@ extension ViewChangeFormatter {
 
   // MARK: The NEW-VIEW
 
-  /// V, where O starts and ends, where the NEW-VIEW has arrived, and each entry of O with its reason.
+  /// Describes a NEW-VIEW: its set V, the range of O, its delivery to each backup, and the reason
+  /// for each entry of O.
   package func lines(_ derivation: NewViewDerivation) -> [String] {
     guard !derivation.members.isEmpty || derivation.newView != nil else {
       return [withoutViewChanges]
@@ -170,7 +172,8 @@ extension ViewChangeFormatter {
       + (counts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
   }
 
-  /// The same with every certificate in V, and the replicas that have executed the sequence number.
+  /// Describes one sequence number of O, including each certificate in V and the replicas that have
+  /// already executed it.
   package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let certificates: [String] = derivation.members.map { member in
       member.prepared.first { $0.sequence == row.sequence }.map {

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// An explanation of view changes, shown until one has begun.
 extension ViewChangeFormatter {
-  /// Step by step, as it would be with the rules that are on.
+  /// The four steps of a view change, adjusted for any disabled rules.
   package var explanation: [String] {
     [
       "1. A backup's timer expires. " + unless(.timeout, "The backup does nothing.", firstStep),
@@ -52,7 +52,7 @@ extension ViewChangeFormatter {
       + "checkpoint (h), the checkpoint proof (C) and \(prepared)."
   }
 
-  /// What happens; where the rule is off, what happens instead.
+  /// Returns `text`, or `disabledText` with a note if the rule is disabled.
   private func unless(_ rule: Rule, _ instead: String, _ text: String) -> String {
     isOff(rule) ? "\(instead) (Rule \(rule.name) is disabled.)" : text
   }

@@ -2,9 +2,11 @@ package import Evidence
 package import PBFT
 internal import Simulation
 
-/// Who has asked and who has not, what was refused, and why O carries a number over.
+/// Descriptions of VIEW-CHANGE and NEW-VIEW messages: their senders, their rejections, and the
+/// reasons for the entries of O.
 extension ViewChangeFormatter {
-  /// Whose VIEW-CHANGE it is, and which where a liar has sent several.
+  /// Names the sender of a VIEW-CHANGE, adding a version number if a Byzantine replica sent several
+  /// different ones.
   package func sender(_ sent: TrackedMessage<ViewChange>) -> String {
     let differs = viewChangeRecord.viewChanges.contains {
       $0.sender == sent.sender && $0.number > 0
@@ -13,7 +15,8 @@ extension ViewChangeFormatter {
     return "\(sent.sender)\(mark)" + (differs ? " (\(sent.number + 1))" : "")
   }
 
-  /// Where the second copy of a replica stands; nil where there is none.
+  /// Describes the view status of a replica's twin, a second instance with the same identity; nil
+  /// if it has no twin.
   func secondCopy(_ id: ReplicaID) -> String? {
     world.twin(of: id).map { own in
       if own.isActive {
@@ -37,7 +40,9 @@ extension ViewChangeFormatter {
     }
   }
 
-  /// Which replicas have rejected a NEW-VIEW, and why; before any has, what is wrong with it.
+  /// Lists the replicas that rejected a NEW-VIEW, with their reasons.
+  ///
+  /// If none has rejected an invalid NEW-VIEW yet, names its defect.
   func refusals(_ derivation: NewViewDerivation) -> [String] {
     guard let newView = derivation.newView else { return [] }
     let rejections: [(replica: ReplicaID, reason: String)] = members.compactMap { id in
@@ -52,7 +57,8 @@ extension ViewChangeFormatter {
     return texts.isEmpty && !derivation.isRight ? [flaw] : texts
   }
 
-  /// The reason of the choice, and whether the new primary can propose it at once, or could.
+  /// Explains an entry of O in several wordings, noting if the new primary has to fetch, or has
+  /// fetched, the request.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let reasons: [String] =
       derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
@@ -77,7 +83,7 @@ extension ViewChangeFormatter {
       + reasons.map { "\($0); \(primary) \(told.short)" } + reasons
   }
 
-  /// Who has executed what O has at a number; nil where nobody has.
+  /// Names the running replicas that have already executed an entry of O; nil if there are none.
   package func executed(_ row: NewViewRow) -> String? {
     let digest = row.proposed ?? row.computed?.digest
     let those = world.pbftReplicas.filter { own in
@@ -89,7 +95,7 @@ extension ViewChangeFormatter {
       : "\(list(those)) already executed \(row.sequence.label) and will not execute it again"
   }
 
-  /// What a replica did with a message, after its name.
+  /// Describes a message's delivery to a replica, as a verb phrase to follow the replica's name.
   package func words(_ arrival: DeliveryRecord) -> String {
     let time = arrival.time.rounded
     return switch arrival.fate {

@@ -2,9 +2,10 @@ internal import Evidence
 package import PBFT
 internal import Simulation
 
-/// Where each replica stands with the change, and what it waits for.
+/// Descriptions of each replica's progress in a view change.
 extension ViewChangeFormatter {
-  /// Where it stands, and what it waits for.
+  /// Describes a replica's progress and what it is waiting for, as a verb phrase to follow its
+  /// name.
   package func sentence(_ id: ReplicaID) -> String {
     switch viewChangeRecord.progress(of: id, in: world) {
     case .crashed(let since):
@@ -71,7 +72,10 @@ extension ViewChangeFormatter {
     world.misbehaviour(of: id) == nil ? "" : " because it is faulty"
   }
 
-  /// Whose VIEW-CHANGEs it lacks, and where each is, those that will arrive first; of which so many are enough.
+  /// Lists the senders whose VIEW-CHANGE a replica is missing, with each message's status and the
+  /// earliest arrivals first.
+  ///
+  /// `count` is how many more the replica needs.
   private func missing(_ id: ReplicaID, _ count: Int) -> String {
     let lacks = viewChangeRecord.missingViewChanges(id, in: world).map {
       lack -> (due: Instant?, text: String) in
@@ -88,7 +92,7 @@ extension ViewChangeFormatter {
     return (texts.count > count ? "\(count) more, from " : "") + texts.joined(separator: ", ")
   }
 
-  /// Why a VIEW-CHANGE is not there, in a word or two.
+  /// Explains in a few words why a sender's VIEW-CHANGE has not been counted.
   private func whereabouts(of sender: ReplicaID, _ fate: DeliveryStatus?) -> String {
     switch fate?.mark {
     case .held: return "held back"

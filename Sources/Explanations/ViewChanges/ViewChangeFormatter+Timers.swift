@@ -1,16 +1,17 @@
 package import PBFT
 internal import Simulation
 
-/// When the timer of each replica runs out, and what comes then.
+/// Descriptions of each replica's view-change timer and the effect of its expiry.
 extension ViewChangeFormatter {
   func timerDeadline(_ id: ReplicaID) -> Instant? {
     pendingTimers.first { $0.owner == .replica(id) && $0.name == .viewChange && !$0.isTwin }?.due
   }
 
-  /// A replica that has not crashed.
+  /// Returns the replica's state; nil if it has crashed.
   private func running(_ id: ReplicaID) -> Replica? { world.isCrashed(id) ? nil : world.pbft(id) }
 
-  /// When its timer runs out, how long it was set for, and what comes then.
+  /// Describes a replica's view-change timer: its deadline, its duration and the effect of its
+  /// expiry.
   package func timer(_ id: ReplicaID) -> String {
     guard let own = running(id) else { return "" }
     guard let due = timerDeadline(id) else {
@@ -31,35 +32,36 @@ extension ViewChangeFormatter {
       + "with a timeout of \(seconds(own.nextTimeout))"
   }
 
-  /// Whether a command has given it a timeout that the others do not have.
+  /// Returns whether a command has overridden this replica's view-change timeout.
   private func hasOwnTimeout(_ own: Replica) -> Bool {
     own.settings.viewChangeTimeout != world.settings.viewChangeTimeout
   }
 
-  /// `timeout T = 2 s`, and whose T it is where the others have another.
+  /// Formats a replica's base timeout, as in `timeout T = 2 s`, prefixed with "its own" if the
+  /// timeout is overridden.
   private func patience(_ own: Replica) -> String {
     "\(hasOwnTimeout(own) ? "its own " : "")timeout T = \(seconds(own.settings.viewChangeTimeout))"
   }
 
-  /// What its timer runs on: `its timer for alice/1`.
+  /// Names a replica's timer by what it is waiting for, as in `its timer for alice/1`.
   private func purpose(_ own: Replica) -> String {
     if case .runs(.change) = own.timerState { return "its timer for the reconfiguration" }
     guard case .runs(.request(let request)) = own.timerState else { return "its timer" }
-    // Only without timer-stops does it run on after the execution (§4.4).
+    // The timer outlives the request's execution only if the rule `timer-stops` is disabled (§4.4).
     return own.waiting.contains { $0.request == request }
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }
 
   private func whyNoTimer(_ own: Replica) -> String {
     guard case .rests(let rest) = own.timerState else { return "timer off" }
-    // How many it holds has just been said.
+    // The preceding progress sentence already gives the number of VIEW-CHANGEs received.
     if case .fewViewChanges(_, let need) = rest {
       return "timer off until it has \(need.now) VIEW-CHANGEs"
     }
     return "timer off (\(formatter.why(rest)))"
   }
 
-  /// All about its timer, and what waits there.
+  /// Describes a replica's timeout, its back-off and its pending requests.
   package func timerDetails(_ id: ReplicaID) -> [String] {
     guard let own = world.pbft(id) else { return [] }
     let backOff: String =
@@ -78,7 +80,7 @@ extension ViewChangeFormatter {
     return texts
   }
 
-  /// How long it waits after each time-out in a row.
+  /// Lists the first four timeouts of a replica's exponential back-off.
   private func waits(_ own: Replica) -> String {
     (0..<4).map { seconds(own.settings.viewChangeTimeout.doubled($0)) }.joined(separator: ", ")
       + " and so on"

@@ -7,11 +7,12 @@ package struct ViewChangeFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   package let viewChangeRecord: ViewChangeRecord
-  /// Whether a replica has asked for the view; otherwise it is the view that would come next.
+  /// Whether any replica has requested the view; if not, the formatter describes the next possible
+  /// view change.
   package let hasBegun: Bool
   let marks: Symbols
   let pendingTimers: [PendingTimer]
-  /// Those of the view's epoch.
+  /// The settings of the epoch (membership period) that the view belongs to.
   let settings: Settings
 
   /// The symbols that replace words where space is short.
@@ -34,26 +35,28 @@ package struct ViewChangeFormatter: Sendable {
   }
 
   package var view: View { viewChangeRecord.view }
-  /// Those who are to agree on the view.
+  /// The replicas that take part in the view change.
   package var members: [ReplicaID] { settings.members.replicas }
   package var primary: ReplicaID { settings.primary(of: view) }
-  /// What a step takes: the paper's number, and another where a rule is off.
+  /// Returns the number of votes that a protocol step requires, both in the paper and with the
+  /// currently enabled rules.
   package func need(_ step: VoteRequirement.Step) -> VoteRequirement { settings.need(step) }
   package func isOff(_ rule: Rule) -> Bool { world.rulesOff.contains(rule) }
-  /// The view as it is said in a sentence.
+  /// The view's name for use in a sentence, such as `view 1`.
   package var name: String { "view \(view.name)" }
 
   package func names(_ replicas: [ReplicaID]) -> String {
     replicas.map(\.description).joined(separator: " ")
   }
 
-  /// `R1, R2 and R3`.
+  /// Lists replicas, as in `R1, R2 and R3`.
   package func list(_ replicas: [ReplicaID]) -> String { EventFormatter.list(replicas) }
 
-  /// How the primary follows from the view.
+  /// The calculation that selects this view's primary, such as `1 mod 4`.
   package var order: String {
     if view.epoch > 0 {
-      // Who leads is not the one with that number: those who stay come first.
+      // After a reconfiguration, the primary is chosen by position in a list that starts with the
+      // continuing members, not by replica number.
       return "position \(view.place % members.count + 1) in "
         + names(settings.members.leaders)
     }
@@ -61,7 +64,9 @@ package struct ViewChangeFormatter: Sendable {
       ? "\(view.place) mod \(settings.members.cluster.replicaCount)" : "permuted order"
   }
 
-  /// How far the change has come, in a sentence or two; the new primary's count can be left to another line.
+  /// Summarises the progress of the view change in a sentence or two.
+  ///
+  /// If `withPrimary` is false, the new primary's VIEW-CHANGE count is omitted.
   func states(byName: Bool = true, withPrimary: Bool = true) -> String {
     guard hasBegun else {
       return "No view change yet. \(reasonToAsk)"
@@ -103,14 +108,14 @@ package struct ViewChangeFormatter: Sendable {
       return
         "\(told). \(primary) has \(held) of \(newView.now) VIEW-CHANGEs but has sent no NEW-VIEW."
     }
-    // Those who work below the view may still join.
+    // Running replicas in an earlier view may still join.
     let others = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
     let effect =
       others && !isOff(.join) ? ", enough for others to join (\(join))" : ""
     return "\(told)\(effect). \(primary) has \(held) of the \(newView.now) VIEW-CHANGEs it needs."
   }
 
-  /// By name, or where that is too long by number.
+  /// Lists the replicas by name; if `byName` is false, four or more are only counted.
   private func replicaNames(
     _ ids: [ReplicaID], _ byName: Bool, _ names: ([ReplicaID]) -> String
   ) -> String {
@@ -158,7 +163,7 @@ package struct ViewChangeFormatter: Sendable {
       "A backup starts one when a request has waited for the timeout T = \(wait)\(others) (section 4.4)."
   }
 
-  /// `2 s`, `2.50 s`.
+  /// Formats a duration, as in `2 s` or `2.50 s`.
   func seconds(_ duration: Duration) -> String {
     duration.microseconds % 1_000_000 == 0
       ? "\(duration.microseconds / 1_000_000) s"

@@ -5,26 +5,28 @@ package import Simulation
 /// Labels that say which view the correct replicas are in, which view they ask for, and who is
 /// primary.
 package struct ViewLabels: Hashable, Sendable {
-  /// `view 0`; while a higher one is asked for that nobody has entered, `view 0 ► 1`.
+  /// The current view, as in `view 0`, or `view 0 ► 1` while a requested view has not started.
   package let change: String
-  /// `primary R0`, `primary R0 crashed`, or of a view that its primary has not entered, `next primary R1`.
+  /// The primary, as in `primary R0` or `primary R0 crashed`; `next primary R1` if it has not
+  /// entered its view yet.
   package let leader: String
-  /// `v0 R0`, where there is no room for more.
+  /// The view and primary for narrow layouts, as in `v0 R0`.
   package let short: String
-  /// The same to be read aloud.
+  /// The view and primary in words, for reading aloud.
   package let spoken: String
 }
 
 extension World {
-  /// Who leads, and where.
+  /// Returns the labels for the cluster's current view and primary.
   ///
-  /// Replicas may have asked for a view in which none of them works yet: VIEW-CHANGE takes a replica out of its view,
-  /// and only NEW-VIEW into the next (§4.4).
+  /// A requested view may have no active replica yet: a replica leaves its view when it sends
+  /// VIEW-CHANGE, and enters the next only with the NEW-VIEW (§4.4).
   package func viewLabels(arrow: String, namesProtocol: Bool = true) -> ViewLabels {
     guard let known = `protocol` else { return leaderWords }
     let (asked, entered) = highestViews
     let primary = settings.primary(of: asked)
-    // In Multi-Paxos there is no view that all pass through, only the highest ballot that anybody has promised.
+    // Multi-Paxos has no shared views, so its labels show the highest ballot that any replica has
+    // promised.
     let view = known.terms.view
     let whose: String = namesProtocol ? known.terms.qualifier.map { "\($0) " } ?? "" : ""
     if entered == asked {
@@ -49,7 +51,8 @@ extension World {
         + "a change to \(view) \(asked.name) has started, next \(title(primary))")
   }
 
-  /// Of a protocol that may have no views.
+  /// The labels for a custom protocol, which may have no views: the protocol's name and its current
+  /// leaders.
   private var leaderWords: ViewLabels {
     let leaders = runningLeaders
     let words =

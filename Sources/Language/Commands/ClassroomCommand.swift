@@ -2,22 +2,22 @@
 ///
 /// It does not affect the cluster, and no scenario contains it.
 package enum ClassroomCommand: Hashable, Sendable {
-  /// `ask`: a question about this moment.
+  /// `ask`: poses a quiz question about the current step.
   case ask
   /// `answer R2`: an answer to the question on the screen.
   case answer(String)
-  /// `hands 12 3 0 5`: how many have raised their hands for each choice.
+  /// `hands 12 3 0 5`: records how many students raised their hands for each choice.
   case hands([Int])
   /// `hint`: the next hint for the task on the screen.
   case hint
-  /// `solution`: the shortest known way, for those who have found one.
+  /// `solution`: shows the shortest known solution of a task that the student has solved.
   case solution
-  /// `reset`: the exercise again, as if it had never been solved.
+  /// `reset`: restarts the exercise and marks it as unsolved.
   case reset
-  /// `continue`: out of free play, on with the lesson.
+  /// `continue`: leaves free play and resumes the lesson.
   case goOn
 
-  /// The first words of these lines, each with what it does.
+  /// The keyword of each classroom command, with its description.
   package static let words = [
     Completion("ask", "ask a quiz question about the current step"),
     Completion("answer", "answer the question on the screen: answer R2"),
@@ -28,13 +28,13 @@ package enum ClassroomCommand: Hashable, Sendable {
     Completion("continue", "leave free play and continue the lesson"),
   ]
 
-  /// Whether a line is one of these.
+  /// Returns whether a line starts with the keyword of a classroom command.
   package static func isOne(_ line: String) -> Bool {
     let first = line.split(separator: " ").first.map { $0.prefix(10).lowercased() }
     return words.contains { $0.text == first }
   }
 
-  /// Reads such a line.
+  /// Parses a line that starts with the keyword of a classroom command.
   package init(parsing text: String) throws(LanguageError) {
     var parser = try Parser(text, in: Vocabulary())
     if parser.take("hint") {

@@ -13,7 +13,7 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
   /// The same recording as an animated SVG image.
   case animation
 
-  /// The extensions that select it, the usual one first.
+  /// The file extensions that select this format, the usual one first.
   package var extensions: [String] {
     switch self {
     case .svg: ["svg"]
@@ -26,7 +26,8 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it goes through a lesson's stops, whatever their branches; the others show one branch.
+  /// Whether the format follows a lesson's captioned steps across timeline branches; the other
+  /// formats show one branch.
   package var followsLesson: Bool { self == .html || self == .cast || self == .animation }
 
   /// The format that a file's extension selects.
@@ -40,7 +41,7 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     self = format
   }
 
-  /// What to do about a file name that selects no format.
+  /// The advice shown when a file's extension matches no format.
   package static var extensionAdvice: String {
     let all: [String] = allCases.compactMap(\.extensions.first).map { ".\($0)" }
     return "expected a name that ends in \(all.dropLast().joined(separator: ", ")) or "

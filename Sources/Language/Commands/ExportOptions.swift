@@ -2,7 +2,7 @@ package import PBFT
 
 /// The options of `export`, which are the same at the prompt and on the command line.
 package struct ExportOptions: Hashable, Sendable {
-  /// Nil leaves the choice to the file's extension.
+  /// The output format; if nil, the file's extension selects it.
   package var format: ExportFormat?
   package var firstStep: Int?
   package var lastStep: Int?
@@ -79,7 +79,8 @@ extension Parser {
     return options
   }
 
-  /// Passes over the name of an option if it comes next, with or without its dashes.
+  /// Consumes the option's name, with or without dashes, and any `=` after it; returns false if the
+  /// option is not next.
   mutating func take(option name: String) -> Bool {
     guard take("--\(name)") || take(name) else { return false }
     _ = take(sign: "=")

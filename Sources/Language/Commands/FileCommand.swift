@@ -1,25 +1,30 @@
 package import Simulation
 
-/// What is done with files and whole worlds; like a question it stands in no script.
+/// A prompt command that reads or writes a file, or starts a new simulation.
+///
+/// It cannot appear in a scenario.
 package enum FileCommand: Hashable, Sendable {
-  /// `save "FILE"`: the session goes into a file.
+  /// `save "FILE"`: writes the session to a file.
   case save(String)
-  /// `load "FILE"`, `load "FILE" to line 56`: a session comes from a file; of its lines only those before
-  /// that one.
+  /// `load "FILE"`: reads a session from a file.
+  ///
+  /// With `to line 56`, only the lines before line 56 are loaded.
   case load(String, toLine: Int?)
-  /// `export "FILE" --seq 1`: the run goes into a figure, a web page or a recording.
+  /// `export "FILE" --seq 1`: writes the run as a figure, a web page or a recording.
   case export(String, ExportOptions)
-  /// `open "FILE"`, `open 2-primary-crash`: a page or a session, by its file or by the name of a demo.
+  /// `open "FILE"` or `open 2-primary-crash`: opens a scenario or session file, or a built-in demo.
   case open(String)
-  /// `open again`: what is open, from its start.
+  /// `open again`: restarts the current scenario or session.
   case openAgain
-  /// `world n=7 seed=3`: everything starts over in such a world; settings that are not named are as in a file.
+  /// `world n=7 seed=3`: starts a new simulation with these settings and the defaults for all
+  /// others.
   case world(Configuration)
 
-  /// The longest name of a file, in bytes of UTF-8.
+  /// The maximum length of a file path, in bytes of UTF-8.
   package static let longestPath = 4_096
 
-  /// Whether a line is about a file, rather than a command: `load "FILE"`, not `load 300ms`.
+  /// Returns whether a line is a file command; `load "FILE"` is one, but the simulation command
+  /// `load 300ms` is not.
   package static func isFileCommand(_ text: String) -> Bool {
     let line = text.unicodeScalars.drop { $0 == " " }
     let word = line.prefix { $0 != " " && $0 != "\"" }
@@ -31,14 +36,14 @@ package enum FileCommand: Hashable, Sendable {
     }
   }
 
-  /// Reads what is done with a file.
+  /// Parses a file command.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
       try parser.fileCommand()
     }
   }
 
-  /// The line that says this; parsed again, it gives the same.
+  /// The canonical text, which parses back to the same command.
   package var text: String {
     switch self {
     case .save(let path): "save \(quoted(path))"
@@ -73,7 +78,8 @@ extension Parser {
     return .load(path, toLine: try lineNumber())
   }
 
-  /// A name such as `2-primary-crash`, a file in quotation marks, or `again`.
+  /// Parses the argument of `open`: a demo name such as `2-primary-crash`, a quoted file name, or
+  /// `again`.
   private mutating func open() throws(LanguageError) -> FileCommand {
     guard let name = next, name.kind == .word else { return .open(try path()) }
     skip()
@@ -91,7 +97,8 @@ extension Parser {
   private mutating func path() throws(LanguageError) -> String {
     let expected = "a file name in quotation marks"
     guard let token = next, token.kind == .quoted else { throw unexpected(expected) }
-    // As it is written: to a file system, letters that look the same may be different.
+    // The path is not Unicode-normalised, because a file system may distinguish characters that
+    // look the same.
     let path = token.text
     try check(path, longest: FileCommand.longestPath, at: token)
     skip()
@@ -108,7 +115,8 @@ extension Parser {
 }
 
 extension Completer {
-  /// What may follow the name of a file; nil where the line is about something else.
+  /// Returns the completions for the arguments of a file command; nil if the line is not a file
+  /// command.
   func fileCommand(_ first: String, _ rest: [String]) -> [Completion]? {
     let name = Completion("\"", "a file name in quotation marks")
     switch (first, rest.last?.lowercased()) {

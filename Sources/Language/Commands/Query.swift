@@ -1,29 +1,31 @@
 package import PBFT
 package import Simulation
 
-/// A question about a world; it changes nothing, and stands in no script.
+/// A `why` question about the simulation.
+///
+/// It changes nothing and cannot appear in a scenario.
 package enum Query: Hashable, Sendable {
   /// `why`: why each request waits.
   case progress
   /// `why alice`: why this client waits.
   case client(ClientID)
-  /// `why R3 prepared 2`: why a cell of the grid is empty, or why it is not.
+  /// `why R3 prepared 2`: why a replica has or has not reached a phase for a sequence number.
   case cell(ReplicaID, Milestone, SequenceNumber)
 
-  /// Whether a line asks, rather than commands.
+  /// Returns whether a line starts with `why`.
   package static func isQuestion(_ text: String) -> Bool {
     let word = text.unicodeScalars.drop { $0 == " " }.prefix { $0 != " " }
     return String(word.prefix(8)).lowercased() == "why"
   }
 
-  /// Reads a question.
+  /// Parses a `why` query.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
       try parser.query()
     }
   }
 
-  /// The line that asks this; parsed again, it gives the same question.
+  /// The canonical text, which parses back to the same query.
   package var text: String {
     switch self {
     case .progress: "why"
@@ -52,7 +54,7 @@ extension Parser {
     }
   }
 
-  /// A sequence number that there can be.
+  /// Parses a sequence number and rejects zero.
   mutating func place() throws(LanguageError) -> SequenceNumber {
     let token = next
     let n = try sequence()
@@ -62,7 +64,7 @@ extension Parser {
 }
 
 extension Completer {
-  /// What may follow `why`.
+  /// Returns the completions for the arguments of `why`.
   func question(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: principals

@@ -25,17 +25,17 @@ package enum SearchCommand: Hashable, Sendable {
     }
   }
 
-  /// The goal where none is given.
+  /// The goal used if none is given: a violation of agreement.
   package static let fork: Condition = .violated(.agreement)
 
-  /// Reads such a command; nil if the line begins with another word.
+  /// Parses a `search`, `needed` or `retract` command; nil if the line begins with another word.
   package init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     let parser: Parser = try Parser(text, in: vocabulary)
     guard ["search", "needed", "retract"].contains(where: { parser.nextIs($0) }) else { return nil }
     self = try parser.whole { parser throws(LanguageError) in try parser.searchCommand() }
   }
 
-  /// The canonical line.
+  /// The command in its canonical spelling.
   package var text: String {
     switch self {
     case .search(let goal, let options):
@@ -56,7 +56,8 @@ extension Parser {
     }
     if take("needed") { return .needed(isAtEnd ? SearchCommand.fork : try condition()) }
     skip()
-    // A condition can end in an optional word, so it must not see the options.
+    // Hide the options while parsing the condition, which could mistake one for its optional last
+    // word.
     let all: [Token] = tokens
     let end: Int = all.indices.first { Self.startsOption(all[$0...]) } ?? all.count
     tokens = Array(all[..<end])
@@ -84,7 +85,7 @@ extension Parser {
 }
 
 extension Completer {
-  /// What may follow `search`.
+  /// Returns the completions for the arguments of `search`.
   func search(_ rest: [String]) -> [Completion] {
     let options: [Completion] = SearchCommand.Option.allCases.map {
       Completion("--\($0)", $0.explanation)

@@ -2,7 +2,9 @@ internal import PBFT
 internal import Simulation
 
 extension Completer {
-  /// What may follow in a condition; `within` ends one behind `run until`.
+  /// Returns the completions for a partly typed condition.
+  ///
+  /// `isRun` means that it follows `run until`, where `within` may end it.
   func condition(_ words: [String], isRun: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durations }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
@@ -84,7 +86,8 @@ extension Completer {
     ]
   }
 
-  /// What may follow the words of a plain sentence, the replica left out.
+  /// Returns the completions for a simple condition, given its words without any leading replica
+  /// name.
   private func predicate(
     _ clause: [String], ofReplica: Bool, _ more: [Completion]
   ) -> [Completion] {
@@ -133,7 +136,7 @@ extension Completer {
     default: return []
     }
   }
-  /// What may follow `sent`.
+  /// Returns the completions for the arguments of a `sent` condition.
   private func sent(_ rest: [String], ofOne: Bool, _ more: [Completion]) -> [Completion] {
     var rest = rest[...]
     guard rest.popFirst() != nil else { return kinds }

@@ -2,7 +2,8 @@ internal import PBFT
 internal import Simulation
 
 extension Completer {
-  /// `misbehave R0 withhold COMMIT to R1,R2 n 1..3 v 0`.
+  /// Returns the completions for a command such as `misbehave R0 withhold COMMIT to R1,R2 n 1..3 v
+  /// 0`.
   func faultSpecification(_ rest: [String]) -> [Completion] {
     guard let who = rest.first else { return principals }
     if clients.contains(where: { $0.text == who.lowercased() }) { return clientFault(rest) }
@@ -41,7 +42,7 @@ extension Completer {
     }
   }
 
-  /// The list typed so far, such as `R1,`, with each name that it does not have yet.
+  /// Completes a partly typed list, such as `R1,`, with each name that it does not contain yet.
   func list(of names: [Completion]) -> [Completion] {
     guard let end = partial.lastIndex(of: ",") else { return names }
     let before = String(partial[...end])
@@ -50,7 +51,7 @@ extension Completer {
       .map { Completion(before + $0.text, $0.explanation) }
   }
 
-  /// What may follow of `to R1,R2 n 1..3 v 0`.
+  /// Returns the completions for the clauses that limit a fault, as in `to R1,R2 n 1..3 v 0`.
   private func target(after words: [String]) -> [Completion] {
     switch words.last {
     case "to": return list(of: principals)

@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// What travels on links, one message of it, and what is made of it.
+/// Completions for traffic patterns, single messages and message alterations.
 extension Completer {
-  /// Shares of what is sent.
+  /// Example percentages of a link's messages.
   var shares: [Completion] {
     ["10%", "50%", "100%"].map { Completion($0, "a percentage of the messages") }
   }
@@ -12,7 +12,8 @@ extension Completer {
     Message.Kind(rawValue: word.uppercased()) != nil
   }
 
-  /// `COMMIT R1>R2 v0 n1..3`, and what may stand behind it.
+  /// Returns the completions for a traffic pattern such as `COMMIT R1>R2 v0 n1..3`, plus
+  /// `continuations` once the pattern is complete.
   func traffic(_ rest: [String], _ more: [Completion] = []) -> [Completion] {
     var rest = rest[...]
     let hasKind = rest.first.map(Self.isKind) ?? false
@@ -21,7 +22,8 @@ extension Completer {
     return filters(&rest) + (rest.isEmpty ? more : [])
   }
 
-  /// `v0` and `n1`, as far as they are not there yet; takes off those that are.
+  /// Removes leading view and sequence filters (`v0`, `n1`) from `rest`, and offers the unused
+  /// filters if no words remain.
   func filters(_ rest: inout ArraySlice<String>) -> [Completion] {
     var filters = [
       Completion("v0", "a view, or a range of views: v0..2"),
@@ -36,7 +38,9 @@ extension Completer {
     return rest.isEmpty ? filters : []
   }
 
-  /// A message on its way: by its number, or word by word what it is; `others` are possible too behind that.
+  /// Returns the completions that select a message in flight, by number or by description.
+  ///
+  /// `others` supplies the command's alternative completions after the first word.
   func message(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
     let ifAny = Completion("if", "if any: do nothing if no message matches")
     if rest.last?.lowercased() == "if" {
@@ -53,7 +57,7 @@ extension Completer {
     return plain + known.filter { !plain.contains($0) }
   }
 
-  /// One message, or `each` and a description of several.
+  /// Returns the completions that select one message, or several with `each`.
   func copies(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
     guard rest.first?.lowercased() == "each" else {
       let each: Completion = Completion("each", "every matching copy in flight: each NEW-VIEW")
@@ -63,7 +67,7 @@ extension Completer {
     return Self.isKind(rest[1]) ? message(Array(rest.dropFirst())) : []
   }
 
-  /// A message, and what is done to it.
+  /// Returns the completions that select a message and then an alteration to it.
   func alteration(_ rest: [String]) -> [Completion] {
     let words = Alteration.words.map { $0.lowercased() }
     guard let index = rest.firstIndex(where: { words.contains($0.lowercased()) }) else {
@@ -82,7 +86,7 @@ extension Completer {
     }
   }
 
-  /// The elements of C, P, V or O.
+  /// Returns the completions that select an entry of the set C, P, V or O of a view change.
   func entries(of set: ViewChangeSet) -> [Completion] {
     set.isNumbered ? [Completion("1", "the entry for this sequence number")] : replicas
   }
