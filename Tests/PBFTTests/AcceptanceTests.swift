@@ -2,9 +2,9 @@ import Testing
 
 @testable import PBFT
 
-@Suite struct `Every condition of acceptance (§4.1 to §4.4)` {
+@Suite struct `Conditions for accepting a message (§4.1 to §4.4)` {
   @Test(arguments: RejectedMessageCase.all)
-  func `refuses with its rule and its values, and changes nothing`(refused: RejectedMessageCase) {
+  func `a rejected message reports its rule and values and leaves the replica unchanged`(refused: RejectedMessageCase) {
     var replica = RejectedMessageCase.fixture.replica(1)
     for message in refused.before { replica.take(message) }
     let before = replica
@@ -12,7 +12,8 @@ import Testing
     let effects = replica.step(.receive(refused.message, link: refused.message.author))
 
     #expect(effects == [.observed(.judged(refused.finding))])
-    // But that one other is ahead: with f + 1 of them it would know that it is left behind.
+    // The only permitted change is the record of senders that are ahead of the window. With f + 1
+    // such senders, the replica knows that it has fallen behind.
     replica.epochState.aheadOfWindow = before.epochState.aheadOfWindow
     #expect(replica == before)
   }
@@ -29,7 +30,7 @@ import Testing
     #expect(replica == before)
   }
 
-  @Test func `a body that comes while the view changes brings no vote`() {
+  @Test func `a request batch that arrives during a view change triggers no vote`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     replica.take(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
@@ -49,7 +50,7 @@ import Testing
     #expect(replica.log[SequenceNumber(1)]?.batch == fixture.a)
   }
 
-  @Test func `a bare digest is voted for when its requests have come`() {
+  @Test func `a backup sends PREPARE only once it has the requests for the digest`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     let bare = replica.step(
@@ -64,7 +65,7 @@ import Testing
     #expect(whole.contains(.broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
   }
 
-  @Test func `a missing body is asked of all who voted for it`() {
+  @Test func `a missing batch is fetched from every replica that voted for it`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
     replica.take(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))

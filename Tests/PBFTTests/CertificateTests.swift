@@ -95,7 +95,7 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
   let fixture = ReplicaFixture()
 
   @Test(arguments: InvalidCertificateCase.all)
-  func `with one thing wrong are refused and change nothing`(corruption: InvalidCertificateCase) {
+  func `a VIEW-CHANGE with a defective certificate is rejected and changes no state`(corruption: InvalidCertificateCase) {
     var replica = fixture.replica(1)
     let before = replica
 
@@ -106,7 +106,7 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
     #expect(replica == before)
   }
 
-  @Test func `that are right count`() {
+  @Test func `a VIEW-CHANGE with valid certificates is counted`() {
     var replica = fixture.replica(1)
     let whole = fixture.viewChange(
       2, from: 2,

@@ -2,15 +2,18 @@ import Testing
 
 @testable import PBFT
 
-/// What a new view takes over where VIEW-CHANGEs prove nothing: each row is a schedule in which one condition less lets
-/// replicas execute different requests.
-@Suite struct `Claims are weighed against each other` {
+/// Tests what a new view re-proposes when VIEW-CHANGE messages carry unproven claims instead of
+/// certificates.
+///
+/// The cases are schedules in which dropping one selection condition would let replicas execute
+/// different requests.
+@Suite struct `New-view selection from unproven VIEW-CHANGE claims` {
   private static let (a, b) = (Digest(of: [1]), Digest(of: [2]))
   private static let (start, state) = (Digest(of: [3]), Digest(of: [4]))
   private static var null: Digest { Batch.null.digest }
 
-  /// One replica's claims about n = 1: its checkpoints by number, what prepared there in which view, and what was
-  /// pre-prepared.
+  /// Returns one replica's claims: its checkpoints, and the (digest, view) pairs that it prepared
+  /// and pre-prepared at sequence number 1.
   private static func claims(
     stable low: Int = 0, checkpoints: [Int] = [0], prepared: (Digest, Int)? = nil,
     prePrepared: [(Digest, Int)] = []
@@ -25,7 +28,8 @@ import Testing
       prePrepared: (prePrepared.isEmpty ? prepared.map { [$0] } ?? [] : prePrepared).map(entry))
   }
 
-  /// `1:A`, `2 of 3 for 1`.
+  /// Runs the new-view selection and describes the outcome: `from 0: 1:A` if decided, or `2 of 3
+  /// for n1` if still waiting.
   private func choice(_ claims: [Claims], of n: Int = 4) -> String {
     let fixture = ReplicaFixture()
     let founders = (0..<n).map { ReplicaID($0) }
@@ -45,13 +49,14 @@ import Testing
     }
   }
 
-  @Test func `nobody claims anything: nothing is taken over`() {
+  @Test func `nothing is re-proposed when no replica claims a prepared request`() {
     #expect(choice([Self.claims(), Self.claims(), Self.claims()]) == "from 0: ")
     #expect(choice([Self.claims(), Self.claims()]) == "2 of 3 for a checkpoint")
   }
 
-  @Test func `who has the number behind its checkpoint does not say that nothing prepared there`() {
-    // n = 7, R0 and R1 lie: A was executed at R2, R3 and R4, and its checkpoint is stable at R2 only.
+  @Test func `a replica checkpointed past a slot is no witness that nothing prepared there`() {
+    // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
+    // after A is stable only at R2.
     let executed = Self.claims(checkpoints: [0, 1], prepared: (Self.a, 0))
     let behind = Self.claims(stable: 1, checkpoints: [1])
     let members = [Self.claims(), Self.claims(), behind, executed, Self.claims(), Self.claims()]
@@ -59,14 +64,14 @@ import Testing
     #expect(choice(members + [executed], of: 7) == "from 1: ")
   }
 
-  @Test func `a liar alone is not believed to have prepared something later`() {
+  @Test func `one Byzantine claim to have prepared in a later view is not selected`() {
     let honest = Self.claims(prepared: (Self.a, 0))
     let liar = Self.claims(prepared: (Self.b, 1))
     #expect(choice([honest, liar, honest]) == "0 of 3 for n1")
     #expect(choice([honest, liar, honest, honest]) == "from 0: 1:A")
   }
 
-  @Test func `of two digests in one view none is taken that another may have won against`() {
+  @Test func `of two digests claimed in one view, neither is selected without a quorum`() {
     let liar = Self.claims(prepared: (Self.b, 0))
     let prepared = Self.claims(prepared: (Self.a, 0))
     let deceived = Self.claims(prePrepared: [(Self.b, 0)])
@@ -74,13 +79,13 @@ import Testing
     #expect(choice([liar, prepared, deceived, prepared]) == "from 0: 1:A")
   }
 
-  @Test func `a null request that prepared is kept like any other`() {
+  @Test func `a prepared null request is re-proposed like any other request`() {
     let prepared = Self.claims(prepared: (Self.null, 0))
     #expect(choice([prepared, prepared, prepared]) == "from 0: 1:null")
   }
 
-  @Test func `what was pre-prepared is remembered for each digest`() {
-    // A prepared at R3 alone; view 1 pre-prepared B, and nothing came of it.
+  @Test func `a pre-prepare claim from an earlier view still supports its digest`() {
+    // Request A prepared only at R3. View 1 then pre-prepared request B, which never prepared.
     let both = Self.claims(prePrepared: [(Self.a, 0), (Self.b, 1)])
     let holder = Self.claims(prepared: (Self.a, 0), prePrepared: [(Self.a, 0), (Self.b, 1)])
     #expect(choice([both, both, holder]) == "from 0: 1:A")
@@ -88,7 +93,7 @@ import Testing
     #expect(choice([last, last, holder]) == "2 of 3 for n1")
   }
 
-  @Test func `where messages are signed, a claim without a proof counts for nothing`() {
+  @Test func `with signed messages, a VIEW-CHANGE with unproven claims is rejected`() {
     let fixture = ReplicaFixture()
     var replica = fixture.replica(1)
     let claim = ViewChange(

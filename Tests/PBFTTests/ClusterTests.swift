@@ -6,14 +6,15 @@ import Testing
     (4, 1, 3, 2), (5, 1, 4, 2), (6, 1, 4, 2), (7, 2, 5, 3), (8, 2, 6, 3), (9, 2, 6, 3),
     (10, 3, 7, 4), (13, 4, 9, 5), (16, 5, 11, 6),
   ])
-  func `of 4 to 16 replicas`(n: Int, f: Int, quorum: Int, weak: Int) throws {
+  func `quorum sizes are correct for 4 to 16 replicas`(n: Int, f: Int, quorum: Int, weak: Int) throws {
     let cluster = try #require(Cluster(replicaCount: n))
 
     #expect(cluster.faultsTolerated == f)
     #expect(cluster.quorum == quorum)
     #expect(cluster.prepares == quorum - 1)
     #expect(cluster.weak == weak)
-    // Two quorums share a correct replica; a quorum of correct replicas exists; a weak one holds a correct one.
+    // Any two quorums share a correct replica, the correct replicas form a quorum, and a weak
+    // quorum includes a correct replica.
     #expect(2 * cluster.quorum - n > f)
     #expect(n - f >= cluster.quorum)
     #expect(cluster.weak > f)
@@ -21,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: [-1, 0, 1, 3, 17, 256])
-  func `of no other number of replicas`(n: Int) {
+  func `a cluster of fewer than 4 or more than 16 replicas is rejected`(n: Int) {
     #expect(Cluster(replicaCount: n) == nil)
   }
 

@@ -2,13 +2,14 @@ import Testing
 
 @testable import PBFT
 
-/// A state may name other members than those who began: replicas go by it.
-@Suite struct `The members are a part of the state` {
+/// The replicated state may name a membership other than the initial one, and replicas must then
+/// use that membership.
+@Suite struct `Membership as part of the replicated state` {
   private static let fixture = ReplicaFixture()
   /// The first view of epoch 1.
   private static let view = View(0, in: 1).number
 
-  /// From n = 5 on there are five members, and R3 leads them first.
+  /// A state with five members from sequence number 5 on, whose first primary is R3.
   private static var state: Snapshot {
     var state = Snapshot()
     state.epochs = [
@@ -18,7 +19,8 @@ import Testing
     return state
   }
 
-  /// Signed for the epoch that decides on n, unless another is named.
+  /// Returns a CHECKPOINT signed for `epoch`, which defaults to the epoch that contains sequence
+  /// number `n`.
   private static func checkpoint(
     _ n: Int, _ digest: Digest, from replica: Int, in epoch: Int? = nil
   ) -> Checkpoint {
@@ -33,7 +35,7 @@ import Testing
       checkpoints: replicas.map { checkpoint(n, state.digest, from: $0) })
   }
 
-  /// R1, started from a disk that holds the state after n = 4.
+  /// Returns R1, restored from a disk that holds the state after sequence number 4.
   private static func replica() -> Replica {
     var disk = StableStorage()
     disk.write(.checkpoint(fixture.checkpoint(4, state.digest, from: 1), state))
@@ -42,7 +44,7 @@ import Testing
       restoring: disk, as: ReplicaID(1), settings: fixture.settings, signer: fixture.key(1))
   }
 
-  @Test func `who is a member is told by the digest, whoever leads`() {
+  @Test func `the state digest changes when R0 is appended to the membership`() {
     func digest(_ members: [Int]) -> Digest {
       var state = Snapshot()
       state.epochs = [
@@ -50,33 +52,33 @@ import Testing
       ]
       return state.digest
     }
-    // R0 at the end is four zeros more in the order.
+    // Appending R0 adds only four zero bits to the packed order of primaries.
     #expect(digest([1, 2, 3, 4]) != digest([1, 2, 3, 4, 0]))
   }
 
-  @Test func `it has another digest, and the founders' is what it was`() {
+  @Test func `a new epoch changes the state digest, and a fresh replica has the initial members`() {
     #expect(Self.state.digest != Snapshot().digest)
     let founded = Self.fixture.replica(1)
     #expect(founded.members(at: SequenceNumber(9)) == Self.fixture.settings.founders)
   }
 
-  @Test func `who starts from it follows its primary and counts its quorum`() {
+  @Test func `a restored replica uses the primary and quorum of its stored membership`() {
     var replica = Self.replica()
     #expect(replica.primary == ReplicaID(3))
     #expect(replica.needs.quorum == 4 && replica.needs.prepares == 3)
-    // R4 is a stranger to the founders.
+    // R4 is not in the initial membership.
     let vote = Message.prepare(Self.fixture.prepare(Self.view, 5, Self.fixture.a.digest, from: 4))
     #expect(replica.take(vote)?.verdict != .refused)
     var founded = Self.fixture.replica(1)
     #expect(founded.take(vote)?.rule == .knownSender)
-    // What the laboratory changes does not bring the founders back.
+    // Changing the settings during a run does not restore the initial membership.
     var settings = Self.fixture.settings
     settings.rulesOff = [.join]
     replica.use(settings)
     #expect(replica.primary == ReplicaID(3) && replica.needs.quorum == 4)
   }
 
-  @Test func `who has left has a say about the numbers that it decided on, and no other`() {
+  @Test func `a CHECKPOINT counts only if its sender is a member at that sequence number`() {
     var replica = Self.replica()
     func rule(_ message: Message) -> Rule? { replica.take(message)?.rule }
     let digest = Self.fixture.a.digest
@@ -85,7 +87,7 @@ import Testing
     #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 4))) == .checkpointCounts)
   }
 
-  @Test func `a CHECKPOINT counts only under the key of the epoch that decides on its number`() {
+  @Test func `a CHECKPOINT counts only if signed for the epoch of its sequence number`() {
     var replica = Self.replica()
     #expect(
       replica.take(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
@@ -100,7 +102,7 @@ import Testing
     }
   }
 
-  @Test func `a certificate is counted by those who decided on its number`() {
+  @Test func `a checkpoint certificate needs a quorum of the members at its sequence number`() {
     let replica = Self.replica()
     func refusal(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule

@@ -8,20 +8,20 @@ import Testing
     return fingerprint.bits
   }
 
-  @Test func `are the same in every process and on every machine`() {
+  @Test func `fingerprints are the same in every process and on every machine`() {
     #expect(Fingerprint().bits == expected[0])
     #expect(bits(0) == expected[1])
     #expect(bits(-1, true, "alice", [1, 2], Int?.none) == expected[2])
     #expect(bits("a longer text than one word", View(3), Digest(of: [1, 2, 3])) == expected[3])
   }
 
-  /// Recorded once; nothing that the protocol does can change them.
+  /// Recorded fingerprints, which do not depend on the protocol's behaviour.
   private let expected: [UInt64] = [
     7_960_286_522_194_355_700, 12_029_595_529_454_348_935, 13_544_717_955_188_535_295,
     8_737_331_026_246_616_903,
   ]
 
-  @Test func `take a text byte by byte, whatever its length`() {
+  @Test func `a string of any length is fingerprinted as its length followed by its bytes`() {
     for count in 0...40 {
       let text = String((0..<count).map { Character(Unicode.Scalar(UInt8($0 * 7 % 96 + 32))) })
       var expected = Fingerprint()
@@ -35,8 +35,8 @@ import Testing
     }
   }
 
-  @Test func `tell parts, their order and their ends apart`() {
-    // Values of the same types, as they stand at the same place.
+  @Test func `fingerprints distinguish values, their order and the boundaries between them`() {
+    // Each group uses the same types, like the possible values of a single field.
     let groups = [
       [bits(), bits(0), bits(0, 0), bits(1), bits(-1), bits(0, 1), bits(1, 0), bits(Int.max)],
       ["", "\0", "\0\0", "a", "12345678", "12345678\0", "123456789"].map { bits($0) },
@@ -50,7 +50,7 @@ import Testing
     #expect(seen.count == 90_000)
   }
 
-  @Test func `every bit of every word changes about half of them`() {
+  @Test func `flipping any input bit changes about half of the fingerprint's bits`() {
     let start = bits(1, 2, 3)
     for place in 0..<3 {
       for bit in 0..<64 {
@@ -62,9 +62,9 @@ import Testing
     }
   }
 
-  // MARK: What counts of a message, and of a replica
+  // MARK: Fingerprints of messages and replicas
 
-  @Test func `whose key signed a message counts, and how it was signed does not`() {
+  @Test func `a message fingerprint depends on the signer but not on the signature scheme`() {
     let fixture = ReplicaFixture()
     var real = ReplicaFixture()
     real.scheme = .ed25519
@@ -79,7 +79,7 @@ import Testing
     #expect(bits(prepares[0]) == bits(real.prepare(0, 1, digest, from: 1)))
     #expect(bits(real.prepare(0, 1, digest, from: 1, by: .broken)) == bits(prepares[3]))
 
-    // A batch is the same requests, and the same verdicts on them.
+    // A batch's fingerprint covers both its requests and the validity of their signatures.
     let forged = Batch([fixture.request(0, by: fixture.key(ofClient: 1))])
     #expect(forged.digest == fixture.a.digest && bits(forged) != bits(fixture.a))
   }

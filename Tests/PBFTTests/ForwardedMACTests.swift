@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct `A message with MACs that another replica forwards` {
   @Test(arguments: [(2, true, true), (3, true, false), (3, false, true)])
-  func `counts only if own-words is disabled`(_ link: Int, _ isOn: Bool, _ counts: Bool) throws {
+  func `a forwarded PREPARE counts only if the rule against forwarded MACs is off`(_ link: Int, _ isOn: Bool, _ counts: Bool) throws {
     var fixture = ReplicaFixture()
     fixture.settings.usesMACs = true
     if !isOn { fixture.settings.rulesOff.insert(.ownWords) }

@@ -4,7 +4,8 @@ import Testing
 @testable import PBFT
 
 @Suite struct `The log` {
-  /// Mostly close to the watermarks, as honest numbers are; sometimes what only a liar names.
+  /// Returns a random sequence number: usually near the watermarks, and sometimes an extreme value
+  /// that only a Byzantine replica would send.
   private func number(near low: Int, _ chance: inout SplitMix64) -> SequenceNumber {
     let far = [Int.min, -1, 0, 1, Int.max - 1, Int.max]
     return SequenceNumber(
@@ -14,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
-  func `finds every number that it has heard of, and no other, in any order`(_ seed: UInt64) {
+  func `the log finds exactly the slots that were added, in any insertion order`(_ seed: UInt64) {
     var chance = SplitMix64(seed)
     var log = Log(window: 10)
     var known: Set<SequenceNumber> = []

@@ -2,8 +2,8 @@ import Testing
 
 @testable import PBFT
 
-/// A test case: a message that one rule must keep from having any effect at replica 1, after the
-/// messages in `before`.
+/// A test case: a message that one rule must keep from having any effect at replica 1, after that
+/// replica has received `priorMessages`.
 struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   let what: String
   var before: [Message] = []
@@ -16,7 +16,8 @@ struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   static let b = fixture.b
 
   static let proposed = Message.prePrepare(fixture.prePrepare(0, 1, a.digest), a)
-  /// Two VIEW-CHANGEs of others: it joins them, and works in no view.
+  /// Two VIEW-CHANGE messages for view 2, which make the replica join the view change and leave
+  /// view 0.
   static let leaving = [2, 3].map { Message.viewChange(fixture.viewChange(2, from: $0)) }
   static let entering = Message.newView(
     fixture.newView(2, [0, 2, 3].map { fixture.viewChange(2, from: $0) }))

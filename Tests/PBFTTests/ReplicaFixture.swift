@@ -23,7 +23,9 @@ struct ReplicaFixture {
       client: ClientID(client), by: signer ?? key(ofClient: client))
   }
 
-  /// The batches A, B and D of the fault table: one request of each client.
+  /// Batch A, which holds one request of client 0.
+  ///
+  /// Batches B and D hold one request of clients 1 and 2.
   var a: Batch { Batch([request(0)]) }
   var b: Batch { Batch([request(1)]) }
   var d: Batch { Batch([request(2)]) }
@@ -94,7 +96,7 @@ struct ReplicaFixture {
 }
 
 extension Replica {
-  /// Takes a message from its author and says what it made of it.
+  /// Delivers a message from its author and returns the result of the replica's rule check.
   @discardableResult
   mutating func take(_ message: Message) -> RuleResult? {
     guard

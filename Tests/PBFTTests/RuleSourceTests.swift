@@ -1,7 +1,7 @@
 import PBFT
 import Testing
 
-@Suite struct `The sources of the rules` {
+@Suite struct `Paper citations of the rules` {
   @Test func `each rule from the 2002 paper names its section`() {
     let expected: [Rule: String] = [
       .requestVouched: "TOCS 4.3", .ownCheckpoint: "TOCS 4.4", .checkpointVouched: "TOCS 4.4",

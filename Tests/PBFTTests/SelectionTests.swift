@@ -1,7 +1,7 @@
 import PBFT
 import Testing
 
-@Suite struct `What a new view takes over: O (§4.4)` {
+@Suite struct `Computing the set O of a NEW-VIEW (§4.4)` {
   let fixture = ReplicaFixture()
 
   private func rows(_ viewChanges: [ViewChange]) -> [String] {
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `one proof is enough for A`() {
+  @Test func `a request with a prepared certificate in some VIEW-CHANGEs is re-proposed`() {
     let proof = fixture.proof(0, 1, fixture.a, from: [1, 2])
     let v = [
       fixture.viewChange(1, from: 1, [proof]), fixture.viewChange(1, from: 2, [proof]),
@@ -30,14 +30,14 @@ import Testing
     #expect(rows(v.reversed()) == rows(v))
   }
 
-  @Test func `nothing prepared, nothing taken over`() {
+  @Test func `the set O is empty when no request has prepared`() {
     let selection = Selection(
       from: [1, 2, 3].map { fixture.viewChange(1, from: $0) }, rulesOff: [])
     #expect(selection.rows.isEmpty)
     #expect(selection.minS == .zero && selection.maxS == .zero)
   }
 
-  @Test func `the gap between two proofs is null`() {
+  @Test func `a gap between two prepared sequence numbers is filled with a null request`() {
     let proofs = [
       fixture.proof(0, 1, fixture.a, from: [1, 2]), fixture.proof(0, 3, fixture.d, from: [2, 3]),
     ]
@@ -46,7 +46,7 @@ import Testing
     #expect(rows(v) == ["1:A v0 R1", "2:null no proof", "3:D v0 R1"])
   }
 
-  @Test func `the proof of the highest view wins, whoever holds it and in whatever order`() {
+  @Test func `the certificate from the highest view wins, regardless of message order`() {
     let v = [
       fixture.viewChange(3, from: 1, [fixture.proof(0, 1, fixture.a, from: [1, 2])]),
       fixture.viewChange(3, from: 2, [fixture.proof(2, 1, fixture.b, from: [0, 1])]),
@@ -56,7 +56,7 @@ import Testing
     #expect(rows(v.reversed()) == ["1:B v2 R2"])
   }
 
-  @Test func `what lies at or below the latest stable checkpoint is left out`() {
+  @Test func `sequence numbers up to the latest stable checkpoint are not re-proposed`() {
     let proofs = (1...3).map { fixture.proof(0, $0, fixture.a, from: [1, 2]) }
     let v = [
       fixture.viewChange(1, from: 1, proofs),

@@ -3,7 +3,7 @@ import Testing
 @testable import PBFT
 
 @Suite struct `The replicated service` {
-  @Test func `answers as its operations say`() {
+  @Test func `get, put, add, append and delete return the expected results`() {
     var store = KeyValueStore()
     #expect(store.execute(.get(key: "x")) == "nil")
     #expect(store.execute(.put(key: "x", value: "1")) == "nil")
@@ -18,7 +18,7 @@ import Testing
     #expect(store["x"] == nil && store["new"] == "-1")
   }
 
-  @Test func `an append shows the order of execution`() {
+  @Test func `the result of two appends depends on their execution order`() {
     var one = KeyValueStore()
     var other = KeyValueStore()
     for value in ["a", "b"] { _ = one.execute(.append(key: "x", value: value)) }
@@ -26,7 +26,7 @@ import Testing
     #expect(one["x"] == "ab" && other["x"] == "ba" && one != other)
   }
 
-  @Test func `a sum too large begins again at 0, and a text too long keeps its end`() {
+  @Test func `an overflowing sum resets to 0, and an overlong value keeps its suffix`() {
     var store = KeyValueStore()
     _ = store.execute(.put(key: "n", value: String(Int.max)))
     #expect(store.execute(.add(key: "n", amount: 1)) == "0")
@@ -35,7 +35,7 @@ import Testing
     #expect(store["t"]?.hasSuffix("abcde") == true)
   }
 
-  @Test func `equal states have equal digests, however they came about`() {
+  @Test func `equal states have equal digests, regardless of the operations that built them`() {
     var one = Snapshot()
     var other = Snapshot()
     for key in ["a", "b", "c"] { _ = one.store.execute(.put(key: key, value: key)) }
@@ -53,9 +53,9 @@ import Testing
   }
 }
 
-@Suite struct `Canonical bytes` {
+@Suite struct `Canonical encoding` {
   @Test
-  func `numbers are eight bytes, the first the most significant; texts start with their length`() {
+  func `integers encode as eight big-endian bytes, and strings have a length prefix`() {
     var encoder = Encoder(tag: "T")
     encoder.append(258)
     encoder.append(-1)
@@ -66,7 +66,7 @@ import Testing
     #expect(encoder.bytes == one + number + Array(repeating: 255, count: 8) + text)
   }
 
-  @Test func `no two ways to cut a text have the same bytes`() {
+  @Test func `different splits of the same text encode to different bytes`() {
     func bytes(_ parts: [String]) -> [UInt8] {
       var encoder = Encoder(tag: "")
       for part in parts { encoder.append(part) }
@@ -76,14 +76,14 @@ import Testing
     #expect(bytes(["abc"]) != bytes(["abc", ""]))
   }
 
-  @Test func `SHA-256 of nothing is what everybody says it is`() {
+  @Test func `the digest of empty input matches the standard SHA-256 value`() {
     #expect(
       Digest(of: []).description
         == "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")
     #expect(Digest(of: []).bytes.count == 32)
   }
 
-  @Test func `the digest of a batch tells its requests and their order`() {
+  @Test func `the digest of a batch depends on its requests and their order`() {
     let fixture = ReplicaFixture()
     let (one, other) = (fixture.request(0), fixture.request(1))
     #expect(Batch([one, other]).digest != Batch([other, one]).digest)

@@ -11,14 +11,14 @@ import Testing
     .vote(tag, View(view), SequenceNumber(n), digest, ReplicaID(replica))
   }
 
-  @Test func `verify under the key and over the content they were made with`() throws {
+  @Test func `a signature verifies with the key and content that produced it`() throws {
     let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     #expect(bytes.count == 64)
     #expect(fixture.key(1).verifies(bytes, over: content("PREPARE")))
     #expect(fixture.prepare(0, 1, digest, from: 1).isOfAuthor)
   }
 
-  @Test func `verify under no other key`() throws {
+  @Test func `a signature does not verify with a different key`() throws {
     let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     for other in [0, 2, 3] {
       #expect(!fixture.key(other).verifies(bytes, over: content("PREPARE")))
@@ -28,7 +28,7 @@ import Testing
         .verifies(bytes, over: content("PREPARE")))
   }
 
-  @Test func `verify over no other content`() throws {
+  @Test func `a signature does not verify over different content`() throws {
     let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     for other in [
       content("PREPARE", 1), content("PREPARE", 0, 2), content("PREPARE", 0, 1, 2),
@@ -38,7 +38,7 @@ import Testing
     }
   }
 
-  @Test func `a PREPARE is no COMMIT, and no PRE-PREPARE`() throws {
+  @Test func `a signature for one message type does not verify for another type`() throws {
     let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     for tag in ["COMMIT", "PRE-PREPARE", "CHECKPOINT"] {
       #expect(!fixture.key(1).verifies(bytes, over: content(tag)))
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: Scheme.allCases)
-  func `a message in another's name is not authentic`(scheme: Scheme) {
+  func `a message signed with another participant's key is not authentic`(scheme: Scheme) {
     let fixture = ReplicaFixture(scheme: scheme)
     #expect(!fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)).isOfAuthor)
     #expect(!fixture.request(0, by: fixture.key(0)).isOfAuthor)
@@ -57,14 +57,14 @@ import Testing
     #expect(fixture.viewChange(1, from: 1).isOfAuthor)
   }
 
-  @Test func `both schemes say the same messages`() {
+  @Test func `the ideal and Ed25519 signature schemes produce equal messages`() {
     let ideal = ReplicaFixture(scheme: .ideal)
     #expect(ideal.prepare(0, 1, digest, from: 1) == fixture.prepare(0, 1, digest, from: 1))
     #expect(ideal.request(0) == fixture.request(0))
     #expect(ideal.viewChange(1, from: 1).digest == fixture.viewChange(1, from: 1).digest)
   }
 
-  @Test func `what is made for each receiver apart may convince only some`() {
+  @Test func `an authenticator can be valid for some recipients and invalid for others`() {
     let fixture = ReplicaFixture()
     let key = fixture.key(0).failing(for: ReplicaSet([ReplicaID(2), ReplicaID(15)]))
     let proposal = Message.prePrepare(

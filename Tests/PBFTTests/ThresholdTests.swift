@@ -1,8 +1,8 @@
 import PBFT
 import Testing
 
-@Suite struct `Taking rules away` {
-  @Test func `every rule has a page and a name of its own`() {
+@Suite struct `Disabling rules` {
+  @Test func `every rule has a title, a description and a unique name`() {
     var names: [String] = []
     for rule in Rule.allCases {
       #expect(!rule.title.isEmpty && rule.sentence.hasSuffix("."))
@@ -12,7 +12,7 @@ import Testing
     #expect(Set(names).count == Rule.allCases.count)
   }
 
-  @Test func `what cannot be off says why`() {
+  @Test func `only the expected PBFT rules give a reason why they cannot be disabled`() {
     let firm = Rule.allCases.filter { $0.isOf(.pbft) && $0.cannotBeOff != nil }
     #expect(
       firm == [
@@ -22,7 +22,7 @@ import Testing
       ])
   }
 
-  @Test func `the numbers of votes follow from the rules`() {
+  @Test func `vote thresholds depend on which rules are disabled`() {
     func needs(_ off: RuleSet, _ cluster: Cluster = .four) -> [Int] {
       let needs = Settings(cluster: cluster, rulesOff: off).needs
       return [
@@ -48,13 +48,13 @@ import Testing
     #expect(settings == Settings())
   }
 
-  @Test func `three replicas need the rule to be off`() {
+  @Test func `a three-replica cluster is valid only with the cluster-size rule disabled`() {
     #expect(Settings(cluster: .three).problem != nil)
     #expect(Settings(cluster: .three, rulesOff: [.clusterSize]).problem == nil)
   }
 
   @Test(arguments: 0..<20)
-  func `shuffled primaries are a permutation, and every view has one`(seed: UInt64) {
+  func `shuffled primaries cycle through a permutation of the replicas`(seed: UInt64) {
     let settings = Settings(primaries: .permuted(seed: seed))
     let first = (0..<4).map { settings.primary(of: View($0)).index }
     #expect(first.sorted() == [0, 1, 2, 3], "seed \(seed)")
@@ -62,7 +62,7 @@ import Testing
     #expect((0..<4).contains(settings.primary(of: View(-1)).index))
   }
 
-  @Test func `coverage counts what a message has passed, and nothing of a rule that is off`() {
+  @Test func `rule coverage counts passed and failed checks but ignores disabled rules`() {
     var coverage = Coverage()
     let refused = RuleResult.refused(.withinWatermarks, Values(.n, 14))
     coverage.count(refused, of: .commit)

@@ -6,7 +6,8 @@ import Testing
 @Suite struct `The votes of a slot` {
   private static let digests = [Digest(of: [1]), Digest(of: [2])]
 
-  /// Mostly what the others say; sometimes another digest, an older view, or a name that did not sign.
+  /// Returns a random vote, which occasionally has a different digest, an older view or an invalid
+  /// signature.
   private func vote(_ chance: inout SplitMix64) -> Vote {
     func isRare() -> Bool { Int.random(in: 0..<12, using: &chance) == 0 }
     let replica = ReplicaID(Int.random(in: 0..<13, using: &chance))
@@ -16,7 +17,7 @@ import Testing
       signature: isRare() ? .invalid : Signature(signedBy: .replica(replica)))
   }
 
-  @Test func `are a plain list of votes, however they are kept`() {
+  @Test func `a VoteSet behaves like an array of votes in either storage form`() {
     var (alike, various) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var chance = SplitMix64(seed)
@@ -29,7 +30,8 @@ import Testing
           plain.removeAll { $0.replica == gone.replica }
         } else {
           let vote = vote(&chance)
-          // Only where a rule is off does anybody vote twice.
+          // A replica votes twice only when a rule is disabled, so only every third seed allows
+          // duplicates.
           if seed % 3 > 0, ballots.contains(vote.replica) { continue }
           ballots.append(vote)
           plain.append(vote)

@@ -3,7 +3,7 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `The Network and Diagram tabs in a terminal` {
-    @Test func `an equivocation is stepped through, and then runs into a view change`() async throws
+    @Test func `the Network and Diagram tabs show an equivocation that ends in a view change`() async throws
     {
       let tmux = try Tmux()
       try tmux.runProgram("--no-journal --no-tour --page network")

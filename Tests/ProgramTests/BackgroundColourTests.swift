@@ -6,10 +6,11 @@
   @testable import pbftscope
 
   extension RealProgram {
-    /// A terminal that is asked what colour lies behind everything, and answers or does not.
-    @Suite struct `The colour of the terminal` {
+    /// Tests the program's query for the terminal's background colour, with and without a reply.
+    @Suite struct `Detecting the terminal's background colour` {
       private static let question = "\u{1B}]11;?\u{1B}\\\u{1B}[c"
-      /// The answer to the second question, which every terminal knows.
+      /// The reply to the device-attributes query, which follows the colour query and which every
+      /// terminal supports.
       private static let kind = "\u{1B}[?62;22c"
       private static let (dark, light) = ("48;5;234m", "48;5;231m")
 
@@ -27,14 +28,14 @@
       }
 
       @Test(arguments: [("ffff/ffff/ffff", light), ("1e1e/1e1e/1e1e", dark)])
-      func `is that of the theme`(colour: String, paper: String) throws {
+      func `the background colour that the terminal reports selects the theme`(colour: String, paper: String) throws {
         let (terminal, _) = try started()
         #expect(terminal.read(for: Tmux.patience, until: Self.question))
         terminal.type("\u{1B}]11;rgb:\(colour)\u{1B}\\" + Self.kind)
         #expect(terminal.read(for: Tmux.patience, until: paper))
       }
 
-      @Test func `may be told late, and is no key`() throws {
+      @Test func `a late background-colour reply is applied and is not read as key presses`() throws {
         let (terminal, _) = try started()
         #expect(terminal.read(for: Tmux.patience, until: Self.dark))
         terminal.read(for: .milliseconds(300))
@@ -46,12 +47,12 @@
         #expect(terminal.read(for: Tmux.patience, until: "theme high-contrast"))
       }
 
-      @Test func `is guessed where nobody answers`() throws {
+      @Test func `the theme follows COLORFGBG if the terminal does not reply`() throws {
         let (terminal, _) = try started([], ["COLORFGBG": "0;15"])
         #expect(terminal.read(for: Tmux.patience, until: Self.light))
       }
 
-      @Test func `is not asked for where a theme is told`() throws {
+      @Test func `the background colour is not queried if a theme is configured`() throws {
         let (terminal, scratch) = try started(["--theme", "dark"])
         #expect(!terminal.read(for: .seconds(1), until: "\u{1B}]11"))
         terminal.type("t")
@@ -63,7 +64,7 @@
         #expect(other.read(for: Tmux.patience, until: "theme high-contrast"))
       }
 
-      @Test func `is not typed into the shell by an answer that comes after the end`() throws {
+      @Test func `a colour reply that arrives after quitting does not reach the shell`() throws {
         let scratch = try Scratch()
         let program = builtProgram("pbftscope")
         let line =
@@ -73,13 +74,13 @@
             ["-c", line], of: "/bin/sh", columns: 80, rows: 24, state: scratch.path))
         #expect(terminal.read(for: Tmux.patience, until: Self.question))
         terminal.type("q")
-        // The program listens for one second after it has asked.
+        // The program waits up to one second for the reply to its colour query.
         terminal.read(for: .milliseconds(20))
         terminal.type("\u{1B}]11;rgb:0000/0000/0000\u{1B}\\" + Self.kind)
         #expect(terminal.read(for: Tmux.patience, until: "=="))
       }
 
-      /// A folder that is gone with the test.
+      /// A temporary folder that is deleted when the test ends.
       private final class Scratch {
         let path = FileManager.default.temporaryDirectory
           .appendingPathComponent(UUID().uuidString).path

@@ -8,9 +8,9 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `The story of another choice` {
+  @Suite struct `Branching the history in a terminal` {
     @Test
-    func `the crash, back to before it, another choice; both side by side; saved, killed, resumed`()
+    func `a branched session can be compared, saved, killed and resumed`()
       async throws
     {
       var twin = try await MirroredTerminal.started(
@@ -19,7 +19,7 @@ extension RealProgram {
       let crashed = twin.model.history
       #expect(crashed.world.replicas[2].view == View(1))
 
-      // Back to the moment before the crash; there a backup crashes in the place of the primary.
+      // Go back to before the primary's crash, and crash a backup instead.
       try await twin.command("back until R3 prepared 3")
       let fork = twin.model.history.step
       #expect(fork < crashed.end && !twin.model.world.isCrashed(ReplicaID(0)))
@@ -57,7 +57,8 @@ extension RealProgram {
         #expect(picture.contains(" crash-R1 step \(history.step)/\(history.end) "))
       }
       #expect(history.step == history.end - 3)
-      // The journal and the saved file, read again: not the model that the picture is drawn from.
+      // Reload the journal and the saved file, to check them independently of the model that draws
+      // the screen.
       for loaded in [try resumed.loadedJournal(), try MirroredTerminal.session(path)] {
         #expect(loaded.history.step == history.step)
         #expect(loaded.history.branch == history.branch)
@@ -68,7 +69,7 @@ extension RealProgram {
         #expect(loaded.reached.count == stops)
       }
 
-      // It goes on in the same journal, and can be killed again.
+      // The resumed program appends to the same journal and survives a second kill.
       try resumed.type("r")
       for _ in 0..<3 { try resumed.press(.right, "Right") }
       try await resumed.waitUntilScreenMatches()
@@ -80,7 +81,7 @@ extension RealProgram {
 }
 
 extension MirroredTerminal {
-  /// Goes from stop to stop until the lesson is over, and says how many there were.
+  /// Advances through every stop of the lesson and returns the number of stops.
   fileprivate mutating func playToTheEnd() async throws -> Int {
     let stops = model.lesson?.scenario.stopCount ?? 0
     for _ in 0..<stops {
@@ -91,7 +92,7 @@ extension MirroredTerminal {
     return stops
   }
 
-  /// Types a line in the palette, and sees what it does.
+  /// Runs `line` in the command palette and waits for the screen to show the result.
   fileprivate mutating func command(_ line: String) async throws {
     try type(":" + line)
     try press(.enter, "Enter")

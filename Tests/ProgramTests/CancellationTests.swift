@@ -7,8 +7,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Something long` {
-    /// A run that would last for hours, and tells how far it is.
+  @Suite struct `Cancelling long operations` {
+    /// Starts a run that would take hours, and waits for its progress message.
     private func running() async throws -> MirroredTerminal {
       let twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.terminal.type(":load 300ms")
@@ -20,12 +20,12 @@ extension RealProgram {
       return twin
     }
 
-    /// The step that the row of the timeline shows.
+    /// Returns the step number shown in the timeline row of `screen`.
     private func step(_ screen: String) throws -> Int {
       try #require(screen.matches(of: #/step (\d+)\/\d+/#).last.flatMap { Int($0.output.1) })
     }
 
-    @Test func `is stopped by Esc, and keys typed meanwhile were for nothing`() async throws {
+    @Test func `pressing Esc stops a long run and discards the keys typed during the run`() async throws {
       let twin = try await running()
       try twin.terminal.type("cnq:quit")
       try twin.terminal.press("Enter", "Escape")
@@ -37,7 +37,7 @@ extension RealProgram {
       try await twin.terminal.shows("step \(loaded.history.step + 1)/")
     }
 
-    @Test func `such as a search, is stopped by Esc with nothing changed`() async throws {
+    @Test func `pressing Esc cancels a search and leaves the history unchanged`() async throws {
       let twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.terminal.type(":search --seconds 9999")
       try twin.terminal.press("Enter")
@@ -49,7 +49,7 @@ extension RealProgram {
       try await twin.terminal.shows("Agreement is violated")
     }
 
-    @Test func `is stopped by Ctrl-C, which then quits`() async throws {
+    @Test func `the first Ctrl-C stops a long run, and the second quits`() async throws {
       let twin = try await running()
       try twin.terminal.press("C-c")
       try await twin.terminal.shows("stopped at step")
@@ -58,7 +58,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [("TERM", 143), ("HUP", 129)])
-    func `is ended by a signal, and what was seen is kept`(signal: String, status: Int) async throws
+    func `a signal ends a long run, and the journal keeps the steps already shown`(signal: String, status: Int) async throws
     {
       let twin = try await running()
       let seen = try step(try twin.terminal.screen())
@@ -68,7 +68,7 @@ extension RealProgram {
       #expect(try twin.loadedJournal().history.step >= seen)
     }
 
-    @Test func `is ended by a signal that means it, although Ctrl-C comes with it`() async throws {
+    @Test func `a SIGTERM ends the program even if a SIGINT follows at once`() async throws {
       let twin = try await running()
       let process = try #require(try twin.terminal.processID(of: "pbftscope"))
       try Tmux.shell("kill -TERM \(process); kill -INT \(process)")
@@ -76,7 +76,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["TSTP", "STOP"])
-    func `stopped in the background by a signal, it waits for its terminal`(
+    func `a suspended run that is interrupted waits until it is back in the foreground`(
       stop: String
     ) async throws {
       let twin = try await running()
@@ -86,7 +86,8 @@ extension RealProgram {
         !$0.hasSuffix("pbftscope")
       }
       try Tmux.shell("kill -INT \(process); kill -CONT \(process)")
-      // Who was stopped from outside has left the line as it was: there, Enter ends no line.
+      // A process stopped by SIGSTOP leaves the terminal in raw mode, where Enter does not end a
+      // line, so press Ctrl-J.
       try twin.terminal.type("fg")
       try twin.terminal.press("C-j")
       try await twin.terminal.shows("stopped at step")
@@ -94,7 +95,7 @@ extension RealProgram {
       try await twin.terminal.leftWith(0)
     }
 
-    @Test func `ends with its terminal`() async throws {
+    @Test func `closing the terminal during a long run ends the program and keeps the journal`() async throws {
       let twin = try await running()
       let seen = try step(try twin.terminal.screen())
       let process = try #require(try twin.terminal.processID(of: "pbftscope"))
@@ -104,14 +105,14 @@ extension RealProgram {
       #expect(try MirroredTerminal.session(journal).history.step >= seen)
     }
 
-    @Test func `that is pasted with other lines is done in its turn`() async throws {
+    @Test func `pasted commands run in order even if one of them is a long run`() async throws {
       let twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.terminal.type(":")
       try twin.terminal.paste("load 300ms\nrun 60s\ncrash R0\n")
       try await twin.terminal.shows("ran 3 pasted lines (last result: crash R0")
     }
 
-    /// A session that takes long to read.
+    /// Writes a session file that is slow to load, and returns its path.
     private func session(_ terminal: Tmux) throws -> String {
       try FileManager.default.createDirectory(
         atPath: terminal.stateHome, withIntermediateDirectories: true)
@@ -121,7 +122,7 @@ extension RealProgram {
       return path
     }
 
-    @Test func `that is loaded can be stopped, and what was open is open`() async throws {
+    @Test func `cancelling a slow load keeps the current session open`() async throws {
       var twin = try await MirroredTerminal.started(columns: 100, rows: 28)
       try twin.press(.right, "Right")
       try await twin.waitUntilScreenMatches()
@@ -137,7 +138,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["", "resume "])
-    func `that is opened from the shell can be stopped, and the file is as it was`(
+    func `cancelling a slow load at launch exits and leaves the file unchanged`(
       command: String
     ) async throws {
       let terminal = try Tmux(columns: 160)

@@ -4,9 +4,9 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Three protocols side by side` {
-    /// Each picture is that of a model that was told the same keys.
+    /// Every screen is compared with the drawing of a model that received the same keys.
     @Test(arguments: [(80, 24), (120, 36)])
-    func `through the lesson about one lie, forwards and back`(columns: Int, rows: Int) async throws
+    func `the Compare tab steps forwards and back through the Byzantine-fault lesson`(columns: Int, rows: Int) async throws
     {
       var twin = try await MirroredTerminal.started(
         demo: "demos/32-one-lie.pbft", columns: columns, rows: rows)

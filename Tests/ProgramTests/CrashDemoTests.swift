@@ -6,15 +6,15 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `The primary's crash, by hand` {
+  @Suite struct `Stepping through the primary-crash demo` {
     @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-    func `from the first request to the execution in view 1, and back`(
+    func `the replica panes match the model at every step of the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
       var twin = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
-      // The lesson's commands come with space, stop by stop.
+      // Each press of Space runs the lesson's commands up to its next stop.
       while !twin.hasExecuted(3, at: 2, in: 1) {
         try twin.press(.character(" "), "Space")
         if twin.model.tab != .cluster { try twin.type("C") }
@@ -45,7 +45,7 @@ extension MirroredTerminal {
     return replica.lastExecuted.number >= number && replica.view.number == view
   }
 
-  /// Compares each pane on the real screen with its replica, number by number.
+  /// Checks that each pane on the screen shows its replica's view, watermarks and phases.
   fileprivate func expectPanes(_ screen: String) {
     let rows = screen.split(separator: "\n", omittingEmptySubsequences: false).dropFirst()
     let width = size.columns / 4

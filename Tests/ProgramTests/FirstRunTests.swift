@@ -2,9 +2,9 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  /// The tour, which nobody is shown twice.
+  /// Tests the introductory tour, which starts by itself only on the first run.
   @Suite struct `The first run` {
-    @Test func `the first time one is shown round, and can leave at once`() async throws {
+    @Test func `the tour starts only on the first run, and Esc leaves it`() async throws {
       let terminal = try Tmux()
       try terminal.runProgram(isFirstRun: true)
       try await terminal.shows("1/5 Press")
@@ -21,7 +21,7 @@ extension RealProgram {
       try await terminal.leftWith(0)
     }
 
-    @Test func `a file is opened without it, and --tour asks for it`() async throws {
+    @Test func `the --tour flag starts the tour after the first run`() async throws {
       let terminal = try Tmux()
       try terminal.runProgram("--tour --no-journal")
       try await terminal.shows("1/5 Press")

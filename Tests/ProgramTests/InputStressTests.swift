@@ -4,8 +4,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Rough handling` {
-    @Test func `a storm of resizes while keys come`() async throws {
+  @Suite struct `Input stress` {
+    @Test func `the screen stays correct when rapid resizes interleave with key presses`() async throws {
       var twin = try await MirroredTerminal.started()
       var chance = SeededRandom(seed: 3)
       for _ in 0..<40 {
@@ -16,7 +16,7 @@ extension RealProgram {
       try await twin.waitUntilScreenMatches()
     }
 
-    @Test func `a held key`() async throws {
+    @Test func `the screen stays correct when a key is held down`() async throws {
       var twin = try await MirroredTerminal.started()
       for key in ["l", "n", "h", "]", "c", "t"] {
         try twin.type(String(repeating: key, count: 60))
@@ -24,11 +24,11 @@ extension RealProgram {
       }
     }
 
-    @Test func `clicks and wheels anywhere`() async throws {
+    @Test func `the screen stays correct after random clicks and scrolling`() async throws {
       var twin = try await MirroredTerminal.started()
       try twin.type("llllll")
       var chance = SeededRandom(seed: 5)
-      // Not the last row: what is pressed there may be the end, or a run.
+      // Avoid the last row, where a click could quit the program or start a run.
       for _ in 0..<60 {
         let button = [0, 0, 0, 1, 2, 64, 65][chance.below(7)]
         try twin.click(chance.below(80), chance.below(23), button: button)
@@ -37,9 +37,10 @@ extension RealProgram {
       try await twin.waitUntilScreenMatches()
     }
 
-    @Test func `every letter on the page, and at a window`() async throws {
+    @Test func `the screen stays correct for letter keys, with and without the help window`() async throws {
       var twin = try await MirroredTerminal.started()
-      // s writes files, and S shows which demos there are: both are the program's alone.
+      // The keys s (write files) and S (list demos) are omitted because the model alone cannot
+      // perform them.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
         try twin.type(String(letter))
@@ -54,7 +55,7 @@ extension RealProgram {
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", "crash R0 R1 ;;; \"'(", "\\\\\\((((",
       "request alice append é漢字", "forge ######", "run until not not (", "delay R0>R1 999999999s",
     ])
-    func `garbage in the palette is answered, and Escape returns`(text: String) async throws {
+    func `invalid input keeps the command palette open until Esc is pressed`(text: String) async throws {
       var twin = try await MirroredTerminal.started()
       let page = try twin.terminal.screen()
 

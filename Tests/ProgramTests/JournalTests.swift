@@ -8,10 +8,10 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Sessions that survive` {
+  @Suite struct `The autosave journal` {
     // A real NUL in an argument would cut off the failure message.
     @Test(arguments: ["step 1", "crsh R0\n", "st␀␀␀", "␀␀␀␀"])
-    func `a torn last line is reported and kept, and a new journal goes on`(written: String)
+    func `a truncated last journal line is reported and kept, and a new journal is started`(written: String)
       async throws
     {
       let line = written.replacing("␀", with: "\u{0}")
@@ -35,7 +35,7 @@ extension RealProgram {
       #expect(try resumed.loadedJournal().report.lines == [])
     }
 
-    @Test func `without anything done there is no journal, and with --no-journal never`()
+    @Test func `no journal is written before the first action, or ever with --no-journal`()
       async throws
     {
       var twin = try await MirroredTerminal.started()
@@ -57,7 +57,7 @@ extension RealProgram {
       try await terminal.leftWith(2)
     }
 
-    @Test func `those who are open are listed and not taken`() async throws {
+    @Test func `a journal open in a running program is listed but cannot be resumed`() async throws {
       var twin = try await MirroredTerminal.started()
       try twin.press(.right, "Right")
       try await twin.waitUntilScreenMatches()
@@ -77,7 +77,7 @@ extension RealProgram {
       #expect(!free.contains("open now") && free.contains("step 2"), "\(free)")
     }
 
-    @Test func `the newest twenty are kept`() async throws {
+    @Test func `only the newest twenty journals are kept`() async throws {
       let terminal = try Tmux()
       let folder = terminal.stateHome + "/pbftscope"
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -101,14 +101,14 @@ extension RealProgram {
       ) { $0.prefix(19) == names.suffix(19) && $0.count == 22 }
     }
 
-    @Test func `where there is no place for a journal, that is said`() async throws {
+    @Test func `the program reports that autosave is off when there is no state folder`() async throws {
       let terminal = try Tmux(columns: 120, environment: "-u HOME -u XDG_STATE_HOME")
       try terminal.runProgram()
       try await terminal.shows(
         "autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
 
-    @Test func `a journal that cannot be written is reported once, and all else goes on`()
+    @Test func `an unwritable journal is reported once, and the program keeps working`()
       async throws
     {
       let terminal = try Tmux(columns: 200, environment: "XDG_STATE_HOME=/dev/null")
@@ -125,13 +125,13 @@ extension RealProgram {
       try await terminal.leftWith(0)
     }
 
-    @Test func `what could not be written is written as soon as there is a place again`()
+    @Test func `autosave catches up as soon as the journal folder is writable again`()
       async throws
     {
       var twin = try await MirroredTerminal.started(columns: 200)
       let folder = twin.terminal.stateHome + "/pbftscope"
       let hidden = folder + "-hidden"
-      // Something else lies there for a while.
+      // Temporarily replace the journal folder with a regular file.
       try FileManager.default.moveItem(atPath: folder, toPath: hidden)
       try "no folder".write(toFile: folder, atomically: false, encoding: .utf8)
       try twin.press(.right, "Right")
@@ -145,13 +145,13 @@ extension RealProgram {
           return try twin.journals().count
         }
       ) { $0 == 1 }
-      // The next key takes away what was said of it.
+      // The next key press clears the autosave message.
       try twin.press(.left, "Left")
       try await twin.waitUntilScreenMatches()
       #expect(try twin.loadedJournal().history.world == twin.model.history.world)
     }
 
-    @Test func `a journal that somebody deletes is written again, whole`() async throws {
+    @Test func `a deleted journal is rewritten in full`() async throws {
       var twin = try await MirroredTerminal.started()
       for _ in 0..<3 { try twin.press(.right, "Right") }
       try await twin.waitUntilScreenMatches()
@@ -162,7 +162,7 @@ extension RealProgram {
       #expect(try twin.loadedJournal().history.world == twin.model.history.world)
     }
 
-    @Test func `a disk that is full ends the journal at a whole line`() async throws {
+    @Test func `the journal ends with a complete line when the disk fills up`() async throws {
       let terminal = try Tmux(columns: 200)
       try await terminal.shows("$")
       try terminal.run("ulimit -f 1")
@@ -210,13 +210,15 @@ extension MirroredTerminal {
       "kill -KILL \(process); while kill -0 \(process) 2> /dev/null; do sleep 0.01; done")
   }
 
-  /// Kills the program and has another go on; the picture must be what it was.
+  /// Kills the program, resumes its session in a new process, and checks that the screen is
+  /// restored.
   func killedAndResumed() async throws -> MirroredTerminal {
     try kill()
     return try await resumed(saying: "resumed the last session")
   }
 
-  /// The program that goes on in the place of one that was killed, and the model that it must show.
+  /// Starts the program again after a kill, waits for `message`, and pairs the program with a model
+  /// of the current session.
   func resumed(
     _ arguments: String = "resume", saying words: String
   ) async throws -> MirroredTerminal {
@@ -226,7 +228,7 @@ extension MirroredTerminal {
     let model = Model(history: model.history, lesson: model.lesson)
     var twin = MirroredTerminal(terminal: terminal, model: model, size: size)
     try twin.resize(columns: size.columns, rows: size.rows)
-    // The answer is gone with the next key.
+    // The next key press clears the status message.
     try twin.press(.escape, "Escape")
     try await twin.waitUntilScreenMatches()
     return twin

@@ -8,14 +8,15 @@ import Simulation
 import Testing
 import TmuxSupport
 
-/// What is written down of a screen, whatever is pressed and typed on it, and in whatever order.
-@Suite struct `The journal of whatever is done` {
+/// Tests the journal under random key presses, clicks and commands.
+@Suite struct `The journal under random input` {
   @Test(arguments: UInt64(1)...12)
-  func `gives the same history, also after it has been resumed`(seed: UInt64) throws {
+  func `replaying the journal reproduces the history, even after a resume`(seed: UInt64) throws {
     var sitting = try JournalledModel(seed: seed)
     for round in 1...160 {
       sitting.act()
-      // Mostly after each input, sometimes after several, as when keys are held.
+      // Record after most inputs, but sometimes after several at once, as happens when a key is
+      // held down.
       if round % 5 != 3 { sitting.record() }
       guard round % 40 == 0 else { continue }
       sitting.record()
@@ -30,7 +31,7 @@ import TmuxSupport
   }
 }
 
-/// A model that somebody plays with by chance, and its journal.
+/// A model driven by random input, together with its journal.
 private struct JournalledModel {
   private(set) var model: Model
   private(set) var journal: String
@@ -39,7 +40,7 @@ private struct JournalledModel {
   private var writer = SessionWriter()
   private var saved: [String] = []
   private let limit: Int
-  /// How many branches there were at some time.
+  /// The largest number of branches that the history has had.
   private(set) var mostBranches = 1
 
   init(seed: UInt64) throws {
@@ -56,12 +57,12 @@ private struct JournalledModel {
     }
     journal = writer.beginning(page, program: "0.1")
     _ = model.update(.resize(Size(columns: 100, rows: 30)))
-    // Two stories, before chance has its way.
+    // Create two branches before the random input starts.
     for line in ["request alice append x 1", "step 12", "back 3", "crash R1"] { enter(line) }
     mostBranches = model.history.branches.count
   }
 
-  // MARK: Playing
+  // MARK: Random input
 
   private mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &chance) }
   private mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
@@ -99,7 +100,7 @@ private struct JournalledModel {
     press(.escape)
   }
 
-  /// A line whose words the palette has proposed.
+  /// Enters a command built from the command palette's completions.
   private mutating func enterSuggested() {
     let words = [
       "request", "deliver", "drop", "duplicate", "hold", "release", "alter", "load", "crash",
@@ -138,7 +139,7 @@ private struct JournalledModel {
     ])
   }
 
-  /// Another session, or one of this page that was saved before, takes the place of this one.
+  /// Saves the current session, or replaces it with a session that was saved earlier.
   private mutating func saveOrLoad() {
     guard below(3) == 0, let text = saved.randomElement(using: &chance),
       let loaded = try? SessionReader.read(text, limit: limit)
@@ -146,7 +147,7 @@ private struct JournalledModel {
       saved.append(SessionWriter.file(page, model.history, reached: reached, program: "0.1"))
       return
     }
-    // What this journal says to its end must hold all the same.
+    // Bring the current journal up to date before it is replaced.
     record()
     open(loaded, journal: text)
   }
@@ -161,7 +162,7 @@ private struct JournalledModel {
     journal = text
   }
 
-  // MARK: Writing down
+  // MARK: Journalling
 
   private var reached: [ReachedStop] {
     (model.lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
@@ -186,7 +187,7 @@ private struct JournalledModel {
 
   private struct Disagreement: Error, CustomStringConvertible { let description: String }
 
-  /// What of two histories is not the same; nil where all is.
+  /// Describes the first difference between two histories, or returns nil if they match.
   private static func difference(_ one: History, _ other: History) -> String? {
     guard one.branches.map(\.name) == other.branches.map(\.name) else {
       return "branches \(other.branches.map(\.name)), not \(one.branches.map(\.name))"

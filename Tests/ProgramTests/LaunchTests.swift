@@ -5,8 +5,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Starting` {
-    @Test func `without arguments there are four replicas and what happens next`() async throws {
+  @Suite struct `Launching the program` {
+    @Test func `launching without arguments shows four replicas and what they are waiting for`() async throws {
       let twin = try await MirroredTerminal.started()
 
       let screen = try twin.terminal.screen()
@@ -22,7 +22,7 @@ extension RealProgram {
       ("NO_COLOR=1", "[1m"), ("TERM=xterm", "[33m"), ("TERM=vt100", "[1m"),
       ("TERM=screen-256color", "38;5;"),
     ])
-    func `any terminal shows the same picture in its own colours`(
+    func `each terminal type shows the same text in the colours that it supports`(
       environment: String, sequence: String
     ) async throws {
       var twin = try await MirroredTerminal.started(environment: environment)
@@ -36,7 +36,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["LC_ALL=C", "LANG=POSIX", "TERM=linux"])
-    func `without line drawing it is plain ASCII`(environment: String) async throws {
+    func `a terminal without line-drawing characters gets plain ASCII`(environment: String) async throws {
       var twin = try await MirroredTerminal.started(environment: environment, glyphs: .ascii)
       try twin.type("llll")
 
@@ -49,7 +49,7 @@ extension RealProgram {
       ("-u TERM", ConsoleError.noName), ("TERM=", .noName), ("TERM=dumb", .dumb("dumb")),
       ("TERM=nonsense", .unknownName("nonsense")),
     ])
-    func `a terminal that shows no pictures: one line, and what to try`(
+    func `an unusable TERM gives a one-line error with a suggestion`(
       environment: String, error: ConsoleError
     ) async throws {
       let terminal = try Tmux(columns: 140)
@@ -65,7 +65,7 @@ extension RealProgram {
       #expect(try terminal.modes() == modes)
     }
 
-    @Test func `in a terminal, demos prints topic headings, with Start here first`() async throws {
+    @Test func `the demos command groups demos by topic in a terminal, with "Start here" first`() async throws {
       let terminal = try Tmux(columns: 120, rows: 250)
       try terminal.runProgram("demos")
 
@@ -78,7 +78,7 @@ extension RealProgram {
       #expect(!screen.contains("  [View changes]"))
     }
 
-    @Test func `a solved file in the released format marks its exercise as solved`() async throws {
+    @Test func `a progress file in format 1 marks its exercise as solved`() async throws {
       let terminal = try Tmux()
       let folder = terminal.stateHome + "/pbftscope"
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -94,18 +94,18 @@ extension RealProgram {
       }
     }
 
-    @Test func `without a terminal: one line, and what to try`() async throws {
+    @Test func `piping the output gives an error that suggests --plain`() async throws {
       let terminal = try Tmux(columns: 200)
       try terminal.runProgram("| cat")
       try await terminal.shows("try `pbftscope --plain`")
     }
   }
 
-  @Suite struct `Leaving` {
+  @Suite struct `Exiting the program` {
     enum Way: CaseIterable { case q, interrupt, terminated, hungUp }
 
     @Test(arguments: Way.allCases)
-    func `each way out gives the terminal back as it was`(way: Way) async throws {
+    func `every way of exiting restores the terminal's modes`(way: Way) async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
       let (modes, line) = (try terminal.modes(), try terminal.lineModes())

@@ -3,8 +3,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `A lesson in front of a class` {
-    /// Every lesson with the number of its stops, as the program tells them.
+  @Suite struct `Presenting a lesson in a terminal` {
+    /// Returns each lesson's name and stop count, as reported by the `demos` and `check` commands.
     private static func lessons() throws -> [(name: String, stops: Int)] {
       let program = "'\(builtProgram("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
@@ -15,7 +15,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["Space", "PageDown"])
-    func `is led from its first stop to its last by one key, whichever it is`(
+    func `pressing only Space or only Page Down advances every lesson to its last stop`(
       key: String
     ) async throws {
       let lessons = try Self.lessons()
@@ -33,7 +33,7 @@ extension RealProgram {
       }
     }
 
-    @Test func `takes an answer, hands over, and goes on`() async throws {
+    @Test func `a lesson accepts an answer, lets the user solve a task, and then continues`() async throws {
       let tmux = try Tmux()
       let page = """
         world n=4 seed=1
@@ -66,7 +66,7 @@ extension RealProgram {
       try await tmux.shows("4/4 The end.")
     }
 
-    @Test func `has notes in a second terminal`() async throws {
+    @Test func `the notes command prints presenter notes for the running lesson`() async throws {
       let tmux = try Tmux()
       try tmux.runProgram("10-reading-o")
       try await tmux.shows("Press space to begin")

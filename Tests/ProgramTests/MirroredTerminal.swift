@@ -14,7 +14,10 @@ struct MirroredTerminal {
   private(set) var model: Model
   private(set) var size: Size
 
-  /// Starts the program, on a demo, another page of the checkout or without arguments, and waits for its first picture.
+  /// Starts the program and waits for its first screen.
+  ///
+  /// `demo` is a file in `demos`, a path relative to the repository, or nil for the default
+  /// scenario.
   static func started(
     demo: String? = nil, columns: Int = 80, rows: Int = 24, environment: String = "",
     glyphs: Glyphs = .unicode
@@ -49,10 +52,10 @@ struct MirroredTerminal {
     return Model(history: history, glyphs: glyphs)
   }
 
-  /// The pages of a folder, as the program finds them beside the one that it opens.
+  /// Returns the scenario files in `folder`, as the program lists them.
   private static func demos(in folder: String, _ kind: DemoFile.Kind) throws -> [DemoFile] {
     let folder = folder.hasSuffix("/") ? String(folder.dropLast()) : folder
-    // In the order of their numbers, as people count.
+    // Sort numerically, so that 2 comes before 10.
     return try FileManager.default.contentsOfDirectory(atPath: folder)
       .filter { $0.hasSuffix(".pbft") }
       .sorted { $0.compare($1, options: .numeric) == .orderedAscending }
@@ -65,10 +68,10 @@ struct MirroredTerminal {
       }
   }
 
-  /// What should be on the screen.
+  /// The text that the model draws, which the terminal should show.
   var picture: String { withoutBlanks(draw(model, size).portable.text) }
 
-  /// Waits until the screen shows what should be on it.
+  /// Waits until the terminal shows `expectedScreen`.
   @discardableResult
   func waitUntilScreenMatches() async throws -> String {
     let picture = picture
@@ -77,7 +80,7 @@ struct MirroredTerminal {
     ) { $0 == picture }
   }
 
-  // MARK: Inputs for both
+  // MARK: Input sent to both the terminal and the model
 
   mutating func press(_ key: Key, _ name: String) throws {
     try terminal.press(name)
@@ -117,7 +120,7 @@ struct MirroredTerminal {
   }
 }
 
-/// Each row without its trailing blanks, and without the empty rows at the end.
+/// Removes the trailing spaces of each row, and any empty rows at the end.
 private func withoutBlanks(_ text: String) -> String {
   var rows = text.split(separator: "\n", omittingEmptySubsequences: false).map { row in
     var row = row

@@ -1,11 +1,13 @@
 import Testing
 import TmuxSupport
 
-/// A system on which no terminal is described, as in a small container; only root can take the descriptions away.
+/// A system without a terminfo database, such as a small container.
+///
+/// Hiding the database requires root.
 private enum BareSystem {
   static let canBeMade = (try? Tmux.shell("unshare -m mount -t tmpfs none /mnt")) != nil
 
-  /// Starts what follows without any description.
+  /// A shell prefix that runs a command with the terminfo database hidden.
   static let start = """
     unshare -m sh -c 'for d in /etc/terminfo /lib/terminfo /usr/share/terminfo; do \
     [ ! -d $d ] || mount -t tmpfs none $d; done; exec "$@"' sh
@@ -13,12 +15,12 @@ private enum BareSystem {
 }
 
 extension RealProgram {
-  @Suite(.enabled(if: BareSystem.canBeMade)) struct `Where no terminal is described` {
+  @Suite(.enabled(if: BareSystem.canBeMade)) struct `Running without a terminfo database` {
     @Test(arguments: [
       "xterm", "xterm-256color", "screen", "screen-256color", "tmux-256color", "linux", "vt100",
       "xterm-kitty", "alacritty", "foot", "xterm-ghostty",
     ])
-    func `the program knows the common ones`(name: String) async throws {
+    func `common terminal types work without a terminfo database`(name: String) async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
       try terminal.runProgram(before: "env TERM=\(name) \(BareSystem.start)")
@@ -29,7 +31,7 @@ extension RealProgram {
       try await terminal.leftWith(0)
     }
 
-    @Test func `and says which it takes another for`() async throws {
+    @Test func `the program reports a substituted or missing terminal description`() async throws {
       let terminal = try Tmux(columns: 140)
       try await terminal.shows("$")
       try terminal.runProgram("doctor", before: "env TERM=xterm-kitty \(BareSystem.start)")

@@ -5,7 +5,7 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Without colour` {
     @Test(arguments: ["env NO_COLOR=1", ""])
-    func `nothing of colour is sent, on any page, with any theme, and emphasis stays`(
+    func `monochrome output uses bold and reverse video but no colour on any tab`(
       environment: String
     ) async throws {
       let terminal = try Tmux()

@@ -7,8 +7,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `The linear mode on a terminal` {
-    @Test func `a prompt says where one is, and quit ends`() async throws {
+  @Suite struct `Plain mode in a terminal` {
+    @Test func `the plain-mode prompt shows the step and branch, and quit exits`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -19,7 +19,7 @@ extension RealProgram {
       try await terminal.leftWith(0)
     }
 
-    @Test func `Ctrl-C ends it, and so does the end of the input`() async throws {
+    @Test func `plain mode exits on Ctrl-C and at the end of input`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -31,7 +31,7 @@ extension RealProgram {
       try await terminal.leftWith(0)
     }
 
-    @Test func `Ctrl-C stops what takes long, and the program goes on`() async throws {
+    @Test func `pressing Ctrl-C stops a long run without leaving plain mode`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -39,7 +39,8 @@ extension RealProgram {
       try await terminal.shows("step 2 main>")
       try terminal.run("run 99999s")
       let process = try #require(try terminal.processID(of: "pbftscope"))
-      // Only while something is under way does the signal wait.
+      // The program blocks SIGINT only while a command runs, so this detects that the run has
+      // started.
       try await terminal.eventually("it is at work", { try Self.blockedSignals(process) }) {
         $0 & 1 << (SIGINT - 1) != 0
       }
@@ -61,7 +62,7 @@ extension RealProgram {
       return try #require(UInt64(mask, radix: 16))
     }
 
-    @Test func `a terminal that can show nothing but lines is enough`() async throws {
+    @Test func `plain mode works on a dumb terminal`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40, environment: "TERM=dumb")
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -70,8 +71,8 @@ extension RealProgram {
     }
   }
 
-  @Suite struct `Pictures of the screen` {
-    @Test func `s saves what is on the screen, beside what was saved before`() async throws {
+  @Suite struct `Screenshots` {
+    @Test func `the s key saves a screenshot without overwriting earlier ones`() async throws {
       let folder = FileManager.default.temporaryDirectory
         .appendingPathComponent("pbftscope-\(UUID().uuidString)").path
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -82,7 +83,7 @@ extension RealProgram {
       try await terminal.shows("q quit")
       try terminal.type("llLs")
       try await terminal.shows("saved: pbftscope-main-3-ladder.svg and pbftscope-main-3-ladder.txt")
-      // The same once more is no other picture.
+      // Saving an unchanged screen again creates no new file.
       try terminal.type("sss")
       try await terminal.shows("already saved: pbftscope-main-3-ladder.svg")
       try terminal.type("Cs")

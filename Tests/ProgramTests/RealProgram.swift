@@ -2,13 +2,15 @@ import Foundation
 import Testing
 import TmuxSupport
 
-/// The program as its users meet it: in a real terminal.
+/// Tests of the built program in a real terminal.
 ///
-/// Each test has a tmux of its own, and they run one at a time.
+/// Each test has its own tmux, and the tests run one at a time.
 @Suite(.serialized, .enabled(if: Tmux.isInstalled)) struct RealProgram {}
 
 extension Tmux {
-  /// Types a command line that starts the program; nobody is there for the first time, unless that is said.
+  /// Types a command line that starts the program.
+  ///
+  /// The first-run tour is suppressed unless `isFirstRun` is true.
   func runProgram(
     _ arguments: String = "", before: String = "", isFirstRun: Bool = false
   ) throws {
@@ -22,6 +24,6 @@ extension Tmux {
     try run("clear; \(before) '\(builtProgram("pbftscope"))' \(arguments)")
   }
 
-  /// Waits until the program has ended, and asks how.
+  /// Waits until the program has exited, and checks its exit status.
   func leftWith(_ status: Int) async throws { try await left("pbftscope", with: status) }
 }

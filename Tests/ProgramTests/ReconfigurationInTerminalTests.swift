@@ -3,14 +3,14 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  /// On a screen of 80x24, event by event over the beginning of an epoch.
-  @Suite struct `Other members, step by step` {
+  /// Steps event by event across the start of an epoch on an 80x24 screen.
+  @Suite struct `Reconfiguration in a terminal` {
     @Test(arguments: [
       ("two-changes", "e0 +R4 after seq 4", 5), ("primary-leaves", "e0 +R4 -R0", 4),
       ("all-replaced", "e0 4►4 replicas", 4),
     ])
-    func `forwards and backwards`(story: String, before: String, after: Int) async throws {
-      // The header words the epoch and the size as fully as it has room for.
+    func `the header follows the epoch when stepping back and forth across a reconfiguration`(story: String, before: String, after: Int) async throws {
+      // The header abbreviates the epoch and the cluster size when space is short.
       let epochOne = try Regex("^ (e1|epoch 1,) (n=\(after)|\(after) replicas) ")
       var twin = try await MirroredTerminal.started(
         demo: "Tests/IntegrationTests/ScenarioFiles/members-\(story).pbft", columns: 80, rows: 24)

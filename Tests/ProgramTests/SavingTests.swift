@@ -17,7 +17,7 @@ extension RealProgram {
       #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
     }
 
-    @Test func `saved in the palette, it is opened at the moment where it was saved`() async throws
+    @Test func `a saved session reopens at the step where it was saved`() async throws
     {
       var twin = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
@@ -42,13 +42,13 @@ extension RealProgram {
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
       #expect(loaded.history.world == saved.history.world)
       #expect(loaded.reached.count == 2)
-      // The stops go on where they had been.
+      // The lesson continues from the last stop reached before saving.
       var further = opened
       try further.press(.character(" "), "Space")
       try await further.waitUntilScreenMatches()
     }
 
-    @Test func `loaded in the palette, it takes the place of what was there`() async throws {
+    @Test func `loading a session from the command palette replaces the current session`() async throws {
       var twin = try await MirroredTerminal.started()
       for _ in 0..<5 { try twin.press(.right, "Right") }
       let path = try twin.scratchFile("session.pbft")
@@ -65,13 +65,13 @@ extension RealProgram {
       var further = loaded
       try further.press(.right, "Right")
       try await further.waitUntilScreenMatches()
-      // What was there before is in its own journal, to its end.
+      // The replaced session remains complete in its own journal.
       let steps = try further.journals().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
       }
       #expect(steps.sorted() == [7, 11])
 
-      // A title that somebody gave it by hand stays, where there is no page besides.
+      // A title added by hand survives saving, even though the file has no scenario lines.
       let titled = "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try titled.write(toFile: path, atomically: false, encoding: .utf8)
       try twin.type(":load \"\(path)\"")
@@ -91,7 +91,7 @@ extension RealProgram {
       try await twin.terminal.shows("loaded: ")
     }
 
-    @Test func `what cannot be loaded is refused, and nothing changes`() async throws {
+    @Test func `loading an invalid file gives an error and changes nothing`() async throws {
       var twin = try await MirroredTerminal.started(columns: 160, rows: 30)
       try twin.press(.right, "Right")
       let bad = try twin.scratchFile("bad.pbft")
@@ -107,7 +107,7 @@ extension RealProgram {
       #expect(try String(contentsOfFile: bad, encoding: .utf8) == text)
     }
 
-    @Test func `what could be loaded all the same is offered to its last word on a small screen`()
+    @Test func `the offer to load the valid part of a file is shown in full on a small screen`()
       async throws
     {
       var twin = try await MirroredTerminal.started()
@@ -117,7 +117,7 @@ extension RealProgram {
       let offer = "load \"\(bad)\" to line 4"
       try twin.type(":load \"\(bad)\"")
       try twin.terminal.press("Enter")
-      // It stands on several rows of the palette.
+      // The offer wraps over several rows of the command palette, so compare without spaces.
       let words = "can be loaded (3 lines, up to step 1): \(offer)".filter { $0 != " " }
       try await twin.terminal.eventually("\(words) is offered", { try twin.terminal.screen() }) {
         $0.filter { !$0.isWhitespace && $0 != "┃" }.contains(words)
@@ -129,7 +129,7 @@ extension RealProgram {
       try await twin.terminal.shows("step 1/1")
     }
 
-    @Test func `a stop that was reached without those before it is not taken for the first`()
+    @Test func `a saved lesson stop is ignored unless the earlier stops were reached too`()
       async throws
     {
       let twin = try await MirroredTerminal.started()
@@ -147,7 +147,7 @@ extension RealProgram {
       }
     }
 
-    @Test func `a disk that is full leaves what was saved before as it was`() async throws {
+    @Test func `saving to a full disk leaves the previous file intact`() async throws {
       let twin = try await MirroredTerminal.started(columns: 200)
       let page = try twin.scratchFile("page.pbft")
       let demo = try String(
@@ -164,11 +164,11 @@ extension RealProgram {
       try await twin.terminal.shows("the output is incomplete: ")
       #expect(try String(contentsOfFile: page, encoding: .utf8) == session)
       let left = try FileManager.default.contentsOfDirectory(atPath: twin.terminal.stateHome)
-      // The folder of the journals is there as ever; nothing half written lies beside the page.
+      // Apart from the journal folder, only the scenario remains: there is no partly written file.
       #expect(left.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
-    @Test func `what is not this session is never written over`() async throws {
+    @Test func `saving never overwrites a file that does not belong to the session`() async throws {
       var twin = try await MirroredTerminal.started(columns: 160, rows: 30)
       try twin.press(.right, "Right")
       let mine = try twin.scratchFile("mine.txt")
@@ -190,7 +190,7 @@ extension RealProgram {
       #expect(try SessionReader.read(String(contentsOfFile: page, encoding: .utf8)).linesPlayed > 0)
       try twin.press(.right, "Right")
       try await twin.enter("save \"\(page)\"", shows: "saved: ")
-      // What somebody has made of it since is his.
+      // A file that the user has changed since the last save is not overwritten either.
       try "my notes\n".write(toFile: page, atomically: false, encoding: .utf8)
       try await twin.enter("save \"\(page)\"", shows: "already exists with other content")
       #expect(try String(contentsOfFile: page, encoding: .utf8) == "my notes\n")
@@ -201,14 +201,14 @@ extension RealProgram {
 }
 
 extension MirroredTerminal {
-  /// The path of a file that is gone with the terminal.
+  /// Returns the path of a temporary file that is deleted along with the terminal.
   fileprivate func scratchFile(_ name: String) throws -> String {
     try FileManager.default.createDirectory(
       atPath: terminal.stateHome, withIntermediateDirectories: true)
     return "\(terminal.stateHome)/\(name)"
   }
 
-  /// Types a line in the palette, sees the answer, and leaves the palette.
+  /// Runs `line` in the command palette, waits for `message`, and closes the palette.
   fileprivate mutating func enter(_ line: String, shows words: String) async throws {
     try type(":" + line)
     try terminal.press("Enter")
@@ -219,8 +219,10 @@ extension MirroredTerminal {
 }
 
 extension Model {
-  /// The program started again, which must show this session as one that has just been opened; without
-  /// arguments, the one that runs.
+  /// Checks that the program shows this model's session as newly opened, and returns the matching
+  /// mirrored terminal.
+  ///
+  /// The program is first restarted with `arguments`, unless they are nil.
   fileprivate func shown(
     by twin: MirroredTerminal, _ arguments: String? = nil, saying words: String = "loaded: "
   ) async throws -> MirroredTerminal {
@@ -232,7 +234,7 @@ extension Model {
     let model = Model(history: history, lesson: lesson)
     var other = MirroredTerminal(terminal: twin.terminal, model: model, size: twin.size)
     try other.resize(columns: twin.size.columns, rows: twin.size.rows)
-    // An answer is gone with the next key.
+    // The next key press clears the status message.
     if arguments == nil { try other.press(.escape, "Escape") }
     try await other.waitUntilScreenMatches()
     return other

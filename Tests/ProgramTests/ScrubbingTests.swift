@@ -5,8 +5,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Time in the hand` {
-    @Test func `the bar is dragged, and two stories are kept and compared`() async throws {
+  @Suite struct `Scrubbing the timeline` {
+    @Test func `dragging the timeline back and adding a fault creates a branch to compare`() async throws {
       var twin = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 80, rows: 24)
       for _ in 0..<3 { try twin.press(.character(" "), "Space") }
@@ -14,7 +14,7 @@ extension RealProgram {
       let end = twin.model.history.step
       #expect(end > 20)
 
-      // Press on the right of the bar, move to the left with the button held, release.
+      // Drag the timeline bar from right to left.
       for (action, x) in [
         (Mouse.Action.press, 60), (.drag, 50), (.drag, 40), (.drag, 35), (.release, 35),
       ] {
@@ -24,7 +24,7 @@ extension RealProgram {
       let step = twin.model.history.step
       #expect(step > 0 && step < end)
 
-      // Another choice there, and both stories side by side.
+      // Silence R2 at this step to create a branch, then compare the two branches.
       try twin.press(.character("2"), "2")
       try twin.press(.character("u"), "u")
       for _ in 0..<5 { try twin.press(.right, "Right") }

@@ -3,8 +3,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `With a settings file` {
-    /// A terminal in which somebody has written down what they want.
+  @Suite struct `The settings file in a terminal` {
+    /// Returns a terminal whose settings file contains `settings`.
     private func terminal(_ settings: String, columns: Int = 100) throws -> Tmux {
       let terminal = try Tmux(columns: columns, rows: 28)
       let folder = terminal.configHome + "/pbftscope"
@@ -13,7 +13,7 @@ extension RealProgram {
       return terminal
     }
 
-    @Test func `the screen is as it says`() async throws {
+    @Test func `the settings file sets the theme, glyphs, mouse, speed and key bindings`() async throws {
       let terminal = try terminal(
         "theme light\nascii on\nmouse off\npace x2\nkey F6 step\nkey F7 faster\n")
       try terminal.runProgram()
@@ -27,7 +27,7 @@ extension RealProgram {
       try await terminal.shows("speed x6")
     }
 
-    @Test func `the command line counts for more`() async throws {
+    @Test func `command-line options override the settings file`() async throws {
       let terminal = try terminal("theme light\nascii on\nmouse off\n")
       try terminal.runProgram("--theme dark --no-ascii --mouse")
       try await terminal.shows("┏ R0 ★ primary")
@@ -35,7 +35,7 @@ extension RealProgram {
       #expect(try terminal.value("#{mouse_any_flag}") == "1")
     }
 
-    @Test func `a mistake is told until a key is pressed, and the other lines count`() async throws
+    @Test func `a bad settings line is reported until a key press, and other lines still apply`() async throws
     {
       let terminal = try terminal("them light\nkey F6 step\n")
       try terminal.runProgram()
@@ -45,7 +45,7 @@ extension RealProgram {
       #expect(!screen.contains("\"them\";"))
     }
 
-    @Test func `without a screen a mistake is told in a line`() async throws {
+    @Test func `settings errors are printed as lines in plain mode and when output is piped`() async throws {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)
       try terminal.run("clear; echo quit | '\(builtProgram("pbftscope"))' --plain --no-journal")
       try await terminal.shows("config: line 1, column 6: there is no pace \"3\"")
@@ -55,13 +55,15 @@ extension RealProgram {
       try await terminal.shows("the screen needs a terminal")
     }
 
-    /// What is made in the place of the file, and a word of what is said of it: between words the line may end.
+    /// Each case is a shell command that replaces the settings file, and text expected on screen.
+    ///
+    /// Only one word of each error is matched, because the message may wrap.
     @Test(arguments: [
       ("mkdir", "folder;"), ("head -c 30000 /dev/zero >", "long;"),
       ("mkfifo", "cannot"), ("printf '\\0\\377\\n' >", "U+0000"),
       ("ln -s /nowhere", "q quit"),
     ])
-    func `what is no such file is told, and the screen opens`(
+    func `the program still starts if the settings file is unusable`(
       command: String, words: String
     ) async throws {
       let terminal = try terminal("")

@@ -8,7 +8,7 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Everything without leaving` {
+  @Suite struct `The Start tab in a terminal` {
     @Test
     func
       `a demo from the menu, once more from its start, and a world of seven; each has its journal`()
@@ -20,7 +20,7 @@ extension RealProgram {
       try terminal.type("2c")
       try await terminal.shows("R2 ✗ CRASHED")
 
-      // The one that is open is chosen; above it is the first.
+      // The open demo, Lesson 2, is selected, and Lesson 1 is above it.
       try terminal.type("S")
       try await terminal.shows("►Lesson 2 ")
       try await terminal.shows("open now")
@@ -38,7 +38,7 @@ extension RealProgram {
       try terminal.type("n")
       try await terminal.shows("step 1/1")
 
-      // The exercises and the common questions, then the settings.
+      // Move past the exercises and the common questions to the cluster settings.
       try terminal.type("SE")
       try terminal.press("Tab", "Tab")
       try await terminal.shows("►n ")
@@ -46,7 +46,7 @@ extension RealProgram {
       try await terminal.shows("f = 2, a quorum is 5")
       try terminal.press("Down", "Down", "Down", "Enter")
       try await terminal.shows("n=7 is set for the new cluster")
-      // Past the other settings.
+      // Move down past the remaining settings to the start button.
       for _ in 0..<26 { try terminal.press("Down") }
       try await terminal.shows("►Start the new cluster with n=7")
       try terminal.press("Enter")
@@ -55,7 +55,7 @@ extension RealProgram {
       try terminal.press("Right")
       try await terminal.shows("step 2/2")
 
-      // A demo that is not there leaves everything as it is.
+      // Opening a missing demo changes nothing.
       try terminal.type(":open \"demos/nowhere.pbft\"")
       try terminal.press("Enter")
       try await terminal.shows("there is no such file")

@@ -4,9 +4,9 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  /// What is drawn of each page is what is seen of it.
-  @Suite struct `Every page at every size` {
-    /// The demo of the crash at its last stop but one: there is something to see on every page.
+  /// Checks that the terminal shows exactly what the model draws for each tab.
+  @Suite struct `Every tab at several terminal sizes` {
+    /// Starts the primary-crash demo and advances six stops, so that every tab has content.
     private func twin(_ columns: Int, _ rows: Int) async throws -> MirroredTerminal {
       var twin = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
@@ -18,7 +18,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
-    func `each page is reached by its key, enlarged, zoomed and left by Escape`(
+    func `each tab opens with its key, can be enlarged and zoomed, and closes with Esc`(
       columns: Int, rows: Int
     ) async throws {
       var twin = try await twin(columns, rows)
@@ -34,7 +34,7 @@ extension RealProgram {
           try twin.press(key, name)
           try await twin.waitUntilScreenMatches()
         }
-        // What was chosen on a page is left before the page is.
+        // Esc clears a selection within the tab before it leaves the tab.
         for _ in 0..<3 where twin.model.tab != .cluster {
           try twin.press(.escape, "Escape")
           try await twin.waitUntilScreenMatches()
@@ -45,7 +45,7 @@ extension RealProgram {
       try await twin.terminal.leftWith(0)
     }
 
-    @Test func `texts in every script stand in their cells on every page`() async throws {
+    @Test func `text in many writing systems stays aligned on every tab`() async throws {
       var twin = try await MirroredTerminal.started(
         demo: "Tests/ScreensTests/Golden/texts.pbft", columns: 90)
       try twin.press(.character(" "), "Space")
@@ -60,17 +60,17 @@ extension RealProgram {
       try twin.press(.backspace, "BSpace")
       try twin.press(.enter, "Enter")
       #expect(try await twin.waitUntilScreenMatches().contains("put \"账\" \"é主\""))
-      // The last tab is Start, where q would search.
+      // Switch to the Cluster tab first, because q would start a search on the Start tab.
       try twin.terminal.press("C", "q")
       try await twin.terminal.leftWith(0)
     }
 
     @Test
-    func `each page is reached by a click on its name, and the wheel and clicks are understood`()
+    func `each tab opens with a click on its name and handles clicks and scrolling`()
       async throws
     {
       var twin = try await twin(80, 24)
-      // The bar names Beside only where a page has several worlds.
+      // The tab bar lists Compare only for scenarios with several simulations.
       for page in Tab.allCases where page != .compare {
         // At this width two tabs are behind "more", which shows them in turn.
         for _ in 0..<2 where twin.model.tab != page {
@@ -86,7 +86,8 @@ extension RealProgram {
             try await twin.waitUntilScreenMatches()
           }
         }
-        // An Escape that shows nothing would be taken together with what the mouse says next.
+        // Press Esc only when it changes the screen. Otherwise the test would not wait, and the Esc
+        // could be parsed as part of the next mouse report.
         while twin.model.tab != .cluster || twin.model.overlay != nil {
           try twin.press(.escape, "Escape")
           try await twin.waitUntilScreenMatches()
@@ -94,7 +95,7 @@ extension RealProgram {
       }
     }
 
-    @Test func `m gives the mouse to the terminal and takes it again`() async throws {
+    @Test func `the m key turns mouse reporting off and on`() async throws {
       var twin = try await twin(80, 24)
       func mouse() throws -> String { try twin.terminal.value("#{mouse_any_flag}") }
       let first = try mouse()

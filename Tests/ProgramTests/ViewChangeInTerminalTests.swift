@@ -6,8 +6,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `A view change by hand` {
-    @Test func `is driven with keys, loses its NEW-VIEW, and has that fault taken back`()
+  @Suite struct `Driving a view change from the keyboard` {
+    @Test func `keys can force a view change, drop its NEW-VIEW and undo that fault`()
       async throws
     {
       var twin = try await MirroredTerminal.started(columns: 80, rows: 24)

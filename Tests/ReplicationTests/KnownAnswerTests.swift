@@ -2,8 +2,8 @@ import Testing
 
 @testable import Replication
 
-/// What others have computed: whoever signs and digests for us must come to the same.
-@Suite struct `Known answers` {
+/// Checks the signature and digest implementations against published test vectors.
+@Suite struct `Cryptographic test vectors` {
   @Test(arguments: [
     (
       "9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60",
@@ -21,7 +21,7 @@ import Testing
       "6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a"
     ),
   ])
-  func `Ed25519 signs as RFC 8032 section 7_1 says`(
+  func `signatures match the Ed25519 test vectors in RFC 8032 section 7_1`(
     _ seed: String, _ publicKey: String, _ message: String, _ signature: String
   ) {
     let keys = KeyPair(seed: bytes(seed))
@@ -53,7 +53,7 @@ import Testing
       "cdc76e5c9914fb9281a1c7e284d73e67f1809a48a497200e046d39ccc7112cd0"
     ),
   ])
-  func `SHA-256 digests as FIPS 180-4 has it`(_ text: String, _ digest: String) {
+  func `digests match the SHA-256 test vectors for FIPS 180-4`(_ text: String, _ digest: String) {
     #expect(Digest(of: Array(text.utf8)).description == digest)
   }
 

@@ -10,14 +10,14 @@ import Testing
     Signer(owner: .replica(replicas[number]), seed: 1, scheme: scheme).usingMACs(for: replicas)
   }
 
-  /// The replicas that accept it as a message from R0.
+  /// Returns the indices of the replicas that accept a message from `signer` as coming from R0.
   private func convinced(by signer: Signer, in epoch: Int? = nil) -> [Int] {
     let signature = signer.sign(as: .replica(replicas[0]), in: epoch) { content }
     return replicas.filter { signature.isSignedBy(replicas[0], for: $0) }.map(\.index)
   }
 
   @Test(arguments: Scheme.allCases)
-  func `each receiver has its own verdict, under either scheme`(scheme: Scheme) {
+  func `each receiver verifies its own MAC independently, under either scheme`(scheme: Scheme) {
     let honest = signer(0, scheme)
     #expect(convinced(by: honest) == [1, 2, 3])
     #expect(convinced(by: honest.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
@@ -30,7 +30,7 @@ import Testing
     #expect(convinced(by: honest.grown(to: 1), in: 1) == [1, 2, 3])
   }
 
-  @Test func `the verdict comes from the MAC: keys from another seed convince nobody`() {
+  @Test func `no replica accepts MACs made with keys from a different seed`() {
     let owner = Principal.replica(replicas[0])
     let ring = KeyRing(
       of: owner, in: 0, issued: KeyDirectory(seed: 2), published: KeyDirectory(seed: 1))

@@ -2,11 +2,12 @@ import Replication
 import Testing
 
 @Suite struct `A shared list` {
-  @Test func `behaves as an array does, and leaves its copies alone`() {
+  @Test func `a SharedList behaves like an array, and mutating it leaves its copies unchanged`() {
     var random = SplitMix64(1)
     var (list, plain) = (SharedList(0..<1_000), Array(0..<1_000))
     var copies: [(SharedList<Int>, [Int])] = []
-    // The length crosses the ends of chunks and of the first group in both directions.
+    // Grow and shrink the list across the boundaries of its storage chunks and of its first group
+    // of chunks.
     for value in 0..<1_500 {
       let index = plain.count - Int.random(in: 0...40, using: &random)
       list.insert(value, at: index)

@@ -6,7 +6,7 @@ import Testing
 
 /// Each test runs in a new process, where `sodium_init()` returns 1 if it has been called before.
 @Suite struct `Initialising libsodium` {
-  @Test func `happens when several threads compute their first digest`() async {
+  @Test func `libsodium is initialised when several threads compute their first digest`() async {
     await #expect(processExitsWith: .success) {
       DispatchQueue.concurrentPerform(iterations: 8) { _ in
         precondition(Digest(of: []).first == 0xe3b0_c442_98fc_1c14)
@@ -15,14 +15,14 @@ import Testing
     }
   }
 
-  @Test func `happens when the first use is a key pair`() async {
+  @Test func `creating the first key pair initialises libsodium`() async {
     await #expect(processExitsWith: .success) {
       #expect(KeyPair(seed: Array(0..<32)).publicKey.count == 32)
       #expect(sodium_init() == 1)
     }
   }
 
-  @Test func `may be done first by the program that uses the library`() async {
+  @Test func `digests work if the host program has already initialised libsodium`() async {
     await #expect(processExitsWith: .success) {
       #expect(sodium_init() == 0)
       #expect(Digest(of: []).first == 0xe3b0_c442_98fc_1c14)

@@ -2,10 +2,11 @@ import Testing
 
 @testable import Replication
 
-@Suite struct `The verdict on a signature` {
-  /// Names and epochs are right in both cases, so only Ed25519 verification can tell them apart.
+@Suite struct `Signature verification` {
+  /// The signer's name and epoch are correct in both cases, so only Ed25519 verification can detect
+  /// the wrong key.
   @Test(arguments: [(UInt64(1), true), (2, false)])
-  func `comes from the published key`(issuer: UInt64, isValid: Bool) {
+  func `a signature is valid only if it matches the published key`(issuer: UInt64, isValid: Bool) {
     let owner = Principal.replica(ReplicaID(1))
     let keys = KeyRing(
       of: owner, in: 0, issued: KeyDirectory(seed: issuer), published: KeyDirectory(seed: 1))

@@ -16,7 +16,7 @@ import Testing
     ).lines
   }
 
-  @Test func `gives the moves, what follows from them and the violation, in order`() throws {
+  @Test func `an attack explanation lists the moves, their effects and the violation in order`() throws {
     #expect(
       try explained("without=prepared") == [
         "1. alice sends request A.", "2. bob sends request B.",
@@ -30,7 +30,7 @@ import Testing
       ])
   }
 
-  @Test func `says when the run has more faults than the protocol tolerates`() throws {
+  @Test func `an attack explanation notes when there are more faults than are tolerated`() throws {
     #expect(
       try explained("", byzantine: 2).last
         == "This run has 2 faulty replicas, but the cluster tolerates 1.")
@@ -39,7 +39,7 @@ import Testing
         "Multi-Paxos tolerates only crashes.") == true)
   }
 
-  @Test func `gives a series of requests one sentence`() throws {
+  @Test func `an attack explanation summarises consecutive requests in one sentence`() throws {
     let lines = try explained("", goal: "R1 executed 7")
     #expect(lines.count == 2 && lines[0] == "1. alice sends 7 requests, one after the other.")
     #expect(

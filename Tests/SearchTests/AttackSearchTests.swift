@@ -12,7 +12,7 @@ import Testing
     "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
     "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
   ])
-  func `finds a fork that needs the rule to be off`(rule: String) throws {
+  func `the search finds an agreement violation that occurs only with the rule off`(rule: String) throws {
     let world = try played("without=\(rule)").world
     for seed: UInt64 in 1...5 {
       let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
@@ -29,7 +29,7 @@ import Testing
   @Test(arguments: [
     ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
   ])
-  func `finds a fork with one Byzantine replica too many`(settings: String, count: Int) throws {
+  func `the search violates agreement with one more Byzantine replica than is tolerated`(settings: String, count: Int) throws {
     let world = try played(settings).world
     let attack = try #require(world.search(byzantine: count).attack)
     #expect(try world.expectReplays(attack) == count)
@@ -44,7 +44,7 @@ import Testing
     ("auth=macs primaries=random", ["request alice put x 1", "run 1s"]),
     ("spare=1", ["request admin members 0: +R4", "run 5s"]),
   ])
-  func `starts in the middle of a run`(settings: String, lines: [String]) throws {
+  func `the search can start in the middle of a run`(settings: String, lines: [String]) throws {
     let world = try played(settings, lines.joined(separator: "\n"), "rule committed off").world
     #expect(try world.expectReplays(#require(world.search().attack)) <= 1)
   }
@@ -53,14 +53,14 @@ import Testing
     "", "n=7 K=2 L=4", "auth=macs", "tentative=on reads=fast", "clients=3 W=1 batch=2 latency=60ms",
     "protocol=vr", "protocol=paxos",
   ])
-  func `finds no violation with every rule on`(settings: String) throws {
+  func `the search finds no violation with every rule on`(settings: String) throws {
     let world = try played(settings).world
     let search = try world.search("violated", plans: 1_000, seed: Seeds.chosen ?? 1)
     #expect(search.attack?.commands.map(\.text) == nil)
     #expect(search.planCount == 1_000 && search.stepCount > 20_000)
   }
 
-  @Test func `names the views of a later epoch`() throws {
+  @Test func `an attack found after a reconfiguration can refer to views of the new epoch`() throws {
     let world = try played("spare=1", "request admin members 0: +R4", "run 5s").world
     let attack = try #require(world.search("R3 refused one-pre-prepare", byzantine: 1).attack)
     try world.expectReplays(attack)
@@ -68,14 +68,14 @@ import Testing
     #expect(try Command(parsing: line, in: Vocabulary(world.configuration)).text == line)
   }
 
-  @Test func `abandons preparations that never become quiet`() throws {
+  @Test func `the search finds an attack even if the cluster never becomes idle`() throws {
     let world = try played(
       "protocol=vr heartbeat=100ms T=20s", "cut alice>*", "request alice put x 2"
     ).world
     try world.expectReplays(#require(world.search("R2 crashed").attack))
   }
 
-  @Test func `counts the replicas that are faulty already`() throws {
+  @Test func `replicas that are already faulty count towards the search's fault limit`() throws {
     let crashed = try played("", "crash R3").world
     let both = "R3 crashed and R0 faulty"
     #expect(try crashed.search(both, plans: 1_000).attack == nil)
@@ -86,7 +86,7 @@ import Testing
     #expect(try byzantine.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000).attack == nil)
   }
 
-  @Test func `keeps to the limits on moves and Byzantine replicas`() throws {
+  @Test func `the search respects the limits on moves and Byzantine replicas`() throws {
     let world = try played("without=one-pre-prepare").world
     #expect(try world.search(byzantine: 0, plans: 1_000).attack == nil)
     #expect(try played("").world.search("view 4", moves: 1, plans: 500).attack == nil)
@@ -96,14 +96,14 @@ import Testing
     ("", "view 3", 3), ("protocol=vr", "view 2", 2), ("", "executed 12", 0), ("", "time 9s", 0),
     ("", "R1 changing 1", 1), ("", "R2 refused one-pre-prepare", 2), ("", "R0 crashed", 1),
   ])
-  func `reaches other goals`(settings: String, goal: String, mostMoves: Int) throws {
+  func `the search reaches goals other than invariant violations`(settings: String, goal: String, mostMoves: Int) throws {
     let world = try played(settings).world
     let attack = try #require(world.search(goal).attack)
     try world.expectReplays(attack)
     #expect(attack.moveCount <= mostMoves)
   }
 
-  @Test func `goes past a violation that has already happened`() throws {
+  @Test func `the search can start from a state that already violates another invariant`() throws {
     let start = try played("without=prepared").world
     var world = start
     for command in try #require(start.search("violated prepared-unique").attack).commands {
@@ -112,7 +112,7 @@ import Testing
     try world.expectReplays(#require(world.search().attack))
   }
 
-  @Test func `gives the same result with any number of jobs, and in increments`() throws {
+  @Test func `the search result is the same with any number of jobs and when run incrementally`() throws {
     let world = try played("without=durable-view").world
     let one = try world.search()
     let attack = try #require(one.attack)
@@ -125,8 +125,9 @@ import Testing
     #expect(try world.search(seed: 2).attack != attack)
   }
 
-  @Test func `shards divide the plans, including the mutated ones`() throws {
-    // Many near misses, and a goal that is never reached.
+  @Test func `search shards together do the same work as an unsharded search`() throws {
+    // With this rule off, many plans are near misses and get mutated, but the goal is never
+    // reached.
     let world = try played("without=committed").world
     let goal = "violated only-requested"
     let whole = try world.search(goal, plans: 1_600)
@@ -137,7 +138,7 @@ import Testing
     #expect(parts.map(\.stepCount).reduce(0, +) == whole.stepCount)
   }
 
-  @Test func `a mutation keeps most decisions`() {
+  @Test func `mutating an attack plan keeps about three quarters of its decisions`() {
     var random = RandomSource(1)
     let seeds = PlanSeeds(&random)
     let kept = (0..<100).map { _ in
@@ -148,9 +149,9 @@ import Testing
   }
 
   @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
-  func `a shard must be one of its parts`(text: String) { #expect(Shard(text) == nil) }
+  func `a malformed or out-of-range shard is rejected`(text: String) { #expect(Shard(text) == nil) }
 
-  @Test func `delta debugging leaves only what the test needs`() {
+  @Test func `delta debugging reduces a list to exactly the required elements`() {
     for needed in [[], [0], [19], [3, 4, 17], Array(0..<20)] {
       var debugger = DeltaDebugger(Array(0..<20))
       while let candidate = debugger.candidate {

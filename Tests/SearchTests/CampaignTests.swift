@@ -7,8 +7,8 @@ import Testing
 
 @testable import pbftscope
 
-@Suite struct `A campaign` {
-  @Test func `walks the same way from the same seed, alone or among others`() {
+@Suite struct `A campaign of random runs` {
+  @Test func `a campaign's totals do not depend on the order of its seeds`() {
     var campaign = Campaign()
     campaign.run(seeds: 1...8)
     var one = Campaign()
@@ -19,8 +19,8 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 5])
-  func `side by side comes to what one walk after the other comes to`(jobs: Int) throws {
-    // The failure lies behind some walks that go well, and others fail after it.
+  func `a parallel campaign gives the same result as a sequential one`(jobs: Int) throws {
+    // Some seeds pass before the first failing seed, and later seeds fail too.
     var inTurn = Campaign(rulesOff: [.committed])
     inTurn.run(seeds: 1...300) { $0.failure != nil }
     var campaign = Campaign(rulesOff: [.committed])
@@ -35,14 +35,15 @@ import Testing
     #expect(bounded.tally.worlds == 3)
   }
 
-  @Test func `ends when it is told to`() {
+  @Test func `a campaign ends when its stop condition becomes true`() {
     var campaign = Campaign()
     campaign.search(from: 1, jobs: 1) { $0.tally.worlds == 2 }
     #expect(campaign.tally.worlds == 2)
   }
 
-  @Test func `gives up a world that takes too long, and is told to end within one`() {
-    // A client of this world was made to ask so often that it waits for days.
+  @Test func `a campaign abandons an overlong run and can be stopped in mid-run`() {
+    // With this seed, a client is forced to retry so often that it waits for days of simulated
+    // time.
     let rules: RuleSet = [.timeout, .resend, .reconnect]
     let long = RandomWalk.outcome(of: 16_000, rulesOff: rules)
     #expect(long.tally.givenUp == 1 && long.tally.steps >= Trial.mostSteps)
@@ -58,7 +59,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `finds the violation that a rule prevents, and the short way to it is a page to play`(
+  func `a campaign finds a violation with a rule off and minimises it to a scenario`(
     rule: Rule
   ) throws {
     var rules = RuleSet()
@@ -80,7 +81,7 @@ import Testing
     #expect(!wrong.passed)
   }
 
-  @Test func `tells of a walk in which a request is never done, and that too is a page to play`()
+  @Test func `a campaign finds a liveness failure and minimises it to a replayable scenario`()
     throws
   {
     var campaign = Campaign(rulesOff: [.resend, .reconnect])
@@ -97,7 +98,7 @@ import Testing
     #expect(player.outcomes.count == 1 && !player.passed)
   }
 
-  @Test func `finds who is left behind where links come back without a word`() throws {
+  @Test func `a campaign finds a lagging replica when the reconnect rule is off`() throws {
     var campaign = Campaign(rulesOff: [.reconnect])
     campaign.run(seeds: 1...100) { $0.failure != nil }
     let failure = try #require(campaign.failure, "100 walks without reconnect went well")
@@ -105,7 +106,7 @@ import Testing
     #expect(RandomWalk.outcome(of: failure.seed).isFine)
   }
 
-  @Test func `the shortest way is looked for only until it is told to end`() throws {
+  @Test func `the minimiser ends when its stop condition becomes true`() throws {
     var campaign = Campaign(rulesOff: [.committed])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure)
@@ -119,7 +120,7 @@ import Testing
     #expect(Minimiser.minimised(failure) { true }.violations.isEmpty == false)
   }
 
-  @Test func `what went well stays as it is`() {
+  @Test func `the minimiser leaves a passing run unchanged`() {
     let outcome = RandomWalk.outcome(of: 1)
     #expect(outcome.isFine && outcome.complaints.isEmpty)
     let minimised = Minimiser.minimised(outcome)

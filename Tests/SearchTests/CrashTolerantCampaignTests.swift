@@ -5,9 +5,9 @@ import Testing
 
 @testable import pbftscope
 
-@Suite struct `Random worlds in which nobody lies` {
+@Suite struct `Random runs of VR and Multi-Paxos` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `violate nothing, and everything is answered once the faults have stopped`(
+  func `random VR and Multi-Paxos runs stay safe and answer every request after faults end`(
     known: ReplicationProtocol
   ) {
     var campaign = Campaign(of: known)
@@ -18,7 +18,8 @@ import Testing
     #expect(campaign.tally.unsettled == 0 && campaign.tally.givenUp < 4)
   }
 
-  /// The model that these protocols were settled with found each of them within 4,000 such walks.
+  /// The limit of 4,000 runs comes from the model used to design these protocols, which found a
+  /// violation for each rule within that many runs.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
     (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),
@@ -26,7 +27,7 @@ import Testing
     (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
     (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
   ])
-  func `find what a rule is for`(rule: Rule, known: ReplicationProtocol) throws {
+  func `random runs find a violation when a VR or Multi-Paxos safety rule is off`(rule: Rule, known: ReplicationProtocol) throws {
     var campaign = Campaign(of: known, rulesOff: [rule])
     campaign.run(seeds: 1...4_000) { $0.tally.violations > 0 }
     let failure = try #require(campaign.failure, "\(rule.name) is missed by nobody")

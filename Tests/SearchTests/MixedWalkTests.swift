@@ -7,14 +7,16 @@ import Testing
 
 @testable import pbftscope
 
-/// The first seeds of `soak --mixed`.
+/// Runs the first seeds of the `soak --mixed` command.
 @Suite struct `Random runs with features combined` {
   @Test(arguments: 0..<2)
-  func `keep every invariant, and all replicas catch up`(part: Int) {
+  func `random runs that combine features keep every invariant, and all replicas catch up`(part: Int) {
     var changed: [(settings: Settings, size: Int)] = []
-    // These leave a replica behind with a conflicting proposal and with a conflicting vote.
+    // Regression seeds: the first leaves a replica behind with a conflicting proposal, and the
+    // second with a conflicting vote.
     let misled: UInt64 = part == 0 ? 22_038 : 5_021_215
-    // In these, a proposal comes too late for the clock bound, and only one correct replica has executed a batch.
+    // Regression seeds for two rare cases: a proposal arrives too late for the clock bound, and
+    // only one correct replica has executed a batch.
     let rare: UInt64 = part == 0 ? 44_464 : 41_439
     for seed in Seeds.part(part, of: 2, outOf: 300) + [misled, rare] {
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != misled)
@@ -38,12 +40,13 @@ import Testing
       })
   }
 
-  @Test func `find the view changes that release 93a83adb let one Byzantine replica defeat`() throws
+  @Test func `a random run finds that one Byzantine replica stalls view changes in release 93a83adb`() throws
   {
     var earlier = RandomWalk(seed: 13, mixed: true, like: .third)
     earlier.finish()
     #expect(earlier.outcome.unsettled?.contains("from view 2.0 to view 2.3") == true)
-    // A failure is saved as a scenario, so the language must have each of its commands.
+    // A failing run is saved as a scenario, so each of its commands must survive printing and
+    // parsing.
     let lines = ["world " + earlier.world.configuration.text] + earlier.trial.commands.map(\.text)
     let saved = try Scenario(parsing: lines.joined(separator: "\n"))
     #expect(saved.lines.map(\.statement) == earlier.trial.commands.map { .command($0) })

@@ -4,8 +4,9 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `The faults that a condition needed` {
-  /// The needed faults; it also checks that the shorter run meets the condition.
+@Suite struct `Finding the faults that caused a condition` {
+  /// Returns the faults in `history` that are needed for the condition `text`, and checks that the
+  /// minimised run still meets the condition.
   private func needed(_ text: String, in history: History, slice: Int = 1_000) throws -> [String] {
     let condition = try history.world.condition(text)
     var needed = try NeededFaults(for: condition, in: history)
@@ -20,14 +21,14 @@ import Testing
   }
 
   @Test(arguments: ["", "latency=60ms", "protocol=vr", "protocol=paxos", "auth=macs"], [1, 1_000])
-  func `are told apart from the others`(settings: String, slice: Int) throws {
+  func `fault minimisation separates needed faults from irrelevant ones`(settings: String, slice: Int) throws {
     let history = try played(
       settings, "delay R1>R2 20ms", "run 1s", "cut R1>bob", "run 10ms", "heal", "crash R0",
       "request alice put x 1", "run 8s")
     #expect(try needed("R1 view 1", in: history, slice: slice) == ["crash R0"])
   }
 
-  @Test func `keep their place among the events of one instant`() throws {
+  @Test func `fault minimisation keeps a fault's position among simultaneous events`() throws {
     let history = try played(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 4", "crash R2", "run 1s")
     let condition = "R1 pre-prepared 1 and not R2 pre-prepared 1 and R3 executed 1"
@@ -37,26 +38,26 @@ import Testing
     #expect(throws: CommandError.self) { try needed(condition, in: history) }
   }
 
-  @Test func `still name the same message when its number changes`() throws {
+  @Test func `fault minimisation tracks a dropped message even if its ID changes`() throws {
     let history = try played(
       "latency=60ms", "request alice put x 1", "duplicate #1", "run 60ms", "drop #5", "run 400ms")
     #expect(try needed("R1 executed 1 and not R3 pre-prepared 1", in: history) == ["drop #5"])
   }
 
-  @Test func `can explain why something has not happened`() throws {
+  @Test func `fault minimisation finds the faults that kept a request from completing`() throws {
     let history = try played(
       "", "crash R1", "delay R0>R3 5ms", "crash R2", "request alice put x 1", "run 5s")
     #expect(try needed("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
   }
 
-  @Test func `can be none, and can lie after the current step`() throws {
+  @Test func `fault minimisation looks past the current step and may need no fault at all`() throws {
     var history = try played(
       "", "request alice put x 1", "run 10ms", "crash R3", "restart R3", "run 2s")
     history.seek(1)
     #expect(try needed("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `include the disabled rule of an attack`() throws {
+  @Test func `fault minimisation counts an attack's disabled rule as a needed fault`() throws {
     var history = try played("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)

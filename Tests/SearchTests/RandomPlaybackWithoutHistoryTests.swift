@@ -8,8 +8,8 @@ import Testing
 @testable import Scenarios
 @testable import pbftscope
 
-/// The result of playing a scenario, which must not depend on whether its history is kept.
-@Suite struct `Pages played without their past` {
+/// The result of playing a scenario must not depend on whether its history is kept.
+@Suite struct `Playing scenarios without keeping history` {
   private struct PlaybackResult: Equatable {
     var traceEvents: [TraceEvent] = []
     var outcomes: [ScenarioPlayer.Outcome] = []
@@ -19,7 +19,7 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // In the control what makes no sense any more is left out.
+      // `withRules` plays the scenario with all rules on, skipping commands that no longer apply.
       var player = ScenarioPlayer(scenario, withRules: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error
@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `random walks, with their lies and without`(part: Int) {
+  func `random scenarios give the same result with and without a stored history`(part: Int) {
     var forgetful = 0
     for seed in Seeds.part(part, of: 4, outOf: 120) {
       var walk = RandomWalk(seed: seed)

@@ -11,7 +11,7 @@ import Testing
   static let count = 1000
 
   @Test(arguments: 0..<parts)
-  func `nothing goes wrong during a storm, and everything is done after it`(part: Int) {
+  func `random runs stay safe during faults and complete all requests afterwards`(part: Int) {
     var executions = 0
     var viewsEntered = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
@@ -30,13 +30,13 @@ import Testing
       executions += facts.executions
       viewsEntered += facts.viewsEntered
     }
-    // A simulator in which nothing happens would pass all of this.
+    // Require some activity, because an idle simulator would pass the checks above.
     guard Seeds.chosen == nil else { return }
     #expect(executions > 0 && viewsEntered > 0)
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `random runs catch it too, and the plain recomputation agrees`(rule: Rule) {
+  func `random runs detect a disabled rule, and the reference checker agrees`(rule: Rule) {
     var caught = 0
     for seed in UInt64(1)...300 {
       var rules = RuleSet()

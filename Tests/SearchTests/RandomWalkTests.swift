@@ -4,12 +4,13 @@ import Simulation
 import Testing
 
 @Suite struct `A random walk` {
-  @Test func `draws every fault that there is, and the same ones again from the same seed`() {
+  @Test func `random runs cover the fault kinds and are reproducible from their seed`() {
     var misconducts: Set<FaultKind> = []
     var ofClients: Set<String> = []
     var alterations: Set<String> = []
     var others: Set<String> = []
-    // Every fifth seed alters parts of messages, and O is rarely there to alter.
+    // Only every fifth seed alters entries inside messages, and a NEW-VIEW's set O is rarely
+    // available, so try extra seeds until O has been altered.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
     where seed <= 400 || !alterations.contains("O") {
       var walk = RandomWalk(seed: seed)

@@ -2,7 +2,7 @@ import PBFT
 import Search
 import Simulation
 
-/// Recomputes the protocol invariants naively from what correct replicas reached in a run, for
+/// Recomputes the protocol invariants naively from the events of a run's correct replicas, for
 /// comparison with the incremental `InvariantChecker`.
 struct ReferenceProtocolChecker {
   private struct Reached: Hashable {
@@ -14,7 +14,8 @@ struct ReferenceProtocolChecker {
 
   private var replicas: Set<ReplicaID> = []
   private var prepared: Set<Reached> = []
-  /// At how many replicas, at least, something was prepared when one found it committed.
+  /// The smallest number of correct replicas that had prepared a request when some replica
+  /// committed it.
   private var fewestPrepared = Int.max
   private var executed: Set<Reached> = []
   private var selections: [View: [Selection]] = [:]
@@ -22,7 +23,7 @@ struct ReferenceProtocolChecker {
   private(set) var viewsEntered = 0
   private(set) var executions = 0
 
-  /// What the replicas of a walk reached that were honest throughout.
+  /// Records the events of the clients and of the replicas that were correct throughout `walk`.
   init(_ walk: RandomWalk) {
     promises = ReferenceServiceChecker(faulty: walk.faultyClient)
     take(
@@ -45,7 +46,8 @@ struct ReferenceProtocolChecker {
         replicas.insert(replica)
         prepared.insert(Reached(replica: replica, view: view, sequence: n, digest: digest))
       case .observed(_, .phase(.committed, let view, let n, let digest, _)):
-        // What is committed-local at one is prepared at f + 1 by then.
+        // A request that is committed-local at one replica must already be prepared at f + 1
+        // correct replicas.
         let holders = replicas.count {
           prepared.contains(Reached(replica: $0, view: view, sequence: n, digest: digest))
         }
@@ -61,13 +63,13 @@ struct ReferenceProtocolChecker {
     }
   }
 
-  /// The invariants that do not hold, in their order.
+  /// Returns the violated invariants, sorted by raw value.
   ///
-  /// All faulty replicas must have been so from the start, and what they say of themselves must not
-  /// be among the facts.
+  /// Faulty replicas must have been faulty from the start, and their events must not have been
+  /// recorded.
   func broken(in cluster: Cluster) -> [Invariant] {
     var broken = promises.broken
-    // No two correct replicas have different requests prepared in one view at one number.
+    // No two correct replicas prepare different requests for the same view and sequence number.
     for (_, same) in Dictionary(grouping: prepared, by: { [$0.view.number, $0.sequence.number] })
     where Set(same.map(\.digest)).count > 1 { broken.insert(.preparedUnique) }
     let agreed = Dictionary(
@@ -76,7 +78,8 @@ struct ReferenceProtocolChecker {
         Reached(replica: ReplicaID(0), view: $0.view, sequence: $0.sequence, digest: $0.digest)
       })
     if fewestPrepared < cluster.weak { broken.insert(.committedMeansPrepared) }
-    // What was prepared at f + 1 is in every later new view at its number, above min-s.
+    // A request prepared at f + 1 correct replicas keeps its sequence number in every later
+    // NEW-VIEW, unless that number is at most min-s.
     for (one, holders) in agreed where holders.count >= cluster.weak {
       for (view, entered) in selections where view > one.view {
         for selection in entered where one.sequence > selection.minS {

@@ -16,7 +16,9 @@ struct ReferenceServiceChecker {
   private var checkpoints: [SequenceNumber: Set<Digest>] = [:]
   private var windows: [ReplicaID: ClosedRange<Int>] = [:]
   private(set) var broken: Set<Invariant> = []
-  /// The client to which nothing is promised, and which may sign what it has never asked for.
+  /// The faulty client, if any.
+  ///
+  /// It gets no guarantees, and it may sign requests that the trace does not record as requested.
   private let faulty: ClientID?
 
   init(faulty: ClientID?) { self.faulty = faulty }

@@ -3,8 +3,8 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `Ed25519 and the ideal scheme` {
-  @Test func `give the same events in random runs, and the same verdicts on every kind of message`()
+@Suite struct `Ed25519 and the ideal signature scheme` {
+  @Test func `both signature schemes give the same events and verification results`()
   {
     var samples: [Message.Kind: Message] = [:]
     var rejected = 0
@@ -27,7 +27,8 @@ import Testing
     for message in samples.values { checkVerdicts(on: message) }
   }
 
-  /// Signs it honestly, in another's name, with destroyed bytes, and after the key of its epoch was erased.
+  /// Checks how `message` verifies when it is signed correctly, with another replica's key, with
+  /// corrupted bytes, and after the key of its epoch was erased.
   private func checkVerdicts(on message: Message) {
     let variants = Scheme.allCases.map { scheme in
       let own = Signer(owner: message.author, seed: 1, scheme: scheme)

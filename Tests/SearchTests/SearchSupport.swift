@@ -5,7 +5,7 @@ import Search
 import Simulation
 import Testing
 
-/// The history after some lines of a scenario, in a cluster with ideal signatures.
+/// Plays the scenario `lines` in a cluster with ideal signatures and returns the history.
 func played(_ settings: String, _ lines: String...) throws -> History {
   let text = (["world scheme=ideal \(settings)", "expect not violated"] + lines).joined(
     separator: "\n")
@@ -20,7 +20,7 @@ extension World {
     try Condition(parsing: text, in: Vocabulary(configuration))
   }
 
-  /// A finished search from this state.
+  /// Runs an attack search from this state to completion.
   func search(
     _ goal: String = "violated agreement", byzantine: Int? = nil, moves: Int? = nil,
     plans: Int = 50_000, seed: UInt64 = 1, shard: Shard = .whole, jobs: Int = 1
@@ -32,7 +32,8 @@ extension World {
     return search
   }
 
-  /// Replays an attack, and returns the most replicas that were faulty at once.
+  /// Replays an attack, checks that it reaches its goal, and returns the peak number of faulty
+  /// replicas.
   @discardableResult
   func expectReplays(_ attack: Attack) throws -> Int {
     var (world, mostFaulty) = (self, faultCount)

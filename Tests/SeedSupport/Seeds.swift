@@ -1,24 +1,29 @@
 private import Foundation
 internal import Testing
 
-/// The seeds of the random runs: one when `PBFT_SEED` names it, all of them otherwise.
+/// The seeds for randomised tests.
+///
+/// Setting `PBFT_SEED` restricts the tests to that one seed.
 public enum Seeds {
-  /// The seed that the environment asks for.
+  /// The seed in the `PBFT_SEED` environment variable, or nil if there is none.
   public static let chosen = ProcessInfo.processInfo.environment["PBFT_SEED"].flatMap { UInt64($0) }
 
-  /// The seeds of one part out of several that run side by side.
+  /// Splits the seeds `1...count` into `parts` groups for parallel tests, and returns group `part`.
   public static func part(_ part: Int, of parts: Int, outOf count: Int) -> [UInt64] {
     if let chosen { return part == 0 ? [chosen] : [] }
     return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }
   }
 }
 
-/// What went wrong in one random run, in the form that reruns just it: `PBFT_SEED=3 swift test`.
+/// The failure of one random run.
+///
+/// Its description names the seed, so that the run can be repeated with a command such as
+/// `PBFT_SEED=3 swift test`.
 public struct RunFailed: Error, CustomStringConvertible {
   public let description: String
 }
 
-/// Records what went wrong; the seed is in the failure line.
+/// Records a test failure whose message includes the seed.
 public func fail(_ complaint: String, _ seed: UInt64) {
   Issue.record(RunFailed(description: "PBFT_SEED=\(seed): \(complaint)"))
 }

@@ -8,11 +8,11 @@ struct RandomUser {
   private var generator: SyntaxGenerator
   let page: Scenario
   private(set) var history: History
-  /// The number of each stop, the lasting number of its branch, and its step.
+  /// The stops reached so far, each with its number, the stable ID of its branch and its step.
   private var stops: [(number: Int, branch: Int, step: Int)] = []
-  /// Where everything is done piece by piece.
+  /// Splits each operation into random slices of work, or nil to run each operation in one go.
   var pieces: RandomSlicer?
-  /// What happened, and which commands were rejected.
+  /// One line per command: its event count and final step, or the error that rejected the command.
   private(set) var transcript: [String] = []
 
   init(seed: UInt64) throws {
@@ -33,7 +33,7 @@ struct RandomUser {
     history = History(page.configuration, limit: 1_500)
   }
 
-  /// Where the stops were reached, on the branches that there still are.
+  /// The positions at which the scenario's stops were reached, omitting deleted branches.
   var reached: [ReachedStop] {
     stops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
@@ -42,7 +42,7 @@ struct RandomUser {
     }
   }
 
-  /// Does something, or tries to.
+  /// Performs one random command, moves in time, or marks the next stop as reached.
   mutating func act() {
     switch generator.below(20) {
     case 0...8: carryOut(ResumableOperation(command()))
@@ -50,7 +50,7 @@ struct RandomUser {
       carryOut(ResumableOperation(.run(.milliseconds(generator.below(300)))))
     case 11...17: carryOut(ResumableOperation(timeCommand()))
     case 18:
-      // Acting at once where a line goes on: the first deed of a branch is anything.
+      // Jump to a random step and act there at once, so that a branch can start with any command.
       history.go(to: generator.below(history.branches.count), step: generator.below(60))
       carryOut(ResumableOperation(generator.coin() ? .run(.milliseconds(1)) : command()))
     default:
@@ -125,7 +125,8 @@ struct RandomUser {
     }
   }
 
-  /// What of another history is not as in this one, or nil.
+  /// Describes the first difference between `other` and this user's history, or returns nil if they
+  /// match.
   func difference(from other: History, _ stops: [ReachedStop]) -> String? {
     let (mine, its) = (history.branches, other.branches)
     if mine.map(\.name) != its.map(\.name) {

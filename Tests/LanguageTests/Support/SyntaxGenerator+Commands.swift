@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// How many forms of commands there are.
+  /// The number of forms that `command(form:)` can generate.
   static let commandForms = 37
 
   mutating func command(form: Int) -> Command {
@@ -78,12 +78,12 @@ extension SyntaxGenerator {
     }
   }
 
-  /// What can be made of a message and of an element of a set.
+  /// Returns an alteration that applies both to a whole message and to an entry of the sets P, O, C
+  /// and V.
   private mutating func common() -> Alteration {
     pick([.view(view()), .sequence(sequence()), .digest(digest()), .sender(replica()), .withheld])
   }
 
-  /// A replica other than R0.
   private mutating func replica7() -> ReplicaID { ReplicaID(1 + below(machines == nil ? 7 : 2)) }
 
   private mutating func equivocation() -> Equivocation {

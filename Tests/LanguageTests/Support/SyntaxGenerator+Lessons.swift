@@ -4,7 +4,7 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// How many forms of lines that teach there are.
+  /// The number of forms that `lessonLine(form:)` can generate.
   static let lessonForms = 20
 
   mutating func lessonLine(form: Int) -> LessonLine {

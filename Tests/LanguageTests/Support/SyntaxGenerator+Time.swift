@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 
 extension SyntaxGenerator {
-  /// How many forms of what is done with a history there are.
+  /// The number of forms that `timeCommand(form:)` can generate.
   static let timeForms = 16
 
   mutating func timeCommand(form: Int) -> TimeCommand {

@@ -4,7 +4,8 @@ import Simulation
 /// Generates random commands and conditions of every form.
 struct SyntaxGenerator {
   var random: SplitMix64
-  /// With a number of machines, values are small enough to mean something in a short run of that cluster.
+  /// The cluster size, if generated values must be small enough to be meaningful in a short run of
+  /// that cluster.
   var machines: Int?
 
   init(seed: UInt64) { random = SplitMix64(seed) }
@@ -18,6 +19,7 @@ struct SyntaxGenerator {
     (0..<below(most + 1)).map { _ in make(&self) }
   }
 
+  /// Returns a generated value half of the time, and nil otherwise.
   mutating func maybe<Value>(_ make: (inout Self) -> Value) -> Value? {
     coin() ? make(&self) : nil
   }
@@ -62,7 +64,7 @@ struct SyntaxGenerator {
     }
   }
 
-  /// Some links, second copies too, with all that travels on them or only some of it.
+  /// Returns a random link pattern, which may name twin replicas and may filter messages.
   mutating func link() -> LinkPattern { link(of: maybe { $0.pick(Message.Kind.allCases) }) }
 
   mutating func link(of kind: Message.Kind?) -> LinkPattern {

@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test(arguments: ["\n", "\r\n", "\r", "\u{2028}", "\u{2029}", "\u{85}", "\u{b}"], [true, false])
-  func `give the same lines, however the bytes arrive`(ending: String, isEnded: Bool) throws {
+  func `all encodings, line endings and chunk sizes give the same lines`(ending: String, isEnded: Bool) throws {
     let text = Self.lines.joined(separator: ending) + (isEnded ? ending : "")
     var files = [text, "\u{feff}" + text].flatMap {
       [Array($0.utf8), Self.utf16($0, bigEndian: true), Self.utf16($0, bigEndian: false)]
@@ -45,25 +45,26 @@ import Testing
     #expect(Array(TextLines(text)) == Self.lines)
   }
 
-  @Test func `keep surrogate pairs, and separators inside quotation marks`() throws {
+  @Test func `the reader keeps surrogate pairs, and line separators inside quotation marks`() throws {
     let line = "note \"🙂 \\\" \u{2028}\""
     #expect(try read(Self.utf16(line, bigEndian: false), piece: 3) == [line])
   }
 
-  @Test func `ignore undecodable bytes in a comment, without changing the rest of the line`() throws
+  @Test func `undecodable bytes in a comment do not affect the rest of the line`() throws
   {
     let bytes =
       Array("title \"é\" # ".utf8) + [0xff, 0x81, 0xc3] + Array("\nheal\n#".utf8) + [0x90]
     #expect(try Scenario(parsing: DecodedText(bytes).text).title == "é")
   }
 
-  /// Windows-1251, GBK, UTF-8 with a stray byte, and a byte that Windows-1252 leaves unassigned.
+  /// The arguments are Windows-1251, GBK, UTF-8 with a stray byte, and a byte that Windows-1252
+  /// leaves unassigned.
   @Test(
     arguments: [
       [0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2], [0xc4, 0xe3, 0xba, 0xc3], [0xc3, 0xa9, 0x20, 0xff],
       [0x81],
     ] as [[UInt8]])
-  func `name the encoding where a value is in doubt`(value: [UInt8]) throws {
+  func `a value in an unknown encoding gives an error that lists the supported encodings`(value: [UInt8]) throws {
     let text = try DecodedText(Array("heal\nrequest alice put x \"".utf8) + value + [0x22]).text
     let error = #expect(throws: LanguageError.self) { try Scenario(parsing: text) }
     #expect(error?.line == 2)
@@ -76,19 +77,19 @@ import Testing
       (Array("%PDF-1.7".utf8), "PDF"), ([0x50, 0x4b, 3, 4, 0], "zip"),
       ([1, 2, 0, 0, 7], "not a text"),
     ] as [([UInt8], String)])
-  func `name other formats`(bytes: [UInt8], name: String) {
+  func `the error for a UTF-32, RTF, PDF, zip or binary file names the format`(bytes: [UInt8], name: String) {
     let problem = #expect(throws: TextProblem.self) { try DecodedText(bytes) }
     #expect(problem?.description.contains(name) == true)
   }
 
-  @Test func `refuse a long line before its end has arrived`() throws {
+  @Test func `the reader rejects an overlong line before its end has arrived`() throws {
     var reader = TextReader(longestLine: 8)
     try reader.append(Array("12345678\n123456789".utf8))
     #expect(try reader.nextLine()?.count == 8)
     #expect(throws: TextProblem.lineTooLong(line: 2, limit: 8)) { try reader.nextLine() }
   }
 
-  @Test func `return a short line at once, because a person may be typing`() throws {
+  @Test func `the reader returns a short line at once, because a user may be typing`() throws {
     var reader = TextReader()
     try reader.append(Array("q\n".utf8))
     #expect(try reader.nextLine() == [UInt8(ascii: "q")])

@@ -32,7 +32,7 @@ import Testing
     ("```pbft\nheal\n```", "heal"), ("~~~\nheal\n~~~\n", "heal"), ("`heal`", "heal"),
     ("```heal```", "heal"), (": heal", "heal"), ("  :heal", "heal"), ("：heal", "heal"),
   ])
-  func `means what its ASCII form means`(text: String, plain: String) throws {
+  func `typographic punctuation and chat markup parse like the plain ASCII form`(text: String, plain: String) throws {
     #expect(try statements(text) == statements(plain))
   }
 
@@ -40,19 +40,19 @@ import Testing
     ("你好，世界", "你好，世界"), ("a→b", "a→b"), ("１", "１"), ("it’s", "it’s"), ("a–b", "a–b"),
     ("\"“a”\u{a0}\"", "“a”\u{a0}"), ("\"a->b\"", "a->b"),
   ])
-  func `keeps values`(written: String, value: String) throws {
+  func `typographic characters inside a request value are preserved`(written: String, value: String) throws {
     let request = Command.request(ClientID(0), .put(key: "x", value: value))
     #expect(try statements("request alice put x \(written)") == [.command(request)])
     #expect(try statements(request.text) == [.command(request)])
   }
 
-  @Test func `is read in titles and world lines`() throws {
+  @Test func `typographic punctuation is accepted in the title and the configuration line`() throws {
     let scenario = try Scenario(parsing: "title “Crash”\nworld n＝7 latency=5ms…9ms\nheal")
     #expect(
       scenario == (try Scenario(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
   }
 
-  @Test func `keeps its meaning in a session of format 1`() throws {
+  @Test func `curly quotes stay part of the value in a format 1 session file`() throws {
     let text = "session 1 \"0.1\"\nrequest alice put x “a”\u{a0}\ncrash\u{a0}R0\n"
     let entries = try Scenario(parsing: text).session?.lines.map(\.entry.text)
     #expect(entries == ["request alice put x \"“a”\u{a0}\"", "crash R0"])
@@ -67,7 +67,7 @@ import Testing
     ("say “open", "this quotation mark is never closed"),
     (String(repeating: "in pbft ", count: 6_000) + "heal", "`in` is nested too deeply"),
   ])
-  func `gets an error that names the cause`(text: String, words: String) {
+  func `text that cannot be parsed gives an error that names the cause`(text: String, words: String) {
     let error = #expect(throws: LanguageError.self) { try statements(text) }
     #expect(error?.description.contains(words) == true, "\(String(describing: error))")
   }
@@ -77,7 +77,7 @@ import Testing
     ("step 1 # one", true), ("rule quorum off", true), ("crash R1", false), ("step 1", false),
     ("restart R2", false), ("request alice put x a", false), ("note \"my la", false),
   ])
-  func `a last line without a line break counts only if nothing can be missing`(
+  func `an unterminated last session line is read only if it cannot be truncated`(
     line: String, counts: Bool
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)

@@ -4,15 +4,15 @@ import Scenarios
 import Simulation
 import Testing
 
-/// What is written in one and in several scalars.
+/// Pairs of canonically equivalent strings that consist of different Unicode scalars.
 private let pairs = [
   ("\u{E9}", "e\u{301}"), ("\u{1EC7}", "e\u{302}\u{323}"), ("한", "\u{1112}\u{1161}\u{11AB}"),
   ("が", "か\u{3099}"), ("שּׁ", "ש\u{5C1}\u{5BC}"), ("Å", "\u{212B}"), ("豈", "\u{F900}"),
 ]
 
-@Suite struct `Texts that look the same` {
+@Suite struct `Unicode normalisation` {
   @Test(arguments: pairs)
-  func `are the same, byte for byte`(composed: String, pieces: String) throws {
+  func `canonically equivalent strings parse to identical bytes`(composed: String, pieces: String) throws {
     func page(_ letter: String) throws -> Scenario {
       try Scenario(
         parsing: """
@@ -38,20 +38,20 @@ private let pairs = [
     #expect(worlds[0].stateHash == worlds[1].stateHash)
   }
 
-  @Test func `are the same in escapes, too`() throws {
+  @Test func `characters written as escapes are normalised`() throws {
     let command = try Command(parsing: #"request alice put x "e\u{301}""#, in: Vocabulary())
 
     #expect(Array(command.text.utf8) == Array("request alice put x \"\u{E9}\"".utf8))
   }
 
-  @Test func `are different files`() throws {
+  @Test func `file names are not normalised`() throws {
     let name = "caf\("e\u{301}").pbft"
     let command = try FileCommand(parsing: "load \"\(name)\"", in: Vocabulary())
 
     #expect(command.text.utf8.elementsEqual("load \"\(name)\"".utf8))
   }
 
-  @Test func `stay as they were done in a session`() throws {
+  @Test func `a decomposed value survives saving and loading a session`() throws {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .put(key: "x", value: "e\u{301}")))
     let page = try Scenario(parsing: "step\n")
@@ -62,7 +62,7 @@ private let pairs = [
   }
 
   @Test(arguments: ["主崩溃", "Ünïcode-1", "שלום", "हिन्दी", "एक_2", "Жук", "É"])
-  func `a branch has a name in any script`(name: String) throws {
+  func `a branch name may use any writing system`(name: String) throws {
     #expect(try TimeCommand(parsing: "name \(name)", in: Vocabulary()).text == "name \(name)")
     var history = History(Configuration())
     try history.perform(.name(name))
@@ -70,15 +70,15 @@ private let pairs = [
   }
 
   @Test(arguments: ["😀", "a\u{200D}b", "\u{301}a", "12", "١٢", "a.b", "a\u{202E}b", "主 节"])
-  func `but not any name`(name: String) {
+  func `emoji, invisible characters, dots, spaces and bare numbers are invalid branch names`(name: String) {
     #expect(!Branch.isName(name))
   }
 }
 
-@Suite struct `Input of any length` {
+@Suite struct `Very long input` {
   static let many = 10_000
 
-  /// Where a word can stand.
+  /// Command templates, in which `%` marks where the long word is inserted.
   static let places = [
     "%", "% x", "crash %", "run %", "run until %", "run until R0 %", "run until view %", "fire %",
     "run until executed % at all correct", "run until alice/% accepted", "deliver %",
@@ -98,7 +98,7 @@ private let pairs = [
   ]
 
   @Test(arguments: words)
-  func `gives a short mistake wherever it stands`(name: String, word: String) {
+  func `a very long word gives a short error message at any position in a command`(name: String, word: String) {
     let long = String(repeating: word, count: Self.many)
     for place in Self.places {
       let line = place.replacing("%", with: long, maxReplacements: 1)
@@ -110,7 +110,7 @@ private let pairs = [
     }
   }
 
-  @Test func `is read where it means something`() throws {
+  @Test func `very long valid input is parsed`() throws {
     let rules = String(repeating: "join,back-off,", count: Self.many) + "join"
     let world = try Configuration(parsing: "without=\(rules)", base: Configuration())
 
@@ -120,13 +120,13 @@ private let pairs = [
   }
 
   @Test(arguments: ["(", "not ", "idle and ", "not (idle or "])
-  func `that is nested deeply is refused, not followed`(opening: String) {
+  func `a deeply nested condition is rejected`(opening: String) {
     let line = String(repeating: opening, count: Self.many) + "idle"
 
     #expect(throws: LanguageError.self) { try Condition(parsing: line, in: Vocabulary()) }
   }
 
-  @Test func `makes no letter of more marks than a language has`() {
+  @Test func `a character with more than 30 combining marks is rejected`() {
     let accents = String(repeating: "\u{301}", count: 30)
     for line in ["note \"e\u{301}\(accents)\"", "name e\u{301}\(accents)"] {
       #expect(throws: LanguageError.self) { try TimeCommand(parsing: line, in: Vocabulary()) }

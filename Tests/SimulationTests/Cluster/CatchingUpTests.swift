@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `Partitions, crashes and catching up (§4.3, §4.4)` {
   @Test(arguments: [true, false])
-  func `two against two make no progress and no fork, and go on when healed`(held: Bool) throws {
+  func `a two-against-two partition stalls safely and recovers when healed`(held: Bool) throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
@@ -29,7 +29,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a client reaches only its own side, and is served after healing`() throws {
+  @Test func `a client in a partition reaches only its own side and is served after healing`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .partition([
@@ -37,7 +37,8 @@ import Testing
       ]))
     try testCluster.request(alice, "a")
     try testCluster.run(20_000)
-    // R2 and R3 have her request, ask for view 1 and hold 2 of 3 VIEW-CHANGEs; the others know nothing.
+    // R2 and R3 have alice's request, ask for view 1 and hold 2 of the 3 VIEW-CHANGEs needed. R0
+    // and R1 have not seen the request.
     for replica in [r2, r3] {
       #expect(testCluster.replica(replica).waiting.map(\.request.client) == [alice])
       #expect(
@@ -54,7 +55,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one replica whose timer fires early waits for the others, who go on`() throws {
+  @Test func `a replica that times out alone waits in view 1 while the others continue`() throws {
     var testCluster = TestCluster()
     try testCluster.fire(r3)
     try testCluster.request(alice, "a")
@@ -62,15 +63,15 @@ import Testing
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
     for replica in [r0, r1, r2] { #expect(testCluster.replica(replica).view == v0) }
 
-    // State transfer brings it the state, not activity.
+    // State transfer brings R3 up to date, but R3 is still waiting for view 1.
     try testCluster.run(until: .executed(2, by: r3))
     #expect(!testCluster.replica(r3).isActive && testCluster.replica(r3).view == View(1))
-    // f others bring it back.
+    // Once f more replicas time out, the view change completes and R3 is active again.
     try testCluster.fire(r2)
     try testCluster.run(until: .view(View(1), .allCorrect))
   }
 
-  @Test func `a backup that restarts goes on in its view where it was`() throws {
+  @Test func `a restarted backup catches up without a view change`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .replica(r3)))
@@ -82,7 +83,7 @@ import Testing
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 && $0.isActive })
   }
 
-  @Test func `two of four are down: nothing happens, and one that returns is enough`() throws {
+  @Test func `two crashes out of four halt the cluster until one replica restarts`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r2))
     try testCluster.perform(.crash(r3))
@@ -95,7 +96,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a replica left behind beyond H fetches the state and follows`() throws {
+  @Test func `a replica that lags beyond its high watermark catches up by state transfer`() throws {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b", "c", "d", "e", "f"] { try testCluster.request(alice, text) }
@@ -105,7 +106,8 @@ import Testing
     for text in ["g", "h"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(8, by: r3))
 
-    // One checkpoint it hears of when its links come back, and perhaps a later one on the way.
+    // R3 fetches one checkpoint when its links heal and may fetch a later one too, so ignore
+    // duplicates.
     #expect(Set(testCluster.held(.stateTransfer)) == [r3])
     #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     try testCluster.request(alice, "i")
@@ -120,7 +122,7 @@ import Testing
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r1)))
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r2)))
     try testCluster.heal()
-    // R3 learns in a new view that 2 is stable, and cannot fetch it: its questions are lost.
+    // The view change shows R3 that checkpoint 2 is stable, but R3's FETCH messages are lost.
     try testCluster.cut(from: r3)
     for other in [r0, r1] { try testCluster.fire(other) }
     try testCluster.run(until: .view(View(1), .replica(r3)))
@@ -135,7 +137,7 @@ import Testing
     #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
   }
 
-  @Test func `a checkpoint that the faulty one helped to make stable is proved to the one behind`()
+  @Test func `a lagging replica adopts a stable checkpoint whose proof needs a silent replica's vote`()
     throws
   {
     var testCluster = TestCluster()
@@ -143,7 +145,8 @@ import Testing
     for text in ["a", "b"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r1)))
     try testCluster.run(until: .stable(SequenceNumber(2), .replica(r2)))
-    // From now on only R1 and R2 speak for the checkpoint, and the log below it is gone.
+    // With R0 silent, only R1 and R2 can vouch for the checkpoint, and they have discarded the log
+    // below it.
     try testCluster.perform(.silence(r0))
     try testCluster.heal()
     try testCluster.forge(r0, r3, .request(request(alice, 2)))
@@ -152,7 +155,7 @@ import Testing
     #expect(testCluster.replica(r3).state == testCluster.replica(r1).state)
   }
 
-  @Test func `a request known only by its digest in O is fetched from those who prepared it`()
+  @Test func `a new primary fetches a re-proposed request that it knows only by digest`()
     throws
   {
     var testCluster = TestCluster()
@@ -174,7 +177,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a digest without its requests gets no PREPARE, and binds no later view`() throws {
+  @Test func `a PRE-PREPARE without its requests gets no PREPARE and is not re-proposed`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

@@ -19,12 +19,15 @@ private struct DeliveryOrderExplorer {
 
   struct State {
     var replicas: [Replica]
-    /// Bit i: letter i is on its way, or has arrived.
+    /// A bit set in which bit i means that `deliveries[i]` is in flight.
     var pending: UInt64 = 0
+    /// A bit set in which bit i means that `deliveries[i]` has arrived.
     var delivered: UInt64 = 0
   }
 
-  /// A message is on its way; the same message to the same replica is the same letter in every order.
+  /// Marks a message as in flight.
+  ///
+  /// The same message to the same replica has the same index in every delivery order.
   mutating func post(_ message: Message, to replica: ReplicaID, in state: inout State) {
     guard !faulty.contains(replica), message.isOfAgreement else { return }
     let name =
@@ -52,7 +55,7 @@ private struct DeliveryOrderExplorer {
     }
   }
 
-  /// Visits everything that can be reached.
+  /// Visits every state reachable from `start`.
   mutating func explore(_ start: State) {
     var stack = [start]
     while let state = stack.popLast() {
@@ -83,7 +86,8 @@ private struct DeliveryOrderExplorer {
     }
   }
 
-  /// Three invariants, straight from the logs.
+  /// Checks the prepared-unique, committed-means-prepared and agreement invariants against the
+  /// replicas' logs.
   private mutating func check(_ state: State) {
     let correct = state.replicas.filter { !faulty.contains($0.id) }
     let cluster = state.replicas[0].cluster
@@ -129,8 +133,8 @@ extension Message {
       })
   }
 
-  @Test func `one request at three of four replicas executes in every order`() {
-    // The fourth is silent, so that not one vote can be spared.
+  @Test func `three of four replicas execute a request in every delivery order`() {
+    // R3 is silent, so every remaining vote is needed.
     var orders = DeliveryOrderExplorer(faulty: [r3])
     var state = start
     let effects = state.replicas[0].step(
@@ -145,7 +149,7 @@ extension Message {
     #expect(orders.states > 150)
   }
 
-  @Test func `everything that can reach one backup, in every order`() {
+  @Test func `a backup executes the request in every order of its incoming messages`() {
     var orders = DeliveryOrderExplorer(faulty: [r0, r1, r2])
     var state = start
     let batch = Batch([request(alice, "a")])
@@ -167,13 +171,14 @@ extension Message {
     }
     orders.explore(state)
 
-    // The others are only letters here, so whether they prepared it cannot be asked.
+    // The other replicas are not simulated, only their messages, so committed-means-prepared cannot
+    // be checked.
     #expect(orders.complaints.subtracting(["committed-means-prepared"]).isEmpty)
     #expect(orders.endings == [["R3 committed x1 a"]])
     #expect(orders.states == 64)
   }
 
-  @Test func `A to two backups, B to one, and a COMMIT for each: no order forks`() {
+  @Test func `an equivocating primary cannot break agreement in any delivery order`() {
     var orders = DeliveryOrderExplorer(faulty: [r0])
     var state = start
     for (batch, backups) in [

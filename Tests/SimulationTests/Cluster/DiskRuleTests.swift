@@ -2,14 +2,16 @@ import PBFT
 import Simulation
 import Testing
 
-/// What must be on the disk before which message, each taken away once: with the rule back the same schedule
-/// does no harm.
-@Suite struct `What a restart must not forget` {
-  /// R0 is faulty and tells each of them what it is told to; A and B are known everywhere.
+/// Disables each rule that requires a disk write before a message is sent, and checks that the same
+/// schedule is harmless with the rule enabled.
+@Suite struct `State that must survive a restart` {
+  /// Returns a cluster whose Byzantine primary R0 sends only the messages that the test forges.
+  ///
+  /// Alice has sent request A, and bob request B.
   private func underLiar(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     try testCluster.perform(.silence(r0))
-    // R0 hears of both; the backups run no timers on them.
+    // Only R0 receives the two requests, so the backups start no timers for them.
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(70)
@@ -22,7 +24,8 @@ import Testing
     }
   }
 
-  /// R0 hides what it knows in its VIEW-CHANGE, and takes part in view 1, where R1 is asked for B.
+  /// Completes view 1 with a VIEW-CHANGE from R0 that hides its prepared requests, then sends bob's
+  /// request to the new primary R1.
   private func viewOne(_ testCluster: inout TestCluster) throws {
     try testCluster.forge(r0, r1, .viewChange(View(1), prepared: []))
     try testCluster.run(70)
@@ -31,7 +34,8 @@ import Testing
     try testCluster.run(1_000)
   }
 
-  /// View 1, five executed, four of them under a stable checkpoint; then R2 crashes and restarts.
+  /// Returns a cluster in view 1 in which R2 has restarted after executing five requests, four of
+  /// them covered by a stable checkpoint.
   private func restarted(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(rulesOff: rules)
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
@@ -47,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `one replica that forgets something else says so, and does no harm alone`(rule: Rule) throws
+  func `losing a NEW-VIEW, checkpoint or execution in one restart is reported but safe`(rule: Rule) throws
   {
     var wrong = try restarted(without: [rule])
     #expect(wrong.forgotten(by: r2) == [rule])
@@ -64,13 +68,17 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  // MARK: What was accepted
+  // MARK: Forgetting an accepted PRE-PREPARE
 
-  /// PP(A)→1,2, and 1 executes A with 2 and 0; then 2 restarts, and PP(B)→2,3 with C(B).
+  /// Runs a schedule in which R2 restarts between two conflicting PRE-PREPAREs.
+  ///
+  /// R0 proposes A to R1 and R2, and R1 executes A. After R2 restarts, R0 proposes B to R2 and R3
+  /// and sends R3 a COMMIT for B.
   private func voteForgotten(without rules: RuleSet, amnesia: Bool = false) throws -> TestCluster {
     var testCluster = try underLiar(without: rules)
     for backup in [r1, r2] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice))) }
-    // What R1 and R2 say of A does not reach R3, and nothing brings R2 to execute it.
+    // The votes of R1 and R2 for request A do not reach R3, and R2 gets too few COMMITs to execute
+    // A.
     try testCluster.perform(.cut(LinkPattern(from: .replica(r1), to: .replica(r3))))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.run(130)
@@ -80,7 +88,7 @@ import Testing
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.executed(by: r2) == [])
 
-    // Whatever R1 knows stays with it.
+    // Isolate R1, so that no other replica learns that it executed request A.
     try testCluster.isolate(r1)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.perform(.crash(r2))
@@ -92,7 +100,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a vote that is not on the disk is given a second time, and forks`() throws {
+  @Test func `a replica that does not persist its vote votes twice and breaks agreement`() throws {
     let wrong = try voteForgotten(without: [.durablePrePrepared, .durablePrepared])
     #expect(wrong.executed(by: r1) == ["1:alice/1"])
     #expect(wrong.executed(by: r3) == ["1:bob/1"])
@@ -109,7 +117,7 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  @Test func `a replica with amnesia counts as faulty, and one liar more is one too many`()
+  @Test func `a lost disk counts as a fault, so one Byzantine replica can then break agreement`()
     throws
   {
     let testCluster = try voteForgotten(without: [], amnesia: true)
@@ -121,7 +129,7 @@ import Testing
     #expect(testCluster.forgotten(by: r2) == [.durablePrePrepared, .durablePrepared])
   }
 
-  @Test func `a replica with amnesia alone does no harm, and learns the state from the others`()
+  @Test func `a single replica that loses its disk recovers the state from the others`()
     throws
   {
     var testCluster = TestCluster()
@@ -137,9 +145,12 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  // MARK: The view
+  // MARK: Forgetting the view
 
-  /// PP(A)→2,3; 1 and 2 ask for view 1 with nothing prepared; 2 restarts and hears of 3's PREPARE.
+  /// Runs a schedule in which R2 restarts after leaving view 0.
+  ///
+  /// R0 proposes A to R2 and R3. R1 and R2 ask for view 1 with nothing prepared. R2 then restarts
+  /// and receives R3's PREPARE from view 0.
   private func viewForgotten(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try underLiar(without: rules)
     for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice))) }
@@ -161,13 +172,13 @@ import Testing
     try testCluster.run(130)
     try testCluster.forge(r0, r3, .commit(v0, n1, name(alice)))
     try testCluster.run(70)
-    // View 1 begins with what R1 and R2 said before, and nothing of R0.
+    // View 1 starts from the earlier VIEW-CHANGEs of R1 and R2, and an empty one from R0.
     try testCluster.isolate(r3)
     try viewOne(&testCluster)
     return testCluster
   }
 
-  @Test func `a view that is not on the disk is voted in again after leaving it, and forks`()
+  @Test func `a replica that does not persist its view votes in the old one and breaks agreement`()
     throws
   {
     let wrong = try viewForgotten(without: [.durableView])
@@ -187,9 +198,11 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  // MARK: What was prepared
+  // MARK: Forgetting a prepared certificate
 
-  /// 3 executes A with 2 and 0; 2 restarts, and view 1 begins with R1, R0 and R2.
+  /// Runs a schedule in which R2 restarts after preparing request A.
+  ///
+  /// R3 executes A with COMMITs from R0 and R2, and view 1 then starts without R3.
   private func certificateForgotten(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try underLiar(without: rules)
     for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice))) }
@@ -212,7 +225,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a certificate that is not on the disk is missing in the next view, and forks`()
+  @Test func `a prepared certificate lost in a restart breaks agreement in the next view`()
     throws
   {
     let wrong = try certificateForgotten(without: [.durablePrepared])
@@ -231,7 +244,8 @@ import Testing
 }
 
 extension TestCluster {
-  /// The rules that the restarts of a replica found disobeyed, each once.
+  /// Returns the stable-storage rules that `replica` reported as broken when it restarted, without
+  /// duplicates.
   func forgotten(by replica: ReplicaID) -> [Rule] {
     traceEvents.reduce(into: []) { rules, traceEvent in
       if case .observed(.replica(replica), .held(let finding)) = traceEvent.kind,

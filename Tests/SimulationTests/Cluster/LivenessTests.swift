@@ -2,9 +2,9 @@ import PBFT
 import Simulation
 import Testing
 
-/// Schedules that once left requests waiting for ever, or would without one rule.
-@Suite struct `Every waiting request executes at last (§4.5.2)` {
-  @Test func `a request overtaken by a later one of its client keeps no timer running`() throws {
+/// Regression schedules in which requests could wait forever, through a bug or a missing rule.
+@Suite struct `Every pending request eventually executes (§4.5.2)` {
+  @Test func `a stale client request starts no view-change timer`() throws {
     var testCluster = TestCluster()
     // R3 hears of alice's first request only after her second has been executed there.
     try testCluster.request(alice, "a")
@@ -21,9 +21,9 @@ import Testing
     #expect(testCluster.held(.timeout).isEmpty)
   }
 
-  @Test func `a state that brings the answer ends the wait for the request`() throws {
+  @Test func `a state transfer that covers a pending request stops the view-change timer`() throws {
     var testCluster = TestCluster()
-    // R3 knows of the request and of nothing else until the others have a stable checkpoint.
+    // R3 receives only the client's request until the other replicas have a stable checkpoint.
     for other in [r0, r1, r2] { try testCluster.cut(other, r3) }
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
@@ -41,7 +41,7 @@ import Testing
     #expect(testCluster.replica(r3).isActive && testCluster.replica(r3).view == v0)
   }
 
-  @Test func `one VIEW-CHANGE lost and one replica ahead: views above count too`() throws {
+  @Test func `a view change completes when one replica has skipped ahead to a higher view`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.perform(.crash(r0))
@@ -60,7 +60,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the first VIEW-CHANGEs are all lost: they are sent again`() throws {
+  @Test func `lost VIEW-CHANGE messages are retransmitted`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r0))
     try testCluster.request(alice, "a")
@@ -74,7 +74,7 @@ import Testing
     #expect(testCluster.replica(r1).view == View(1))
   }
 
-  @Test func `an idle cluster whose timers are fired by hand changes view once and comes to rest`()
+  @Test func `forced timeouts in an idle cluster cause exactly one view change`()
     throws
   {
     var testCluster = TestCluster()
@@ -89,7 +89,7 @@ import Testing
     #expect(testCluster.held(.timeout).count == 2)
   }
 
-  @Test func `views in a row wait twice as long, and an execution takes the wait back to T`() throws
+  @Test func `the timeout doubles with consecutive view changes and resets after an execution`() throws
   {
     var testCluster = TestCluster()
     let base = testCluster.world.settings.viewChangeTimeout
@@ -105,7 +105,7 @@ import Testing
     #expect(testCluster.replica(r1).timeout == base)
   }
 
-  @Test func `a lossy network is repaired message by message`() throws {
+  @Test func `all requests execute after a period of 30 percent message loss`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.lose(LinkPattern(from: nil, to: nil), percent: 30))
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
@@ -116,7 +116,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a healed cut that lost every COMMIT is repaired by asking`() throws {
+  @Test func `lost COMMITs are recovered without a view change once the links heal`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .anyCorrect))
@@ -128,11 +128,11 @@ import Testing
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 })
   }
 
-  @Test func `a primary is sent the votes of those who have moved on or fallen silent since`()
+  @Test func `a backup forwards to the primary the COMMITs of silent or view-changing replicas`()
     throws
   {
     var testCluster = TestCluster(clients: 2)
-    // R2 executes with the COMMITs of all; R0, the primary, and R1 get none.
+    // Only R2 receives the COMMITs and executes. The primary R0 and the backup R1 receive none.
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .allCorrect))
     for message in testCluster.world.inFlight
@@ -145,17 +145,17 @@ import Testing
     try testCluster.run(1_000)
     #expect(testCluster.executed(by: r0).isEmpty && testCluster.executed(by: r1).isEmpty)
 
-    // R1 is alone in view 1 and R3 says nothing: only R2 can tell R0 what they said before.
+    // R1 is alone in view 1 and R3 is silent, so only R2 can forward their earlier COMMITs to R0.
     try testCluster.run(until: .accepted(alice), within: 120)
     try testCluster.run(until: .executed(1, by: r0), within: 120)
     #expect(testCluster.replica(r0).view == v0)
-    // A request that waits moves the others to view 1, and R1 executes both with them.
+    // A new pending request moves the other replicas to view 1, where R1 executes both requests.
     try testCluster.request(bob, "b")
     try testCluster.run(until: .executed(2), within: 120)
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a primary is not left alone when nobody can complete what it lacks`() throws {
+  @Test func `the cluster recovers when a new primary cannot gather a quorum in its view`() throws {
     var testCluster = TestCluster(clients: 2)
     // R2 alone executes in view 0.
     try testCluster.request(alice, "a")
@@ -165,7 +165,7 @@ import Testing
       try testCluster.perform(.drop(.number(message.id)))
     }
     try testCluster.run(until: .executed(1, by: r2))
-    // R3 misses view 1 and asks for view 2; R0 helps view 1 into being and falls silent for good.
+    // R3 misses view 1 and asks for view 2. R0 helps to start view 1 and then stays silent.
     try testCluster.isolate(r3)
     try testCluster.fire(r3)
     try testCluster.fire(r3)

@@ -7,7 +7,7 @@ import Simulation
 import Testing
 
 @Suite struct `Restarting from disk` {
-  @Test func `all four restart at once, know what they knew, and go on`() throws {
+  @Test func `all four replicas can restart at once, recover their state and continue`() throws {
     var testCluster = TestCluster()
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 3))
@@ -29,7 +29,8 @@ import Testing
         let phases = (
           slot.phase(in: testCluster.world.settings), again.phase(in: testCluster.world.settings)
         )
-        // COMMITs that decided nothing yet may be asked for again; what prepared is known.
+        // A restart preserves the phase up to prepared. COMMITs short of a quorum may be lost and
+        // requested again.
         #expect(phases.1 >= min(phases.0, .prepared) && again.batch == slot.batch)
         #expect(
           again.prepares.contains { $0.replica == one.id }
@@ -44,7 +45,7 @@ import Testing
     #expect(testCluster.world.replicas.allSatisfy { $0.state.store["x"] == "abcd" })
   }
 
-  @Test func `a backup that changes view resends its VIEW-CHANGE, and knows its view`() throws {
+  @Test func `a backup restarted during a view change keeps its view and resends VIEW-CHANGE`() throws {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     try testCluster.fire(r3)
@@ -58,7 +59,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `each write comes before the message that depends on it`() throws {
+  @Test func `each disk write precedes the message that depends on it`() throws {
     var testCluster = TestCluster()
     for text in ["a", "b"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(2))
@@ -107,13 +108,13 @@ import Testing
     #expect(checked > 100)
     for replica in [r0, r1, r2, r3] {
       #expect(disks[replica.index] == testCluster.world.disk(of: replica))
-      // A stable checkpoint cuts the disk as it cuts the log.
+      // A stable checkpoint discards older entries from the disk as well as from the log.
       #expect(
         disks[replica.index].entries.allSatisfy { $0.sequence > testCluster.replica(replica).low })
     }
   }
 
-  @Test func `a world without disks restarts a replica as it was`() throws {
+  @Test func `a restart keeps the in-memory state when disks are not simulated`() throws {
     var world = World(Configuration(scheme: .ideal), observing: .invariants)
     _ = try world.perform(.request(alice, .append(key: "x", value: "a")))
     _ = try world.perform(.run(.seconds(1)))
@@ -123,8 +124,9 @@ import Testing
     #expect(world.replicas[1].lastExecuted == n1)
   }
 
-  @Test func `what is complete only after the VIEW-CHANGE has left is not prepared`() throws {
-    // R2 has voted for a in view 1, lacks its requests, leaves for view 2, and only then gets them.
+  @Test func `a batch that arrives after the replica's VIEW-CHANGE does not count as prepared`() throws {
+    // R2 votes for a digest in view 1 without having its requests, and receives them only after
+    // leaving for view 2.
     let page = """
       world n=4 K=2 L=2 W=2 T=5s client-timeout=3s seed=520097 clients=3 latency=20ms..100ms
       crash R0
@@ -149,10 +151,10 @@ import Testing
     #expect(player.outcomes.count == 2)
   }
 
-  // MARK: At any moment
+  // MARK: Crashes at random moments
 
   @Test(arguments: 0..<4)
-  func `whenever a replica crashes, it stands by what it said before`(part: Int) {
+  func `a replica never contradicts its earlier messages after a random restart`(part: Int) {
     var restarts = 0
     var compared = 0
     for seed in Seeds.part(part, of: 4, outOf: 200) {
@@ -168,10 +170,10 @@ import Testing
   }
 }
 
-/// A run with requests, losses, view changes and crashes at random moments, which records every
-/// statement of every replica.
+/// A run with random requests, message losses, view changes and crashes, which checks that no
+/// replica contradicts its earlier votes.
 private struct RandomRestartRun {
-  /// Identifies a statement of a replica by its message kind, view and sequence number.
+  /// Identifies a replica's PRE-PREPARE, PREPARE or COMMIT by kind, view and sequence number.
   private struct StatementKey: Hashable {
     let kind: Message.Kind
     let replica: ReplicaID
@@ -181,6 +183,7 @@ private struct RandomRestartRun {
 
   private(set) var world: World
   private(set) var restarts = 0
+  /// The number of times that a restarted replica repeated an earlier vote.
   private(set) var compared = 0
   private(set) var complaint: String?
   private var randomSource: RandomSource
