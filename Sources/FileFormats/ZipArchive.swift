@@ -37,7 +37,7 @@ package struct ZipArchive: Sendable {
     count += 1
   }
 
-  /// The whole file.
+  /// The bytes of the complete archive.
   package var bytes: [UInt8] {
     var end: [UInt8] = Self.fields32(0x0605_4b50) + Self.fields16(0, 0, count, count)
     end += Self.fields32(directory.count, entries.count) + Self.fields16(0)

@@ -8,18 +8,18 @@ package struct ExportError: Error, CustomStringConvertible {
 
   init(_ description: String) { self.description = description }
 
-  /// The run exceeds a limit of the format.
+  /// Creates the error for a run that exceeds a limit of the format.
   ///
   /// - Parameters:
   ///   - reason: The limit, and how far the run exceeds it.
-  ///   - steps: Steps that do fit; nil if even the first is too large.
+  ///   - steps: A range of steps that would fit; nil if even the first step is too large.
   init(tooLarge reason: String, fitting steps: ClosedRange<Int>?) {
     let example: String =
       steps.map { ", such as --from \($0.lowerBound) --to \($0.upperBound)" } ?? ""
     description = "\(reason); narrow it with --seq N, --view V or a range of steps\(example)"
   }
 
-  /// The run has more frames than the format holds.
+  /// Creates the error for a run with more frames than the format allows.
   init(tooLarge reason: String, _ frames: [Frame], limit: Int) {
     let steps: [Int] = frames.map(\.moment.step).sorted()
     self.init(

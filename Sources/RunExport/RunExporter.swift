@@ -8,27 +8,28 @@ package struct RunExporter {
   /// The text of an export, and what the user should know about it.
   package struct Output: Sendable {
     package let text: String
-    /// What it contains, such as `3 diagrams`.
+    /// A short summary of the export, such as `3 diagrams`.
     package let contents: String
-    /// Says that the run has branches that the file does not show.
+    /// A warning that the export omits some branches of the run; nil if none is needed.
     package var remark: String?
   }
 
-  /// The most steps of one export, which bounds its memory.
+  /// The maximum number of steps in one export, which bounds memory use.
   static let stepLimit: Int = 100_000
 
   let model: Model
   let options: ExportOptions
   let title: String
 
-  /// Exports a history with the stops that its lesson has reached; `name` serves if it has no title.
+  /// Creates an exporter for a history and its lesson; `name` is used as the title if the lesson
+  /// has none.
   package init(_ history: History, lesson: Lesson?, name: String, options: ExportOptions) {
     model = Model(history: history, lesson: lesson)
     title = lesson?.scenario.title.flatMap { $0.allSatisfy(\.isWhitespace) ? nil : $0 } ?? name
     self.options = options
   }
 
-  /// The steps of all branches.
+  /// The total number of steps on all branches.
   package var stepCount: Int { model.history.stepCount }
 
   package func export(as format: ExportFormat) throws(ExportError) -> Output {

@@ -9,7 +9,7 @@ package enum Trace {
   /// The version of the format: readers ignore fields and kinds that they do not know.
   package static let version = 1
 
-  /// The first line.
+  /// Returns the first line of a trace, which records the format version and the configuration.
   package static func header(_ configuration: Configuration, program: String) -> String {
     let settings = configuration.settings
     var fields: [(String, JSON)] = [

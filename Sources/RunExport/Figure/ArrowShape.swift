@@ -1,11 +1,13 @@
-/// The drawing of one message; its pattern and its end say what happened, so colour is not needed.
+/// The arrow of one message; its dash pattern and end mark show the outcome without relying on
+/// colour.
 struct ArrowShape {
   let start: Point
   let end: Point
   let ending: ArrowEnding
-  /// 0 for the first request of a diagram, and above that for each request that conflicts with it.
+  /// The index of the arrow's request among the conflicting requests of its diagram; 0 for the
+  /// first or only one.
   var rival: Int = 0
-  /// Whether it was altered on its way.
+  /// Whether the message was altered in transit.
   var isAltered: Bool = false
   /// How far a message in flight has come, from 0 to 1.
   var progress: Double = 1
@@ -20,7 +22,7 @@ struct ArrowShape {
 
   private func line(_ writer: SVGWriter) -> String {
     let dashes: String? = rival == 0 ? nil : Self.rivalDashes[(rival - 1) % Self.rivalDashes.count]
-    // Marks stand before the head, because several arrows share one end.
+    // Place the mark some way before the arrowhead, because several arrows end at the same point.
     let mark: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch ending {

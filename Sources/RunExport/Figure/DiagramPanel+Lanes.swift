@@ -6,7 +6,7 @@ internal import Simulation
 
 /// The line of each node, with its name, its role, and its crashes and restarts.
 extension DiagramPanel {
-  /// The names and the lines, which lie below the arrows.
+  /// The SVG for the nodes' names and lifelines, which is drawn behind the arrows.
   var laneMarkup: [String] {
     lanes.flatMap { node -> [String] in
       let name: String = writer.text(
@@ -15,12 +15,14 @@ extension DiagramPanel {
     }
   }
 
-  /// The crashes and restarts, which lie above the arrows.
+  /// The SVG for the crash and restart marks, which is drawn on top of the arrows.
   var crashMarkup: [String] {
     lanes.flatMap { node in states(of: node) { lane(of: node, at: $0).marks } }
   }
 
-  /// What `draw` gives at the last step; for the web page, at each step at which that changes.
+  /// Returns the markup that `draw` produces for the last step.
+  ///
+  /// For the web page, it returns one version for each step at which the markup changes.
   private func states(of node: Principal, draw: (Int) -> String) -> [String] {
     let changes: [Int] = cluster.source.health(of: node).map(\.step) + [0, recorded.proposalStep]
     let steps: [Int] =
@@ -77,7 +79,8 @@ extension DiagramPanel {
       isCrash
       ? writer.cross(at: point, radius: 6, width: 4)
       : "<path d=\"M\(point.text)m-4 -6l10 6l-10 6z\"/>"
-    // A crash and a restart can be close together, so one word stands above the line and one below.
+    // A crash and a restart can be close together, so "crash" is written above the line and
+    // "restart" below.
     let baseline: Point = Point(x: point.x, y: point.y + (isCrash ? -11 : 19))
     let backing: String =
       "<path d=\"M\(baseline.text)m-19 -10h38v12h-38z\" stroke=\"none\" \(writer.hollow)/>"
@@ -97,7 +100,8 @@ extension DiagramPanel {
         dashes: isCrashed ? "5 5" : nil))
   }
 
-  /// Where a change stands: a crash after the replica's last arrow, and a restart before its next one.
+  /// Returns the x position of a crash, after the replica's last arrow, or of a restart, before its
+  /// next arrow.
   private func x(of change: DiagramSource.Health, at node: Principal) -> Double {
     guard change.step <= recorded.steps.upperBound else { return right }
     var ends: [(step: Int, x: Double)] = []

@@ -18,7 +18,7 @@ struct DiagramPanel {
   private let headings: [String]
   private let columnWidth: Double
 
-  /// Where the lines begin; the names stand to the left.
+  /// The x position at which the lifelines begin; node names are drawn to the left of it.
   static let left: Double = 84
 
   init(
@@ -114,7 +114,8 @@ struct DiagramPanel {
     return (drawn.filter { !$0.isMarked } + drawn.filter(\.isMarked)).map(\.markup)
   }
 
-  /// When a message in flight left and when it is due, in milliseconds.
+  /// Returns the `data-flight` attribute of a message in flight: its send and arrival times in
+  /// milliseconds.
   private func flight(_ arrow: MessageDiagram.Arrow) -> String {
     arrow.fate.arrives.map {
       " data-flight=\"\(arrow.sent.microseconds / 1_000) \($0.microseconds / 1_000)\""
@@ -130,14 +131,16 @@ struct DiagramPanel {
       progress: writer.isForWebPage ? 1 : min(max(arrow.extent(at: cluster.world.now), 0.2), 0.85))
   }
 
-  /// In a conflict the colours stand for requests, and otherwise for phases.
+  /// Returns an arrow's colour, which identifies the request if requests conflict, and otherwise
+  /// the phase.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
     if arrow.fate.mark == .refused { return .fault }
     guard let side = diagram.side(of: arrow) else { return FigureColour(Role(arrow.message.kind)) }
     return FigureColour(Role(request: cluster.formatter.digests.firstIndex(of: side)))
   }
 
-  /// The letter of the request on a conflicting proposal.
+  /// Returns the circled request label for a conflicting proposal, or an empty string for other
+  /// arrows.
   private func letter(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
     guard let side = diagram.side(of: arrow), shape.ending != .inFlight,
       arrow.message.kind.role(in: cluster.formatter.protocol) == .propose

@@ -7,9 +7,9 @@ internal import Simulation
 
 /// The diagrams of a run as one SVG figure, with a title, a legend and the notes.
 struct Figure {
-  /// More diagrams would not be readable on a page.
+  /// The maximum number of diagrams; more would not be readable on one page.
   static let diagramLimit: Int = 24
-  /// Diagrams stand side by side up to this width, which is about that of two normal cases.
+  /// The maximum width of a row of diagrams, which fits about two normal-case diagrams.
   private static let rowWidth: Double = 1_260
   private static let margin: Double = 16
 
@@ -18,7 +18,8 @@ struct Figure {
   let notes: [Note]
   private let writer: SVGWriter = SVGWriter(isForWebPage: false)
 
-  /// The elements so far, and where the next ones go.
+  /// The SVG elements laid out so far, with their total width and the y position for the next
+  /// element.
   private struct Page {
     var elements: [String] = []
     var width: Double = 0
@@ -102,7 +103,8 @@ struct Figure {
     return sorted
   }
 
-  /// The requests behind the letters, the violated invariants and the user's notes.
+  /// The paragraphs below the figure: the key to the request labels, violated invariants and the
+  /// user's notes.
   private var footnotes: [String] {
     let key: [String] = clusters.flatMap(\.requestKey).uniqued()
     let violations: [String] = clusters.compactMap { cluster in

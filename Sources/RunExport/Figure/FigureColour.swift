@@ -1,10 +1,11 @@
 internal import Cells
 internal import Screens
 
-/// The name of a role in a style sheet, and its colour on white paper.
+/// A diagram colour: a CSS class name for the web page, and an RGB value for a figure on a white
+/// background.
 struct FigureColour: Hashable {
   let name: String
-  /// Dark enough to print in greyscale.
+  /// The colour as `#rrggbb`, dark enough to print in greyscale.
   let hex: String
 
   static let plain: FigureColour = FigureColour("plain", "#1a1a1a")

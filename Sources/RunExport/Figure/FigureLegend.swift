@@ -1,10 +1,11 @@
 internal import Evidence
 internal import PBFT
 
-/// A sample and a few words for each unusual kind of line in some diagrams.
+/// The legend of a set of diagrams, with a sample and a caption for each kind of line that needs
+/// explaining.
 struct FigureLegend {
   struct Entry {
-    /// Drawn in a box of ``sampleWidth`` by 16.
+    /// The SVG markup of the sample, drawn in a box of ``sampleWidth`` by 16.
     let sample: String
     let meaning: String
   }

@@ -9,7 +9,7 @@ struct Point {
     Point(x: x + (other.x - x) * fraction, y: y + (other.y - y) * fraction)
   }
 
-  /// `12.5 40`, as a path writes it.
+  /// The coordinates in SVG path notation, such as `12.5 40`.
   var text: String { "\(x.svgText) \(y.svgText)" }
 }
 
@@ -56,7 +56,7 @@ struct SVGWriter {
       + (dashes.map { " stroke-dasharray=\"\($0)\"" } ?? "") + "/>"
   }
 
-  /// The attribute that fills a shape with the colour of the paper.
+  /// The attribute that fills a shape with the background colour.
   var hollow: String { isForWebPage ? "class=\"hollow\"" : "fill=\"#fff\"" }
 
   func ring(at centre: Point, radius: Double) -> String {
@@ -71,7 +71,8 @@ struct SVGWriter {
       "<path d=\"M\(corner.text)l\(side) \(side)m0 -\(side)l-\(side) \(side)\" stroke-width=\"\(width)\"/>"
   }
 
-  /// The attribute that has the web page show an element from one step until before another.
+  /// Returns the attribute that makes the web page show an element from step `first` up to, but
+  /// excluding, `end`.
   static func shown(from first: Int, until end: Int? = nil) -> String {
     " data-steps=\"\(first)\(end.map { " \($0)" } ?? "")\""
   }

@@ -10,15 +10,15 @@ private enum Pace {
   static let event: Int = 600
   /// The events between two stops are sped up to fit into this time.
   static let longestRun: Int = 20_000
-  /// A shortened run leaves out screens rather than show one for less than this.
+  /// The minimum time per screen; a sped-up run skips screens instead of going below it.
   static let shortestScreen: Int = 200
   static let shortestStop: Int = 2_500
-  /// 150 words a minute, at six characters a word.
+  /// The reading time per character: 150 words a minute, at six characters a word.
   static let character: Int = 66
   static let thinking: Int = 5_000
 }
 
-/// The screen as it goes through a run, at the pace of a lecture.
+/// Exports a run as a screen recording, paced for a lecture.
 extension RunExporter {
   private static let castFrameLimit: Int = 5_000
   private static let animationFrameLimit: Int = 200
@@ -78,7 +78,7 @@ extension RunExporter {
       run = []
     }
     schedule += run.map { ($0, Pace.event) }
-    // The first and the last screen need time to be taken in.
+    // Show the first and last screens long enough to be read.
     for place in schedule.isEmpty ? [] : [0, schedule.count - 1] {
       schedule[place].milliseconds = max(schedule[place].milliseconds, Pace.shortestStop)
     }

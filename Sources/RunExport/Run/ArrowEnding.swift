@@ -1,6 +1,6 @@
 internal import Evidence
 
-/// What has become of a message, as the end of its arrow shows it.
+/// The delivery outcome of a message, as shown by the end of its arrow.
 enum ArrowEnding: CaseIterable {
   case delivered, notCounted, rejected, lost, held, inFlight
 
@@ -15,7 +15,7 @@ enum ArrowEnding: CaseIterable {
       }
   }
 
-  /// Its meaning in a legend.
+  /// The text that explains this ending in a legend.
   var meaning: String {
     switch self {
     case .delivered: "delivered"

@@ -14,22 +14,22 @@ struct ExportPlan {
   }
 
   struct Stop {
-    /// Its place among the stops of the lesson, from 0.
+    /// The zero-based position of the stop in its lesson.
     let index: Int
     let step: Int
   }
 
-  /// Never empty.
+  /// The parts in the order in which they are shown; there is always at least one.
   private(set) var parts: [Part]
-  /// The names of the branches that it does not follow to their ends.
+  /// The names of the branches that the plan does not follow to their ends.
   private(set) var omittedBranches: [String] = []
 
-  /// From the earliest step of any part to the latest.
+  /// The range from the earliest to the latest step of all parts.
   var steps: ClosedRange<Int> {
     (parts.map(\.steps.lowerBound).min() ?? 0)...(parts.map(\.steps.upperBound).max() ?? 0)
   }
 
-  /// One branch from its start: the present one, unless the options name another.
+  /// Plans the export of a single branch: the current one, unless the options name another.
   init(alongBranchOf model: Model, _ options: ExportOptions) throws(ExportError) {
     let history: History = model.history
     guard let branch = options.branch.map(history.index(named:)) ?? history.branch else {
@@ -50,7 +50,8 @@ struct ExportPlan {
     try narrow(options, in: history)
   }
 
-  /// Through each stop that the lesson has reached, and on to the end of the present branch.
+  /// Plans an export that visits each stop that the lesson has reached, then the end of the current
+  /// branch.
   init(throughStopsOf model: Model, _ options: ExportOptions) throws(ExportError) {
     guard options.branch == nil else {
       parts = try ExportPlan(alongBranchOf: model, options).parts

@@ -3,9 +3,9 @@ internal import Language
 internal import Screens
 internal import Simulation
 
-/// A moment that a web page or a recording shows.
+/// One step of a run that a web page or a recording shows.
 struct Frame {
-  /// The place of its part in the plan.
+  /// The index in `ExportPlan.parts` of the part that contains this frame.
   let part: Int
   let moment: Moment
   /// The lesson's stop at this moment; a step with several stops has a frame for each.
@@ -14,7 +14,7 @@ struct Frame {
 }
 
 extension RunExporter {
-  /// The stops of the lesson, or none for a scenario that says nothing.
+  /// The stops of the lesson, or an empty array if none of them has any content.
   var stops: [StopSummary] {
     let all: [StopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
     return all.allSatisfy(\.isEmpty) ? [] : all
@@ -31,7 +31,8 @@ extension RunExporter {
 
   /// Calls `body` for each frame of a plan, with the model at that moment.
   ///
-  /// Housekeeping steps are passed over as the arrow keys do, unless the options ask for them.
+  /// Steps of routine background traffic are skipped, as with the arrow keys, unless the options
+  /// include them.
   func visitFrames(
     of plan: ExportPlan, _ clusters: [[RecordedCluster]], hasStops: Bool,
     _ body: (Frame, Model) -> Void

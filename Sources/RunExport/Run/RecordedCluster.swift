@@ -16,12 +16,12 @@ struct RecordedCluster {
   let world: World
   let formatter: EventFormatter
   let options: ExportOptions
-  /// In the order in which they began.
+  /// The selected diagrams, in the order in which they begin.
   let diagrams: [RecordedDiagram]
   /// A diagram with lines and headings only, for a run without messages.
   let emptyDiagram: RecordedDiagram
 
-  /// The cluster of a model, and those that its scenario compares it with.
+  /// Records the model's cluster and each cluster that its scenario compares it with.
   ///
   /// With `keepingContext`, a diagram keeps the messages that arrived before the part began.
   static func all(
@@ -84,7 +84,7 @@ struct RecordedCluster {
     return (first...last).clamped(to: steps)
   }
 
-  /// `A = alice: append x a`, for each request with a letter in the diagrams.
+  /// The key to the request labels in the diagrams, with lines such as `A = alice: append x a`.
   var requestKey: [String] {
     let proposals: [Batch] = source.rows.diagramRows.compactMap { $0.message?.proposedBatch }
     let batches: [Digest: Batch] = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first
@@ -96,7 +96,8 @@ struct RecordedCluster {
     }
   }
 
-  /// The place of the diagram to show at a step, chosen as the Diagram tab does; nil if there are none.
+  /// Returns the index of the diagram that the Diagram tab would show at a step, or nil if there
+  /// are no diagrams.
   func shownDiagram(at step: Int) -> Int? {
     func isDown(_ node: Principal) -> Bool {
       source.health(of: node, at: step)?.isCrashed == true

@@ -1,19 +1,21 @@
 internal import Evidence
 internal import PBFT
 
-/// A diagram as it is at the end of an export, with the steps at which it got there.
+/// A diagram in its final state, together with the step-by-step history of each arrow.
 struct RecordedDiagram {
   /// The states of one arrow in order, each with the step at which it began; never empty.
   typealias Track = [(step: Int, arrow: MessageDiagram.Arrow)]
 
   let diagram: MessageDiagram
-  /// One for each arrow.
+  /// The history of each arrow, in the order of `diagram.arrows`.
   let tracks: [Track]
-  /// From its first message to the last change in any of them.
+  /// The steps from the diagram's first message to the last change of any of its arrows.
   let steps: ClosedRange<Int>
-  /// The last step whose crashes and restarts it shows: the one before the next diagram begins.
+  /// The last step whose crashes and restarts the diagram shows, normally the step before the next
+  /// diagram begins.
   var lastShownStep: Int
-  /// The view that it names, or else that of the diagram before it.
+  /// The view of the diagram's subject or, if the subject has none, the view of the previous
+  /// diagram.
   let view: View
 
   init(_ diagram: MessageDiagram, in log: MessageLog, view: View, emptyAt step: Int) {
@@ -29,7 +31,8 @@ struct RecordedDiagram {
     return diagram.arrows.contains { $0.message.concerns(n) }
   }
 
-  /// In Multi-Paxos a plain number also selects every ballot of that round, such as 1.2.
+  /// Whether the diagram belongs to a view; in Multi-Paxos, a round such as 1 also matches ballots
+  /// such as 1.2.
   func isIn(_ wanted: View, of known: ReplicationProtocol) -> Bool {
     view == wanted || known == .paxos && wanted.epoch == 0 && view.epoch == wanted.place
   }
@@ -44,7 +47,8 @@ struct RecordedDiagram {
     return first?[0].step ?? steps.lowerBound
   }
 
-  /// The kinds of the messages that are in flight at a step, or to which something happens at it.
+  /// Returns the kinds of the messages that are in flight at a step, or whose status changes at
+  /// that step.
   func traffic(at step: Int, excluding isDown: (Principal) -> Bool) -> [Message.Kind] {
     tracks.compactMap { track in
       guard let state = track.last(where: { $0.step <= step }),

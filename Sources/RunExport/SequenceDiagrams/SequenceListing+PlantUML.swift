@@ -4,7 +4,7 @@ internal import PBFT
 extension SequenceListing {
   /// PlantUML's default limit for each side of a PNG; it cuts off the rest without a warning.
   private static let plantUMLPixelLimit: Int = 4_096
-  /// The height of a line of text in its default font, rounded up.
+  /// The height of a line of text in PlantUML's default font, rounded up.
   private static let linePixels: Int = 16
 
   /// A PlantUML sequence diagram, with the copies of a broadcast in one row.
@@ -57,7 +57,8 @@ extension SequenceListing {
         ? copies.map { [$0] }
         : copies.map(suffix).uniqued().map { remark in copies.filter { suffix($0) == remark } }
       return rows.map { row in
-        // The label stands on the first arrow, so the shortest one keeps it beside the sender.
+        // The label is drawn on the first arrow, so put the shortest arrow first to keep the label
+        // beside the sender.
         let arrows: [String] =
           row
           .sorted { distance($0) < distance($1) }.map { copy in

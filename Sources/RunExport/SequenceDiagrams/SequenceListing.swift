@@ -7,9 +7,9 @@ internal import Simulation
 /// The rows of the Ladder tab for a range of steps, from which Mermaid and PlantUML are written.
 struct SequenceListing {
   enum Item {
-    /// One message to its recipients; a dashed one stands for a conflicting request.
+    /// A message with one copy per recipient; it is dashed if it is for a conflicting request.
     case message(from: Principal, copies: [Copy], label: String, isDashed: Bool)
-    /// An event at one node, or with nil at all.
+    /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
     case heading(String)
   }
@@ -17,17 +17,17 @@ struct SequenceListing {
   struct Copy {
     let to: Principal
     let ending: ArrowEnding
-    /// Whether it was held back for a while, and then released.
+    /// Whether this copy of the message was held back and later released.
     let wasHeld: Bool
 
-    /// What its label adds.
+    /// The text appended to the message's label to show the outcome, such as ` (lost)`.
     var suffix: String {
       (wasHeld ? " (held, then released)" : "")
         + ([.delivered, .notCounted].contains(ending) ? "" : " (\(ending.meaning))")
     }
   }
 
-  /// A part of the output, with the step that it belongs to and its share of the reader's limit.
+  /// A piece of the output, with its step and the size that it counts towards the renderer's limit.
   struct Entry {
     let step: Int
     let text: String
@@ -100,7 +100,8 @@ struct SequenceListing {
     return items
   }
 
-  /// The text for a row that is an event; nil for a message, and for a timer that is housekeeping.
+  /// Returns the note for an event row, or nil for a message or a routine timer that the options
+  /// omit.
   private static func note(for row: SequenceDiagramRow, of cluster: RecordedCluster) -> String? {
     guard case .event(let kind) = row.content else { return nil }
     switch kind {
@@ -114,7 +115,7 @@ struct SequenceListing {
     }
   }
 
-  /// A line for each participant, which is the same in both formats.
+  /// The lines that declare the participants, which are the same in Mermaid and PlantUML.
   var declarations: [String] {
     participants.map { if case .client = $0 { "actor \($0)" } else { "participant \($0)" } }
   }
@@ -129,11 +130,12 @@ struct SequenceListing {
       contents: pluralised(count, "message"))
   }
 
-  /// Joins the entries, unless their sizes add up to more than a reader accepts.
+  /// Joins the entries, or throws if their total size exceeds the renderer's limit.
   func join(_ entries: [Entry], limit: Int, reason: (Int) -> String) throws(ExportError) -> String {
     let total: Int = entries.reduce(0) { $0 + $1.size }
     guard total > limit else { return entries.map(\.text).joined() }
-    // The margin is for the messages that a shorter run labels as in flight.
+    // Suggest steps that fill only 80% of the limit, because a truncated run adds "(in flight)" to
+    // some labels.
     var room: Int = limit * 4 / 5
     let excess: Entry? = entries.sorted { $0.step < $1.step }.first {
       room -= $0.size

@@ -5,7 +5,7 @@ package import Screens
 /// The lessons as web pages that link to each other, with an index.
 package struct CourseSite {
   package struct Entry {
-    /// A built-in name, which is safe in a URL.
+    /// The name of the built-in lesson, which is safe in a URL.
     package let name: String
     package let scenario: Scenario
     let group: DemoGroup
@@ -20,14 +20,14 @@ package struct CourseSite {
 
   package static let indexFile: String = "index.html"
 
-  /// In the order of the Start tab.
+  /// The lessons, in the order in which the Start tab lists them.
   package let entries: [Entry]
 
   package init(_ lessons: [Entry]) {
     entries = DemoGroup.allCases.flatMap { group in lessons.filter { $0.group == group } }
   }
 
-  /// The page of the lesson at a place in ``entries``.
+  /// Returns the web page of the lesson at a position in ``entries``.
   package func page(at place: Int, _ exporter: RunExporter) throws(ExportError) -> String {
     let neighbours: [(place: Int, label: String)] = [
       (place - 1, "Previous lesson"), (place + 1, "Next lesson"),

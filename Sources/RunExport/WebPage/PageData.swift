@@ -10,8 +10,8 @@ internal import Simulation
 
 /// Everything that the script of the web page shows, computed in advance.
 ///
-/// Most texts, lines and cards recur, so they stand in pools. The comment at the top of `page.js`
-/// describes the JSON.
+/// Most texts, lines and cards recur, so each is stored once in a pool. The comment at the top of
+/// `page.js` describes the JSON.
 struct PageData {
   private var texts: Pool<String> = Pool()
   private var lines: Pool<[Span]> = Pool()
@@ -20,7 +20,7 @@ struct PageData {
   private var frames: [JSON] = []
   private var parts: [JSON] = []
 
-  /// A message with its name, which differs between branches where a request has another letter.
+  /// A message with its display name, which can differ between branches because request labels do.
   private struct Content: Hashable {
     let message: Message
     let name: String

@@ -9,11 +9,11 @@ internal import Simulation
 
 /// The run as one HTML file that needs no network.
 extension RunExporter {
-  /// This keeps a page to about 15 MB.
+  /// The maximum number of frames in a web page, which keeps the file to about 15 MB.
   private static let pageFrameLimit: Int = 20_000
   private static let tabPictureSize: Size = Size(columns: 100, rows: 36)
 
-  /// The page; `links` is the markup that leads to the other pages of a course.
+  /// Builds the web page; `links` is the markup that links to the other pages of a course.
   func webPage(_ plan: ExportPlan, links: String = "") throws(ExportError) -> Output {
     let stops: [StopSummary] = stops
     if plan.parts.reduce(0, { $0 + $1.steps.count }) > Self.pageFrameLimit {
@@ -46,7 +46,7 @@ extension RunExporter {
             + "</template>")
       }
     }
-    // A narrowed page does not carry the stops that it never shows.
+    // Omit the stops outside the exported range of steps.
     let shown: Set<Int> = Set(plan.parts.flatMap(\.stops).map(\.index))
     let json: JSON = data.json(
       stops: stops.indices.map { shown.contains($0) ? stops[$0].json : .null })
@@ -61,7 +61,8 @@ extension RunExporter {
         + (stops.isEmpty ? "" : ", \(shown.count) of \(pluralised(total, "stop"))"))
   }
 
-  /// A cluster's legend, and each diagram of each part with every state of every arrow.
+  /// Returns HTML templates for a cluster's legend and for each of its diagrams, with every state
+  /// of every arrow.
   private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
   {
     let writer: SVGWriter = SVGWriter(isForWebPage: true)

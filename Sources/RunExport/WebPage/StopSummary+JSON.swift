@@ -32,7 +32,8 @@ extension StopSummary {
     .object([
       ("goals", strings(assignment.goals.map { $0.text ?? $0.condition.text })),
       ("hints", strings(assignment.hints)),
-      // A task may be graded, and the program too shows its solution only once it is solved.
+      // Omit the solution of a task, which may be graded; the app also hides it until the task is
+      // solved.
       ("solution", strings(assignment.isTask ? [] : assignment.solution.map(\.text))),
     ])
   }

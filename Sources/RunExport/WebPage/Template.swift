@@ -9,7 +9,7 @@ struct Template {
     text = file.text
   }
 
-  /// Replaces each name once, so that braces in a value stay as they are.
+  /// Fills in the placeholders in a single pass, so that braces inside a value are not expanded.
   func filled(with values: [String: String]) -> String {
     var output: String = ""
     var rest: Substring = text[...]

@@ -4,21 +4,21 @@ internal import PBFT
 internal import Platform
 internal import Screens
 
-/// The linear mode: `pbftscope --plain`.
+/// The line-by-line text mode, `pbftscope --plain`.
 extension EventLoop {
-  /// How large a page is that is asked for as text, unless another size is named.
+  /// The default screen size for a tab that is printed as text.
   private static let pageSize = Size(columns: 80, rows: 24)
 
   /// A screen reader needs time to speak each progress report.
   private static let secondsBetweenReports: Double = 4
 
-  /// Takes lines until one says quit, or there are no more; each is answered before the next is read.
+  /// Reads and answers input lines one at a time, until the user quits or the input ends.
   ///
-  /// No terminal is needed and none is changed. A prompt is shown where a person types.
-  ///
-  /// Mistakes in the settings come first.
+  /// This mode neither needs nor reconfigures a terminal, and shows a prompt only if stdin is one.
+  /// The `problems` with the settings are printed first.
   mutating func runPlainMode(telling problems: [String] = []) throws {
-    // A solved session is announced at the first update, which needs the exercises and plain hints.
+    // The first update announces an already solved exercise, so load the demos and set plain mode
+    // before it.
     loadDemoList()
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.pageSize))
@@ -44,14 +44,15 @@ extension EventLoop {
     try output.finish()
   }
 
-  /// Does what a line says; false if that is to quit.
+  /// Runs one input line and prints the response; returns false if the user quits.
   private mutating func answer(_ line: String, _ output: inout LineWriter) -> Bool {
     var answer: [String] = []
     let response = model.handleLine(line) { answer.append($0) }
     finishSearch { answer.append($0) }
-    // Whatever has been answered is in the journal, however the program ends.
+    // Write the journal before printing, so that every answered command is saved however the
+    // program ends.
     writeJournal()
-    // What was stopped at once has a short answer.
+    // If Ctrl-C interrupted the command early, its output is short and is printed in full.
     let isShort = model.pending.isStopped() && answer.count <= 100
     for line in answer {
       if !isShort, model.pending.isStopped() {

@@ -13,23 +13,23 @@ internal import Terminal
 /// the next frame.
 struct EventLoop {
   var model: Model
-  /// The page on which everything is done.
+  /// The scenario on which the current session is based.
   private var scenario: Scenario
   private var journal: Journal?
   /// The file that the program was started with; the demos are looked for beside it.
   private let opened: String?
-  /// How many steps a history may have.
+  /// The maximum number of steps in a history.
   let limit: Int
-  /// Since when something is under way that takes long.
+  /// The time at which the current long-running command started.
   private var began = ContinuousClock.now
-  /// When that was done last, if one could see that it took long.
+  /// The time at which the last command finished, if it ran long enough to show progress.
   private var ended: ContinuousClock.Instant?
   /// The signal that asked the program to end while it was reading a file.
   private var quitReason: QuitReason?
   private var ownFiles: OverwritableFiles
   private let folder: StateFolder?
   private var solvedFile: SolvedFile?
-  /// The picture that was saved last, as SVG, and the names of its files.
+  /// The last saved screenshot as SVG, and the names of its files.
   var savedPicture: (svg: String, names: [String])?
 
   init(
@@ -60,7 +60,7 @@ struct EventLoop {
       }
       model.pending.runsWorkInSlices = true
       let reason = runUntilQuit(&console)
-      // What is said meanwhile waits until there is a place to read it.
+      // An error message from this call is deferred until the terminal has been restored.
       flushJournal()
       console.close()
       reason?.die()
@@ -83,21 +83,23 @@ struct EventLoop {
   private mutating func runUntilQuit(_ console: inout Console) -> QuitReason? {
     _ = model.update(.resize(console.size))
     let picture = draw(model, console.size)
-    // A terminal that is near has told its background by now, and the first picture has the right colours.
+    // A local terminal has reported its background colour by this point, so the first frame gets
+    // the right theme.
     if let background = console.takeBackground() { _ = model.update(background) }
     console.present(picture, theme: model.preferences.theme)
     loadDemoList()
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.preferences.theme)
-      // A journal that cannot be written is tried again, whether anybody types or not.
+      // After a failed journal write, wake up every second to retry, even without input.
       let pause = journal?.problem == nil ? nil : 1_000
       // Drawing is part of the interval, so that a slow build keeps the pace.
       let drawing: Int = Int(frameStart.duration(to: .now) / .microseconds(1))
       let wait = model.tickInterval.map { max($0.microseconds - drawing, 0) / 1_000 } ?? pause
-      // Everything that has come is taken in before the next frame, so that held keys cost one.
+      // Handle all pending input before drawing, so that a burst of key repeats costs only one
+      // frame.
       for input in console.wait(milliseconds: wait) {
-        // Ctrl-C ends first what is under way, and then the program.
+        // Ctrl-C cancels a running command; it quits the program only if no command is running.
         if case .quit(let reason) = input, reason != .interrupt || !model.isWorking {
           if reason == .interrupt, isLateInterrupt() { continue }
           writeJournal()
@@ -106,7 +108,7 @@ struct EventLoop {
         let wasWorking = model.isWorking
         if !wasWorking { began = .now }
         if !perform(model.update(input), on: &console) { return quitReason }
-        // What nobody notices to take time is over before the next key is looked at.
+        // Let a quick command finish before the next key is handled.
         if !wasWorking, !continueWork(for: progressDelay, on: &console) { return quitReason }
       }
       if !continueWork(for: frameTime, on: &console) { return quitReason }
@@ -114,7 +116,7 @@ struct EventLoop {
     }
   }
 
-  /// Whether a Ctrl-C was meant for what has just been done.
+  /// Whether a Ctrl-C was probably meant for a long command that finished less than a second ago.
   private mutating func isLateInterrupt() -> Bool {
     guard let ended, ended.duration(to: .now) < .seconds(1) else { return false }
     self.ended = nil
@@ -135,7 +137,7 @@ struct EventLoop {
     return perform(response, on: &console)
   }
 
-  /// Does what an input has left to the program; false if that is to end.
+  /// Performs the side effect of a model update; returns false if the program should quit.
   private mutating func perform(_ response: UpdateEffect, on console: inout Console) -> Bool {
     switch response {
     case .none: break
@@ -178,7 +180,7 @@ struct EventLoop {
     quitReason = reason
   }
 
-  /// Writes new commands to the journal; says so when that fails, and when it works again.
+  /// Writes new commands to the journal, and shows a notice when autosave fails or recovers.
   mutating func writeJournal() {
     switch journal?.record(model) {
     case .stopped(let problem):
@@ -194,7 +196,7 @@ struct EventLoop {
     }
   }
 
-  /// Writes down the rest; reports a failure once the terminal is back to normal.
+  /// Writes the final journal entries; a failure is reported once the terminal has been restored.
   mutating func flushJournal() {
     _ = journal?.record(model, isLast: true)
     if let problem = journal?.problem {
@@ -224,7 +226,7 @@ struct EventLoop {
     model.show(report: report.lines)
   }
 
-  /// A page or a session from its start, in the place of what is open.
+  /// Replaces the current session with a demo, scenario or saved session, given by name or path.
   mutating func open(_ name: String, by read: SessionReadDriver = readAtOnce) {
     let path = resolveScenarioPath(name)
     guard
@@ -240,7 +242,7 @@ struct EventLoop {
     model.show(report: report.lines)
   }
 
-  /// A world of its own in the place of what is open.
+  /// Replaces the current session with a new cluster of this configuration.
   mutating func begin(_ configuration: Configuration) {
     do {
       let opened = try SessionFile.waitingRequest(configuration, limit)
@@ -253,7 +255,8 @@ struct EventLoop {
     }
   }
 
-  /// Ends the journal of what is open, and returns what has become of it.
+  /// Finishes the current session's journal, and returns a suffix for the next notice on whether it
+  /// was saved.
   private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
     if let journal { model.library.isAutosaved = journal.problem == nil }
@@ -262,9 +265,10 @@ struct EventLoop {
       ? "; the previous session is saved (pbftscope resume --list)" : ""
   }
 
-  /// What a file holds, in the place of what is open; returns what has become of that.
+  /// Replaces the current session with the contents of a file, and returns the autosave note and
+  /// replay report.
   ///
-  /// Nil where it cannot be, and then nothing changes.
+  /// If the file cannot be loaded, it shows an error, keeps the current session and returns nil.
   private mutating func take(
     _ path: String, toLine line: Int?, by read: SessionReadDriver
   ) -> (fate: String, report: ReplayReport)? {
@@ -278,7 +282,8 @@ struct EventLoop {
       }
       let fate = closeJournal()
       show(opened, from: path)
-      // A part of a session does not replace the whole, nor what was done on a page the page.
+      // Saving may overwrite the file only if it is a session that was loaded in full, never a
+      // plain scenario.
       ownFiles = opened.isWhole && line == nil ? file : OverwritableFiles()
       return (fate, opened.report)
     } catch {

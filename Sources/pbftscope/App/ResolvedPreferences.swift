@@ -7,10 +7,10 @@ internal import Terminal
 /// else the defaults.
 struct ResolvedPreferences {
   let displayPreferences: DisplayPreferences
-  /// What is wrong with the settings file, each in one line.
+  /// The errors in the settings file, one line each.
   let problems: [String]
 
-  /// What there is before the terminal has said how light it is.
+  /// The theme to use until the terminal has reported its background colour.
   var theme: Theme {
     displayPreferences.theme ?? Themes.fitting(ProcessInfo.processInfo.environment["COLORFGBG"])
   }
@@ -27,7 +27,7 @@ struct ResolvedPreferences {
     displayPreferences.ascii == true ? .ascii : console.glyphs
   }
 
-  /// Makes sure that there is a terminal to show pictures on; else says what to do without one.
+  /// Throws an error that suggests `advice` unless both stdin and stdout are terminals.
   func requireTerminal(_ advice: String) throws {
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1 else {
       printProblems()
@@ -35,12 +35,12 @@ struct ResolvedPreferences {
     }
   }
 
-  /// Says on stderr what is wrong with the settings, where there is no screen to say it on.
+  /// Prints the errors in the settings file to stderr, for use when there is no screen.
   func printProblems() {
     for problem in problems { StandardStreams.writeMessage("pbftscope: \(problem)") }
   }
 
-  /// What the screen says of that, until a key is pressed.
+  /// A summary of the errors in the settings file, shown on screen until a key is pressed.
   var notice: String? {
     problems.first.map { first in
       let others = problems.count - 1

@@ -9,13 +9,13 @@ internal import Terminal
 /// The milliseconds that work may take before the screen shows progress and polls for keys; too
 /// short for a user to notice.
 let progressDelay = 100
-/// And from then on how many before it does so again.
+/// The milliseconds of work between two screen updates while progress is shown.
 let frameTime = 25
 
 /// A function that reads a session to its end; it returns false if the user has cancelled.
 typealias SessionReadDriver = (inout SessionReader) throws(SessionProblem) -> Bool
 
-/// Reads without looking up.
+/// Reads a whole session without showing progress or checking for input.
 func readAtOnce(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
   while !(try reader.proceed(for: .max)) {}
   return true
@@ -38,7 +38,8 @@ enum SessionLoadingScreen {
     return false
   }
 
-  /// Reads frame by frame, and shows the story as far as it has come.
+  /// Reads the session in time slices, and after each slice draws the state that has been replayed
+  /// so far.
   static func read(
     _ reader: inout SessionReader, of path: String, on console: inout Console, like model: Model
   ) throws(SessionProblem) -> End {
@@ -74,7 +75,7 @@ enum SessionLoadingScreen {
 }
 
 extension ResolvedPreferences {
-  /// Reads a session before there is a screen; for a long one there is a screen meanwhile.
+  /// Reads a session at start-up, and opens a temporary progress screen if that takes long.
   func read(_ reader: inout SessionReader, of path: String) throws(SessionProblem) -> Bool {
     if try SessionLoadingScreen.read(&reader, for: progressDelay) { return true }
     guard isatty(STDIN_FILENO) == 1, isatty(STDOUT_FILENO) == 1, var console = try? makeConsole()

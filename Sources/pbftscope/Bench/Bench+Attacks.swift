@@ -3,9 +3,9 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The speed of `search`, and what it finds.
+/// Benchmarks for the speed and the results of `search`.
 extension Bench {
-  /// The rules of the normal case, the view change and stable storage without which PBFT forks.
+  /// The rules that, if disabled singly, allow a fork: correct replicas execute different requests.
   private static let forkingRules: [Rule] = [
     .proofsInViewChange, .committed, .active, .highestView, .durablePrepared, .durablePrePrepared,
     .durableView, .onePrePrepare, .prepared, .newViewQuorum, .newViewComputed, .notFromPrimary,
@@ -18,7 +18,8 @@ extension Bench {
     try measureOtherRules("\(name)-rules")
   }
 
-  /// The time to a minimised fork with one rule off, for five seeds of each rule.
+  /// Measures the time to find and minimise a fork with one rule disabled, using five seeds per
+  /// rule.
   private func measureForks(_ name: String) throws {
     guard isWanted(name) else { return }
     var (times, moves): ([Double], [Int]) = ([], [])
@@ -38,8 +39,10 @@ extension Bench {
     )
   }
 
-  /// Plans a second with every rule on, for one and two jobs alternately, and the memory that
-  /// 100,000 more plans add.
+  /// Measures attack plans tried per second with all rules enabled, using one and two jobs
+  /// alternately.
+  ///
+  /// It also reports the memory growth over 100,000 further plans.
   private func measurePlanRate(_ name: String) throws {
     guard isWanted(name) else { return }
     func rate(plans: Int, jobs: Int) throws -> Double {
@@ -63,8 +66,10 @@ extension Bench {
         + "\"memoryGrowth\":\((MemoryUsage.resident ?? 0) - before)")
   }
 
-  /// For each other rule demo that ends in a violation, whether a search from its `world` line
-  /// alone violates the same invariant.
+  /// Reports, for each remaining rule, whether a search finds the violation that the rule's demo
+  /// expects.
+  ///
+  /// The search starts from the demo's configuration alone.
   private func measureOtherRules(_ name: String) throws {
     guard isWanted(name) else { return }
     for rule in Rule.allCases where !Self.forkingRules.contains(rule) {
@@ -92,7 +97,7 @@ extension Bench {
 }
 
 extension Scenario {
-  /// The last violation that it expects.
+  /// The last invariant violation named in the scenario's `expect` lines.
   fileprivate var expectedViolation: Condition? {
     func violation(in condition: Condition) -> Condition? {
       switch condition {

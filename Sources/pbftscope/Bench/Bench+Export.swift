@@ -1,7 +1,7 @@
 internal import Language
 internal import RunExport
 
-/// What it costs to play a lesson and export it as a web page.
+/// Benchmarks for playing a lesson and exporting it as a web page.
 extension Bench {
   private struct PageCost {
     let steps: Int
@@ -9,7 +9,8 @@ extension Bench {
     let bytes: Int
   }
 
-  /// The built-in lessons of up to 1,000 steps, and a crash of the primary under load in several clusters.
+  /// Measures the export of built-in lessons of up to 1,000 steps, and of a primary crash in
+  /// several clusters.
   func measureExport(_ name: String) throws {
     if isWanted("\(name)-lessons") {
       let costs: [PageCost] = try BuiltInScenario.lessons.map { try pageCost(of: $0.text) }
@@ -34,7 +35,7 @@ extension Bench {
     }
   }
 
-  /// The median of three runs.
+  /// Plays and exports a scenario three times, and returns the cost of the median run.
   private func pageCost(of text: String) throws -> PageCost {
     let costs: [PageCost] = try (0..<3).map { _ in
       let start: ContinuousClock.Instant = ContinuousClock.now

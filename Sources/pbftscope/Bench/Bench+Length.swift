@@ -4,7 +4,7 @@ internal import Platform
 internal import Scenarios
 internal import Simulation
 
-/// What a long run takes, with all its past and without.
+/// Benchmarks for the time and memory of long runs, with and without keeping their history.
 extension Bench {
   private static let lengths = [("100k", 100_000), ("1m", 1_000_000)]
   private static let variants: [(tag: String, Settings, keepsPast: Bool)] = [
@@ -12,7 +12,7 @@ extension Bench {
     ("-paxos", Settings(of: .paxos), true), ("-optimised", optimised, true),
   ]
 
-  /// MACs and every optimisation of section 5.
+  /// Settings with MACs and every optimisation of §5 enabled.
   private static var optimised: Settings {
     var settings: Settings = Settings()
     settings.usesMACs = true
@@ -22,8 +22,10 @@ extension Bench {
     return settings
   }
 
-  /// Bytes and microseconds a step under a steady load, each length in a process of its own: what one has freed the
-  /// next would use again.
+  /// Measures memory per step and running time under a steady load.
+  ///
+  /// Each measurement runs in its own process, because it would otherwise reuse memory that an
+  /// earlier one freed.
   func measureLengths(_ name: String) throws {
     for (length, steps) in Self.lengths {
       for (tag, settings, keepsPast) in Self.variants {

@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Real MACs against real signatures.
+/// A benchmark that compares real MACs with real signatures.
 extension Bench {
-  /// Prints deliveries a second with each, and their ratio: the medians of five runs, taken in turn.
+  /// Prints deliveries per second with MACs and with signatures, and their ratio, from medians of
+  /// five alternating runs.
   func measureMACs(_ name: String, _ requests: Int) {
     guard isWanted(name) else { return }
     func rate(usingMACs: Bool) -> Double {

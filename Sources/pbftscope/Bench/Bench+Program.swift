@@ -1,8 +1,8 @@
 internal import Platform
 
-/// What the whole program costs, in a terminal.
+/// Benchmarks that run the whole program in a pseudo-terminal.
 extension Bench {
-  /// Milliseconds from the start of the process to its first whole frame; the middle of several.
+  /// Measures the median time from process start to the first complete frame, in milliseconds.
   func measureStartUp(_ name: String) throws {
     guard isWanted(name) else { return }
     #if os(Linux)
@@ -22,8 +22,10 @@ extension Bench {
     #endif
   }
 
-  /// Milliseconds of processor time in five seconds while it is paused, and how much of a core it takes while
-  /// time runs at its ordinary pace under a load, at 30 frames a second: on the Cluster, Network and Diagram tabs.
+  /// Measures the CPU use of the program over five seconds, first paused and then running.
+  ///
+  /// The running figures are for normal speed under load, at 30 frames per second, on the Cluster,
+  /// Network and Diagram tabs.
   func measureIdle(_ name: String) throws {
     guard isWanted(name) else { return }
     #if os(Linux)
@@ -31,7 +33,7 @@ extension Bench {
       guard let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
         terminal.read(for: .seconds(10), until: Self.lastWord)
       else { return notMeasured(name, "no frame came") }
-      // What belongs to the start is over then.
+      // Wait for start-up work to finish.
       terminal.read(for: .seconds(1))
       guard let idle = spent(terminal) else { return notMeasured(name, "no times in /proc") }
       Self.print(name, idle * 1_000, "ms", more: "\"seconds\":5")
@@ -48,10 +50,10 @@ extension Bench {
   }
 
   #if os(Linux)
-    /// Stands at the end of the last row.
+    /// The word at the end of the screen's last row, which shows that a frame is complete.
     private static let lastWord = "quit"
 
-    /// Seconds of processor time in the next five seconds.
+    /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.
     private func spent(_ terminal: PseudoTerminal) -> Double? {
       guard let before = terminal.processorTime else { return nil }
       terminal.read(for: .seconds(5))

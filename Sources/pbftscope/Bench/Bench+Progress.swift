@@ -2,10 +2,12 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What it costs to say why nothing happens.
+/// A benchmark for explaining why requests make no progress.
 extension Bench {
-  /// Milliseconds for the reasons of every request that waits and of every empty cell of the grid, a step
-  /// after the other of a busy world with a crashed primary and links that lose a third.
+  /// Measures the milliseconds per step to explain every waiting request and every phase that a
+  /// slot has not reached.
+  ///
+  /// The cluster is under load, with a crashed primary and 33% message loss.
   func measureProgress(_ name: String) throws {
     guard isWanted(name) else { return }
     var world = World(Configuration(clientCount: 5))

@@ -3,9 +3,10 @@ internal import PBFT
 internal import Screens
 internal import Simulation
 
-/// What a frame costs, without a terminal.
+/// Benchmarks for drawing frames, without a terminal.
 extension Bench {
-  /// Milliseconds to draw each tab at 200x60 through a view change under load, early and late in a run.
+  /// Measures the milliseconds to draw each tab at 200x60 during a view change under load, early
+  /// and late in a run.
   func measureFrames(_ name: String) throws {
     for (name, start) in [(name, 0), ("\(name)-late", steps)] {
       let pages = Tab.allCases.filter { isWanted("\(name)-\($0.word)") }
@@ -18,7 +19,8 @@ extension Bench {
     }
   }
 
-  /// What the key costs counts too: a page may have to find out what it is to show.
+  /// Measures the drawing of one tab and the key handling before it, which may compute what the tab
+  /// shows.
   private func measureFrame(_ name: String, _ model: Model, _ page: Tab) {
     var model = model
     let size = Size(columns: 200, rows: 60)

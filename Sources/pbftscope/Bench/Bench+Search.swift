@@ -2,10 +2,12 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// What a search costs: from one world to the next, and from one seed to the next.
+/// Benchmarks for expanding states in a search, and for running random simulations.
 extension Bench {
-  /// Measures the microseconds to copy a world and deliver one message in the copy, for each of
-  /// twelve messages in flight, and the extra cost of computing the search key after each.
+  /// Measures the microseconds to copy a simulation and deliver one of its twelve in-flight
+  /// messages.
+  ///
+  /// It also measures the extra cost of computing the search key after each delivery.
   func measureBranching(_ name: String) throws {
     let (copying, asking) = ("\(name)-deliver", "\(name)-situation")
     guard isWanted(copying) || isWanted(asking) else { return }
@@ -26,7 +28,7 @@ extension Bench {
       return Self.seconds(since: start) / Double(1_000 * ids.count) * 1e6
     }
     var (without, with) = (Double.infinity, Double.infinity)
-    // In turn, so that whatever else the machine does slows both.
+    // Alternate the two variants, so that background load affects both equally.
     for _ in 0..<20 {
       without = min(without, try run(asking: false))
       with = min(with, try run(asking: true))
@@ -35,8 +37,8 @@ extension Bench {
     if isWanted(asking) { Self.print(asking, with - without, "us") }
   }
 
-  /// A world as a search begins in: the settings that a person starts with, some requests executed, and twelve
-  /// messages on their way.
+  /// Returns a typical starting state for a search: default settings, some executed requests and
+  /// twelve messages in flight.
   private static func worldInAgreement() throws -> World {
     var world = World(Configuration(scheme: .ideal), observing: [])
     _ = try world.perform(.load(every: .milliseconds(300)))
@@ -46,7 +48,8 @@ extension Bench {
     return world
   }
 
-  /// Random worlds a second, with one job, two, and so on up to the number of processors.
+  /// Measures random simulations per second, doubling the number of jobs up to the number of
+  /// processors.
   func measureSoak(_ name: String) {
     var jobs = 1
     while jobs <= ParallelOptions.processors {

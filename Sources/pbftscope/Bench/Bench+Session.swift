@@ -4,10 +4,10 @@ internal import Platform
 internal import Screens
 internal import Simulation
 
-/// What it costs to lose nothing: the journal, and sessions in files.
+/// Benchmarks for the autosave journal and for session files.
 extension Bench {
-  /// Microseconds to write one event down: while time runs by itself, and where a person acts and the disk is
-  /// waited for.
+  /// Measures the microseconds per journal write, during automatic playback and after key presses,
+  /// which sync to disk.
   func measureJournal(_ name: String) throws {
     guard isWanted(name) else { return }
     let scratch = try ScratchFolder()
@@ -37,7 +37,7 @@ extension Bench {
     Self.print(name, medianOf: times, "us/command", more: "\"bytes\":\(length)")
   }
 
-  /// Milliseconds to save a session and to load it.
+  /// Measures the milliseconds to save a session and to load it.
   func measureSession(_ name: String) throws {
     guard isWanted(name) else { return }
     let scratch = try ScratchFolder()
@@ -62,7 +62,7 @@ extension Bench {
   }
 }
 
-/// A folder for what a measurement writes, gone with it.
+/// A temporary folder for a benchmark's files, deleted when this object is released.
 final class ScratchFolder {
   let path: String
 

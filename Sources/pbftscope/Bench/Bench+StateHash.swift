@@ -1,10 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// What it costs to reduce a world to one number.
+/// A benchmark for hashing the state of a simulation.
 extension Bench {
-  /// Microseconds for the hash of a state, and of comparing it with one reached by another way, a step after
-  /// the other of a busy world: clients that ask all the time, a primary that has crashed, links that lose.
+  /// Measures the microseconds per step to hash a state, and to compare it with an equal state
+  /// computed separately.
+  ///
+  /// The cluster is under load, with a crashed primary and lossy links.
   func measureStateHash(_ name: String, replicas: Int) throws {
     guard isWanted(name), let cluster = Cluster(replicaCount: replicas)
     else { return }

@@ -2,10 +2,12 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What it costs to look through the past.
+/// Benchmarks for searching the history.
 extension Bench {
-  /// Milliseconds for `back until` over the whole history, when nothing is found, and when it was a thousand
-  /// steps ago; for going from landmark to landmark; for following one message; and for painting every step once.
+  /// Measures the milliseconds that queries over a long history take.
+  ///
+  /// The queries are `back until` with no match and with a match 1,000 steps ago, a search for the
+  /// previous violation, the look-up of one message, and the timeline marks of every step.
   func measureLookingBack(_ name: String) throws {
     guard isWanted(name) else { return }
     var history = try Self.history(.ideal, steps).history
@@ -23,7 +25,7 @@ extension Bench {
       let isFound = (try? history.perform(TimeCommand.previous(.violation))) != nil
       precondition(!isFound)
     }
-    // The slowest of many messages, followed from the end.
+    // Look up about 200 messages from the end of the history, and report the slowest look-up.
     var slowest = 0.0
     let sent = history.world.copiesSent
     for id in stride(from: 1, through: sent, by: max(sent / 200, 1)) {

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import PBFT
 internal import Simulation
 
-/// `pbftscope bench`: one JSON line per figure.
+/// The `pbftscope bench` command, which prints one JSON line per measurement.
 struct Bench: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Run the benchmarks and print JSON Lines.")
@@ -24,7 +24,7 @@ struct Bench: ParsableCommand {
   }
 
   func run() throws {
-    // The first, while nothing that was freed can be used again.
+    // This memory measurement runs first, before there is freed memory that it could reuse.
     try measureMoments("history", .ideal)
     let few = max(100, requests / 100)
     measureEngine("engine-ideal", .ideal, observing: [], requests)
@@ -58,7 +58,8 @@ struct Bench: ParsableCommand {
 
   // MARK: The engine
 
-  /// Deliveries a second: K = 100, L = 200, ten clients that always wait for one request, two keys.
+  /// Measures deliveries per second with K = 100, L = 200, two keys and ten clients that each keep
+  /// one request pending.
   private func measureEngine(
     _ name: String, _ scheme: Scheme, observing: World.Records, _ requests: Int,
     of protocol: ReplicationProtocol = .pbft
@@ -76,7 +77,8 @@ struct Bench: ParsableCommand {
     )
   }
 
-  /// What the invariants add to a delivery, in nanoseconds: the best of several runs with and without them.
+  /// Measures the nanoseconds that invariant checking adds to a delivery, using the best of five
+  /// runs with and without.
   private func measureInvariantChecker(_ name: String, _ requests: Int) {
     guard isWanted(name) else { return }
     func run(_ records: World.Records) -> Double {
@@ -86,7 +88,7 @@ struct Bench: ParsableCommand {
       return Self.seconds(since: start) / Double(deliveries) * 1e9
     }
     var (without, with) = (Double.infinity, Double.infinity)
-    // In turn, so that whatever else the machine does slows both.
+    // Alternate the two variants, so that background load affects both equally.
     for _ in 0..<5 {
       without = min(without, run([]))
       with = min(with, run(.invariants))
@@ -96,8 +98,8 @@ struct Bench: ParsableCommand {
       more: "\"without\":\(Self.rounded(without)),\"with\":\(Self.rounded(with))")
   }
 
-  /// How much is resident after a run, and by how much that grows in one ten times as long, without
-  /// history; and how much longer it takes.
+  /// Measures how resident memory and running time grow when a run without history is made ten
+  /// times as long.
   private func measureGrowth(_ name: String) {
     guard isWanted(name) else { return }
     func run(_ requests: Int) -> (resident: Int, seconds: Double) {
@@ -136,7 +138,7 @@ struct Bench: ParsableCommand {
       more: "\"steps\":\(steps),\"seconds\":\(Self.rounded(seconds))")
   }
 
-  /// What a step of history costs in memory, and how long it takes to show any moment of it.
+  /// Measures the memory per step of history, and the time to seek to a random step.
   private func measureMoments(_ name: String, _ scheme: Scheme) throws {
     guard isWanted(name) else { return }
     let before = MemoryUsage.resident
@@ -170,7 +172,7 @@ struct Bench: ParsableCommand {
     return (history, deliveries)
   }
 
-  // MARK: Figures
+  // MARK: Timing and output
 
   static func seconds(since start: ContinuousClock.Instant) -> Double {
     let elapsed = start.duration(to: .now).components

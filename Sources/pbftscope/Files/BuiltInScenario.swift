@@ -5,35 +5,35 @@ internal import Screens
 ///
 /// The build puts the files under `demos` into `Embedded`.
 struct BuiltInScenario {
-  /// What it is called below `demos`: `2-primary-crash.pbft`, `rules/committed.pbft`.
+  /// The file's path relative to `demos`, such as `2-primary-crash.pbft` or `rules/committed.pbft`.
   let file: String
   let text: String
 
-  /// Every one of them: the lessons first, then what each rule is for.
+  /// All built-in scenarios, grouped by kind, with the lessons first.
   static let all: [BuiltInScenario] = {
     let pages = Embedded.files.map { BuiltInScenario(file: $0.path, text: $0.text) }
       .sorted { comesBefore($0.file, $1.file) }
     return DemoFile.Kind.allCases.flatMap { kind in pages.filter { $0.kind == kind } }
   }()
 
-  /// The course, in its order.
+  /// The lessons, in course order.
   static var lessons: [BuiltInScenario] { all.filter { $0.kind == .lesson } }
   static var exercises: [BuiltInScenario] { all.filter { $0.kind == .exercise } }
 
-  /// How it is opened: `2-primary-crash`, `rules/committed`.
+  /// The name that opens the scenario, such as `2-primary-crash` or `rules/committed`.
   var word: String { String(file.dropLast(ending.count)) }
-  /// Its name among the others of its kind.
+  /// The file name without its folder and extension.
   var name: String { word.split(separator: "/").last.map(String.init) ?? word }
-  /// Where it lies in the project; the program finds it by this, too.
+  /// The scenario's path in the repository, which also works as a name to open it by.
   var path: String { "demos/\(file)" }
-  /// The folder in which it lies says what it is.
+  /// The kind of scenario, determined by its folder.
   var kind: DemoFile.Kind {
     DemoFile.Kind.allCases.first { !$0.folder.isEmpty && file.hasPrefix("\($0.folder)/") }
       ?? .lesson
   }
 
-  /// The page that somebody means who writes `2-primary-crash`, `rules/committed`, `committed` or
-  /// `demos/rules/committed.pbft`; nil where there is none.
+  /// Looks up a built-in scenario by a name such as `committed`, `rules/committed` or
+  /// `demos/rules/committed.pbft`.
   init?(named name: String) {
     let word = name.trimming("demos/", ending)
     guard let page = Self.all.first(where: { $0.word == word || $0.name == word }) else {
@@ -42,7 +42,7 @@ struct BuiltInScenario {
     self = page
   }
 
-  /// The lesson `6`, or the exercise `exercises/2`; nil for any other name.
+  /// Looks up a lesson by a number such as `6`, or an exercise by a name such as `exercises/2`.
   fileprivate init?(numbered name: String) {
     let folder: String = "\(DemoFile.Kind.exercise.folder)/"
     let isExercise: Bool = name.hasPrefix(folder)
@@ -63,14 +63,15 @@ struct BuiltInScenario {
 
 private let ending = ".pbft"
 
-/// Whether one name stands before another in a list: `2-x` before `10-y`.
+/// Orders file names by their leading number and then alphabetically, so that `2-x` sorts before
+/// `10-y`.
 func comesBefore(_ one: String, _ other: String) -> Bool {
   let numbers = [one, other].map { Int($0.prefix { $0.isNumber }) ?? 0 }
   return numbers[0] == numbers[1] ? one < other : numbers[0] < numbers[1]
 }
 
 extension String {
-  /// Without what it may begin and end with.
+  /// Returns the string without the prefix `start` and the suffix `end`, where it has them.
   fileprivate func trimming(_ start: String, _ end: String) -> Substring {
     let rest = hasPrefix(start) ? dropFirst(start.count) : self[...]
     return rest.hasSuffix(end) ? rest.dropLast(end.count) : rest

@@ -3,17 +3,17 @@ internal import Platform
 internal import Scenarios
 internal import Screens
 
-/// The pages that can be opened without leaving: those beside the opened file, then the demos, then those that
-/// show what a rule is for.
+/// Lists the scenarios that the app offers: those in the opened file's folder, followed by the
+/// demos.
 ///
-/// The demos lie in `demos` beside the opened file or in the present folder; where there are none, they are those
-/// that the program carries.
+/// The demos come from a `demos` folder beside the opened file or in the current folder. If there
+/// is none, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
   let beside = file.map(folder(of:))
   var folders = ["demos"]
   if let beside {
     folders.insert(inside(beside, "demos"), at: 0)
-    // Opened was one of them, or one of a folder in theirs.
+    // The opened file may itself be in the demos folder or in one of its subfolders.
     folders.insert(beside, at: 0)
     if isPart(beside) { folders.insert(folder(of: beside), at: 0) }
   }
@@ -29,7 +29,7 @@ func findDemos(beside file: String?) -> [DemoFile] {
     }
 }
 
-/// Whether a folder lies in that of the demos.
+/// Whether the folder is named like a subfolder of `demos`, such as `rules`.
 private func isPart(_ folder: String) -> Bool {
   DemoFile.Kind.allCases.contains { !$0.folder.isEmpty && $0.folder == lastName(of: folder) }
 }
@@ -39,7 +39,8 @@ extension DemoFile {
     self.init(name: page.name, path: page.path, kind: page.kind, text: page.text)
   }
 
-  /// What a text says of itself; nil is one that cannot be read.
+  /// Creates an entry from the metadata in a scenario's text; `text` is nil if the file was not
+  /// read.
   fileprivate init(name: String, path: String, kind: Kind, text: String?) {
     let scenario = text.flatMap { try? Scenario(parsing: $0) }
     let isPage = scenario.map { $0.session == nil } ?? false
@@ -50,20 +51,21 @@ extension DemoFile {
   }
 }
 
-/// How a file is named among the demos, where it is one of them.
+/// Returns the path under which a file is listed among the demos, or `path` unchanged if it is not
+/// listed.
 func demoPath(of path: String, among demos: [DemoFile]) -> String {
   let place = SessionFile.place(of: path)
   return demos.first { SessionFile.place(of: $0.path) == place }?.path ?? path
 }
 
-/// More files of a folder than these are not looked at.
+/// The maximum number of scenario files listed from one folder.
 private let mostPages = 200
-/// A longer page is a session, and is not read only for its title.
+/// The size above which a file is assumed to be a session, and is not read just to get its title.
 private let longestDemo = 100_000
 
 private func place(_ folder: String) -> String { SessionFile.place(of: folder) }
 
-/// The name of a folder, where it stands now.
+/// Returns the last component of a folder's path, resolved against the current folder.
 private func lastName(of folder: String) -> String {
   URL(fileURLWithPath: folder).lastPathComponent
 }
@@ -72,7 +74,7 @@ func inside(_ folder: String, _ name: String) -> String {
   folder == "." ? name : folder.hasSuffix("/") ? folder + name : "\(folder)/\(name)"
 }
 
-/// The names of the pages in a folder, in order.
+/// Returns the sorted names of the scenario files in a folder.
 private func pages(in folder: String) -> [String] {
   let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
   return Array(

@@ -4,7 +4,7 @@ internal import RunExport
 internal import Screens
 internal import Simulation
 
-/// The title for the export of a run that has none: the name of its file.
+/// Returns a file's name without its extension, for use as the export title of an untitled run.
 func runName(of path: String) -> String {
   URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
 }

@@ -10,7 +10,7 @@ struct FileError: Error {
   init(_ line: String) { self.line = line }
 }
 
-/// Reads a text from a file, or from a page that the program carries.
+/// Reads the text of a file or, if there is no such file, of the built-in scenario with that name.
 func readText(_ path: String) throws(FileError) -> String {
   if access(path, F_OK) != 0 {
     if let page = BuiltInScenario(named: path) { return page.text }
@@ -20,7 +20,7 @@ func readText(_ path: String) throws(FileError) -> String {
   return try InputFile(path, expected: "a scenario").text()
 }
 
-/// So many bytes of a file from a place on, or as many as there are; nil where it cannot be read.
+/// Reads up to `count` bytes of a file from offset `start`; returns nil if the file cannot be read.
 func readPiece(of path: String, from start: Int, count: Int) -> [UInt8]? {
   let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK)
   guard descriptor >= 0 else { return nil }
@@ -30,14 +30,15 @@ func readPiece(of path: String, from start: Int, count: Int) -> [UInt8]? {
   return found < 0 ? nil : Array(piece[..<found])
 }
 
-/// Makes a folder and those above it where they are missing; a failure ends the program with one line and exit code 2.
+/// Creates a folder and any missing parent folders; a failure ends the program with exit code 2.
 func makeFolder(_ path: String) throws {
   do {
     try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
   } catch { throw fail("\(path): this folder cannot be created") }
 }
 
-/// Reads a scenario from a file, or from what is open already; an error ends the program with exit code 2.
+/// Reads a scenario from `path`, or from `file` if that is given; an error ends the program with
+/// exit code 2.
 func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenario {
   do {
     let scenario: Scenario = try Scenario(
@@ -53,21 +54,23 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
   }
 }
 
-/// The folder that a file lies in, named as the file was.
+/// Returns the folder part of a path, without making it absolute.
 func folder(of path: String) -> String {
   guard let slash = path.lastIndex(of: "/") else { return "." }
   return slash == path.startIndex ? "/" : String(path[..<slash])
 }
 
-/// A path as it is typed to a shell.
+/// Returns the path, quoted for a shell if necessary.
 func shellWord(_ path: String) -> String { path.quotedForShell }
 
-/// The program's own folder below the one that a variable of the XDG base directory specification names, or below the
-/// usual one in the home folder; nil where the environment names neither.
+/// Returns the `pbftscope` folder inside an XDG base directory.
+///
+/// The base is the value of the environment variable `variable`, or else `fallback` inside the home
+/// folder. Returns nil if neither is available.
 func ownFolder(
   _ variable: String, _ usual: String, _ environment: [String: String]
 ) -> String? {
-  // The specification has relative paths ignored.
+  // The XDG specification requires relative paths to be ignored.
   if let folder = environment[variable], folder.hasPrefix("/") { return folder + "/pbftscope" }
   guard let home = environment["HOME"], home.hasPrefix("/") else { return nil }
   return "\(home)/\(usual)/pbftscope"

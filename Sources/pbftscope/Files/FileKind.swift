@@ -1,11 +1,12 @@
 internal import Language
 internal import Platform
 
-/// What a file is that this program wrote and that is no page, told by how it begins.
+/// A kind of output file of this program, other than a scenario, recognised by its first bytes.
 enum FileKind {
   case trace, svg, picture, export
 
-  /// Nil for a page, a session and whatever else there is.
+  /// Detects the kind from a file's first bytes; returns nil for a scenario, a session or an
+  /// unknown file.
   init?(_ bytes: [UInt8]) {
     guard let row = Self.firstLine(of: bytes) else { return nil }
     if row.hasPrefix("{"), row.contains("\"pbftscope-trace\"") {
@@ -23,13 +24,13 @@ enum FileKind {
     }
   }
 
-  /// The first line that is not blank, as far as it lies in the first bytes of a file.
+  /// Returns the first non-blank line within the first 1,000 bytes.
   static func firstLine(of bytes: [UInt8]) -> String? {
     let start: String = (try? DecodedText(Array(bytes.prefix(1_000))).text) ?? ""
     return TextLines(start).first { !TextLines.isBlank($0) }
   }
 
-  /// The kind of a file that lies somewhere.
+  /// Detects the kind of the file at a path.
   init?(at path: String) {
     guard let bytes = readPiece(of: path, from: 0, count: 1_000), let kind = FileKind(bytes) else {
       return nil
@@ -37,7 +38,7 @@ enum FileKind {
     self = kind
   }
 
-  /// `a trace`.
+  /// The name of the kind for error messages, such as `a trace`.
   var name: String {
     switch self {
     case .trace: "a trace"
@@ -47,7 +48,7 @@ enum FileKind {
     }
   }
 
-  /// What to say where something else is expected.
+  /// Returns the error for a file of this kind that was given where `expected` is needed.
   func misplaced(_ path: String, expected: String) -> FileError {
     let way =
       switch self {

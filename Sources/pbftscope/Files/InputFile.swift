@@ -3,19 +3,21 @@ internal import Platform
 
 /// A file or pipe that is read once, from its beginning to its end.
 final class InputFile {
-  /// How errors name it.
+  /// The name of the file in error messages.
   let name: String
   private let descriptor: Int32
-  /// Its length, or 0 for a pipe.
+  /// The file's size in bytes, or 0 for a pipe.
   private var size: Int = 0
   /// Bytes that `beginning()` has read and `nextPiece()` has not returned yet.
   private var peeked: [UInt8] = []
 
   private static let pieceLength: Int = 1 << 16
-  /// Enough to tell a trace from a scenario.
+  /// The number of bytes that `beginning()` reads, which is enough to distinguish a trace from a
+  /// scenario.
   private static let beginningLength: Int = 1_000
 
-  /// Opens a file; `expected` says what it should hold: `a scenario`.
+  /// Opens a file; `expected` describes its expected contents in error messages, such as `a
+  /// scenario`.
   init(_ path: String, expected: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else {
@@ -36,7 +38,7 @@ final class InputFile {
 
   deinit { if descriptor != STDIN_FILENO { close(descriptor) } }
 
-  /// The first bytes, which stay available for reading.
+  /// Returns the first bytes of the file without consuming them.
   func beginning() throws(FileError) -> [UInt8] {
     while peeked.count < Self.beginningLength {
       let piece: [UInt8] = try readPiece()
@@ -46,7 +48,7 @@ final class InputFile {
     return Array(peeked.prefix(Self.beginningLength))
   }
 
-  /// The next bytes that are available; none at the end.
+  /// Returns the next available bytes, or an empty array at the end of the file.
   func nextPiece() throws(FileError) -> [UInt8] {
     defer { peeked = [] }
     return peeked.isEmpty ? try readPiece() : peeked
@@ -71,7 +73,7 @@ final class InputFile {
     while true {
       let count: Int = read(descriptor, &piece, piece.count)
       if count >= 0 { return Array(piece[..<count]) }
-      // A terminal that has hung up, or a closed standard input, has simply ended.
+      // Treat a terminal that has hung up, or a closed standard input, as the end of the file.
       if descriptor == STDIN_FILENO, errno != EINTR { return [] }
       guard errno == EINTR else {
         throw FileError("\(name): cannot be read completely: \(lastSystemError)")
@@ -89,7 +91,7 @@ extension FileError {
 }
 
 extension DecodedText {
-  /// Decodes the bytes of a file, which an error names.
+  /// Decodes the bytes of a file; `path` is used in the error message.
   init(_ bytes: [UInt8], of path: String) throws(FileError) {
     do throws(TextProblem) { try self.init(bytes) } catch { throw FileError("\(path): \(error)") }
   }

@@ -1,11 +1,12 @@
 internal import Language
 internal import Platform
 
-/// What a command answers, line by line on stdout; no line can steer a terminal or be taken for two.
+/// Writes a command's output line by line, with control characters and embedded line breaks
+/// escaped.
 struct LineWriter {
   private var pieces: BufferedWriter
 
-  /// Lines for stdout, or for stderr where stdout has something else to carry.
+  /// Creates a writer for stdout, or for stderr when stdout carries other data.
   init(_ stream: Int32 = STDOUT_FILENO) { pieces = BufferedWriter(stream) }
 
   mutating func write(_ line: String) { pieces.write(line.visible + "\n") }
@@ -17,16 +18,16 @@ struct LineWriter {
     }
   }
 
-  /// Hands over what was written until now.
+  /// Writes out the buffered lines.
   mutating func flush() { pieces.flush() }
 
-  /// Whether every write has worked until now.
+  /// Whether every write so far has succeeded.
   var isWhole: Bool { pieces.problem == nil }
 
-  /// Writes what is left, and says so if anything could not be written.
+  /// Flushes the buffer, and throws if any write to stdout failed.
   mutating func finish() throws(FileError) {
     flush()
-    // How a command ends does not hang on whether anybody can be told.
+    // A failed write to stderr must not change the command's exit status.
     if let problem = pieces.problem, pieces.descriptor == STDOUT_FILENO {
       throw FileError("stdout: the output is incomplete: \(problem)")
     }
@@ -49,7 +50,7 @@ struct LineWriter {
 struct BufferedWriter {
   let descriptor: Int32
   private var buffer: [UInt8] = []
-  /// Why something could not be written; then nothing more is.
+  /// The first write error; once it is set, all further output is discarded.
   private(set) var problem: String?
 
   init(_ descriptor: Int32) { self.descriptor = descriptor }
@@ -68,7 +69,7 @@ struct BufferedWriter {
   }
 }
 
-/// A text whose lines cannot steer a terminal.
+/// Returns the text with all terminal control characters escaped, keeping its line breaks.
 func visibleLines(_ text: String) -> String {
   text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0).visible }
     .joined(separator: "\n")
