@@ -1,19 +1,20 @@
 package import PBFT
 
-/// Many random walks, one seed each, and what came of them.
+/// A series of random walks (randomised fault-injection runs), one per seed, with their combined
+/// results.
 package struct Campaign: SearchTotals {
   package let rulesOff: RuleSet
-  /// Whether other members take over again and again.
+  /// Whether the walks repeatedly reconfigure the cluster.
   package let changesMembers: Bool
   /// Whether optional features are combined, as `soak --mixed` does.
   package let isMixed: Bool
-  /// What the replicas go by.
+  /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol
   package private(set) var tally = WalkStatistics()
-  /// The walk with the lowest seed among those in which something went wrong.
+  /// The failed walk with the lowest seed, if any walk failed.
   package private(set) var failure: WalkOutcome?
 
-  /// A campaign that has not begun, in clusters that do without some rules.
+  /// Creates a campaign, without starting it, for clusters in which `rulesOff` are disabled.
   package init(
     of protocol: ReplicationProtocol = .pbft, rulesOff: RuleSet = [],
     changingMembers: Bool = false, mixed: Bool = false
@@ -24,7 +25,7 @@ package struct Campaign: SearchTotals {
     isMixed = mixed
   }
 
-  /// One walk, as such a campaign makes them.
+  /// Runs one walk with the given seed and the options of `campaign`.
   static func outcome(
     of seed: UInt64, like campaign: Campaign, until isOver: () -> Bool
   ) -> WalkOutcome {

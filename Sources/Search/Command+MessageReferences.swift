@@ -2,7 +2,8 @@ internal import PBFT
 package import Simulation
 
 extension Command {
-  /// The same command, with `PREPARE R2>R3 v0 n1` in place of `#31` if that means the same message.
+  /// Returns the command with a message ID such as `#31` replaced by a description such as `PREPARE
+  /// R2>R3 v0 n1`, if both select the same message.
   package func described(in world: World) -> Command {
     switch self {
     case .deliver(let message): .deliver(message.inWords(world))

@@ -25,7 +25,7 @@ package struct CrashTolerantWalk: Sendable {
     self.randomSource = randomSource
   }
 
-  /// Walks to the end, or until the caller stops it, and says how it went.
+  /// Runs a walk until it ends or `isOver` returns true, and returns the outcome.
   package static func outcome(
     of seed: UInt64, in protocol: ReplicationProtocol, rulesOff: RuleSet = [],
     until isOver: () -> Bool = { false }
@@ -42,7 +42,7 @@ package struct CrashTolerantWalk: Sendable {
     world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
   }
 
-  /// Who leads is left alone with some clients: it goes on as if it led.
+  /// A partition that isolates the leader with some clients, so that it keeps acting as leader.
   private var desertion: Command {
     mutating get {
       let leader = world.machines.last { world.summary(of: $0).leads } ?? ReplicaID(0)
@@ -89,7 +89,7 @@ package struct CrashTolerantWalk: Sendable {
       trial.attempt(randomSource.chance(60) ? desertion : randomSource.partition(of: everybody))
     case .join: trial.attempt(.heal(nil))
     case .stop:
-      // Who recovers is as good as crashed: no more than f at once.
+      // A recovering replica counts as crashed, and at most f replicas may be down at once.
       let down = world.cluster.replicaCount - world.correct.count
       if down < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
     case .start:
@@ -100,12 +100,14 @@ package struct CrashTolerantWalk: Sendable {
   }
 }
 
-/// The calm after such a storm.
+/// The liveness check for VR and Multi-Paxos after the faults have stopped.
 extension Trial {
-  /// Keeps submitting requests until all that were pending are executed everywhere, then waits for
-  /// the rest to be answered.
+  /// Submits requests until no client is waiting, then waits for all correct replicas to catch up.
+  ///
+  /// Records a liveness failure if that takes too long.
   mutating func checkCrashTolerantLiveness(until isOver: () -> Bool) {
-    // Replicas that recover cannot lead: as many views in a row come to nothing, and each is waited for twice as long.
+    // A recovering replica cannot lead, so several views in a row may fail, and each failure
+    // doubles the timeout.
     let longest = world.machines.map { world.wait(of: $0).microseconds }.max() ?? 0
     let bound = Duration.seconds(400).microseconds + longest << 4
     let end = world.now + Duration(microseconds: bound)
@@ -116,7 +118,8 @@ extension Trial {
       isGivenUp = world.step >= Self.mostSteps || isOver()
       if isGivenUp { return }
       attempt(.run(.seconds(1)))
-      // Whoever has missed something learns of it with the next request; the last of them is told by itself.
+      // A lagging replica notices its gap at the next request. The last commit is announced without
+      // a further request, so the load can stop.
       if isAsking, world.clients.allSatisfy({ $0.outstanding == nil }) {
         attempt(.load(every: nil))
         isAsking = false
@@ -126,7 +129,8 @@ extension Trial {
     unsettled = apart
   }
 
-  /// A request that is not answered, or a correct replica that has executed less than another.
+  /// The failure to report if a request is unanswered or a correct replica lags behind another;
+  /// otherwise nil.
   private var apart: LivenessFailure? {
     if let request = world.clients.compactMap(\.outstanding).first {
       return LivenessFailure(

@@ -1,13 +1,13 @@
 /// Shortens a list for as long as a test still passes, one test at a time.
 ///
-/// This is Zeller and Hildebrandt's delta debugging: it leaves out halves, then quarters, and at last
-/// single elements. In the end no single element can be left out.
+/// This is Zeller and Hildebrandt's delta debugging: it removes halves, then quarters, and finally
+/// single elements. No single element can be removed from the result.
 struct DeltaDebugger<Element: Sendable>: Sendable {
-  /// The shortest list that has passed.
+  /// The shortest list that has passed the test.
   private(set) var kept: [Element]
-  /// The part that the candidate leaves out.
+  /// The start and length of the range that the next candidate leaves out.
   private var (start, size): (Int, Int)
-  /// Whether the present pass over the list has shortened it.
+  /// Whether the current pass has shortened the list.
   private var hasShrunk: Bool = false
 
   init(_ elements: [Element]) {
@@ -15,18 +15,18 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
     (start, size) = (0, max(1, elements.count / 2))
   }
 
-  /// The list to test next; nil when it is done.
+  /// The list to test next, or nil when minimisation is complete.
   var candidate: [Element]? {
     start < kept.count ? Array(kept[..<start] + kept[min(start + size, kept.count)...]) : nil
   }
 
-  /// The candidate has passed, and these of its elements were used.
+  /// Records that the candidate passed the test, and keeps only the elements that the test used.
   mutating func accept(_ used: [Element]) {
     (kept, hasShrunk) = (used, true)
     startNextPassIfDue()
   }
 
-  /// The candidate has failed.
+  /// Records that the candidate failed the test, and moves on to the next range.
   mutating func reject() {
     start += size
     startNextPassIfDue()

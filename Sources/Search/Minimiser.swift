@@ -5,7 +5,7 @@ internal import Simulation
 package struct Minimiser: Sendable {
   private let outcome: WalkOutcome
   private let limit: Int
-  /// How many times a world was played so far.
+  /// The number of replays so far.
   package private(set) var plays = 0
 
   private init(_ outcome: WalkOutcome, limit: Int) {
@@ -13,9 +13,11 @@ package struct Minimiser: Sendable {
     self.limit = limit
   }
 
-  /// The outcome of fewer commands that breaks the same invariant, or leaves requests undone as well.
+  /// Returns an outcome with fewer commands that violates the same invariant, or that also fails
+  /// liveness.
   ///
-  /// Ends after at most `plays` plays, or when the caller stops it, with the shortest page found by then.
+  /// After `maxReplays` replays, or when `isOver` returns true, the result is the shortest run
+  /// found so far.
   package static func minimised(
     _ outcome: WalkOutcome, plays limit: Int = 2_000, until isOver: () -> Bool = { false }
   ) -> WalkOutcome {
@@ -26,7 +28,7 @@ package struct Minimiser: Sendable {
 
   private mutating func search(until isOver: () -> Bool) -> WalkOutcome {
     let faults = Array(outcome.commands.prefix(outcome.faultCommands))
-    // Numbers of messages change with what is left out; what a message says does not.
+    // Message IDs change when commands are removed, so refer to messages by their content.
     let described = Self.described(faults, in: outcome.configuration)
     guard var best = play(described, until: isOver) ?? play(faults, until: isOver) else {
       return outcome
@@ -43,12 +45,12 @@ package struct Minimiser: Sendable {
     return WalkOutcome(best, seed: outcome.seed)
   }
 
-  /// What of a trial can be left out: all that came before the faults stopped.
+  /// Returns the commands that minimisation may remove: those before the faults stopped.
   private func kept(_ trial: Trial) -> [Command] {
     Array(trial.commands.prefix(trial.faultCommands ?? trial.commands.count))
   }
 
-  /// Plays these commands in a new world; nil if what went wrong goes well now.
+  /// Replays the commands in a new simulation; returns nil if the failure does not recur.
   private mutating func play(_ commands: [Command], until isOver: () -> Bool) -> Trial? {
     plays += 1
     var trial = Trial(outcome.configuration, mixed: outcome.isMixed)
@@ -57,7 +59,8 @@ package struct Minimiser: Sendable {
       trial.attempt(command)
       if trial.world.violations.contains(where: { $0.invariant == invariant }) { return trial }
     }
-    // What held during the storm may have been violated in the calm after it.
+    // The original violation may have occurred only in the recovery phase, after the faults
+    // stopped.
     guard invariant == nil || outcome.commands.count > outcome.faultCommands else { return nil }
     trial.recover(until: isOver)
     if let invariant {
@@ -66,7 +69,8 @@ package struct Minimiser: Sendable {
     return trial.unsettled == nil ? nil : trial
   }
 
-  /// The same commands, with `PREPARE R2>R3 v0 n1` in place of `#31` wherever that means the same message.
+  /// Replaces message IDs such as `#31` by descriptions such as `PREPARE R2>R3 v0 n1`, wherever
+  /// both select the same message.
   private static func described(
     _ commands: [Command], in configuration: Configuration
   ) -> [Command] {

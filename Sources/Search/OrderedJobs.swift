@@ -1,23 +1,25 @@
 internal import Dispatch
 
-/// The totals of a search, to which the outcomes of its numbered units of work are added in order.
+/// The accumulated result of a search that is split into numbered units of work, whose outcomes are
+/// recorded in order.
 protocol SearchTotals: Sendable {
   associatedtype Outcome: Sendable
 
-  /// Whether no unit after this one is needed.
+  /// Whether `outcome` makes all later units of work unnecessary.
   static func endsSearch(_ outcome: Outcome) -> Bool
 
   mutating func take(_ outcome: Outcome)
 }
 
 extension SearchTotals {
-  /// Does units of work in parallel, with the same result as doing them one after the other.
+  /// Runs units of work in parallel, with the same result as running them sequentially.
   ///
   /// - Parameters:
   ///   - units: The numbers of the units, in order.
   ///   - jobs: How many units may be in progress at once.
-  ///   - isOver: Asked before each unit and during it, by one job at a time.
-  ///   - work: Does one unit. It should give up when its second argument returns true.
+  ///   - isOver: Returns true to stop. It is called before and during each unit, by one job at a
+  ///     time.
+  ///   - work: Runs one unit. It should stop when its second argument returns true.
   mutating func run(
     _ units: StrideTo<Int>, jobs: Int, until isOver: @escaping (Self) -> Bool,
     work: @Sendable (_ unit: Int, _ isNeedless: () -> Bool) -> Outcome
@@ -42,9 +44,10 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   private let isOver: (Totals) -> Bool
   /// How many units have been handed out, and how many outcomes have been added to the totals.
   private var (begun, taken): (Int, Int) = (0, 0)
-  /// The outcomes that arrived before an earlier one, by their place in the order.
+  /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
   private var early: [Int: Totals.Outcome] = [:]
-  /// The place of the earliest outcome so far that ends the search.
+  /// The position of the earliest known outcome that ends the search, or `Int.max` if there is
+  /// none.
   private var last: Int = .max
 
   init(_ units: StrideTo<Int>, _ totals: Totals, _ isOver: @escaping (Totals) -> Bool) {
@@ -55,7 +58,7 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
 
   var result: Totals { lock.sync { totals } }
 
-  /// The next unit and its place in the order; nil if no more is needed.
+  /// Returns the next unit of work and its position, or nil if no more units are needed.
   func begin() -> (place: Int, unit: Int)? {
     lock.sync {
       guard last == .max, !isOver(totals), let unit = units.next() else { return nil }

@@ -2,16 +2,17 @@ internal import PBFT
 package import Simulation
 
 extension RandomSource {
-  /// The kinds of message that may be kept back or lost: EPOCH is left out, so that seeds keep the stories that they had
-  /// before the members could change.
+  /// The message kinds that a random fault may withhold or drop.
+  ///
+  /// EPOCH is excluded, because adding it would change the runs that existing seeds produce.
   static let kinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
-  /// Any misbehaviour of the catalogue, with whatever it needs to know, directed at whomever.
+  /// Returns a Byzantine fault of a random kind, with a random parameter and target.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
     faultSpecification(one(of: FaultKind.all(under: world.settings)), in: world)
   }
 
-  /// A misbehaviour of one kind, with a random parameter and target.
+  /// Returns a Byzantine fault of the given kind, with a random parameter and target.
   mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
     let optional: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
@@ -38,7 +39,7 @@ extension RandomSource {
         views: chance(15) ? View(v)...View(v + 3) : nil))
   }
 
-  /// Any fault of a client that the settings allow.
+  /// Returns a random client fault that the settings allow.
   mutating func clientFault(in world: World) -> ClientFault {
     let replicas: [ReplicaID] = world.machines
     if world.settings.requestsUseMACs, chance(40) {
@@ -60,7 +61,10 @@ extension RandomSource {
 }
 
 extension RandomSource {
-  /// A change that grows, shrinks or replaces the cluster; nil if it would leave more than f Byzantine members.
+  /// Returns a random change that grows, shrinks or replaces the cluster.
+  ///
+  /// The result is nil if the change is empty or invalid, or would leave more than f Byzantine
+  /// members.
   mutating func reconfiguration(of world: World, around target: ReplicaID) -> MembershipChange? {
     let members: [ReplicaID] = world.members.leaders
     let leaving: [ReplicaID] =

@@ -7,13 +7,13 @@ package struct RandomSource: Hashable, Sendable {
 
   package init(_ seed: UInt64) { source = SplitMix64(seed &* 0x2545_F491_4F6C_DD1D) }
 
-  /// A number from 0 to `bound` − 1.
+  /// Returns a random number from 0 to `bound` − 1.
   package mutating func below(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
 
-  /// The seed of another generator.
+  /// Returns a random seed for another generator.
   mutating func seed() -> UInt64 { source.next() }
 
-  /// Up to `count` different elements, in their original order.
+  /// Returns up to `count` randomly chosen elements, in their original order.
   mutating func some<Element>(_ count: Int, of choices: [Element]) -> [Element] {
     var chosen: [Element] = choices
     while chosen.count > max(count, 0) { chosen.remove(at: below(chosen.count)) }
@@ -30,14 +30,14 @@ package struct RandomSource: Hashable, Sendable {
     range.lowerBound + below(range.upperBound - range.lowerBound + 1)
   }
 
-  /// Each goes to one of two sides.
+  /// Returns a partition command that randomly assigns each principal to one of two groups.
   mutating func partition(of all: [Principal]) -> Command {
     var sides: [[Principal]] = [[], []]
     for end in all { sides[chance(50) ? 0 : 1].append(end) }
     return .partition(sides)
   }
 
-  /// An action, and its weight relative to the others in a table.
+  /// A value to choose at random, with its weight relative to the other choices.
   struct WeightedChoice<Act: Sendable>: Sendable {
     let weight: Int
     let act: Act
@@ -48,7 +48,7 @@ package struct RandomSource: Hashable, Sendable {
     }
   }
 
-  /// Draws from a table, each line as often as its weight says.
+  /// Returns a random value from `table`, with a probability proportional to its weight.
   mutating func draw<Act>(from table: [WeightedChoice<Act>]) -> Act {
     var left = below(table.reduce(0) { $0 + $1.weight })
     for choice in table.dropLast() {

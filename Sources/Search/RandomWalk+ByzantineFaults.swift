@@ -1,14 +1,14 @@
 internal import PBFT
 internal import Simulation
 
-/// What the adversaries do.
+/// The random actions of Byzantine replicas.
 ///
-/// **Here further misbehaviours are drawn**: a line of a table each, with its weight.
+/// To add a Byzantine fault to random walks, add a weighted row to one of the tables below.
 extension RandomWalk {
   /// One randomly chosen action of a Byzantine replica.
   typealias ByzantineAction = @Sendable (_ walk: inout RandomWalk, _ replica: ReplicaID) -> Void
 
-  /// What an adversary does at one moment.
+  /// The actions that a Byzantine replica can take in one round, with their weights.
   private static let byzantineActions: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(5) { $0.behave($1) },
     .init(16) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
@@ -27,12 +27,12 @@ extension RandomWalk {
     .init(43) { $0.forge($1) },
   ]
 
-  /// How an adversary behaves from now on.
+  /// The lasting behaviours that a Byzantine replica can adopt, with their weights.
   private static let manners: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(1) { $0.attempt(.silence($1)) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation())) },
     .init(2) { $0.attempt(.equivocate($1, Equivocation(votes: true))) },
-    // Runs the honest code, and lies in between.
+    // The replica follows the protocol, apart from its one-off Byzantine actions.
     .init(3) {
       $0.attempt(.silence($1))
       $0.attempt(.honest($1))
@@ -46,7 +46,7 @@ extension RandomWalk {
   }
 
   mutating func lie(_ replica: ReplicaID) {
-    // A REPLY is seldom on its way: it is lied about while there is one.
+    // REPLYs are seldom in flight, so take the opportunity to falsify one.
     if isSubtle, randomSource.chance(40),
       let reply = world.inFlight.first(where: {
         $0.from == .replica(replica) && $0.message.kind == .reply
@@ -57,7 +57,7 @@ extension RandomWalk {
     randomSource.draw(from: Self.byzantineActions)(&self, replica)
   }
 
-  /// Changes by hand what is on its way out of somebody faulty.
+  /// Alters a random in-flight message of a faulty sender.
   mutating func alter(messagesOf sender: Principal) {
     let messages = world.inFlight.filter { $0.from == sender }
     guard !messages.isEmpty else { return }
@@ -65,7 +65,8 @@ extension RandomWalk {
     attempt(.alter(.number(randomSource.one(of: messages).id), alteration()))
   }
 
-  /// Changes one element of a VIEW-CHANGE or NEW-VIEW, if there is one among these.
+  /// Alters one entry of a VIEW-CHANGE or NEW-VIEW among `messages`; returns false if there is no
+  /// such entry.
   private mutating func alterPart(ofOne messages: [Envelope]) -> Bool {
     let choices = messages.flatMap { one in
       ViewChangeSet.allCases.map { (one.id, $0, one.message.entries(of: $0)) }
@@ -98,7 +99,8 @@ extension RandomWalk {
     }
   }
 
-  /// Who talks to which of two copies; some to both.
+  /// Randomly chooses the peers of each of a twinned replica's two copies; a peer in neither group
+  /// talks to both.
   private mutating func twoGroups(without replica: Principal) -> [[Principal]] {
     guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]

@@ -1,16 +1,17 @@
 internal import PBFT
 internal import Simulation
 
-/// What Byzantine replicas do once the network delivers everything.
+/// The attacks that Byzantine replicas continue after the network has healed.
 extension RandomWalk {
-  /// Lets time pass after one more action of a Byzantine replica.
+  /// Performs one random Byzantine action, then runs the simulation for `duration`.
   mutating func attack(for duration: Duration) {
     let attacker: ReplicaID = randomSource.one(of: faulty)
     if randomSource.chance(25) { forgeForLaterView(attacker) } else { lie(attacker) }
     attempt(.run(duration))
   }
 
-  /// Prepares an attack on the next views, and usually makes the correct replicas leave theirs.
+  /// Sends Byzantine VIEW-CHANGEs for the next views, then usually makes the correct replicas time
+  /// out.
   mutating func attackViewChange() {
     for attacker in faulty where randomSource.chance(70) { sendViewChangesAhead(attacker) }
     guard randomSource.chance(80) else { return }
@@ -35,10 +36,11 @@ extension RandomWalk {
     }
   }
 
-  /// Sends a VIEW-CHANGE for each of the next views to its primary and to some witnesses.
+  /// Sends a VIEW-CHANGE for each of the next views to that view's primary and to some backups (the
+  /// witnesses).
   ///
   /// With MACs the primary's copy is valid only for the primary, so the other backups depend on the
-  /// witnesses. These then get a VIEW-CHANGE for a still later view.
+  /// witnesses. The witnesses then receive a VIEW-CHANGE for a still later view.
   private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
     let (present, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
@@ -48,7 +50,7 @@ extension RandomWalk {
     let witnesses: [ReplicaID] = members.replicas.filter {
       $0 != attacker && !primaries.contains($0) && randomSource.chance(90)
     }
-    // Its own view may be ahead, and views never go back.
+    // A replica's view never decreases, so an attacker that is ahead restarts with an empty disk.
     if world.summary(of: attacker).view > present {
       attempt(.crash(attacker))
       attempt(.restartEmpty(attacker))
@@ -75,7 +77,8 @@ extension RandomWalk {
     attempt(.run(Duration(microseconds: 2 * world.configuration.mostLatency.microseconds)))
   }
 
-  /// Delivers these copies of a Byzantine replica's VIEW-CHANGE now, and withholds all else that it has sent.
+  /// Delivers the attacker's VIEW-CHANGE to `receivers` at once, and drops its other in-flight
+  /// messages.
   private mutating func deliverViewChange(
     of attacker: ReplicaID, for view: View, to receivers: [ReplicaID]
   ) {

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Single messages made up by an adversary.
+/// Forges individual messages from Byzantine replicas.
 extension RandomWalk {
   mutating func forge(_ replica: ReplicaID) {
     if randomSource.chance(4) { return forgeReply(replica) }
@@ -17,7 +17,7 @@ extension RandomWalk {
       content: content(of: replica))
     guard forgery.to != .replica(replica) else { return }
     attempt(.forge(forgery))
-    // Often everybody is told the same.
+    // Often send the same forgery to all other replicas.
     guard randomSource.chance(40) else { return }
     for other in replicas where other != replica {
       attempt(
@@ -27,7 +27,8 @@ extension RandomWalk {
     }
   }
 
-  /// The first other replica that fetches a state, and which.
+  /// Returns the first other replica with a state transfer in progress, together with that
+  /// transfer.
   private func fetching(
     from replica: ReplicaID
   ) -> (id: ReplicaID, wanted: Replica.Transfer)? {
@@ -37,7 +38,7 @@ extension RandomWalk {
     return nil
   }
 
-  /// A wrong answer for a client that waits.
+  /// Forges a wrong REPLY to a random client, if that client is waiting for one.
   private mutating func forgeReply(_ replica: ReplicaID) {
     guard let request = world.clients[randomSource.below(clients.count)].outstanding else { return }
     let name = RequestName(request)
@@ -48,7 +49,8 @@ extension RandomWalk {
           content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
-  /// A view of this epoch or an earlier one, whose place is at most three higher.
+  /// Returns a random view in the epoch of `current` or an earlier one, numbered at most three
+  /// above `current` within its epoch.
   private mutating func view(near known: View) -> View {
     let places: Int = known.place + 4
     let index: Int = randomSource.number(0...(known.epoch + 1) * places - 1)

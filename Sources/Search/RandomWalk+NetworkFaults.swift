@@ -1,12 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// What a network and bad luck do.
+/// Random network faults, crashes and restarts.
 extension RandomWalk {
   /// One randomly chosen action of a walk.
   typealias RandomAction = @Sendable (_ walk: inout RandomWalk) -> Void
 
-  /// What happens to a single message.
+  /// The faults that can affect a single message, with their weights.
   private static let mishaps:
     [RandomSource.WeightedChoice<@Sendable (inout RandomWalk, MessageReference) -> Void>] = [
       .init(2) { $0.attempt(.drop($1)) },
@@ -22,7 +22,7 @@ extension RandomWalk {
     guard !messages.isEmpty else { return }
     let id = randomSource.one(of: messages).id
     if randomSource.chance(10) {
-      // Also what arrived long ago can come once more.
+      // The network can also duplicate a message that was delivered long ago.
       attempt(.duplicate(.number(max(1, id - randomSource.below(80)))))
     } else {
       randomSource.draw(from: Self.mishaps)(&self, .number(id))
@@ -43,7 +43,7 @@ extension RandomWalk {
     }
   }
 
-  /// What only some messages suffer, or only one replica.
+  /// Injects a fault that affects only some messages on a link, or changes one replica's timeout.
   private mutating func disturbSubtly(_ pattern: LinkPattern) {
     let some = LinkPattern(
       from: pattern.from, to: pattern.to, bothWays: pattern.bothWays,
@@ -60,7 +60,8 @@ extension RandomWalk {
     }
   }
 
-  /// Who runs stops, and who is down starts again from its disk; or all do at once.
+  /// Crashes a random replica, or restarts it if it is down; occasionally crashes and restarts all
+  /// replicas at once.
   mutating func crashOrRestart() {
     if randomSource.chance(4) {
       for replica in replicas { attempt(.crash(replica)) }

@@ -1,11 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// `soak --mixed` with MACs and the optimisations of section 5.
+/// The part of `soak --mixed` that exercises MACs and the optimisations of section 5.
 extension RandomWalk {
-  /// Turns on any combination of these settings in about two of three configurations.
+  /// Enables a random combination of MACs and optimisations in about two out of three
+  /// configurations.
   ///
-  /// It has its own random numbers, so the other settings of a seed do not depend on it.
+  /// A separate random generator keeps the seed's other settings unaffected.
   static func mixOptimisations(into configuration: inout Configuration) {
     var randomSource: RandomSource = RandomSource(~configuration.seed)
     guard randomSource.chance(70) else { return }
@@ -22,7 +23,8 @@ extension RandomWalk {
     configuration.settings = settings
   }
 
-  /// What a client asks for: with optimisations also reads, and writes that repeat a value.
+  /// Returns a client's next operation: an append or, with optimisations enabled, also a read or a
+  /// write that may repeat a value.
   mutating func randomOperation(of client: ClientID) -> Operation {
     let append: Operation = .append(key: "x", value: "\(client.index)")
     guard world.settings.hasOptimisations else { return append }
@@ -33,7 +35,7 @@ extension RandomWalk {
     }
   }
 
-  /// A fault that matters only with these settings.
+  /// Injects a fault that matters only when MACs or optimisations are enabled.
   mutating func disturbOptimisations(at target: ReplicaID) {
     switch randomSource.below(6) {
     case 0: attempt(.fire(.replica(randomSource.one(of: replicas)), .keyRefresh))
@@ -49,7 +51,8 @@ extension RandomWalk {
     }
   }
 
-  /// A request prepares but does not commit, and a view change follows, so that replicas roll it back.
+  /// Drops all COMMITs of a request and forces a view change, so that replicas roll back the
+  /// tentative execution.
   private mutating func loseCommits() {
     request()
     attempt(.lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.commit)), percent: 100))

@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// `soak --mixed`: optional features together, with faults aimed at one replica.
+/// The part of `soak --mixed` that combines optional features and targets faults at one replica.
 ///
-/// Faults that are spread evenly rarely leave one replica behind at the moment when its role changes.
+/// Evenly spread faults rarely leave a replica lagging just when its role changes.
 extension RandomWalk {
   private typealias AimedAction = @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
 
@@ -21,7 +21,8 @@ extension RandomWalk {
     .init(22) { walk, _ in walk.randomSource.draw(from: RandomWalk.rounds)(&walk) },
   ]
 
-  /// Adds a cluster size, spare machines, several outstanding requests and clocks to a configuration.
+  /// Randomises the cluster size, spare replicas, request pipelining and clock skew of a
+  /// configuration.
   static func mixFeatures(
     into configuration: inout Configuration, _ randomSource: inout RandomSource
   ) {
@@ -37,7 +38,7 @@ extension RandomWalk {
     configuration.clientCount += 1
     guard randomSource.chance(30) else { return }
     configuration.skew = .milliseconds(randomSource.below(50))
-    // A shorter bound than latency and skew together would reject correct proposals.
+    // A clock bound below latency plus skew would make backups reject correct proposals.
     configuration.settings.clockBound = .milliseconds(
       configuration.mostLatency.microseconds / 1_000 + randomSource.number(60...400))
   }
@@ -54,7 +55,8 @@ extension RandomWalk {
     }
   }
 
-  /// A request, which often reaches the backups at once as well.
+  /// Submits a request and often fires the client's retry timer, so that the backups receive the
+  /// request too.
   private mutating func requestFromAll() {
     let client: ClientID = ClientID(randomSource.below(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
@@ -76,7 +78,7 @@ extension RandomWalk {
     attempt(.lose(link, percent: 100))
   }
 
-  /// Asks for other members, often so that the target leads the new epoch.
+  /// Requests a reconfiguration, often one that makes `target` the primary of the new epoch.
   private mutating func reconfigure(around target: ReplicaID) {
     guard let administrator = world.administrator, world.clients[administrator.index].queue.isEmpty,
       let change = randomSource.reconfiguration(of: world, around: target)
@@ -85,7 +87,8 @@ extension RandomWalk {
     if randomSource.chance(50) { attempt(.fire(.client(administrator), .retry)) }
   }
 
-  /// A view change interrupts a request, so that the target holds votes that decide nothing.
+  /// Interrupts a request with a view change, so that `target` holds votes for an abandoned
+  /// proposal.
   private mutating func abandonProposal(seenBy target: ReplicaID) {
     requestFromAll()
     attempt(
@@ -98,7 +101,7 @@ extension RandomWalk {
     }
   }
 
-  /// All Byzantine replicas vote for the same checkpoint, which does not exist.
+  /// Makes all Byzantine replicas vote for the same nonexistent checkpoint, far ahead of the log.
   private mutating func voteForFarCheckpoint() {
     let far: SequenceNumber = SequenceNumber(10_000 * world.settings.checkpointInterval)
     for sender in faulty {

@@ -9,18 +9,18 @@ package import Simulation
 package struct RandomWalk: Sendable {
   package let seed: UInt64
   package internal(set) var trial: Trial
-  /// Its choices.
+  /// The source of the walk's random choices.
   package var randomSource: RandomSource
-  /// The adversaries, faulty from the start.
+  /// The replicas that are Byzantine from the start.
   package let faulty: [ReplicaID]
 
   /// The client that is faulty from the start, if there is one; it does not count against f.
   package let faultyClient: ClientID?
 
-  /// Whether other members take over again and again.
+  /// Whether the walk repeatedly reconfigures the cluster.
   let changesMembers: Bool
 
-  /// A walk that has not begun, in a cluster that does without some rules.
+  /// Creates a walk, without running it, in a cluster in which `rulesOff` are disabled.
   ///
   /// A mixed walk may use MACs and the optimisations of section 5, unless `optimised` is false.
   /// With `release`, the replicas behave as they did in that release.
@@ -46,7 +46,7 @@ package struct RandomWalk: Sendable {
     var others = cluster.replicas
     var faulty: [ReplicaID] = []
     for _ in 0..<faultCount {
-      // The first primary is the most interesting one.
+      // Favour the first primary, because it is the most interesting replica to make Byzantine.
       let first = configuration.settings.primary(of: View(0))
       let place = others.firstIndex(of: first).flatMap { randomSource.chance(40) ? $0 : nil }
       faulty.append(others.remove(at: place ?? randomSource.below(others.count)))
@@ -56,7 +56,8 @@ package struct RandomWalk: Sendable {
     faultyClient = count > 1 && randomSource.chance(30) ? ClientID(randomSource.below(count)) : nil
     self.randomSource = randomSource
     for replica in faulty {
-      // Guilty from the start: what it says before it first lies is no fact about correct replicas.
+      // Mark the replica as faulty at once, so that its early messages do not count as those of a
+      // correct replica.
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
       behave(replica)
     }
@@ -65,7 +66,7 @@ package struct RandomWalk: Sendable {
     }
   }
 
-  /// Continues a trial with its Byzantine replicas; if it has none, the primary becomes one.
+  /// Continues a trial with its Byzantine replicas; if there are none, the primary turns Byzantine.
   init(attacking trial: Trial) {
     self.trial = trial
     seed = trial.world.configuration.seed
@@ -96,10 +97,10 @@ package struct RandomWalk: Sendable {
       mostLatency: .milliseconds(randomSource.one(of: [60, 100, 100, 250])), scheme: .ideal)
   }
 
-  /// How many rounds a storm has by default.
+  /// The default number of rounds of fault injection.
   package static let roundCount = 150
 
-  /// Walks to the end, or until the caller stops it, and says how it went.
+  /// Runs a walk until it ends or `isOver` returns true, and returns the outcome.
   package static func outcome(
     of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
     until isOver: () -> Bool = { false }
@@ -110,18 +111,18 @@ package struct RandomWalk: Sendable {
     return walk.outcome
   }
 
-  /// The storm, the calm after it, and all that still waits.
+  /// Injects faults, then stops them and checks that the cluster recovers.
   ///
-  /// A walk that violates an invariant ends there.
+  /// The walk ends early if an invariant is violated.
   package mutating func finish(until isOver: () -> Bool = { false }) {
     if trial.isMixed { injectAimedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
     trial.recover(until: isOver)
   }
 
-  /// In every fifth world some faults concern only some messages, parts of them or one replica's patience.
+  /// Whether some faults affect only certain messages, parts of a message or one replica's timeout.
   ///
-  /// The others keep the stories that they had before there were such faults.
+  /// Only every fifth seed uses such faults, so that the runs of the other seeds stay unchanged.
   var isSubtle: Bool { seed % 5 == 4 }
 
   package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
@@ -133,13 +134,13 @@ package struct RandomWalk: Sendable {
     replicas.map { Principal.replica($0) } + clients.map { Principal.client($0) }
   }
 
-  /// Carries out a command if it makes sense now.
+  /// Performs a command, or skips it if it is invalid in the current state.
   mutating func attempt(_ command: Command) { trial.attempt(command) }
 }
 
 /// The phase in which faults are injected.
 extension RandomWalk {
-  /// What happens in one round.
+  /// The actions that one round of fault injection can take, with their weights.
   static let rounds: [RandomSource.WeightedChoice<RandomAction>] = [
     .init(22) { $0.request() },
     .init(28) { $0.disturbMessage() },
@@ -167,7 +168,7 @@ extension RandomWalk {
   }
 }
 
-/// What clients ask for; at most one of them is faulty.
+/// Random client requests and client faults; at most one client is faulty.
 extension RandomWalk {
   mutating func request() {
     let client = randomSource.one(of: clients)
@@ -197,7 +198,7 @@ extension RandomWalk {
     guard !(joining + leaving).isEmpty, let cluster = Cluster(replicaCount: next.count),
       next.count(where: faulty.contains) <= cluster.faultsTolerated
     else { return }
-    // Now and then it comes too late, or too early.
+    // Occasionally request the change for the wrong epoch.
     let epoch = randomSource.chance(90) ? members.epoch : members.epoch + 1
     attempt(
       .request(
@@ -205,7 +206,7 @@ extension RandomWalk {
       ))
   }
 
-  /// None, one or two of them.
+  /// Returns zero, one or two randomly chosen elements of `machines`.
   private mutating func some(of machines: [ReplicaID]) -> [ReplicaID] {
     var (left, chosen) = (machines, [ReplicaID]())
     for _ in 0..<randomSource.below(3) where !left.isEmpty {

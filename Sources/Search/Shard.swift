@@ -3,7 +3,7 @@
 /// The units of work are numbered from 0 and dealt out in turn, so the parts are disjoint and
 /// together cover the whole search.
 package struct Shard: Hashable, Sendable, CustomStringConvertible {
-  /// From 1 to ``count``.
+  /// The number of this shard, from 1 to ``count``.
   package let number: Int
   package let count: Int
 
@@ -12,7 +12,7 @@ package struct Shard: Hashable, Sendable, CustomStringConvertible {
 
   private init(number: Int, count: Int) { (self.number, self.count) = (number, count) }
 
-  /// Reads `2/4`.
+  /// Parses text such as `2/4`, which means the second of four shards.
   package init?(_ text: String) {
     let parts: [Int?] = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
     guard parts.count == 2, let number = parts[0], let count = parts[1], 1 <= number,
@@ -23,6 +23,6 @@ package struct Shard: Hashable, Sendable, CustomStringConvertible {
 
   package var description: String { "\(number)/\(count)" }
 
-  /// Its units among the first `total`.
+  /// Returns the numbers of this shard's units of work that are below `total`.
   func units(below total: Int) -> StrideTo<Int> { stride(from: number - 1, to: total, by: count) }
 }

@@ -1,14 +1,18 @@
 internal import PBFT
 internal import Simulation
 
-/// `soak --mixed` with Byzantine replicas that keep attacking after the network has healed.
+/// The `soak --mixed` check in which Byzantine replicas keep attacking after the network has
+/// healed.
 extension Trial {
-  /// Long enough for a correct primary to complete a view change and an execution on the slowest links.
+  /// A view-change timeout long enough for a correct primary to start its view and execute a
+  /// request over the slowest links.
   private static let timeout: Duration = .seconds(20)
 
-  /// Demands that a request executes within f + 1 further views, whatever the Byzantine replicas send.
+  /// Checks that a request executes within f + 1 further views, whatever the Byzantine replicas
+  /// send.
   ///
-  /// At most f of these views have a faulty primary (§4.5.2), and a view with a correct one must succeed.
+  /// At most f of these views have a faulty primary (§4.5.2), and a view with a correct primary
+  /// must succeed.
   mutating func checkProgressUnderAttack(until isOver: () -> Bool) {
     guard let client = world.clients.first(where: { !world.isFaulty($0.id) })?.id,
       world.rulesOff.isEmpty
@@ -18,7 +22,7 @@ extension Trial {
       attempt(.honestClient(faulty.id))
     }
     var attack: RandomWalk = RandomWalk(attacking: self)
-    // The timers and messages of the time before still have their effect.
+    // First let the timers and messages left over from the fault phase take effect.
     for _ in 0..<10 { attack.attack(for: .seconds(1)) }
     let begin: Instant = attack.world.now
     let end: Instant = begin + attack.trial.bound
@@ -39,7 +43,7 @@ extension Trial {
             + "while only Byzantine replicas interfere (\(attack.world))")
         break
       }
-      // A client that has retried many times would wait for days.
+      // Force a retry, because after many retries the client's backoff lasts for days.
       if attack.randomSource.chance(20) { attack.attempt(.fire(.client(client), .retry)) }
       let elapsed: Int = attack.world.now.microseconds - begin.microseconds
       attack.attack(for: Duration(microseconds: 200_000 + elapsed / 20))
@@ -50,9 +54,11 @@ extension Trial {
   var highestView: View { correct.map(\.view).max() ?? View(0) }
   private var highestExecuted: SequenceNumber { correct.map(\.lastExecuted).max() ?? .zero }
 
-  /// f + 1 views on, or further if a random order has put more than f faulty primaries in a row.
+  /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
-  /// A view with a late proposal cannot be expected to succeed, because a resent proposal keeps its clock value.
+  /// The limit is later if a random primary order puts more than f faulty primaries in a row. A
+  /// view whose proposal missed the clock bound need not succeed either, because a resent proposal
+  /// keeps its clock value.
   private func lastViewAllowed(after first: View) -> View {
     var (view, count, mustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members

@@ -1,20 +1,23 @@
 internal import PBFT
 internal import Simulation
 
-/// Whether the correct replicas meet again after a storm, though nobody asks for anything.
+/// Checks that the correct replicas converge after the faults stop, even without new requests.
 extension Trial {
   /// A legitimate reason why two correct replicas can end in different states.
   enum DivergenceCause: Hashable, Sendable {
-    /// One lacks what a lossy link, or a command, took from it while nobody waited: it cannot know.
+    /// A replica missed a dropped message while no request was pending, so it cannot detect the
+    /// gap.
     case byLoss
-    /// One asks alone for a view that nobody else has a reason to ask for: views never go back (§4.4).
+    /// A replica started a view change that no other replica has a reason to join, and views never
+    /// decrease (§4.4).
     case alone
   }
 
-  /// Whether a Byzantine replica gave it a proposal or a vote for another request than the others executed.
+  /// Whether a Byzantine sender gave `replica` a proposal or vote that conflicts with what other
+  /// replicas executed.
   ///
-  /// Only the first message of each sender counts (§4.2). The next checkpoint or view change repairs that, so the
-  /// replica has to catch up only once requests resume.
+  /// Only the first message of each sender counts (§4.2). The next checkpoint or view change
+  /// repairs the log, so the replica has to catch up only once requests resume.
   private func wasMisled(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
@@ -27,9 +30,11 @@ extension Trial {
     }
   }
 
-  /// Whether nobody can prove its next batch to it: with MACs, that takes the primary or f + 1 DECIDED messages.
+  /// Whether `replica` cannot obtain proof of its next batch, which with MACs takes the primary or
+  /// f + 1 DECIDED messages.
   ///
-  /// The next request replaces the faulty primary, and the new view re-proposes the batch.
+  /// The next request causes a view change that replaces the faulty primary and re-proposes the
+  /// batch.
   private func lacksWitnesses(_ replica: Replica) -> Bool {
     let witnesses: Int = correct.count { $0.lastExecuted > replica.lastExecuted }
     return world.settings.usesMACs && world.isFaulty(replica.primary)
@@ -37,15 +42,15 @@ extension Trial {
       && (1..<world.cluster.weak).contains(witnesses)
   }
 
-  /// Whether a replica that missed this view's NEW-VIEW cannot get it: with MACs, only its primary can resend it.
+  /// Whether a missed NEW-VIEW for `view` cannot be obtained, because with MACs only the view's
+  /// faulty primary could resend it.
   ///
-  /// The replica follows by decision forwarding until the next view change.
+  /// A replica that missed it relies on forwarded decisions until the next view change.
   private func cannotEnter(_ view: View) -> Bool {
     world.settings.usesMACs && view.place > 0 && world.isFaulty(world.settings.primary(of: view))
   }
 
-  /// Cuts one replica off while the others continue, and heals its links once no request is
-  /// pending.
+  /// Cuts one correct replica off while a few requests are submitted, then heals its links.
   mutating func isolateOneReplica() {
     var randomSource = RandomSource(world.configuration.seed)
     let honest = world.correct
@@ -63,12 +68,13 @@ extension Trial {
     attempt(.heal(nil))
   }
 
-  /// Checks that the correct replicas converge within a minute after all links are healed and both
-  /// ends of each have announced it.
+  /// Checks that the correct replicas converge within a minute after all links are healed.
   ///
-  /// Whatever is still in progress by then is left to the liveness check that follows.
+  /// Both ends of a healed link announce its recovery. Requests still in progress after the minute
+  /// are left to the liveness check.
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
-    // Who lacks something asks for it when the resend timer fires: without that rule nobody promises anything.
+    // Replicas request missing messages when the resend timer fires, so convergence is not
+    // guaranteed without that rule.
     guard unsettled == nil, !isGivenUp, !world.rulesOff.contains(.resend) else { return }
     let end = world.now + .seconds(60)
     while world.now < end, !world.holds(.idle) {
@@ -80,7 +86,8 @@ extension Trial {
     guard let executed = correct.map(\.lastExecuted).max(),
       let view = correct.filter(\.isActive).map(\.view).max()
     else { return }
-    // Null requests go on for ever where they are asked for: whoever is merely a moment behind gets there.
+    // A cluster that proposes null requests never becomes idle, so give slightly lagging replicas
+    // time to catch up.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
     for replica in correct
     where replica.lastExecuted < executed || replica.view < view || !replica.isActive {

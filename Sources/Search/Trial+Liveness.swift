@@ -1,16 +1,18 @@
 internal import PBFT
 internal import Simulation
 
-/// The calm after the storm.
+/// The liveness checks that run after the faults have stopped.
 extension Trial {
-  /// Progress that was not made in time, as a condition and as a sentence.
+  /// A failure to make progress in time, with the condition that should hold and a message for the
+  /// user.
   struct LivenessFailure: Hashable, Sendable {
     let condition: Condition
     let sentence: String
   }
 
-  /// The faults stop, and all must be well: who was left behind finds its way back, what waits is done, and once more one
-  /// replica is cut off for a while.
+  /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
+  ///
+  /// A plain PBFT trial then cuts one replica off for a while and checks convergence again.
   mutating func recover(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -34,21 +36,22 @@ extension Trial {
     for message in world.inFlight where message.isHeld { attempt(.release(.number(message.id))) }
   }
 
-  /// After how many steps the search gives a world up.
+  /// The number of steps after which a trial is abandoned.
   ///
-  /// A client that was made to ask twenty times in a row waits twelve days before it asks again, and all that
-  /// time the others go on.
+  /// A limit is needed because a client that was forced to retry twenty times backs off for twelve
+  /// days, while the other nodes keep running.
   package static let mostSteps = 100_000
 
-  /// The same for `soak --mixed`, whose larger clusters need more steps to show that they are stuck.
+  /// The step limit for `soak --mixed`, whose larger clusters need more steps to show that they are
+  /// stuck.
   package static let mostMixedSteps: Int = 3_000_000
 
   var stepLimit: Int { isMixed ? Self.mostMixedSteps : Self.mostSteps }
 
-  /// Keeps submitting requests until all that were pending at the start are executed everywhere and
-  /// the rest are answered.
+  /// Keeps submitting requests until every correct replica has executed the earlier ones, then
+  /// waits for the remaining replies.
   ///
-  /// It gives up after ``mostSteps``, or when the caller asks it to stop, which it checks every
+  /// The check is abandoned at the step limit, or when `isOver` returns true; both are tested every
   /// half second of virtual time.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard unsettled == nil, world.violations.isEmpty else { return }
@@ -67,7 +70,7 @@ extension Trial {
       if isGivenUp { return }
       attempt(.run(.milliseconds(500)))
     }
-    // Where an invariant does not hold nothing else counts.
+    // A safety violation takes precedence over any liveness failure.
     guard world.violations.isEmpty else { return }
     unsettled = missing(wanted, since: begin) ?? lagging(behind: furthest, since: begin)
     guard unsettled == nil else { return }
@@ -80,12 +83,11 @@ extension Trial {
     if world.violations.isEmpty, let waiting { unsettled = late(waiting, since: begin) }
   }
 
-  /// How much virtual time everything may take now that the faults have stopped.
+  /// The virtual time that the cluster may take to recover after the faults have stopped.
   ///
-  /// Who has changed view often, or has asked often, waits long for the next time, and each view change in a
-  /// row waits twice as long as the one before (§4.5.2). What waits now may have to run out first; then f
-  /// silent primaries in a row and one view that no quorum enters are waited for, and a last time for the
-  /// view that settles it: f + 3 doublings.
+  /// Repeated view changes and retries lengthen the timers, and each consecutive view change
+  /// doubles the timeout (§4.5.2). The limit allows f + 3 doublings: one for the running timer, f
+  /// for silent primaries, one for a view that no quorum enters, and one for the successful view.
   var bound: Duration {
     let cluster = world.cluster
     var longest = correct.map(\.timeout.microseconds).max() ?? 0
@@ -96,13 +98,13 @@ extension Trial {
       microseconds: Duration.seconds(400).microseconds + longest << (cluster.faultsTolerated + 3))
   }
 
-  /// The correct replicas; by now nobody is down.
+  /// The state of each correct PBFT replica.
   var correct: [Replica] { world.correct.compactMap(world.pbft) }
 
   /// The clients whose requests must be answered: those that have never misbehaved.
   private var clients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }
 
-  /// A request that is not answered yet.
+  /// The first unanswered request of a correct client, if any.
   private var waiting: RequestName? {
     for client in clients {
       if let request = client.outstanding { return RequestName(client.id, request.timestamp) }
@@ -110,7 +112,8 @@ extension Trial {
     return nil
   }
 
-  /// The first of these requests that is not answered, or that a correct replica has not executed.
+  /// Returns a failure for the first of `requests` that is unanswered, or that a correct replica
+  /// has not executed.
   private func missing(_ wanted: [RequestName], since begin: Instant = .start) -> LivenessFailure? {
     for name in wanted {
       guard world.holds(.accepted(name, result: nil)) else { return late(name, since: begin) }
@@ -129,7 +132,7 @@ extension Trial {
     return nil
   }
 
-  /// The first correct member that has not executed this sequence number.
+  /// Returns a failure for the first correct member that has not executed sequence number `n`.
   private func lagging(behind n: SequenceNumber, since begin: Instant) -> LivenessFailure? {
     correct.first { $0.lastExecuted < n }.map {
       LivenessFailure(

@@ -1,9 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// What `soak --mixed` demands after the network has healed.
+/// The checks that `soak --mixed` runs after the network has healed.
 extension Trial {
-  /// Requests complete even under attack, replicas catch up, a replica can miss a reconfiguration, and erased keys are useless.
+  /// Checks that the cluster recovers from the faults of `soak --mixed`.
+  ///
+  /// Requests must complete even under attack, and replicas must catch up even after missing a
+  /// reconfiguration. Keys erased at the end of an epoch must not let a replica mislead a client.
   mutating func recoverFromMixedFaults(until isOver: () -> Bool) {
     var attacked: Trial = self
     attacked.checkProgressUnderAttack(until: isOver)
@@ -19,7 +22,7 @@ extension Trial {
     if unsettled == nil, !isGivenUp, world.violations.isEmpty { missReconfiguration(until: isOver) }
   }
 
-  /// Replicas that have left epoch 0 turn Byzantine and answer a client that is still in it.
+  /// Makes replicas that have left epoch 0 forge replies to a client that is still in epoch 0.
   private mutating func replyWithErasedKeys() {
     guard
       let client = world.clients.first(where: {
@@ -36,7 +39,8 @@ extension Trial {
     }
   }
 
-  /// One machine is down during a reconfiguration and a request, and must catch up after its restart.
+  /// Crashes one replica during a reconfiguration and a request, and checks that it catches up
+  /// after restarting.
   private mutating func missReconfiguration(until isOver: () -> Bool) {
     var randomSource: RandomSource = RandomSource(world.configuration.seed)
     let absent: ReplicaID = randomSource.one(of: world.machines.filter { !world.isFaulty($0) })
@@ -54,7 +58,8 @@ extension Trial {
       attempt(.restart(absent))
       checkConvergence(until: isOver)
     } else {
-      // The members that it knows may all be gone. Only new traffic can tell it of the epoch then.
+      // All members known to the restarted replica may be gone, in which case it can learn of the
+      // new epoch only from new traffic.
       for machine in retired { attempt(.crash(machine)) }
       attempt(.restart(absent))
     }

@@ -5,17 +5,18 @@ package import Simulation
 /// ones are skipped.
 package struct Trial: Sendable {
   package private(set) var world: World
-  /// What was done.
+  /// The commands performed so far.
   ///
-  /// Done to a new world of the same configuration, the same happens.
+  /// Replaying them in a new simulation with the same configuration reproduces the run.
   package private(set) var commands: [Command] = []
-  /// How many of the commands came before the faults stopped; nil until they do.
+  /// The number of commands performed before the faults stopped; nil while faults are still being
+  /// injected.
   var faultCommands: Int?
   private var counted = WalkStatistics()
-  /// What happened, where it is kept.
+  /// The trace events so far; empty unless the trial was created to keep them.
   package private(set) var traceEvents: [TraceEvent] = []
   private let keepsTraceEvents: Bool
-  /// What has not been done long after the faults stopped.
+  /// The progress that was still missing long after the faults stopped, if any.
   var unsettled: LivenessFailure?
   /// The ways in which correct replicas still differed when all links were healed and no request
   /// was pending.
@@ -24,9 +25,9 @@ package struct Trial: Sendable {
   var messageLossMask: UInt16 = 0
   /// The views in which a correct backup got a correct primary's proposal too late for the clock bound.
   private(set) var viewsWithLateProposals: Set<View> = []
-  /// Whether it was ended before it was known if everything is done.
+  /// Whether the trial was stopped before the liveness check reached a verdict.
   var isGivenUp = false
-  /// Whether the demands of `soak --mixed` apply.
+  /// Whether the additional checks of `soak --mixed` apply.
   let isMixed: Bool
 
   package init(
@@ -37,7 +38,7 @@ package struct Trial: Sendable {
     keepsTraceEvents = keepingTraceEvents
   }
 
-  /// What happened so far, as numbers.
+  /// The statistics of the trial so far.
   package var tally: WalkStatistics {
     var tally = counted
     tally.worlds = 1
@@ -50,7 +51,7 @@ package struct Trial: Sendable {
     return tally
   }
 
-  /// Carries out a command if it makes sense now.
+  /// Performs and records a command, or skips it if it is invalid in the current state.
   package mutating func attempt(_ command: Command) {
     guard let traceEvents = try? world.perform(command) else { return }
     note(command)
@@ -79,10 +80,11 @@ package struct Trial: Sendable {
     for case .replica(let replica) in ends { messageLossMask |= 1 << UInt16(replica.index) }
   }
 
-  /// Whether something from it or to it was lost on a link that never came back, since it was never down.
+  /// Whether a message from or to `replica` was dropped on a link that stayed up, so that no link
+  /// recovery triggers a resend.
   func hasLost(_ replica: ReplicaID) -> Bool { messageLossMask & (1 << UInt16(replica.index)) != 0 }
 
-  /// Time that passes in several pieces passes as one.
+  /// Appends a command to `commands`, merging consecutive `run` commands into one.
   private mutating func note(_ command: Command) {
     if case .run(let more) = command, commands.count > faultCommands ?? 0,
       case .run(let before)? = commands.last

@@ -5,16 +5,17 @@ package import Simulation
 package struct WalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
-  /// Whether the demands of `soak --mixed` applied.
+  /// Whether the additional checks of `soak --mixed` applied.
   let isMixed: Bool
-  /// Everything that was done.
+  /// All commands that the walk performed.
   package let commands: [Command]
   /// How many of the commands came before the faults stopped.
   package let faultCommands: Int
   package let tally: WalkStatistics
   /// The invariants that did not hold.
   package let violations: [Violation]
-  /// What was not done in time after the faults had stopped, as a sentence; nil when everything was.
+  /// A description of the progress still missing long after the faults stopped; nil if there was no
+  /// liveness failure.
   package let unsettled: String?
   /// The condition that should hold after the commands; it is false if the run failed.
   package let expectation: Condition
@@ -36,6 +37,6 @@ package struct WalkOutcome: Sendable {
     violatingWorld = violations.isEmpty ? nil : world
   }
 
-  /// Whether nothing went wrong.
+  /// Whether the walk had neither a safety violation nor a liveness failure.
   package var isFine: Bool { violations.isEmpty && unsettled == nil }
 }

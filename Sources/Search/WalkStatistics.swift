@@ -5,30 +5,31 @@ internal import Simulation
 package struct WalkStatistics: Hashable, Sendable {
   package internal(set) var worlds = 0
   package internal(set) var steps = 0
-  /// Messages that reached a replica or client and were judged by it.
+  /// The number of messages that a replica or client received.
   package private(set) var deliveries = 0
-  /// Sequence numbers executed, each replica's counted by itself.
+  /// The number of sequence numbers executed, summed over all replicas.
   package private(set) var executions = 0
   /// How often a replica entered a new view.
   package private(set) var viewsEntered = 0
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
   package internal(set) var violations = 0
-  /// Worlds in which a request was still not done long after the faults had stopped.
+  /// The number of runs in which progress was still missing long after the faults stopped.
   package internal(set) var unsettled = 0
-  /// Worlds that were ended before it was known whether every request would be done.
+  /// The number of runs that were stopped before the liveness check reached a verdict.
   package internal(set) var givenUp = 0
-  /// Worlds in which, with all links whole and nobody waiting, a correct replica lacked what a lossy link or a command
-  /// had taken from it.
+  /// The number of runs in which a dropped message left a correct replica behind, with all links
+  /// healed and no request pending.
   package internal(set) var apartByLoss = 0
-  /// Worlds in which one asked alone for a view that nobody else had a reason to ask for.
+  /// The number of runs in which a replica started a view change that no other replica had a reason
+  /// to join.
   package internal(set) var apartAlone = 0
-  /// By the rule's place in the catalogue.
+  /// The number of messages that each rule rejected, indexed by the rule's raw value.
   private var refusedBy = Array(repeating: 0, count: Rule.allCases.count)
 
   package init() {}
 
-  /// The rules that refused a message, with how many, in the order of the catalogue.
+  /// Each rule that rejected a message, with its count, in the order of `Rule.allCases`.
   package var refusals: [(rule: Rule, count: Int)] {
     zip(Rule.allCases, refusedBy).compactMap { $1 > 0 ? ($0, $1) : nil }
   }
@@ -48,7 +49,7 @@ package struct WalkStatistics: Hashable, Sendable {
     }
   }
 
-  /// Adds what happened in other worlds.
+  /// Adds the counts of other runs.
   package mutating func add(_ other: WalkStatistics) {
     worlds += other.worlds
     steps += other.steps

@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// What a trace event says about one copy of a message.
+/// A change in the delivery of one copy of a message, extracted from a trace event.
 ///
-/// Every tab and export learns what became of a message from these, through ``DeliveryState``.
+/// Every tab and export derives a message's status from these events, through ``DeliveryState``.
 struct DeliveryEvent: Sendable {
   enum Change: Sendable {
     /// A new copy is in flight or held. If the network has duplicated it, `original` is the other copy.
@@ -14,17 +14,18 @@ struct DeliveryEvent: Sendable {
     case judgedLater(RuleResult)
   }
 
-  /// Nil for a later verdict, which names only the message.
+  /// The ID and sender of the message copy; nil for `judgedLater`, whose trace event has only the
+  /// message.
   let copy: (id: Int, from: Principal)?
   let message: Message
   let to: Principal
   let change: Change
-  /// Whether it happened at the second copy of a twin.
+  /// Whether the event happened at a twin, the second instance of a Byzantine replica.
   let isAtTwin: Bool
   let step: Int
   let time: Instant
 
-  /// Nil if the event is not about a message.
+  /// Extracts the delivery change from a trace event; fails if the event is not about a message.
   init?(_ event: TraceEvent) {
     switch event.kind.ofEither {
     case .send(let id, let m, let from, let node, let due):
@@ -52,7 +53,7 @@ struct DeliveryEvent: Sendable {
     (isAtTwin, step, time) = (event.kind.isOfTwin, event.step, event.time)
   }
 
-  /// The status from now on; nil if it stays the same.
+  /// The delivery status after this event, or nil if the event does not change it.
   var status: DeliveryStatus? {
     switch change {
     case .sent(let status, _), .became(let status): status
@@ -62,7 +63,7 @@ struct DeliveryEvent: Sendable {
   }
 }
 
-/// Why the messages of a step repeat earlier ones.
+/// The reason why a step resends earlier messages.
 enum ResendCause {
   case timer, status
   /// An idle leader of VR or Multi-Paxos repeats its last COMMIT.

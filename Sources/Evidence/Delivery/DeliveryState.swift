@@ -1,18 +1,18 @@
 package import PBFT
 internal import Simulation
 
-/// What has become of one copy of a message, after some of its events.
+/// The delivery state of one copy of a message, built by applying its events in order.
 package struct DeliveryState: Hashable, Sendable {
-  /// Its content, after any alteration; nil before the first event.
+  /// The message after any alteration; nil before the first event.
   package private(set) var message: Message?
   package private(set) var isAltered: Bool = false
-  /// Up to the verdict on its arrival.
+  /// The delivery status, including the verdict on arrival but not `laterVerdict`.
   package var status: DeliveryStatus = .unknown
   /// The verdict on a message that was buffered on arrival.
   private(set) var laterVerdict: RuleResult?
-  /// When it arrived or is due; nil if it is held or was lost on the way.
+  /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
   private(set) var arrival: Instant?
-  /// When its status or verdict last changed.
+  /// The step at which the status or verdict last changed.
   private(set) var step: Int = 0
   private(set) var time: Instant = .start
   private(set) var isAtTwin: Bool = false
@@ -35,15 +35,16 @@ package struct DeliveryState: Hashable, Sendable {
   /// The status with the recipient's latest verdict.
   package var latest: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
 
-  /// The result with which the recipient has buffered it, until the recipient decides on it.
+  /// The rule result that made the recipient buffer the message; nil unless the message is still
+  /// buffered.
   var deferral: RuleResult? {
     if case .judged(let result) = latest, result.isDeferred { result } else { nil }
   }
 
-  /// Whether nothing more becomes of it.
+  /// Whether the status and verdict can no longer change.
   package var isFinal: Bool { status.isLast && deferral == nil }
 
-  /// Whether a later verdict is about this copy.
+  /// Whether `verdict`, a decision on a buffered message, applies to this copy.
   func isDecided(by verdict: DeliveryEvent) -> Bool {
     recipient == verdict.to && deferral != nil && verdict.step >= step
       && isAtTwin == verdict.isAtTwin && message == verdict.message

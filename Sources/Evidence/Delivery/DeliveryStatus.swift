@@ -3,42 +3,43 @@ public import Simulation
 
 /// The delivery status of one copy of a message.
 ///
-/// Every tab, symbol and sentence uses this type, so that no two of them disagree about a copy.
+/// All tabs, symbols and explanations use this type, so that they always agree.
 public enum DeliveryStatus: Hashable, Sendable {
-  /// Nobody has sent it there.
+  /// The message has not been sent to this recipient.
   case unsent
-  /// Its recipient is its sender, and holds it.
+  /// The message is the recipient's own, so it needs no delivery.
   case own
   case onItsWay(arrives: Instant)
   case held
-  /// It never arrives; a faulty sender may have kept it back.
+  /// The message will never arrive, because it was dropped or a faulty sender withheld it.
   case lost(TraceEvent.Loss)
-  /// It has arrived, and its recipient made this of it.
+  /// The message has arrived, and the recipient processed it with this result.
   case judged(RuleResult)
-  /// It was there, and is nowhere any more.
+  /// The message once existed, but is neither in flight nor stored any more.
   case gone
-  /// Nobody has looked it up yet.
+  /// The status has not been determined yet.
   case unknown
 
-  /// The status of a copy in flight, which is held if it is not due.
+  /// Creates the status of a message in flight; a nil `due` means that the message is held.
   package init(due: Instant?) { self = due.map(Self.onItsWay) ?? .held }
 
-  /// A delivery status without its details, as one symbol shows it.
+  /// A delivery status without its details; each category is displayed as one symbol.
   package enum Category: Hashable, Sendable, CaseIterable {
     case onItsWay, held, counts, kept, refused, lost
-    /// It says what is known already, or there was enough without it.
+    /// The message arrived but had no effect, for example as a duplicate or after the quorum was
+    /// reached.
     case late
-    /// A faulty sender kept it back: it never left.
+    /// A faulty sender withheld the message.
     case withheld
-    /// It has not been sent, or is nowhere any more.
+    /// The message has not been sent, or no longer exists.
     case absent
     case unknown
 
-    /// Whether it can still arrive.
+    /// Whether the message can still arrive.
     public var isPending: Bool { self == .onItsWay || self == .held }
-    /// Whether nothing more becomes of it.
+    /// Whether the status is known and the message is neither in flight nor held.
     package var isLast: Bool { !isPending && self != .unknown }
-    /// Whether it has reached its recipient.
+    /// Whether the message has reached its recipient.
     package var hasArrived: Bool { [.counts, .kept, .late, .refused].contains(self) }
   }
 
@@ -54,26 +55,27 @@ public enum DeliveryStatus: Hashable, Sendable {
     }
   }
 
-  /// The rule that has refused it, with its values; nil where none has.
+  /// The result of the rule that rejected the message, or nil if the message was not rejected.
   package var refusal: RuleResult? {
     if case .judged(let finding) = self, finding.verdict == .refused { finding } else { nil }
   }
 
-  /// When it arrives; nil where it is not on its way.
+  /// The scheduled arrival time, or nil if the message is not in flight.
   package var arrives: Instant? { if case .onItsWay(let instant) = self { instant } else { nil } }
 
-  /// Whether it has reached its recipient.
+  /// Whether the message has reached its recipient.
   package var hasArrived: Bool { if case .judged = self { true } else { false } }
 
-  /// Whether it can still arrive.
+  /// Whether the message can still arrive.
   public var isPending: Bool { mark.isPending }
 
-  /// Whether nothing more becomes of it.
+  /// Whether the status is known and the message is neither in flight nor held.
   package var isLast: Bool { mark.isLast }
 }
 
 extension RuleResult {
-  /// A PREPARE or COMMIT that counts, and without which there were enough (§4.2).
+  /// Whether the result accepts a PREPARE or COMMIT that arrived after the quorum was reached
+  /// (§4.2).
   package var isSpareVote: Bool {
     guard verdict == .accepted, rule == .prepareCounts || rule == .commitCounts,
       let have = values[.have], let need = values[.need]
@@ -91,7 +93,8 @@ extension RuleResult {
       .contains(rule)
   }
 
-  /// In a cluster with MACs: whether it rejects one copy of a message rather than its content.
+  /// Whether, in a cluster with MACs, the result rejects a message's authentication rather than its
+  /// content.
   package var rejectsMAC: Bool {
     verdict == .refused && [.authentic, .keyCurrent, .ownWords].contains(rule)
   }

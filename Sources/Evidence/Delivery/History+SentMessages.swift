@@ -1,23 +1,24 @@
 internal import PBFT
 public import Simulation
 
-/// One message, followed through the whole history.
+/// Tracks one message through the whole history.
 ///
-/// The copies of messages are numbered upwards along a line, so that the step at which one was sent is found by
-/// halving between the snapshots; from there on the search visits only the parts in which something can have happened
-/// to it.
+/// Message IDs increase along a branch, so a binary search over the snapshots finds the sending
+/// step. From there, only the snapshot intervals that may affect the message are replayed.
 extension History {
-  /// How many parts of a stride the search visits at most after that of the sending: about 10 ms with it.
+  /// The maximum number of snapshot intervals replayed after the one that contains the send, about
+  /// 10 ms of work in total.
   private static let mostWalks = 4
 
-  /// The step of the present line at which a copy left, even after the present moment.
+  /// Returns the step of the current branch at which message copy `id` was sent, or nil if there is
+  /// no such copy.
   ///
-  /// Nil if no such copy is known.
+  /// The result may be later than the current step.
   public func stepOfSending(_ id: Int) -> Int? { leaving(id)?.step }
 
-  /// The message that a copy belongs to, with the current status of all its copies.
+  /// Returns the message that copy `id` belongs to, with the current status of all its copies.
   ///
-  /// Nil if the copy has not been sent.
+  /// The result is nil if the copy has not been sent yet.
   public func sentMessage(of id: Int) -> SentMessage? {
     var id = id
     guard id <= world.copiesSent else { return nil }
@@ -36,15 +37,16 @@ extension History {
   /// The step at which a copy of a message was sent, with the events of that step.
   private struct SendingStep {
     let step: Int
-    /// The copy that it was made of, if it is a second one.
+    /// The ID of the original if the copy is a network duplicate; otherwise nil.
     let of: Int?
-    /// All that happened at that step.
+    /// All trace events of the step.
     let traceEvents: [TraceEvent]
-    /// What happened at the next steps, as far as it is at hand.
+    /// The trace events of the following steps, as far as they are available without another
+    /// replay.
     var following: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {
-      // What is kept back by hand had been sent before.
+      // A message that the user withholds with `alter` was sent at an earlier step.
       if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
       for traceEvent in traceEvents {
         if let leaving = traceEvent.kind.leaving, leaving.id == id {
@@ -65,7 +67,7 @@ extension History {
       }
     }
     guard id > 0 else { return nil }
-    // The last snapshot before it was sent.
+    // Find the last snapshot taken before the copy was sent.
     let low: Int =
       (1..<end / Self.stride + 1).partitionPoint { world(at: $0 * Self.stride).copiesSent >= id }
       - 1
@@ -98,7 +100,8 @@ extension History {
     follower.sending.followed = max(next - 1, follower.sending.step)
   }
 
-  /// Whether something can have happened to the copies at some steps, up to the next snapshot or the present.
+  /// Whether `steps` may contain an event for the tracked copies; the range ends at a snapshot or
+  /// the current step.
   private func concerns(
     _ steps: ClosedRange<Int>, _ line: [BranchSegment], _ follower: DeliveryTracker
   ) -> Bool {
@@ -123,15 +126,16 @@ extension History {
 /// Tracks the copies of one message from step to step.
 private struct DeliveryTracker {
   var sending: SentMessage
-  /// The place of each copy.
+  /// The index in `sentMessage.copies` of each copy, keyed by its ID.
   private var places: [Int: Int] = [:]
-  /// Some copy is kept for a view that its recipient has not entered yet.
+  /// Whether some copy is buffered for a view that its recipient has not entered yet.
   private(set) var waits = false
   private var views: [(place: Int, view: View)] = []
 
-  /// The copies that left together with one of them: at its step, from its sender, one after the other.
+  /// Starts tracking copy `id` and the rest of its multicast: the adjacent copies from the same
+  /// sender and step.
   ///
-  /// What leaves a faulty sender need not say the same to all.
+  /// The copies of a faulty sender may differ in content.
   init?(_ id: Int, _ traceEvents: [TraceEvent]) {
     let leaving = traceEvents.compactMap(\.kind.leaving)
     guard let one = leaving.first(where: { $0.id == id }), let first = traceEvents.first else {
@@ -160,8 +164,10 @@ private struct DeliveryTracker {
     take(traceEvents)
   }
 
-  /// Whether what left after something else belongs to the same message: a multicast goes to the recipients in
-  /// their order, and to none of them twice unless the second is about the same.
+  /// Whether two consecutively sent copies belong to the same multicast.
+  ///
+  /// A multicast addresses its recipients in order. It addresses a recipient twice only with
+  /// messages about the same request or sequence number.
   private static func belongTogether(
     _ one: (message: Message, to: Principal), _ other: (message: Message, to: Principal)
   ) -> Bool {
@@ -186,7 +192,7 @@ private struct DeliveryTracker {
     }
   }
 
-  /// All that happened at one step.
+  /// Updates the copies with the trace events of one step.
   mutating func take(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard let event = DeliveryEvent(traceEvent) else { continue }
@@ -214,7 +220,8 @@ private struct DeliveryTracker {
     waits = !views.isEmpty
   }
 
-  /// What was kept for a view that has been entered since is judged there, or never.
+  /// Stops waiting for views that recipients have entered, because a buffered message is processed
+  /// on entering its view or never.
   private mutating func forgetEntered(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard
@@ -231,7 +238,7 @@ private struct DeliveryTracker {
     }
   }
 
-  /// Whether a command can have been about one of the copies.
+  /// Whether `command` may refer to one of the tracked copies.
   func isMeant(by command: Command) -> Bool {
     switch command {
     case .deliver(let name), .drop(let name), .duplicate(let name), .hold(let name),

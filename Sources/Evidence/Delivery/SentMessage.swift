@@ -3,14 +3,14 @@ public import Simulation
 
 /// A message sent at one step, with a copy for each recipient and the delivery status of each copy.
 public struct SentMessage: Hashable, Sendable {
-  /// Its real sender, whatever the message names.
+  /// The actual sender, which may differ from the sender that the message claims.
   public let from: Principal
-  /// When it left.
+  /// The step at which the message was sent.
   public let step: Int
   public let time: Instant
-  /// By number; copies of copies, which came later, at the end.
+  /// The copies in order of ID, so network duplicates come last.
   public internal(set) var copies: [SentCopy]
-  /// All that happened to the copies up to this step is known.
+  /// The last step up to which all events of the copies are known.
   public internal(set) var followed: Int
 
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
@@ -20,13 +20,14 @@ public struct SentMessage: Hashable, Sendable {
 public struct SentCopy: Hashable, Sendable {
   public let id: Int
   public let to: Principal
-  /// The copy that this one is a second copy of; nil for those that the sender has sent.
+  /// The ID of the copy that the network duplicated to make this one; nil if the sender sent this
+  /// copy.
   public let original: Int?
-  /// What it said when it left.
+  /// The message as it was sent, before any alteration.
   public let sent: Message
   /// Every event that concerns the copy, in order, including its duplication.
   public private(set) var traceEvents: [TraceEvent] = []
-  /// When its status was decided; nil as long as it can still arrive.
+  /// The time at which the copy arrived or was lost; nil while it can still arrive.
   public private(set) var decided: Instant?
   private(set) var state: DeliveryState = DeliveryState()
 
@@ -38,18 +39,18 @@ public struct SentCopy: Hashable, Sendable {
     if decided == nil, status.isLast { decided = event.time }
   }
 
-  /// How far it has come.
+  /// The current delivery status of the copy.
   public var status: DeliveryStatus { state.status }
 
-  /// What its recipient made of it on entering the view that it was kept for.
+  /// The recipient's later verdict on a copy that it had buffered, with the time of that verdict.
   public var judgedLater: (finding: RuleResult, time: Instant)? {
     state.laterVerdict.map { ($0, state.time) }
   }
 
-  /// What it says by now: the last alteration holds.
+  /// The current content of the copy, after any alterations.
   public var message: Message { state.message ?? sent }
 
-  /// The last alteration that was made to it by hand.
+  /// The user's most recent alteration of the copy, if any.
   public var alteration: Alteration? {
     for traceEvent in traceEvents.reversed() {
       if case .alter(_, _, _, _, let alteration) = traceEvent.kind { return alteration }
@@ -57,15 +58,17 @@ public struct SentCopy: Hashable, Sendable {
     return nil
   }
 
-  /// The view on whose entering it will be judged; nil unless it is kept for a higher view.
+  /// The view that the recipient must enter before it processes the copy; nil unless the copy is
+  /// buffered for a higher view.
   var viewToWaitFor: View? { state.deferral?.rule == .higherViewKept ? message.view : nil }
 
-  /// Whether it is buffered within its view, as a waiting READ or an unverified PRE-PREPARE is.
+  /// Whether the copy is buffered for a reason other than its view, like a waiting READ or an
+  /// unverified PRE-PREPARE.
   var awaitsSecondVerdict: Bool { state.deferral.map { $0.rule != .higherViewKept } ?? false }
 }
 
 extension TraceEvent.Kind {
-  /// The copy that leaves here: sent, made of another one, or kept back by its sender.
+  /// The message copy that this event sends, creates as a duplicate, or withholds at its sender.
   var leaving: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
     switch self {
     case .send(let id, let message, let from, let to, _): (id, nil, message, from, to)

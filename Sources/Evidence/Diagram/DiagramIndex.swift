@@ -5,12 +5,12 @@ package import Simulation
 package struct DiagramIndex: Sendable {
   package typealias Subject = MessageDiagram.Subject
 
-  /// In the order in which they began.
+  /// The subject of each diagram, in order of first appearance.
   package private(set) var subjects: [Subject] = []
-  /// The subject to show; nil before the first message.
+  /// The subject of the diagram to show; nil before the first message.
   ///
-  /// It is the sequence number at which the last step violated an invariant, else a view change with
-  /// traffic, else the oldest sequence number with traffic, else the newest subject.
+  /// In order of preference: the sequence number at which the last step violated an invariant, a
+  /// view change with traffic, the oldest sequence number with traffic, the newest subject.
   package private(set) var current: Subject?
   /// For each subject, the indices of its records.
   private var members: [Subject: [Int]] = [:]
@@ -19,7 +19,8 @@ package struct DiagramIndex: Sendable {
 
   package init(_ log: MessageLog, in world: World) {
     (records, step) = (log.past, log.step)
-    // The sequence number whose diagram takes a request, its replies, or a checkpoint.
+    // Maps a request (with its replies) or a checkpoint to the sequence number whose diagram
+    // includes it.
     var owners: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (active, replying): (Set<Subject>, Set<Subject>) = ([], [])
@@ -29,7 +30,8 @@ package struct DiagramIndex: Sendable {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
       let kind: Message.Kind = state.message.kind
-      // A repeat matters only if the first copy did not get through. A DECIDED always answers a STATUS.
+      // A resent message matters only if the first copy did not get through. A DECIDED always
+      // answers a STATUS.
       let isHousekeeping: Bool =
         kind == .decided
         ? state.fate.mark == .late
@@ -59,7 +61,8 @@ package struct DiagramIndex: Sendable {
           if let copies = members.removeValue(forKey: own) { members[subject]? += copies }
         }
       } else if let owner = owners[subject] {
-        // A retransmission after the proposal did not lead to it.
+        // A request resent after its proposal did not cause that proposal, so it stays out of the
+        // proposal's diagram.
         if case .request(let request) = state.message {
           if log.isComplete { add(index, to: .retransmission(request.client, request.timestamp)) }
           continue
@@ -83,7 +86,7 @@ package struct DiagramIndex: Sendable {
         where: replying.contains) ?? subjects.last
   }
 
-  /// Gives messages one subject until they pause for a while, or there are too many for one diagram.
+  /// Groups consecutive messages into one diagram until there is a pause or the diagram is full.
   private struct Burst {
     static let longest: Int = 200
 
@@ -109,7 +112,8 @@ package struct DiagramIndex: Sendable {
     members[subject, default: []].append(index)
   }
 
-  /// The one to show of the subjects with traffic: the latest view change, else the oldest.
+  /// Chooses which subject with traffic to show: the latest view change, or else the oldest subject
+  /// that is not a request.
   package static func choose(among busy: [Subject]) -> Subject? {
     if let change = busy.last(where: { if case .viewChange = $0 { true } else { false } }) {
       return change
@@ -117,9 +121,9 @@ package struct DiagramIndex: Sendable {
     return busy.first { if case .request = $0 { false } else { true } }
   }
 
-  /// The diagram of a subject; without messages it has only its lines and columns.
+  /// Returns the diagram of a subject, which has only lines and columns if there are no messages.
   ///
-  /// It leaves out the messages that nothing has happened to since the step `first`.
+  /// Messages whose state last changed before `firstStep` are left out.
   package func diagram(of subject: Subject, in world: World, since first: Int = 0) -> MessageDiagram
   {
     let arrows: [MessageDiagram.Arrow] = (members[subject] ?? []).sorted().compactMap { index in
@@ -135,7 +139,8 @@ package struct DiagramIndex: Sendable {
       if subject.isSecondary { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
-    // The first request is drawn as the normal one, so it must not be one that every receiver rejected.
+    // The first digest is drawn as the non-conflicting one, so digests that every receiver rejected
+    // go last.
     let rejected: [Digest] =
       digests.count < 2
       ? []
@@ -148,7 +153,7 @@ package struct DiagramIndex: Sendable {
     }
     let latency: Duration = max(world.configuration.mostLatency, Duration(microseconds: 1))
     let start: Instant = arrows.first?.sent ?? world.now
-    // The axis has room for a run without faults from the start, so that it seldom changes its scale.
+    // The time axis starts out long enough for a fault-free run, so that its scale seldom changes.
     let usualEnd: Instant = start + Duration(microseconds: latency.microseconds * columns.count)
     let end: Instant = arrows.reduce(usualEnd) { max($0, $1.arrival ?? $1.sent + latency) }
     return MessageDiagram(

@@ -3,7 +3,8 @@ package import Simulation
 
 /// Every message and event in a range of steps, from which diagrams of the whole range are drawn.
 package struct DiagramSource: Sendable {
-  /// Whether a node is crashed, faulty or running as two copies, from one step on.
+  /// A node's status from a given step on: whether it is crashed, Byzantine or running as two
+  /// copies.
   package struct Health: Hashable, Sendable {
     package let step: Int
     package let isCrashed: Bool
@@ -24,12 +25,12 @@ package struct DiagramSource: Sendable {
   /// The highest view that a replica had entered at the start.
   package let firstView: View
   private let principals: [Principal]
-  /// For each of `principals`.
+  /// The history of health changes of each node, indexed like `principals`.
   private var changes: [[Health]]
-  /// The step of the followed history that was recorded last.
+  /// The last recorded step of the source history.
   private var recorded: Int
 
-  /// Starts at the present moment of a history, which gets the number `step`.
+  /// Starts recording at the current step of `history`, and labels that step `step`.
   package init(_ history: History, at step: Int) {
     let world: World = history.world
     rows = SequenceDiagramChunk(from: step + 1)
@@ -60,12 +61,12 @@ package struct DiagramSource: Sendable {
     }
   }
 
-  /// A node's health at the start, and each change of it.
+  /// Returns a node's initial health, followed by every change.
   package func health(of node: Principal) -> [Health] {
     principals.firstIndex(of: node).map { changes[$0] } ?? []
   }
 
-  /// Nil for a node that the cluster does not have.
+  /// Returns a node's health at `step`, or nil if the node is not in the cluster.
   package func health(of node: Principal, at step: Int) -> Health? {
     let all: [Health] = health(of: node)
     return all.last { $0.step <= step } ?? all.first

@@ -1,7 +1,7 @@
 package import PBFT
 
 extension Message {
-  /// The digest of the request that it proposes, votes for or reports as decided.
+  /// The digest of the request that the message proposes, votes for or reports as decided.
   package var requestDigest: Digest? {
     switch self {
     case .prePrepare, .prepare, .commit, .benign, .decided: digest
@@ -14,7 +14,7 @@ extension Message {
     if case .reply(let reply) = self { reply.kind } else { nil }
   }
 
-  /// Whether it is about a sequence number, or carries a proof about it.
+  /// Whether the message refers to sequence number `n`, or carries a proof or log entry for it.
   package func concerns(_ n: SequenceNumber) -> Bool {
     switch self {
     case .viewChange(let message): message.preparedDigests.contains { $0.sequence == n }
@@ -32,7 +32,7 @@ extension Message {
     }
   }
 
-  /// The requests that it proposes; nil if it is not a proposal.
+  /// The requests that the message proposes, or nil if it is not a proposal.
   package var proposedBatch: Batch? {
     if case .prePrepare(_, let batch) = self { return batch }
     guard case .benign(let message) = self else { return nil }

@@ -1,10 +1,12 @@
 package import PBFT
 
-/// Figure 1 of the paper, computed from a run: a line for each node, time to the right, an arrow for each message.
+/// A diagram like Figure 1 of the paper, computed from a run, with a line per node and an arrow per
+/// message.
 ///
-/// It knows no cells or pixels. An arrow joins two of ``nodes``, at horizontal positions from 0 to 1.
+/// The model is independent of cells and pixels. Time runs to the right, and each arrow joins two
+/// of ``nodes`` at horizontal positions from 0 to 1.
 package struct MessageDiagram: Hashable, Sendable {
-  /// What one diagram shows.
+  /// The part of a run that one diagram shows.
   package enum Subject: Hashable, Sendable {
     /// A request that has not been proposed yet, or a READ.
     case request(ClientID, Timestamp)
@@ -15,12 +17,14 @@ package struct MessageDiagram: Hashable, Sendable {
     case checkpoint(SequenceNumber)
     /// A request that is sent again after it was proposed; only in a complete ``MessageLog``.
     case retransmission(ClientID, Timestamp)
-    /// State transfer, recovery and fetched requests from an instant on; only in a complete log.
+    /// A burst of state transfer, recovery and request fetching that starts at the given time; only
+    /// in a complete ``MessageLog``.
     case catchUp(Instant)
-    /// STATUS, NEW-KEY and repeats without effect from an instant on; only in a complete log.
+    /// A burst of STATUS, NEW-KEY and redundant resent messages that starts at the given time; only
+    /// in a complete ``MessageLog``.
     case housekeeping(Instant)
 
-    /// The view that it names.
+    /// The view of an agreement or view change; nil for other subjects.
     package var view: View? {
       switch self {
       case .sequence(_, let view), .viewChange(let view): view
@@ -28,12 +32,12 @@ package struct MessageDiagram: Hashable, Sendable {
       }
     }
 
-    /// The sequence number whose agreement it shows.
+    /// The sequence number whose agreement the diagram shows; nil for other subjects.
     package var sequence: SequenceNumber? {
       if case .sequence(let n, _) = self { n } else { nil }
     }
 
-    /// Whether only a complete log has it.
+    /// Whether the subject is background traffic, which only a complete ``MessageLog`` records.
     package var isSecondary: Bool {
       switch self {
       case .request, .sequence, .viewChange, .checkpoint: false
@@ -50,22 +54,25 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   package struct Arrow: Hashable, Sendable {
-    /// The number of the copy in the trace.
+    /// The ID of the message copy in the trace.
     package let id: Int
     package let message: Message
     package let from: Principal
     package let to: Principal
     package let sent: Instant
-    /// When it arrived or is due; nil if it is held or was lost on the way.
+    /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
     package let arrival: Instant?
     package let fate: DeliveryStatus
 
-    /// Whether it votes for another request than its recipient's, so that it does not count there.
+    /// Whether the message is a vote that does not count because the recipient accepted a different
+    /// request.
     package var isVoteForOtherRequest: Bool {
       if case .judged(let result) = fate { result.rule == .voteForOtherDigest } else { false }
     }
 
-    /// How much of it is drawn at an instant, from 0 to 1; one that does not arrive ends short of its recipient.
+    /// Returns the fraction of the arrow, from 0 to 1, that is drawn at `instant`.
+    ///
+    /// The arrow of a message that does not arrive ends short of its recipient.
     package func extent(at instant: Instant) -> Double {
       guard instant >= sent else { return 0 }
       return arrival.map { instant.fraction(from: sent, to: $0) } ?? 0.85
@@ -73,20 +80,22 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   package let subject: Subject
-  /// From top to bottom: the clients that take part, then all replicas.
+  /// The nodes from top to bottom: the participating clients, then all replicas.
   package let nodes: [Principal]
   package let columns: [Message.Kind]
   package let arrows: [Arrow]
-  /// The requests proposed or voted for, in order of appearance but rejected ones last; more than one is a conflict.
+  /// The digests proposed or voted for, in order of appearance, with rejected ones last.
+  ///
+  /// More than one digest indicates a conflict.
   package let digests: [Digest]
-  /// What the time axis covers; never empty.
+  /// The range of the time axis, which always has a positive length.
   package let times: ClosedRange<Instant>
   /// The length on the time axis of an arrow that does not arrive.
   let usualLatency: Duration
   /// Whether tentative replies share the column of the COMMITs, since both leave after the prepare phase (§5.1).
   package let repliesDuringCommit: Bool
 
-  /// Whether it shows a READ that has not been sent for ordering.
+  /// Whether the diagram shows a READ that has not been resent as an ordered request.
   package var isRead: Bool { columns == [.read, .reply] }
 
   /// The index of a message's column.
@@ -99,7 +108,7 @@ package struct MessageDiagram: Hashable, Sendable {
     }
   }
 
-  /// Where the whole arrow starts and ends.
+  /// Returns the horizontal positions at which the fully drawn arrow starts and ends.
   package func span(of arrow: Arrow, on axis: Axis) -> ClosedRange<Double> {
     guard axis == .time else {
       return span(ofColumn: column(of: arrow.message) ?? 0)
@@ -115,17 +124,18 @@ package struct MessageDiagram: Hashable, Sendable {
     instant.fraction(from: times.lowerBound, to: times.upperBound)
   }
 
-  /// The request that an arrow stands for, if the diagram has a conflict.
+  /// Returns the arrow's digest if the diagram has conflicting digests, and otherwise nil.
   package func side(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
-  /// Whether an arrow stands for a request that conflicts with the diagram's first one.
+  /// Whether an arrow carries a digest that conflicts with the diagram's first digest.
   package func isRival(_ arrow: Arrow) -> Bool { side(of: arrow).map { $0 != digests[0] } ?? false }
 }
 
 extension MessageDiagram.Subject {
-  /// Nil for the messages that the Diagram tab does not show: STATUS, state transfer and recovery.
+  /// Creates the subject of a message; fails for STATUS, state transfer and recovery, which the
+  /// Diagram tab does not show.
   init?(_ message: Message, in known: ReplicationProtocol) {
     switch (message, message.kind.role(in: known), message.view, message.sequence) {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
@@ -141,7 +151,8 @@ extension MessageDiagram.Subject {
     }
   }
 
-  /// The columns of the path that these messages have started on, including those that are still empty.
+  /// Returns a column for each phase of the exchange that `messages` belong to, including phases
+  /// not yet reached.
   func columns(for messages: [Message], under settings: Settings) -> [Message.Kind] {
     switch self {
     case .checkpoint: return [.checkpoint]
@@ -161,7 +172,7 @@ extension MessageDiagram.Subject {
 }
 
 extension Instant {
-  /// How much of an interval lies before this instant, from 0 to 1.
+  /// Returns the fraction, from 0 to 1, of the interval that has elapsed at this instant.
   package func fraction(from start: Instant, to end: Instant) -> Double {
     guard self < end else { return 1 }
     guard self > start else { return 0 }

@@ -4,15 +4,16 @@ package import Simulation
 package struct Attack: Hashable, Sendable {
   package let goal: Condition
   package let steps: [Step]
-  /// How many faults and view changes it takes.
+  /// The number of faults and view changes that the attack needs.
   package let moveCount: Int
-  /// The number of the plan from which it was reduced, counted from 1.
+  /// The number of the plan from which the attack was minimised, counted from 1.
   package let plan: Int
 
   /// One command of an attack.
   package struct Step: Hashable, Sendable {
     package let command: Command
-    /// The same for all the commands of one move; nil where time passes.
+    /// The ID of the move (fault, view change or request) that the command belongs to; nil if the
+    /// command only advances time.
     package let move: Int?
 
     init(_ command: Command, move: Int? = nil) { (self.command, self.move) = (command, move) }

@@ -11,16 +11,16 @@ package struct AttackSearch: SearchTotals {
   private let space: SearchSpace
   private let total: Int
   private var finished: (plans: Int, steps: Int) = (0, 0)
-  /// The batch in progress, if the search advances in pieces.
+  /// The batch of plans that ``proceed()`` is working through, if any.
   private var batch: PlanBatch?
   /// The successful plans that are still to be minimised.
   private var successes: [(number: Int, plan: Plan)] = []
   private var minimiser: PlanMinimiser?
   private var isOutOfTime: Bool = false
 
-  /// A search that has not begun.
+  /// Creates a search without starting it.
   ///
-  /// - Throws: `CommandError` if the goal or a limit makes no sense in this simulation.
+  /// - Throws: `CommandError` if the goal or a limit is invalid for this simulation.
   package init(for goal: Condition, from world: World, limits: SearchLimits) throws(CommandError) {
     try world.require(.faultInjection)
     try world.resolve(goal)
@@ -54,13 +54,13 @@ package struct AttackSearch: SearchTotals {
     if current.isOver { take(current) }
   }
 
-  /// Tries no more plans; ``proceed()`` still minimises those that have succeeded.
+  /// Stops trying new plans; ``proceed()`` still minimises the plans that have succeeded.
   package mutating func stopTryingPlans() {
     if let batch { take(batch) }
     (batch, isOutOfTime) = (nil, true)
   }
 
-  /// Runs a search that has not begun to its end, or until `isOutOfTime` returns true.
+  /// Runs a new search until it completes or `isOutOfTime` returns true.
   package mutating func finish(
     shard: Shard = .whole, jobs: Int = 1,
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }

@@ -1,15 +1,16 @@
 internal import PBFT
 internal import Simulation
 
-/// A state from which plans start, and the preparations that lead to it.
+/// A state from which attack plans start, and the preparatory commands that lead to it.
 ///
-/// The current step is always one. Others first let pending requests finish or new ones execute,
-/// because some attacks need an unused sequence number, an earlier reply or a checkpoint.
+/// The current state is always an opening. Other openings first let pending requests finish or new
+/// ones execute, because some attacks need an unused sequence number, an earlier reply or a
+/// checkpoint.
 struct Opening: Sendable {
   let preparations: Plan
   /// The run after the preparations; each plan continues in a copy of it.
   let run: PlanRun
-  /// How many of the allowed moves the preparations take.
+  /// The number of moves (faults, repairs and view changes) that the preparations use up.
   let moveCount: Int
   let members: [ReplicaID]
   /// The requests that can compete for a sequence number.
@@ -50,7 +51,9 @@ struct Opening: Sendable {
 
   func primary(at stage: Int) -> ReplicaID { run.world.settings.primary(of: view(at: stage)) }
 
-  /// Up to three requests, pending ones first; a single client's next request is its own rival.
+  /// Returns up to three competing requests, pending ones first.
+  ///
+  /// If there is only one client, two of its consecutive requests compete.
   private static func rivals(in world: World) -> [Rival] {
     let clients: [Client] = world.clients.filter { !$0.id.isAdministrator }
     func next(of client: Client, skipping count: Int = 0) -> Rival {
@@ -69,7 +72,7 @@ struct Opening: Sendable {
 }
 
 extension Opening {
-  /// The openings for a search, with how often each is drawn.
+  /// Returns the starting states for a search, each with its weight for random selection.
   static func all(after start: PlanRun, mostMoves: Int) -> [RandomSource.WeightedChoice<Opening>] {
     let world: World = start.world
     let repairs: Plan.Stage = repairs(in: world)
@@ -95,7 +98,7 @@ extension Opening {
     }
   }
 
-  /// Stages in each of which the first client sends a request and gets its result.
+  /// Returns `count` stages; in each, the first client sends a request and waits for the result.
   static func requests(_ count: Int, in world: World) -> [Plan.Stage] {
     let request: Plan.Action = Plan.Action(
       move: Plan.Move(id: -1, isCounted: false), tick: 0,
@@ -103,7 +106,8 @@ extension Opening {
     return Array(repeating: Plan.Stage(actions: [request], end: .whenAnswered), count: count)
   }
 
-  /// A stage that ends the load, the network faults and the crashes, and lets pending requests finish.
+  /// Returns a stage that stops the load, heals the network, restarts crashed replicas and lets
+  /// pending requests finish.
   private static func repairs(in world: World) -> Plan.Stage {
     var commands: [Command] = world.loadInterval == nil ? [] : [.load(every: nil)]
     if !world.networkFaults.isEmpty { commands.append(.heal(nil)) }

@@ -7,31 +7,32 @@ internal import Simulation
 struct Plan: Hashable, Sendable {
   var stages: [Stage] = []
 
-  /// The part of a plan for one view, or for the preparations before the first.
+  /// The part of a plan that covers one view, or the preparations before the first view.
   struct Stage: Hashable, Sendable {
-    /// In the order of their ticks.
+    /// The stage's actions, sorted by tick.
     var actions: [Action] = []
     var end: End = .whenQuiet
   }
 
-  /// When a stage ends.
+  /// The condition that ends a stage.
   enum End: Hashable, Sendable {
-    /// When no more messages are about to arrive.
+    /// The stage ends when no more messages are about to arrive.
     case whenQuiet
-    /// At this tick, even if messages are in flight.
+    /// The stage ends at this tick, even if messages are in flight.
     case atTick(Int)
-    /// After this many view-change timeouts, so that timers expire by themselves.
+    /// The stage lasts for this many view-change timeouts, so that timers expire naturally.
     case afterTimeouts(Int)
-    /// When every client has its results, or after a few timeouts.
+    /// The stage ends when every client has its results, or after a few timeouts.
     case whenAnswered
   }
 
-  /// One command of a move.
+  /// A command, scheduled for one tick of a stage.
   struct Action: Hashable, Sendable {
     let move: Move
     let tick: Int
     let command: Command
-    /// A replica that has already reached this view skips the command, which is then its timeout.
+    /// If set, the command is a forced timeout that is skipped if its replica has already reached
+    /// this view.
     var unlessInView: View?
 
     /// The ticks that order the actions at the start of a stage; no time passes between them.
@@ -41,11 +42,11 @@ struct Plan: Hashable, Sendable {
   /// One fault, view change or request, which may take several commands.
   struct Move: Hashable, Sendable {
     let id: Int
-    /// Requests do not count towards the limit on moves.
+    /// Whether the move counts towards the search's limit on moves; requests do not.
     let isCounted: Bool
   }
 
-  /// The same plan with only some of its actions.
+  /// Returns a copy of the plan with only the actions that satisfy `isKept`.
   func filter(_ isKept: (Action) -> Bool) -> Plan {
     Plan(stages: stages.map { Stage(actions: $0.actions.filter(isKept), end: $0.end) })
   }

@@ -1,16 +1,16 @@
 internal import Simulation
 
-/// A fixed range of plan numbers, tried in order.
+/// A fixed range of numbered attack plans, tried in order.
 ///
-/// A batch mutates only its own near misses. Its plans therefore depend on nothing but the seed and
-/// its number, whichever job or shard tries them.
+/// A batch mutates only plans that nearly succeeded in the same batch. Its plans therefore depend
+/// only on the seed and the batch index, whichever job or shard runs it.
 struct PlanBatch: Sendable {
   static let size: Int = 250
-  /// It ends after this many successes, of which the shortest becomes the result.
+  /// A batch ends after this many successful plans; the shortest becomes the result.
   private static let mostSuccesses: Int = 8
 
   private(set) var planCount: Int = 0
-  /// How many events and commands its plans have simulated.
+  /// The number of events and commands that the batch's plans have simulated.
   private(set) var stepCount: Int = 0
   private(set) var successes: [(number: Int, plan: Plan)] = []
 
@@ -19,7 +19,7 @@ struct PlanBatch: Sendable {
   /// The latest of the plans that came closest to a violation of agreement.
   private var nearMiss: (seeds: PlanSeeds, score: Int)?
 
-  /// Batch number `index` of a search of `total` plans.
+  /// Creates batch number `index` of a search that tries `total` plans.
   init(_ index: Int, of total: Int, seed: UInt64) {
     numbers = index * Self.size..<index * Self.size + min(Self.size, total - index * Self.size)
     var mixer: RandomSource = RandomSource(seed)
@@ -57,7 +57,7 @@ struct PlanBatch: Sendable {
 }
 
 extension Invariant {
-  /// Higher for the invariants from which agreement follows directly.
+  /// A score that is higher for the invariants that directly imply agreement.
   fileprivate var closenessToFork: Int {
     switch self {
     case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2

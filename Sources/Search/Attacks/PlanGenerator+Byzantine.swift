@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// What Byzantine replicas do.
+/// Generates the actions of Byzantine replicas.
 extension PlanGenerator {
-  /// Those that are Byzantine already come first, and primaries are preferred for the rest.
+  /// Randomly chooses a plan's Byzantine replicas, starting with those already faulty and then
+  /// favouring primaries.
   func drawByzantineReplicas(atMost limit: Int) -> [ReplicaID] {
     var random: RandomSource = seeds[.byzantineReplicas]
     var chosen: [ReplicaID] = Array(
@@ -40,7 +41,7 @@ extension PlanGenerator {
       }
       let drawn: FaultSpecification = random.faultSpecification(
         random.one(of: kinds), in: opening.run.world)
-      // Replies go to clients, and the drawn recipients are replicas.
+      // The random recipients are replicas, so they are dropped for a fault that targets clients.
       let recipients: [Principal]? =
         drawn.kind == .lieToClients
         ? nil : drawn.target.recipients?.filter { $0 != .replica(replica) }
@@ -51,7 +52,7 @@ extension PlanGenerator {
     }
   }
 
-  /// Byzantine replicas propose or vote for different requests towards two groups of replicas.
+  /// Makes Byzantine replicas send conflicting proposals or votes to two groups of replicas.
   mutating func addConflictingMessages(in stage: Int) {
     guard !byzantine.isEmpty else { return }
     var random: RandomSource = seeds[.sides, stage]
@@ -81,7 +82,8 @@ extension PlanGenerator {
     }
   }
 
-  /// For each correct replica, which of the first two rivals its messages are for.
+  /// For each correct replica, the index (0 or 1) of the competing request in the messages sent to
+  /// it.
   private typealias Sides = [(replica: ReplicaID, rival: Int)]
 
   private func drawSides(isSplit: Bool, _ random: inout RandomSource) -> Sides {
@@ -89,7 +91,8 @@ extension PlanGenerator {
     let sides: Sides = opening.members.filter { !byzantine.contains($0) }.map {
       ($0, isSplit ? random.below(2) : common)
     }
-    // Requests get their letters in the order in which they are proposed.
+    // Sort by request, because requests are labelled A, B, … in the order in which they are
+    // proposed.
     return sides.sorted { $0.rival < $1.rival }
   }
 
@@ -120,7 +123,7 @@ extension PlanGenerator {
     return kinds.flatMap { kind in
       sides.map { replica, rival in
         let name: RequestName = opening.rivals[rival].name
-        // One client cannot have two requests pending, so the null request is the rival.
+        // A client cannot have two requests pending, so the null request replaces its second one.
         let isQueued: Bool = rival > 0 && name.client == opening.rivals[0].name.client
         let digest: DigestName = isQueued ? .null : .requests([name])
         let content: Forgery.Content =
@@ -134,7 +137,8 @@ extension PlanGenerator {
     }
   }
 
-  /// Two copies of the replica, each with one group and that group's client.
+  /// Returns a command that runs the replica as two copies, each connected to one group of replicas
+  /// and that group's client.
   private func twin(_ replica: ReplicaID, _ sides: Sides) -> Command {
     let groups: [[Principal]] = (0..<2).map { rival in
       sides.filter { $0.rival == rival }.map { .replica($0.replica) }
@@ -145,7 +149,7 @@ extension PlanGenerator {
 }
 
 extension FaultKind {
-  /// Whether it matters only if there is a view change.
+  /// Whether the fault has an effect only during a view change.
   fileprivate var changesViewChangeMessages: Bool {
     switch self {
     case .hideProofs, .inventProofs, .inventCheckpoint, .twoFaced, .hideLog, .inventLog,

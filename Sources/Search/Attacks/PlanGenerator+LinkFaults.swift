@@ -1,11 +1,14 @@
 internal import PBFT
 internal import Simulation
 
-/// Messages of one view that are lost, late or duplicated.
+/// Generates the link faults that lose, delay or duplicate the messages of one view.
 extension PlanGenerator {
-  /// Returns the replicas that still get all votes, if some others do not.
+  /// Adds random link faults to a stage.
+  ///
+  /// - Returns: The replicas that still receive all votes, or an empty array if no votes are
+  ///   blocked.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
-    // The last view is mostly left alone, so that it can commit something.
+    // The last view rarely gets faults, so that it can commit a request.
     let isLast: Bool = stage == viewChanges && stage > 0
     var random: RandomSource = seeds[.proposalLoss, stage]
     let backups: [ReplicaID] = opening.members.filter { $0 != opening.primary(at: stage) }
@@ -27,7 +30,8 @@ extension PlanGenerator {
     return informed
   }
 
-  /// Loses one kind of message to some replicas, or holds it back until the next view change.
+  /// Drops one kind of message on the links to `receivers`, or holds it back until the next view
+  /// change.
   private mutating func block(
     _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
   ) {
@@ -46,7 +50,7 @@ extension PlanGenerator {
     add(links.map { (stage, 0, .holdLink($0)) } + [release])
   }
 
-  /// Any kind of message from or to one node is lost, delayed or duplicated.
+  /// Sometimes drops, delays or duplicates a random kind of message from or to one replica.
   private mutating func addOtherLinkFault(in stage: Int) {
     var random: RandomSource = seeds[.otherLinkFault, stage]
     guard random.chance(viewChanges == 0 ? 50 : 15) else { return }

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Rival requests, so that successive primaries have different requests to propose first.
+/// Generates competing requests, so that successive primaries propose different requests first.
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
@@ -27,7 +27,7 @@ extension PlanGenerator {
     }
   }
 
-  /// The commands that bring a rival to the primary of a later view.
+  /// Returns the commands that deliver a competing request to the primary of a later view.
   private func rival(_ index: Int, _ random: inout RandomSource) -> [TimedCommand] {
     let stage: Int = min(index, viewChanges)
     var commands: [Command] = send(index, toAll: true)
@@ -50,7 +50,10 @@ extension PlanGenerator {
     return commands.map { (0, Plan.Action.timeouts, $0) }
   }
 
-  /// A client sends a request to all replicas when its timer expires (section 4.1).
+  /// Returns the commands that make a client send a competing request.
+  ///
+  /// With `toAll`, the client's timer is fired too, which sends the request to all replicas
+  /// (section 4.1).
   private func send(_ index: Int, toAll: Bool) -> [Command] {
     let rival: Opening.Rival = opening.rivals[index]
     // The result of `append` shows the order of execution.

@@ -1,10 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// Draws one plan: a number of view changes, rival requests, and faults for each view.
+/// Generates one random attack plan: a number of view changes, competing requests, and faults for
+/// each view.
 ///
-/// A fault applies to all the messages of one kind in one view. Choosing per view rather than per
-/// message is what makes runs as long as a fork likely. Nothing here depends on which rules are off.
+/// A fault applies to all messages of one kind in one view. Choosing per view instead of per
+/// message makes it likely to find the long runs that break agreement. Generation does not depend
+/// on which rules are disabled.
 struct PlanGenerator {
   let seeds: PlanSeeds
   let opening: Opening
@@ -14,13 +16,13 @@ struct PlanGenerator {
   private(set) var byzantine: [ReplicaID] = []
   private var stages: [Plan.Stage]
   private var moveCount: Int = 0
-  /// The counted moves other than view changes; some are dropped if there are too many.
+  /// The plan's faults; some are dropped if the plan would exceed its limit on moves.
   private var faults: [Plan.Move] = []
 
   /// A command, with the stage and the tick at which it is performed.
   typealias TimedCommand = (stage: Int, tick: Int, command: Command)
 
-  /// The plan for these seeds, without the opening's preparations.
+  /// Returns the plan for `seeds`, without the preparatory commands of `opening`.
   static func plan(
     from seeds: PlanSeeds, after opening: Opening, mostMoves: Int, mostByzantine: Int
   ) -> Plan {
@@ -65,12 +67,12 @@ struct PlanGenerator {
 
   // MARK: Adding moves
 
-  /// Adds a fault.
+  /// Adds one fault that consists of the given commands.
   mutating func add(_ commands: [TimedCommand]) {
     if !commands.isEmpty { faults.append(addMove(commands, isCounted: true)) }
   }
 
-  /// Adds a fault whose commands are performed at once.
+  /// Adds one fault whose commands all run at the same tick.
   mutating func add(_ commands: [Command], in stage: Int, at tick: Int) {
     add(commands.map { (stage, tick, $0) })
   }
@@ -88,19 +90,19 @@ struct PlanGenerator {
     return move
   }
 
-  /// Any tick at which a stage may still have messages in flight.
+  /// Returns a random tick at which the stage may still have messages in flight.
   func anyTick(in stage: Int, _ random: inout RandomSource) -> Int {
     random.number(0...(stage == 0 ? 7 : 11))
   }
 
   // MARK: View changes and restarts
 
-  /// Makes replicas time out, usually after cutting one off from the new view.
+  /// Makes replicas time out, usually after cutting one replica off from the new view.
   ///
   /// - Parameters:
   ///   - stage: The stage of the new view.
-  ///   - informed: The only replicas that received all votes of the old view. The new view is most
-  ///     likely to go wrong without one of them.
+  ///   - unblockedReplicas: The only replicas that received all votes of the old view. The view
+  ///     change is most likely to go wrong if one of them is cut off.
   private mutating func addViewChange(to stage: Int, informed: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (opening.view(at: stage), opening.primary(at: stage))
     var candidates: [ReplicaID] = opening.members.filter { $0 != primary }
@@ -131,7 +133,7 @@ struct PlanGenerator {
       isCounted: true, unlessInView: view)
   }
 
-  /// Restarts up to three replicas one after the other, or crashes one for good.
+  /// Sometimes restarts up to three replicas in turn, or crashes one replica permanently.
   private mutating func addRestarts(in stage: Int) {
     guard byzantine.count < settings.members.cluster.faultsTolerated else { return }
     var random: RandomSource = seeds[.restarts, stage]

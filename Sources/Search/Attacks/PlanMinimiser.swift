@@ -2,15 +2,17 @@ internal import Simulation
 
 /// Shortens a successful plan, one trial at a time.
 struct PlanMinimiser: Sendable {
-  /// What is left out in one pass.
+  /// The unit that one pass tries to remove: whole moves (such as a fault), or single commands.
   private enum Pass: Sendable { case moves, commands }
 
   private let number: Int
   private var plan: Plan
   private var best: PlanRun
-  /// Without some commands, another whole move may be unnecessary.
+  /// The remaining passes; moves are tried twice, because removing commands can make a whole move
+  /// unnecessary.
   private var passes: [Pass] = [.moves, .commands, .moves]
-  /// Each element is the actions of one move, or one action.
+  /// The delta debugger for the current pass; each element is all the actions of one move, or a
+  /// single action.
   private var debugger: DeltaDebugger<[Plan.Action]> = DeltaDebugger([])
   private let goal: Condition
 
@@ -24,7 +26,7 @@ struct PlanMinimiser: Sendable {
   /// The shortest attack so far.
   var attack: Attack {
     let counted: Int = best.performed.moves.count(where: \.isCounted)
-    // Blocking a rival request is not counted, unless it is the only fault.
+    // A link cut that blocks a competing request counts as a move only if there is no other fault.
     let isBlocking: Bool = best.performed.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -55,14 +57,15 @@ struct PlanMinimiser: Sendable {
     guard passes.first == .commands else {
       return actions.moves.map { move in actions.filter { $0.move == move } }
     }
-    // Equal actions, such as the requests of an opening, stay or go together.
+    // Identical actions, such as repeated preparatory requests, are kept or removed together.
     var seen: Set<Plan.Action> = []
     return actions.filter { !$0.command.definesMove && seen.insert($0).inserted }.map { [$0] }
   }
 }
 
 extension Command {
-  /// Whether it goes only with its whole move, which would be harder to follow without it.
+  /// Whether the minimiser may remove the command only together with the rest of its fault, which
+  /// would be hard to follow without it.
   fileprivate var definesMove: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true

@@ -1,27 +1,29 @@
 internal import PBFT
 internal import Simulation
 
-/// Plays plans in a copy of a simulation, and stops as soon as the goal holds.
+/// Runs attack plans on a copy of a simulation, and stops as soon as the goal holds.
 ///
-/// It skips commands that are invalid, and those that would make too many replicas faulty.
+/// Commands that are invalid, or that would make too many replicas faulty, are skipped.
 struct PlanRun: Sendable {
   private(set) var world: World
-  /// What was done, including the passing of time.
+  /// The commands performed so far, including those that advance time.
   private(set) var steps: [Attack.Step] = []
   /// The actions that were not skipped.
   private(set) var performed: [Plan.Action] = []
   private var hasReachedGoal: Bool = false
-  /// Whether a stage had too many events, as under a heavy load or without some rules.
+  /// Whether a stage exceeded its event limit, which can happen under heavy load or with rules
+  /// disabled.
   private(set) var isAbandoned: Bool = false
 
   private let goal: Condition
-  /// How many replicas may be faulty at once, if that is more than the cluster tolerates.
+  /// The limit on simultaneously faulty replicas; f applies instead if it is larger.
   private let mostFaulty: Int
   private let faultyAtStart: Int
-  /// The step at which the current stage is given up.
+  /// The step at which the current stage is abandoned.
   private var lastStep: Int = .max
 
-  /// Enough for a view change and a request after it.
+  /// The longest wait for the network to go quiet, which is enough for a view change and one
+  /// request.
   private static let mostTicksUntilQuiet: Int = 24
 
   init(from world: World, goal: Condition, mostFaulty: Int) {
@@ -36,7 +38,7 @@ struct PlanRun: Sendable {
   private var isOver: Bool { hasReachedGoal || isAbandoned }
   private var tickLength: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
 
-  /// Continues with the stages of a plan.
+  /// Runs the stages of `plan`, starting from the current state.
   mutating func play(_ plan: Plan) {
     for stage in plan.stages where !isOver { play(stage) }
   }
@@ -87,7 +89,7 @@ struct PlanRun: Sendable {
     }
   }
 
-  /// Lets time pass, and records that as one command with any time that passed just before.
+  /// Advances time and records a `run` command, merging it with a directly preceding `run`.
   private mutating func run(microseconds: Int) {
     guard microseconds > 0, !isOver else { return }
     var total: Duration = Duration(microseconds: microseconds)
@@ -112,7 +114,8 @@ struct PlanRun: Sendable {
 }
 
 extension Command {
-  /// The replica that counts against f after this command, of those that plans contain.
+  /// The replica that this command makes faulty; only commands that occur in attack plans are
+  /// covered.
   fileprivate var faultyReplica: ReplicaID? {
     switch self {
     case .crash(let replica), .silence(let replica), .equivocate(let replica, _),

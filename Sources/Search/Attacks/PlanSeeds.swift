@@ -1,8 +1,8 @@
-/// The random seeds from which one plan is drawn, one for each decision.
+/// The random seeds from which one attack plan is generated, one for each decision.
 ///
-/// A mutation replaces some of the seeds, so the other decisions come out as before.
+/// A mutation replaces only some of the seeds, so the other decisions stay the same.
 struct PlanSeeds: Hashable, Sendable {
-  /// What a seed decides, for the whole plan or for one of its views.
+  /// A random decision that has its own seed, either for the whole plan or for each view.
   enum Decision: Int, CaseIterable {
     case opening, length, requests, byzantineReplicas, misbehaviour, excessMoves
     case proposalLoss, voteLoss, otherLinkFault, exclusion, timeouts, restarts, sides, forgery
@@ -10,20 +10,21 @@ struct PlanSeeds: Hashable, Sendable {
 
   private var seeds: [UInt64]
 
-  /// Later views use the seeds of earlier ones again, mixed with their own number.
+  /// The number of views with their own seeds; later views reuse these seeds, offset by the stage
+  /// number.
   private static let viewsWithOwnSeeds: Int = 4
 
   init(_ random: inout RandomSource) {
     seeds = (0..<Decision.allCases.count * Self.viewsWithOwnSeeds).map { _ in random.seed() }
   }
 
-  /// The generator for one decision.
+  /// The random number generator for one decision in one stage.
   subscript(decision: Decision, stage: Int = 0) -> RandomSource {
     let index: Int = decision.rawValue * Self.viewsWithOwnSeeds + stage % Self.viewsWithOwnSeeds
     return RandomSource(seeds[index] &+ UInt64(stage))
   }
 
-  /// A copy in which a quarter of the decisions are drawn again.
+  /// Returns a copy in which about a quarter of the seeds are replaced.
   func mutated(_ random: inout RandomSource) -> PlanSeeds {
     var copy: PlanSeeds = self
     for index in seeds.indices where random.chance(25) { copy.seeds[index] = random.seed() }

@@ -1,13 +1,13 @@
 internal import PBFT
 package import Simulation
 
-/// What an ``AttackSearch`` may do, and how many plans it tries.
+/// The limits on the faults, plans and time of an ``AttackSearch``.
 package struct SearchLimits: Hashable, Sendable {
-  /// How many replicas may be Byzantine, including those that are already; nil for the default.
+  /// The maximum number of Byzantine replicas, including existing ones; nil selects the default.
   package var byzantine: Int?
-  /// The most faults and view changes in one plan.
+  /// The maximum number of faults and view changes in one plan.
   package var moves: Int
-  /// Nil if only the time limit ends the search.
+  /// The maximum number of plans to try, or nil if only the time limit ends the search.
   package var plans: Int?
   /// The time limit, which the caller enforces with its own clock; nil if only the plans are limited.
   package var seconds: Int?
@@ -26,7 +26,10 @@ package struct SearchLimits: Hashable, Sendable {
     (self.moves, self.seed) = (moves ?? Self.defaultMoves, seed ?? 1)
   }
 
-  /// How many replicas may be Byzantine; by default as many as the protocol tolerates, or as already are.
+  /// Returns the maximum number of Byzantine replicas.
+  ///
+  /// The default is the number that the protocol tolerates or the current number, whichever is
+  /// larger.
   package func byzantineReplicas(in world: World) -> Int {
     let tolerated: Int =
       world.settings.protocol.toleratesOnlyCrashes ? 0 : world.cluster.faultsTolerated

@@ -1,10 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// The plans of one search: where they start, what they may do and what they should reach.
+/// The starting states, limits and goal that all plans of one attack search share.
 struct SearchSpace: Sendable {
   let goal: Condition
-  /// A run that has not begun.
+  /// The initial run, in which no plan has been played yet.
   let start: PlanRun
   let seed: UInt64
   private let mostMoves: Int
@@ -28,7 +28,7 @@ struct SearchSpace: Sendable {
     ]
   }
 
-  /// Draws a plan and plays it; the plan that is returned includes the preparations.
+  /// Generates a plan from `seeds` and runs it; the returned plan includes its preparatory stages.
   func play(_ seeds: PlanSeeds) -> (plan: Plan, run: PlanRun) {
     var random: RandomSource = seeds[.opening]
     let opening: Opening = random.draw(from: openings)

@@ -1,9 +1,10 @@
 internal import PBFT
 package import Simulation
 
-/// Finds the faults on a branch without which a condition does not become true.
+/// Finds which faults on a history branch are needed to make a condition true.
 ///
-/// It replays the branch with fewer and fewer faults, in increments, until none can be left out.
+/// The search incrementally replays the branch with fewer and fewer faults, until none can be left
+/// out.
 package struct NeededFaults: Sendable {
   /// A fault command and the step of the original branch that it led to.
   package struct Fault: Hashable, Sendable {
@@ -13,22 +14,24 @@ package struct NeededFaults: Sendable {
   }
 
   package let condition: Condition
-  /// How many replays are finished.
+  /// The number of completed replays.
   package private(set) var replayCount: Int = 0
-  /// The run with the fewest faults so far, from step 0.
+  /// The commands, from step 0, of the replay that has met the condition with the fewest faults so
+  /// far.
   package private(set) var commands: [Command] = []
   package private(set) var isOver: Bool = false
 
   private let start: World
   private var recorded: RecordedRun
-  /// Nil while the branch is being recorded.
+  /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
-  /// Nil until the replay with all faults has met the condition.
+  /// The minimiser of fault indices; nil until the replay with all faults has met the condition.
   private var debugger: DeltaDebugger<Int>?
 
-  /// Examines the present line up to the current step if the condition holds there, and else to its end.
+  /// Prepares to examine the current branch: up to the current step if the condition holds there,
+  /// otherwise to its end.
   ///
-  /// - Throws: `CommandError` if the condition makes no sense in this simulation.
+  /// - Throws: `CommandError` if the condition is invalid for this simulation.
   package init(for condition: Condition, in history: History) throws(CommandError) {
     try history.world.require(.faultInjection)
     try history.world.resolve(condition)
@@ -53,7 +56,7 @@ package struct NeededFaults: Sendable {
     recorded.entries.indices.filter { recorded.entries[$0].command?.isFault ?? false }
   }
 
-  /// Continues for about `steps` steps.
+  /// Advances the search by about `steps` simulation steps.
   ///
   /// - Throws: `CommandError` if the condition does not become true on the branch.
   package mutating func proceed(for steps: Int) throws(CommandError) {
@@ -82,7 +85,8 @@ package struct NeededFaults: Sendable {
       isOver = true
       return
     }
-    // Enough for other random latencies, but not for another cause such as a later timeout.
+    // The grace period allows for different random latencies, but is too short for a new cause,
+    // such as a later timeout, to meet the condition.
     let latency: Duration = start.configuration.mostLatency
     beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * latency.microseconds))
   }

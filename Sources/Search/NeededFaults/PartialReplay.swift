@@ -1,13 +1,14 @@
 internal import PBFT
 package import Simulation
 
-/// Replays a recorded run without some of its commands, in increments, and checks a condition if there is one.
+/// Incrementally replays a recorded run without some of its commands, optionally checking a
+/// condition.
 struct PartialReplay: Sendable {
-  /// What was done, with a `step` for each event.
+  /// The commands performed so far, with one `step` command for each event.
   private(set) var commands: [Command] = []
   /// The indices of the entries whose faults were performed.
   private(set) var usedFaults: [Int] = []
-  /// The commands that no longer applied.
+  /// The recorded commands that were skipped because they are invalid in this replay.
   private(set) var inapplicable: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
   private(set) var result: Bool?
@@ -16,9 +17,11 @@ struct PartialReplay: Sendable {
   private let entries: [RecordedRun.Entry]
   private let leftOut: Set<Int>
   private let condition: Condition?
-  /// A condition that holds at step 0 counts only at the end of the run.
+  /// Whether the condition is checked only at the end of the run, because it already holds at the
+  /// start.
   private let countsOnlyAtEnd: Bool
-  /// How long the replay goes on after the last entry, because other faults mean other timing.
+  /// How long the replay continues after the last entry, because removing faults changes the
+  /// timing.
   private let grace: Duration
   private var index: Int = 0
   private var hasLeftOutFault: Bool = false
@@ -33,7 +36,7 @@ struct PartialReplay: Sendable {
     )
   }
 
-  /// Continues for about `steps` steps.
+  /// Advances the replay by about `steps` simulation steps.
   mutating func proceed(for steps: Int) {
     let last: Int = commands.count + steps
     while result == nil, commands.count < last {
@@ -71,7 +74,9 @@ struct PartialReplay: Sendable {
     checkCondition()
   }
 
-  /// Once a command is left out, there may be nothing to heal, and a number may belong to another message.
+  /// Whether a command still has its original meaning after an earlier command was left out.
+  ///
+  /// There may be no link to heal, and a message ID may belong to a different message.
   private func stillApplies(_ command: Command, of entry: RecordedRun.Entry) -> Bool {
     if case .heal = command { return !world.networkFaults.isEmpty }
     guard let reference = command.reference, case .number = reference, let meant = entry.copy else {
@@ -103,7 +108,7 @@ struct PartialReplay: Sendable {
 }
 
 extension Command {
-  /// Whether it disturbs a run; requests do not, and neither does the end of a fault.
+  /// Whether the command injects a fault; requests and commands that end a fault do not.
   package var isFault: Bool {
     switch self {
     case .step, .run, .runUntil, .request, .load, .restart, .heal, .release, .each(.release, _),

@@ -1,16 +1,16 @@
 internal import PBFT
 package import Simulation
 
-/// A fault that was injected on a branch, with the commands that are taken back together.
+/// A fault that was injected on a history branch, as a group of commands that are undone together.
 ///
-/// Stopping one kind of message takes several commands: `cut` for later copies, and `drop each` for those in flight.
-/// Given in a row, they are one fault. Any other fault is one command.
+/// Blocking one kind of message takes several commands: `cut` for future messages and `drop each`
+/// for those in flight. If consecutive, they form one fault. Every other fault is a single command.
 package struct PastFault: Hashable, Sendable {
-  /// The step that its first command led to.
+  /// The step that the fault's first command produced.
   package let step: Int
   package private(set) var commands: [Command]
 
-  /// The faults that these commands of a branch make up.
+  /// Groups the commands of a branch into faults.
   static func all(in commands: [(step: Int, command: Command)]) -> [PastFault] {
     commands.reduce(into: []) { faults, next in
       if faults.last?.isContinued(by: next.command, at: next.step) == true {
@@ -33,7 +33,7 @@ package struct PastFault: Hashable, Sendable {
 }
 
 extension History {
-  /// The faults that were injected on the present line up to the present step.
+  /// The faults injected on the current branch up to the current step.
   package var faults: [PastFault] {
     PastFault.all(in: recordedCommands(upTo: step).filter(\.command.isFault))
   }

@@ -1,31 +1,32 @@
 internal import PBFT
 internal import Simulation
 
-/// The commands of a branch with the simulated times at which they were given.
+/// The commands of a history branch, with the simulated times at which they were given.
 ///
-/// Without some faults a run has other events, so times keep the commands in place better than
-/// step numbers do. It is built by replaying the branch in increments.
+/// Removing faults changes the events of a run, so times position the commands better than step
+/// numbers do. The record is built by incrementally replaying the branch.
 struct RecordedRun: Sendable {
   private(set) var entries: [Entry] = []
   private var world: World
-  /// The actions that are still to be replayed, the next one last.
+  /// The actions that remain to be replayed, in reverse order.
   private var actions: [RecordedAction]
   /// The steps of the branch that were waits or skipped commands, which `world` does not count.
   private var emptySteps: Int = 0
-  /// How many events have happened at the present instant since the last entry.
+  /// The number of events at the current simulated time since the last entry.
   private var eventsNow: Int = 0
 
   /// A command, the end of a wait, or the end of the run.
   struct Entry: Sendable {
     let time: Instant
-    /// How many events of the same instant came first.
+    /// The number of events at the same simulated time that precede this entry.
     let eventsBefore: Int
     /// The step of the original branch after the command.
     let step: Int
     let command: Command?
-    /// The same command without message numbers, which change when a fault is left out.
+    /// The command with messages identified by content, because message IDs change when a fault is
+    /// left out.
     let described: Command?
-    /// The copy in flight that the command named.
+    /// The in-flight message that the command referred to, if any.
     let copy: Envelope?
   }
 

@@ -1,22 +1,23 @@
 internal import PBFT
 package import Simulation
 
-/// Replays a branch without one of its faults, in increments.
+/// Incrementally replays a history branch without one of its faults.
 ///
-/// The later commands are given at the same simulated times as before, as far as they still apply.
+/// Later commands run at their original simulated times, provided that they are still valid.
 package struct Retraction: Sendable {
   /// The commands that are left out.
   package let leftOut: [Command]
-  /// The step before the first of them.
+  /// The step before the first omitted command, where the new branch starts.
   package let fork: Int
   private let start: World
   private var recorded: RecordedRun
-  /// Nil while the branch is being recorded.
+  /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
 
-  /// Leaves out the command of a step; by default the command that comes next, or else the latest fault.
+  /// Prepares to leave out the command at `step`; the default is the next command, or else the
+  /// latest fault.
   ///
-  /// - Throws: `CommandError` if there is no such command on the present line.
+  /// - Throws: `CommandError` if the current branch has no such command.
   package init(of step: Int?, in history: History) throws(CommandError) {
     let next: Int? = history.nextCommand == nil ? nil : history.step + 1
     guard let step = step ?? next ?? history.faults.last?.step else {
@@ -36,7 +37,8 @@ package struct Retraction: Sendable {
     recorded = RecordedRun(history.recordedActions(after: fork, upTo: history.end), from: start)
   }
 
-  /// What to perform after ``fork``; it is never empty, because a branch needs a step.
+  /// The commands to perform after ``forkStep``; never empty, because a branch needs at least one
+  /// step.
   package var commands: [Command] {
     guard let commands = replay?.commands, !commands.isEmpty else {
       return [start.next == nil ? .run(BranchBuilder.idleStep) : .step]
@@ -44,7 +46,7 @@ package struct Retraction: Sendable {
     return commands
   }
 
-  /// The later commands that no longer applied.
+  /// The later commands that were skipped because they are invalid without the fault.
   package var inapplicable: [Command] { replay?.inapplicable ?? [] }
 
   /// Continues for about `steps` steps, and returns whether the replay is over.

@@ -1,13 +1,13 @@
-/// The state of a world as one number, to be shown and to be compared: `~a41fc09e5b2d7716`.
+/// A 64-bit hash of a simulation's state, for display and comparison, such as `~a41fc09e5b2d7716`.
 ///
-/// Equal worlds have equal hashes, in every process and on every machine; of two different ones the hashes
-/// are equal once in 2⁶⁴.
+/// Equal states have equal hashes in every process and on every machine. Two different states
+/// collide with a probability of 1 in 2⁶⁴.
 public struct StateHash: Hashable, Sendable, CustomStringConvertible {
   public let bits: UInt64
 
   public init(bits: UInt64) { self.bits = bits }
 
-  /// Reads what `description` writes: `~` and sixteen hexadecimal digits in lower case.
+  /// Parses the format of `description`: `~` followed by sixteen lower-case hexadecimal digits.
   public init?(_ text: String) {
     let digits = text.utf8.dropFirst()
     guard text.utf8.first == UInt8(ascii: "~"), digits.count == 16 else { return nil }
@@ -29,6 +29,6 @@ public struct StateHash: Hashable, Sendable, CustomStringConvertible {
     return "~" + String(repeating: "0", count: 16 - digits.count) + digits
   }
 
-  /// The first four digits, for a screen: `~a41f`.
+  /// The first four digits of the hash, for display, such as `~a41f`.
   public var short: String { String(description.prefix(5)) }
 }

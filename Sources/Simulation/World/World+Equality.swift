@@ -1,12 +1,12 @@
 internal import PBFT
 
 extension World: Equatable {
-  /// Equal in everything that a person, a condition or the future could tell apart.
+  /// Compares all state that a user or a condition can observe, or that affects later steps.
   ///
-  /// How messages are signed is left out: a replay signs ideally, and what is said is the same. So is the
-  /// memory that is lent from event to event.
+  /// The signature scheme is ignored, because a replay uses ideal signatures and sends the same
+  /// messages. The reusable buffer of effects is ignored too.
   public static func == (one: World, other: World) -> Bool {
-    // What differs most often comes first.
+    // The properties that differ most often are compared first.
     one.step == other.step && one.now == other.now && one.randomStreams == other.randomStreams
       && one.lastMessageID == other.lastMessageID && one.hasSamePlan(as: other)
       && one.hasSamePeople(as: other) && one.hasSameNetwork(as: other)

@@ -6,9 +6,11 @@ extension World {
     settings.hasFastReads && (try? find(name))?.operation.isReadOnly == true
   }
 
-  /// What a replica has executed at a number instead of this; nil where it has executed this, or nothing that is known.
+  /// Returns the digest that a replica executed at sequence number `n` instead of `digest`.
   ///
-  /// It may accept another proposal for the number in a later view, where a rule is off or more than f are faulty.
+  /// The result is nil if the replica executed `digest`, or if no execution is on record. A replica
+  /// may accept a different proposal for `n` in a later view if a rule is disabled or more than f
+  /// replicas are faulty.
   public func executed(
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
@@ -17,7 +19,8 @@ extension World {
     return own.contains(digest) ? nil : own.last
   }
 
-  /// What a replica has executed at a number, the last of several; nil where that is not known.
+  /// Returns the digest that a replica last executed at sequence number `n`, or nil if none is on
+  /// record.
   public func executed(at n: SequenceNumber, by replica: ReplicaID) -> Digest? {
     executedDigests(at: n, by: replica).last
   }

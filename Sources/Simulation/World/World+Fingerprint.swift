@@ -1,12 +1,11 @@
 public import PBFT
 
 extension World {
-  /// What all that is there, and all that decides what can happen from now on, comes to.
+  /// A hash of the current state, including everything that determines future steps.
   ///
-  /// In two worlds with equal hashes replicas, clients and links go on equally, whatever way has led there. So
-  /// the number of steps does not count, nor what is only remembered of the past: how often which rule has
-  /// decided, which letter stands for which digest, what was asked for and accepted long ago, and what
-  /// invariants are judged by, before they are violated.
+  /// Two simulations with equal hashes continue identically, however each reached its state. The
+  /// hash therefore leaves out the step count and records of the past: rule statistics, request
+  /// labels, old requests and results, and the invariant checker's history other than violations.
   public var stateHash: StateHash {
     var fingerprint = Fingerprint()
     combine(into: &fingerprint)
@@ -22,7 +21,7 @@ extension World {
   }
 
   private func combine(into fingerprint: inout Fingerprint) {
-    // How messages are signed changes nothing that anybody says.
+    // The signature scheme is left out because it does not change the content of any message.
     fingerprint.combine(configuration.settings, configuration.seed, configuration.clientCount)
     fingerprint.combine(configuration.leastLatency, configuration.mostLatency)
     if configuration.voteWait > .seconds(0) { fingerprint.combine(configuration.voteWait) }
@@ -42,7 +41,7 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // Sessions of format 1 were hashed with view 0 for these violations.
+    // Session files of format 1 hashed view 0 if `takesViewOfDetection` is true, so that is kept.
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, accepted, window?.low, window?.high)
     if let statement, !fingerprint.usesFirstLayout { fingerprint.combine(statement.rawValue) }

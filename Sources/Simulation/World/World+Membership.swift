@@ -1,13 +1,13 @@
 public import PBFT
 
-/// Who decides, who did, and who will (added here).
+/// The past, current and pending members of the cluster (an extension of the paper).
 extension World {
   /// Whether the settings allow reconfiguration and the replicas implement it.
   var canChangeMembers: Bool {
     @inline(__always) get { settings.isReconfigurable && !usesOtherProtocol }
   }
 
-  /// Those who are to follow them: a correct member has executed the change, and it has not taken effect.
+  /// The next membership, if a correct member has executed a change that has not yet taken effect.
   public var pendingMembers: Membership? {
     guard canChangeMembers else { return nil }
     let epoch = members.epoch
@@ -15,13 +15,14 @@ extension World {
       .first { $0.epoch > epoch }
   }
 
-  /// The settings as they were, or are, for the members of a view's epoch.
+  /// Returns the settings with the membership of the epoch that contains `view`.
   public func settings(of view: View) -> Settings {
     view.epoch == members.epoch
       ? settings : settings(for: invariantChecker.history.members(of: view))
   }
 
-  /// The settings for the members who decide on a number, as far as a change is known that has been executed.
+  /// Returns the settings with the membership responsible for sequence number `n`, according to the
+  /// changes executed so far.
   public func settings(at n: SequenceNumber) -> Settings {
     settings(for: invariantChecker.history.members(at: n))
   }
@@ -33,7 +34,9 @@ extension World {
     return settings
   }
 
-  /// Earlier epochs in which a correct replica still is: who misbehaves among their members may yet mislead it.
+  /// The earlier epochs that some correct replica has not yet left.
+  ///
+  /// Byzantine members of such an epoch can still mislead that replica.
   public var unfinishedEpochs: [Membership] {
     guard members.epoch > 0, !usesOtherProtocol else { return [] }
     return invariantChecker.history.epochs.prefix(members.epoch).filter { earlier in
@@ -43,27 +46,27 @@ extension World {
     }
   }
 
-  /// How many members there were in earlier epochs.
+  /// The size of the cluster in each earlier epoch.
   public var earlierClusters: [Cluster] {
     !settings.isReconfigurable ? [] : invariantChecker.history.epochs.dropLast().map(\.cluster)
   }
 
-  /// Whether a machine is a member, or was one and still serves those who follow.
+  /// Whether a replica is a member, or a former member that still serves the new members.
   public func takesPart(_ replica: ReplicaID) -> Bool {
     members.contains(replica) || allReplicas.servesSuccessors(replica)
   }
 
-  /// The same at an earlier step.
+  /// Whether a replica took part in the protocol at an earlier step; see ``takesPart(_:)``.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
     guard settings.isReconfigurable else { return true }
     let then = invariantChecker.history.members(atStep: step)
     return then.epoch == members.epoch ? takesPart(replica) : then.contains(replica)
   }
 
-  /// The client who may ask for other members; nil where they never change.
+  /// The client that may request membership changes, or nil if the membership is fixed.
   public var administrator: ClientID? { clients.last { $0.id.isAdministrator }?.id }
 
-  /// The change that brings a machine in, or takes a member out.
+  /// Returns the change that removes `replica` if it is a member, and otherwise adds it.
   public func change(of replica: ReplicaID) -> MembershipChange {
     let isMember = members.contains(replica)
     return MembershipChange(

@@ -1,9 +1,10 @@
 package import PBFT
 
 extension World {
-  /// The replica that the word `primary` stands for, which the status line also names.
+  /// The replica that `primary` refers to in commands and that the status line shows.
   ///
-  /// During a view change it is the old primary for as long as that still leads, and then the next one.
+  /// During a view change this is the old primary until it stops leading, and then the next
+  /// primary.
   package var currentPrimary: ReplicaID? {
     guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
     let (asked, entered): (View, View?) = highestViews

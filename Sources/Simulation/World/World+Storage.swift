@@ -1,8 +1,8 @@
 internal import PBFT
 
-/// Disks: what replicas write, and starting again with what is left.
+/// Writes to stable storage, and restarts from it.
 extension World {
-  /// A replica writes a record to its disk, before anything leaves that depends on it.
+  /// Writes a record to a replica's disk, before any message that depends on the record is sent.
   mutating func write(
     _ record: StableRecord, by replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
@@ -11,7 +11,7 @@ extension World {
     emit(.write(replica, record), &traceEvents)
   }
 
-  /// A crashed replica starts again from its disk.
+  /// Restarts a crashed replica from its disk.
   mutating func restart(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashed[replica.index] = false
     if !mustRecover(replica) { invariantChecker.service.restarted(replica, at: now) }
@@ -20,10 +20,10 @@ extension World {
     resume(replica, &traceEvents)
   }
 
-  /// A crashed replica starts again with an empty disk: nothing holds it to what it said before.
+  /// Restarts a crashed replica with an empty disk, so that it forgets the messages that it sent.
   ///
-  /// In Viewstamped Replication it recovers from the others (VRR 4.3), and until it has it counts as crashed. Everywhere
-  /// else it may contradict itself from now on.
+  /// In Viewstamped Replication the replica recovers from the others (VRR 4.3) and counts as
+  /// crashed until then. In the other protocols it may contradict its earlier messages.
   mutating func restartEmpty(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     if !settings.protocol.hasRecovery {
       invariantChecker.service.markFaulty(replica, at: now, forgetting: true)
@@ -36,14 +36,17 @@ extension World {
     resume(replica, &traceEvents)
   }
 
-  /// Whether it has lost its disk and has to ask the others before it takes part again: also after another crash.
+  /// Whether the replica has lost its disk and must run the recovery protocol before it rejoins.
+  ///
+  /// A further crash does not lift this requirement.
   private func mustRecover(_ replica: ReplicaID) -> Bool {
     settings.protocol.hasRecovery && !rulesOff.contains(.recoveringSilent)
       && disks[replica.index].benign?.isEmpty == true
   }
 
-  /// The invariant checker and the disk record what the replica said before the crash; any
-  /// statement that the disk does not support is reported.
+  /// Rebuilds a replica from its disk, and reports each earlier commitment that the disk lacks.
+  ///
+  /// Under PBFT the invariant checker also records what the replica sent before the crash.
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let disk = disks[replica.index]
     if usesOtherProtocol {
@@ -78,7 +81,7 @@ extension World {
     applyEffects(of: .replica(replica), &traceEvents)
   }
 
-  /// A value in a replica's memory changes by itself.
+  /// Corrupts a value in a replica's memory and marks the replica as faulty.
   mutating func corruptState(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     invariantChecker.service.markFaulty(replica, at: now)
     emit(.fault(.corruptState(replica)), &traceEvents)

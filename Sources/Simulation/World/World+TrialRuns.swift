@@ -1,13 +1,14 @@
 package import PBFT
 
-/// Fast trial runs in a copy of a simulation, of which only the outcome matters.
+/// Fast trial runs on a copy of the simulation, for callers that need only the outcome.
 extension World {
-  /// Why ``processEvents(dueBy:orUntil:mostEvents:)`` has stopped.
+  /// The reason why ``processEvents(dueBy:orUntil:maxEvents:)`` stopped.
   package enum StopReason: Sendable {
     case noEventDue, reachedGoal, usedAllEvents
   }
 
-  /// A copy that behaves the same, but signs ideally and records no more than a condition needs.
+  /// Returns a copy that behaves identically, but uses ideal signatures and records trace events
+  /// only if `condition` needs them.
   package func trialCopy(for condition: Condition) -> World {
     var copy: World = snapshot
     copy.use(.ideal)
@@ -18,9 +19,9 @@ extension World {
     return copy
   }
 
-  /// Processes the events up to an instant, and stops early at the first after which the goal holds.
+  /// Processes the events due by `end`, stopping early as soon as the goal holds.
   ///
-  /// The clock stays at the last event.
+  /// The clock stays at the time of the last event.
   package mutating func processEvents(
     dueBy end: Instant, orUntil goal: Condition?, mostEvents: Int
   ) -> StopReason {
@@ -53,7 +54,7 @@ extension World {
 }
 
 extension Condition {
-  /// Whether it asks about rule results, which are counted from the trace events.
+  /// Whether the condition refers to rule results, which are counted from the trace events.
   fileprivate var needsTraceEvents: Bool {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true

@@ -2,10 +2,12 @@ internal import PBFT
 
 /// Long runs under a closed-loop workload, for benchmarks and searches; no trace events are kept.
 extension World {
-  /// Every client asks again as soon as it is answered, until `requests` requests have been answered and nothing but
-  /// timers is left to happen.
+  /// Runs a closed-loop workload, in which each client sends a request as soon as its previous one
+  /// is answered.
   ///
-  /// - Returns: how many messages were delivered.
+  /// The run ends when `requests` requests have been answered and only timers are pending.
+  ///
+  /// - Returns: The number of messages delivered.
   public mutating func runLoad(requests: Int) -> Int {
     var traceEvents: [TraceEvent] = []
     var submitted = 0

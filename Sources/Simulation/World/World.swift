@@ -9,11 +9,11 @@ public struct World: Sendable {
   public let configuration: Configuration
   /// Virtual time.
   public internal(set) var now = Instant.start
-  /// How many events there have been.
+  /// The number of steps simulated so far.
   public internal(set) var step = 0
-  /// Those of PBFT; none where the replicas follow another protocol.
+  /// The PBFT replicas; empty if the cluster runs another protocol.
   public internal(set) var replicas: ParticipantArray<Replica>
-  /// The replicas of a protocol other than PBFT, by number; empty under PBFT.
+  /// The replicas of a protocol other than PBFT, indexed by replica ID; empty under PBFT.
   public internal(set) var nodes: [AnyNode] = []
   public internal(set) var clients: ParticipantArray<Client>
 
@@ -28,27 +28,29 @@ public struct World: Sendable {
   var byzantineMask: UInt16 = 0
   var clientFaults: [ClientFault?]
   var load: Load?
-  /// How much later the PREPARE leaves that is being sent, in microseconds.
+  /// The extra delay of the PREPARE that is currently being sent, in microseconds.
   var voteDelay = 0
-  /// How far the clock of each replica goes ahead, in milliseconds; empty where clocks do not matter.
+  /// How far ahead each replica's clock runs, in milliseconds; empty if the settings have no clock
+  /// bound.
   private(set) var skews: [Int] = []
   /// The storage of ``runRecord``.
   var sharedRunRecord: CopyOnWrite<RunRecord>
-  /// The second copies of replicas that run as two.
+  /// For each replica, its twin if it has one: a second instance with the same identity, which
+  /// models a Byzantine fault.
   var twins: [Twin?]
   var hasTwins = false
-  /// What is carried out now are the effects of a second copy.
+  /// Whether the effects being applied come from a replica's twin (its second instance).
   var actsAsTwin = false
-  /// The messages delivered last, kept while trace events are recorded.
+  /// The most recently delivered messages, kept only while trace events are recorded.
   var recentDeliveries = RecentDeliveries()
   /// The effects that a principal has returned and that are not yet applied; the buffer is reused
   /// from event to event.
   var pendingEffects: [Effect] = []
 
-  /// What a world records beyond the protocol itself.
+  /// The kinds of information that the simulation records in addition to the protocol state.
   var records: Records
 
-  /// How much of a run is observed; less costs less.
+  /// Options for what a simulation records; fewer options make it run faster.
   public struct Records: OptionSet, Hashable, Sendable {
     public let rawValue: UInt8
 
@@ -58,17 +60,17 @@ public struct World: Sendable {
     public static let traceEvents = Records(rawValue: 1)
     /// The invariants are evaluated at every step.
     public static let invariants = Records(rawValue: 2)
-    /// Nothing is forgotten: conditions can ask about every number there ever was.
+    /// The full history is kept, so conditions can refer to any past sequence number.
     public static let memory = Records(rawValue: 4)
 
-    /// What replicas write to their disks is kept, and read when they restart.
+    /// Replicas' disk writes are kept, and read back on restart.
     ///
-    /// In a world without it a replica restarts with all that it knew when it crashed.
+    /// Without this option a replica restarts with the complete state that it had when it crashed.
     public static let storage = Records(rawValue: 8)
 
     public static let everything: Records = [.traceEvents, .invariants, .memory, .storage]
 
-    /// What the replicas need to tell for it.
+    /// The information that replicas must report to support these options.
     var tells: ReportingOptions {
       let writes: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
@@ -76,18 +78,18 @@ public struct World: Sendable {
     }
   }
 
-  /// Requests that come every so often.
+  /// A background workload that submits requests at a fixed interval.
   struct Load: Hashable, Sendable {
     let interval: Duration
     var next = 0
   }
 
-  /// Creates a world in its initial state.
+  /// Creates a simulation in its initial state.
   ///
   /// - Parameters:
   ///   - configuration: The configuration of the cluster.
   ///   - records: How much of the run is recorded.
-  ///   - guest: The type that implements the replicas, if not the one that the settings specify.
+  ///   - nodeType: The type that implements the replicas, if not the one that the settings specify.
   public init(
     _ configuration: Configuration, observing records: Records = .everything,
     playedBy guest: (any Node.Type)? = nil
@@ -119,7 +121,7 @@ public struct World: Sendable {
     activeFaults = Array(repeating: [], count: machines.count)
     clientFaults = Array(repeating: nil, count: clients.count)
     twins = Array(repeating: nil, count: machines.count)
-    // One timer for each principal and name, one for the load, and those of second copies.
+    // Each replica, twin and client has one timer per name, and the background load has one more.
     eventQueue = EventQueue(
       timers: (2 * machines.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
@@ -138,8 +140,9 @@ public struct World: Sendable {
     if settings.idleInterval != nil { startIdling() }
   }
 
-  /// The primary of view 0 has nothing to propose from the start, before anything has reached it; where it has a
-  /// heartbeat all others wait for that.
+  /// Starts the idle timers, because the primary of view 0 is idle before it receives any message.
+  ///
+  /// In a protocol with heartbeats, the other replicas also start waiting for the first heartbeat.
   private mutating func startIdling() {
     var traceEvents: [TraceEvent] = []
     for index in nodes.indices {
@@ -152,89 +155,94 @@ public struct World: Sendable {
     applyEffects(of: .replica(first), &traceEvents)
   }
 
-  /// What all replicas and clients go by now; rules may have been taken away since the start.
+  /// The current settings of all replicas and clients; rules may have been disabled since the
+  /// start.
   public internal(set) var settings: Settings
   /// The rules that are switched off now.
   public var rulesOff: RuleSet { settings.rulesOff }
   /// The members of the latest epoch that a correct replica has begun.
   public var members: Membership { settings.members }
 
-  /// How many members there are, and what follows from that.
+  /// The number of members, and the fault and quorum thresholds derived from that number.
   public var cluster: Cluster { members.cluster }
 
-  /// Every machine that there is, whether it is a member or not.
+  /// The IDs of all replicas, including those that are not currently members.
   public var machines: [ReplicaID] { (0..<settings.machineCount).map { ReplicaID($0) } }
 
   public func isCrashed(_ replica: ReplicaID) -> Bool { crashed[replica.index] }
 
-  /// What is on a replica's disk.
+  /// Returns the contents of a replica's stable storage.
   public func disk(of replica: ReplicaID) -> StableStorage { disks[replica.index] }
 
-  /// Whether it misbehaves, or ever has.
+  /// Whether the replica is, or has ever been, Byzantine.
   public func isFaulty(_ replica: ReplicaID) -> Bool { invariantChecker.service.isFaulty(replica) }
 
-  /// Whether this client misbehaves, or ever has.
+  /// Whether the client is, or has ever been, Byzantine.
   ///
-  /// It does not count against f: a replica defends itself against any number of clients.
+  /// A faulty client does not count against f, because replicas tolerate any number of faulty
+  /// clients.
   public func isFaulty(_ client: ClientID) -> Bool { invariantChecker.service.isFaulty(client) }
 
   public func misconduct(of client: ClientID) -> ClientFault? { clientFaults[client.index] }
 
-  /// The misbehaviours of a replica at the moment, in the order in which they were ordered.
+  /// Returns a replica's active Byzantine faults, in the order in which they were injected.
   public func activeFaults(of replica: ReplicaID) -> [ActiveFault] {
     activeFaults[replica.index]
   }
 
-  /// The first of them.
+  /// Returns the earliest of a replica's active Byzantine faults.
   public func misbehaviour(of replica: ReplicaID) -> ActiveFault? {
     activeFaults[replica.index].first
   }
 
-  /// The replicas that do not count against f at this moment: they run, and have never misbehaved.
+  /// The members that do not currently count against f: they are running and have never misbehaved.
   ///
-  /// A crashed one is correct again once it has restarted from its disk. The header, conditions and sentences all mean
-  /// this; an invariant speaks of what a replica did while it was correct, and that stays when it crashes.
+  /// A crashed replica is correct again once it restarts from its disk. The user interface and
+  /// conditions use this definition. Invariants cover everything that a replica did while it was
+  /// correct, even if it crashed later.
   public var correct: [ReplicaID] {
     members.replicas.filter { !invariantChecker.service.faultIntervals.isFaulty($0) }
   }
 
-  /// Whether a replica has lost what it had said, and counts as faulty for it.
+  /// Whether a replica has lost its record of the messages that it sent, and so counts as faulty.
   public func hasForgotten(_ replica: ReplicaID) -> Bool {
     invariantChecker.service.amnesiaMask & 1 << UInt16(replica.index) != 0
   }
 
-  /// How many of f are used: replicas that are down, and those that misbehave or ever have.
+  /// The number of members that count against f because they are down or have ever misbehaved.
   public var faultCount: Int { cluster.replicaCount - correct.count }
 
-  /// The messages on their way in order of their arrival, those that are held last.
+  /// The messages in flight in order of arrival, followed by the messages that are held back.
   public var inFlight: [Envelope] {
     eventQueue.all.compactMap {
       if case .delivery(let envelope) = $0.pending { envelope } else { nil }
     }
   }
 
-  /// The timers that are set, in order.
+  /// The running timers, in order of expiry.
   public var pendingTimers: [PendingTimer] { eventQueue.pendingTimers }
 
-  /// What happens next, or nil when nothing will by itself.
+  /// The next event, or nil if no event is scheduled.
   public var next: PendingEvent? { eventQueue.first }
 
-  /// How often requests come by themselves, or nil.
+  /// The interval between automatically generated requests, or nil if there is no background load.
   public var loadInterval: Duration? { load?.interval }
 
-  /// The links that treat no message as they should; ``networkFaults`` has those too that concern only some.
+  /// The link faults that affect every message on a link; ``networkFaults`` also lists faults that
+  /// affect only some messages.
   public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faulty }
 
   public var violations: [Violation] { invariantChecker.service.violations }
 
-  /// The violation that says most: of agreement, where that is lost, otherwise the first.
+  /// The most serious violation: the first violation of agreement, or else the first of any
+  /// invariant.
   public var gravestViolation: Violation? {
     violations.first { $0.invariant == .agreement } ?? violations.first
   }
 
-  /// Signs with this scheme from now on.
+  /// Makes every replica and client sign with `scheme`.
   ///
-  /// A replay uses the ideal one: every verdict is known already.
+  /// A replay uses the ideal scheme, because the outcome of every verification is already known.
   package mutating func use(_ scheme: Scheme) {
     var configuration = configuration
     configuration.scheme = scheme
@@ -252,7 +260,7 @@ public struct World: Sendable {
     }
   }
 
-  /// A copy to keep, without the memory that is only lent from event to event.
+  /// A copy for long-term storage, without the reusable buffer of effects.
   var snapshot: World {
     var copy = self
     copy.pendingEffects = []
@@ -277,7 +285,7 @@ extension Configuration {
 }
 
 extension World: CustomStringConvertible, CustomReflectable {
-  /// One line; the whole of a world says more than anybody wants to read.
+  /// A one-line summary, because the full state is too long to read.
   public var description: String {
     let views = machines.map { replica in
       let stand = viewStatus(of: replica)
