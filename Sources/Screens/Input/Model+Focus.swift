@@ -1,11 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// Where the keys act.
+/// Moves the selection, which decides the replica or message that a key acts on.
 extension Model {
   var selection: SelectedItem { tabs[tab].selection(in: Scene(self)) }
 
-  /// Highlights a replica, and nothing else.
+  /// Selects a replica and clears the current tab's own selection.
   mutating func selectReplica(_ id: ReplicaID) {
     cursor.select(id)
     tabs[tab].clearSelection()
@@ -27,7 +27,8 @@ extension Model {
     if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }
   }
 
-  /// Replica after replica, then the messages in flight if the tab lists any, then the first replica again.
+  /// Cycles the focus through the replicas and, if the tab shows one, the list of messages in
+  /// flight.
   mutating func movePane(by distance: Int) {
     let hasList: Bool = overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
     let count: Int = machineCount + (hasList ? 1 : 0)
@@ -50,7 +51,8 @@ extension Model {
     cursor.select(copy: inFlight[min(max(place, 0), inFlight.count - 1)].id)
   }
 
-  /// Opens the Message tab with this copy, or else with the one that is selected.
+  /// Opens the Message tab on the message with the given ID, or on the selected message if `id` is
+  /// nil.
   mutating func showMessage(_ id: Int?) {
     update(MessageTab.self) { [selection] in $0.show(id, from: selection, &$1) }
   }

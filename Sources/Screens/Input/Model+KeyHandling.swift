@@ -3,13 +3,13 @@ internal import Language
 internal import Simulation
 
 extension Model {
-  /// Takes one input.
+  /// Updates the model for one input, and returns the effect that the caller must carry out.
   ///
-  /// What is drawn afterwards follows from the model alone.
+  /// The next frame depends on the model alone.
   package mutating func update(_ input: Input) -> UpdateEffect {
     let start = start
     defer { refreshDerivedState(start) }
-    // A movement never delays a key.
+    // Any input but a tick ends the animation, so that animations never delay a key.
     if input != .tick { playback.stepAnimation = nil }
     if isWorking, let response = handleWhileWorking(input) { return response }
     switch input {
@@ -26,7 +26,7 @@ extension Model {
     case .mouse(let mouse):
       return handle(mouse)
     case .paste(let text):
-      // Pasted text is never taken for keys.
+      // Pasted text is never interpreted as key presses.
       return isPromptOpen ? paste(text) : .none
     case .key(let key):
       if key == .control("c") { return .quit }
@@ -77,7 +77,7 @@ extension Model {
       showRefusal("this key does not work while a window is open; press Esc to close it")
       return .none
     }
-    // This closes a window over the page first; the next one may quit the page itself.
+    // While a window is open, the quit key closes only the window.
     if action == .quit, overlay != nil {
       overlay = nil
       return .none
@@ -85,7 +85,7 @@ extension Model {
     return perform(action)
   }
 
-  /// Does what a key stands for.
+  /// Performs the action of a key or click, or shows why the action is unavailable.
   mutating func perform(_ action: Action) -> UpdateEffect {
     if let refusal = world.knows(action) ? tabs[tab].refusal(of: action) : world.refusalForGuests {
       showRefusal(refusal)
@@ -96,7 +96,7 @@ extension Model {
     case .back: performTimeCommand(.back(1))
     case .skip(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    // A presenter's remote has no other key that could lead through a lesson.
+    // A presenter's remote has only the paging keys, so in a lesson they move between stops.
     case .turn(let distance) where lesson != nil:
       if distance > 0 { nextStop() } else { previousStop() }
     case .turn(let distance): if distance > 0 { forward() } else { performTimeCommand(.back(1)) }
@@ -111,7 +111,7 @@ extension Model {
     case .advance where lesson != nil && !isSolving: nextStop()
     case .advance where classroom.tour != nil: turnTour(by: 1)
     case .retreat where classroom.tour != nil: turnTour(by: -1)
-    // Whichever way it runs, the great key pauses.
+    // Space pauses playback, whether it is running forwards or backwards.
     case .advance: if isRunning { isRunning = false } else { runOrPause() }
     case .retreat: previousStop()
     case .compare: toggleBranchComparison()
@@ -126,7 +126,7 @@ extension Model {
           ? "STATUS messages, their answers and repeats in logs are collapsed"
           : "STATUS messages, their answers and repeats in logs are expanded")
     case .note:
-      // The moment that is meant must not go by while the sentence is typed.
+      // Pause, so that the step being annotated stays current while the note is typed.
       isRunning = false
       open("note \"")
     case .runOrPause: if !runToStop() { runOrPause() }

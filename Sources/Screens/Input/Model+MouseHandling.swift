@@ -2,11 +2,11 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// What the mouse does.
+/// Handles mouse input.
 extension Model {
   mutating func handle(_ mouse: Mouse) -> UpdateEffect {
     if mouse.action == .press { playback.skipped = 0 }
-    // The terminal may never report a release; whatever was held before counts as released.
+    // The terminal may never report a release, so a new press also ends the previous drag.
     if mouse.button == .left, mouse.action != .drag { playback.isScrubbing = false }
     guard !isPromptOpen else { return .none }
     switch (mouse.button, mouse.action) {
@@ -19,7 +19,7 @@ extension Model {
     return .none
   }
 
-  /// A press of the left button somewhere.
+  /// Handles a left click at a screen position.
   mutating func click(_ position: Position) -> UpdateEffect {
     notice = nil
     let part = parts(of: self, display.size).last { $0.region.contains(position) }
@@ -46,7 +46,7 @@ extension Model {
     return .none
   }
 
-  /// A click selects; a click on what is selected already opens its actions.
+  /// Selects the clicked item, or opens its actions menu if it was already selected.
   private mutating func selectOrOpenActions(_ select: (inout Model) -> Void) {
     let (before, shown): (SelectedItem, Tab) = (selection, tab)
     select(&self)
@@ -54,7 +54,7 @@ extension Model {
   }
 }
 
-/// The wheel of the mouse scrolls what is under the pointer.
+/// The mouse wheel scrolls the area under the pointer.
 extension Model {
   mutating func handleWheel(_ key: Key, at position: Position) {
     notice = nil

@@ -6,7 +6,7 @@ package enum NextStepHint {
   case yes, no
   case help, lastGood, nextExercise, hints
 
-  /// For whoever presses keys.
+  /// The wording for the full-screen interface, which names keys.
   var keys: String {
     switch self {
     case .request: "press n to send a new request"
@@ -29,7 +29,7 @@ package enum NextStepHint {
     }
   }
 
-  /// For whoever types lines and hears the answers.
+  /// The wording for the line-based plain mode, which names commands.
   var words: String {
     switch self {
     case .request: "type `request alice append x b` to send a request"
@@ -59,7 +59,9 @@ extension SharedState {
 }
 
 extension Model {
-  /// Where letters search a list, only capitals act.
+  /// The hint on how to reach the other branches.
+  ///
+  /// On a searchable tab, lowercase letters go to the search, so the hint names an uppercase key.
   var otherBranchesHint: String {
     tabs[tab].search != nil && !display.isPlainMode ? "press T to list both" : hint(.otherBranches)
   }

@@ -25,7 +25,7 @@ package struct TypedFilter: Hashable, Sendable {
     }
   }
 
-  /// Whether each typed word begins a word of the text.
+  /// Returns whether every typed word is a prefix of some word in `candidate`.
   func matches(_ other: String) -> Bool {
     if isEmpty { return true }
     let words: [Substring] = Self.words(other)
@@ -56,7 +56,7 @@ package struct TypedFilter: Hashable, Sendable {
   /// The typed text and a cursor, to follow a title.
   func suffix(_ glyphs: Glyphs) -> String { ": \(text.visible)\(Character(glyphs.cursor))" }
 
-  /// What stands in place of an empty list.
+  /// The message shown when no item matches the filter.
   var noMatch: String {
     "Nothing matches \"\(text.visible)\". Press Backspace to change the search."
   }
@@ -65,7 +65,9 @@ package struct TypedFilter: Hashable, Sendable {
     text.lowercased().split { !isPartOfWord($0) }
   }
 
-  /// Takes a character of lowercased text; ASCII avoids the slow lookup of Unicode properties.
+  /// Returns whether a lowercased character belongs to a word.
+  ///
+  /// The ASCII path avoids the slow lookup of Unicode properties.
   private static func isPartOfWord(_ character: Character) -> Bool {
     guard let byte = character.asciiValue else { return character.isLetter || character.isNumber }
     return switch Unicode.Scalar(byte) {
@@ -76,16 +78,17 @@ package struct TypedFilter: Hashable, Sendable {
 }
 
 extension Model {
-  /// The filter that typed letters go to; nil where letters act as keys.
+  /// The filter that receives typed letters; nil if letters act as shortcuts.
   var activeFilter: TypedFilter? { overlay == nil ? tabs[tab].search : window?.search }
 
   /// Types a key into the filter of the open window or of the tab; false if the key has another meaning there.
   mutating func typeIntoFilter(_ key: Key) -> Bool {
     guard let filter = activeFilter?.taking(key) else { return false }
-    // A letter that the user has bound to an arrow moves until a search has begun.
+    // A letter that the user has bound to Up or Down keeps moving the selection while the filter is
+    // empty.
     if activeFilter?.isEmpty == true, [.up, .down].contains(keys.standard(key)) { return false }
     if window != nil { return window?.setSearch(filter, after: key) == true }
-    // Capitals go on switching tabs.
+    // Uppercase letters still switch tabs.
     if case .character(let character) = key, character.isUppercase { return false }
     withContext { $0.tabs[$0.tab].setSearch(filter, in: $1.scene) }
     return true

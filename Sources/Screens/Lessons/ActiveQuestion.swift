@@ -6,9 +6,9 @@ internal import Simulation
 /// The user's response to a question, and the solution once it is revealed.
 package struct QuestionResponse: Hashable, Sendable {
   package internal(set) var guess: StudentAnswer?
-  /// How many hands have gone up for each choice.
+  /// The number of students who raised a hand for each choice.
   var hands: [Int] = []
-  /// What is right; nil until it is revealed.
+  /// The correct answer; nil until it is revealed.
   package internal(set) var solution: Solution?
 }
 
@@ -21,7 +21,8 @@ package struct ActiveQuestion: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// The scenario's line at which a stop waits; nil at the end of the scenario.
+  /// Returns the index of the scenario line at which a stop pauses the lesson; nil for the stop at
+  /// the end of the scenario.
   func line(of stop: Int) -> Int? { stops.indices.contains(stop) ? stops[stop] : nil }
 
   /// The question that a stop asks, or whose answer it reveals.
@@ -32,14 +33,14 @@ extension Lesson {
   func activeQuestion(at stop: Int) -> ActiveQuestion? {
     guard let asked = asked(at: stop) else { return nil }
     var answered = answers[asked.ask] ?? QuestionResponse()
-    // One who has turned back does not see again what is right.
+    // Hide the solution again if the user has gone back to the stop that asks the question.
     if line(of: stop) == asked.ask { answered.solution = nil }
     return ActiveQuestion(question: asked.question, answered: answered)
   }
 }
 
 extension Model {
-  /// Takes an answer, and goes on to reveal what is right.
+  /// Records the user's answer and reveals the solution.
   mutating func answer(_ guess: StudentAnswer) {
     if classroom.quizSession != nil {
       classroom.quizSession?.take(guess)
@@ -57,7 +58,7 @@ extension Model {
     nextStop()
   }
 
-  /// Takes a key that picks a choice or starts a typed answer; false if it has its usual meaning.
+  /// Handles a key that picks a choice or starts a typed answer; returns false for any other key.
   mutating func beginAnswer(with key: Key) -> Bool {
     guard case .character(let character) = key, let activeQuestion, !activeQuestion.isRevealed,
       keys.action(for: key, on: tab) != .quit
@@ -103,9 +104,10 @@ extension Model {
   }
 }
 
-/// A question as the lesson shows it.
+/// Draws a lesson's question.
 extension LessonDrawing {
-  /// What stands below the question: the choices or what is to be typed; then what is right, and why.
+  /// Returns the lines below a question: the choices or an input prompt, or, once revealed, the
+  /// solution and its reasons.
   func lines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let answered = activeQuestion.answered
     guard let solution = answered.solution else {
@@ -140,7 +142,8 @@ extension LessonDrawing {
     return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
   }
 
-  /// The choices in one row where they have room, else a row each; with hands, a bar each.
+  /// Lays out the choices in one row if they fit, otherwise one per row; a show of hands becomes a
+  /// bar chart.
   private func choices(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let (question, answered) = (activeQuestion.question, activeQuestion.answered)
     let spans = question.choices.enumerated().map { place, choice in

@@ -5,15 +5,15 @@ internal import Scenarios
 /// The text of a lesson or of the tour at the present stop.
 struct Narration {
   let text: String
-  /// `3/12`.
+  /// The progress counter shown before the text, such as `3/12`.
   let place: String
-  /// All that is said on the way, for the room that it wants.
+  /// The texts of all stops, used to choose a height that fits the longest.
   let all: [String]
-  /// What stands below it: choices, answers, goals; broken to a width.
+  /// Returns the lines below the text (choices, answers or goals), wrapped to the given width.
   var more: (Int) -> [[Span]] = { _ in [] }
 }
 
-/// The rows of a lesson, a question, a task or the tour.
+/// Draws the text panel of a lesson, a question, a task or the tour.
 struct LessonDrawing: Drawing {
   let scene: Scene
 
@@ -43,20 +43,21 @@ struct LessonDrawing: Drawing {
     }
   }
 
-  /// What is said at a stop; where an answer is told without a word, the question.
+  /// Returns the narration of a stop, or the text of the current question if the stop has no
+  /// narration.
   private func told(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reached[stop].narration
     let told = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
     return told.onOneLine + (glyphs.isASCII ? pointersTold : "")
   }
 
-  /// What the present stop asks or hands over.
+  /// Returns the lines for the current stop's question or assignment.
   func linesOfStop(width: Int) -> [[Span]] {
     if let activeQuestion = scene.activeQuestion { return lines(activeQuestion, width: width) }
     return scene.lesson?.attempt.map { lines($0.attempt, width: width) } ?? []
   }
 
-  /// How many rows of what the lesson says have no room.
+  /// The number of rows of lesson text that do not fit in the lesson panel.
   var cutRows: Int {
     guard let narration else { return 0 }
     let region = BodyLayout(scene).lesson
@@ -84,15 +85,16 @@ struct LessonDrawing: Drawing {
     }
   }
 
-  /// A title with the full stop that it lacks.
+  /// Appends a full stop to a title unless it already ends in punctuation.
   private static func sentence(_ title: String) -> String {
     title.last?.isPunctuation == true ? title : title + "."
   }
 
-  /// How many rows the lesson wants: so many at most for what it says, and so many with what it asks.
+  /// Returns the height of the lesson panel: at most `narrationLimit` rows for narration alone, and
+  /// `totalLimit` with a question or assignment.
   func lessonRows(_ width: Int, atMost limit: Int, inAll most: Int) -> Int {
     guard let narration else { return 0 }
-    // The same all the way through, so that nothing jumps.
+    // Size the panel for the longest narration, so that the layout does not jump between stops.
     let lines = narration.all.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
     let usual = min(max(lines.max() ?? 0, 2), limit)
     let room = max(width - 3 - narration.place.columns - 1, 1)
@@ -101,7 +103,7 @@ struct LessonDrawing: Drawing {
     return min(max([Span(narration.text)].wrapped(width: room).count + more.count, usual), most)
   }
 
-  /// The same in words, where no mark can be seen.
+  /// A phrase that names the items the lesson points at, for displays that cannot show highlights.
   var pointersTold: String {
     let pointers = scene.pointers
     return pointers.isEmpty

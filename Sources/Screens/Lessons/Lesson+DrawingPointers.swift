@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Marks what a lesson points at.
+/// Highlights the screen items that a lesson points at.
 struct PointerDrawing: Drawing {
   let scene: Scene
   let tab: any TabDefinition
@@ -36,7 +36,7 @@ struct PointerDrawing: Drawing {
     }
   }
 
-  /// Marks how far a number has come, in the pane of a replica.
+  /// Highlights the row for sequence number `n` in a replica's pane.
   private func markSequence(_ buffer: inout CellBuffer, _ part: ScreenPart, _ n: SequenceNumber) {
     let row = (part.region.y..<part.region.endY).first { y in
       let target = part.target(at: Position(x: part.region.endX - 3, y: y))
@@ -49,7 +49,7 @@ struct PointerDrawing: Drawing {
     }
   }
 
-  /// Marks every cell on which a click would choose what is meant.
+  /// Highlights every cell whose click target satisfies the predicate.
   private func mark(
     _ buffer: inout CellBuffer, _ part: ScreenPart, rows: Range<Int>,
     _ isMeant: (ClickTarget) -> Bool
@@ -62,7 +62,8 @@ struct PointerDrawing: Drawing {
     }
   }
 
-  /// Marks a name where it first stands on the page; that of a replica in its own pane, where it has one.
+  /// Highlights the first occurrence of a name on the tab; a replica's name is looked for in the
+  /// replica's own pane, if it has one.
   private func markName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
     let pages = parts.filter { !Self.frame.contains($0.name) }
     let own = pages.filter { $0.name == name }
@@ -75,12 +76,12 @@ struct PointerDrawing: Drawing {
     }
   }
 
-  /// What stands around every page, and tells of everything.
+  /// The names of the screen parts that surround every tab, in which nothing is highlighted.
   private static let frame = [
     "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]
 
-  /// Where a row has a name as a word of its own.
+  /// Returns the column at which `name` first occurs as a whole word in the row.
   private func place(of name: String, in row: [Unicode.Scalar], _ region: Region) -> Int? {
     let wanted = Array(name.unicodeScalars)
     func isOfWord(_ x: Int) -> Bool {

@@ -1,9 +1,10 @@
 internal import Cells
 internal import Language
 
-/// A lesson that is led through before anybody sees it.
+/// Checks a lesson by playing it without a terminal.
 extension Model {
-  /// Goes from stop to stop by the great key, and tells where that does not work, and what cannot be read.
+  /// Presses Space through the whole lesson, and returns a problem for a stop that is unreachable
+  /// or whose text is cut off.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var troubles: [(line: Int, text: String)] = []
     let total = lesson?.total ?? 0

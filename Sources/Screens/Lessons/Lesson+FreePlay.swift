@@ -5,7 +5,7 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// What a lesson has handed over, and how far one has come with it.
+/// Tracks the user's progress on the assignments of a lesson.
 extension Model {
   /// Updates the solution and the assessed attempt at the current stop; called after every input.
   mutating func refreshLesson() {
@@ -17,7 +17,8 @@ extension Model {
     settleAttempt(lesson, stop)
   }
 
-  /// What is right is found out where the lesson tells it, wherever one is by now.
+  /// Computes a question's solution from the state at the stop that reveals it, even if the user
+  /// has since moved to another step.
   private mutating func settleSolution(_ lesson: Lesson, _ stop: Int) {
     guard let line = lesson.line(of: stop), let asked = lesson.scenario.question(revealedAt: line),
       lesson.answers[asked.ask]?.solution == nil
@@ -47,7 +48,7 @@ extension Model {
       attempt = Attempt(assignment, from: beginning)
       self.lesson?.hints = 0
     }
-    // Nothing else holds what it has found out, so that nothing is copied.
+    // Drop the stored attempt first, so that updating the local one does not trigger copy-on-write.
     self.lesson?.attempt = nil
     let wasSolved = attempt.isSolved
     attempt.follow(history)
@@ -58,7 +59,7 @@ extension Model {
     }
   }
 
-  /// Gives the next hint for what is to be done here; the last one is given again and again.
+  /// Shows the next hint for the current assignment, repeating the last hint once all are used.
   mutating func giveHint() {
     guard let attempt = lesson?.attempt?.attempt, !attempt.assignment.hints.isEmpty else {
       return showRefusal("there is no hint here")
@@ -71,7 +72,8 @@ extension Model {
 }
 
 extension LessonDrawing {
-  /// Below what is handed over: what has come true, the goals, and what stands in the way.
+  /// Returns the lines below an assignment: the most recently triggered remark, the goals, and the
+  /// status of the attempt.
   func lines(_ attempt: Attempt, width: Int) -> [[Span]] {
     let assignment = attempt.assignment
     var spans: [Span] = []
@@ -99,10 +101,12 @@ extension LessonDrawing {
     return spans.wrapped(width: width)
   }
 
-  /// How it goes on with what is handed over, for whoever hears it after a command; empty where nothing is to be said.
+  /// The status of the current assignment, which plain mode prints after a command; empty if there
+  /// is nothing to report.
   var outlookOfStop: String { scene.lesson?.attempt.map { outlook($0.attempt).text } ?? "" }
 
-  /// How it goes on from here: solved, against the rules, or stuck.
+  /// Describes an attempt that is solved, has broken the assignment's rules, or is stuck; otherwise
+  /// returns no spans.
   private func outlook(_ attempt: Attempt) -> [Span] {
     if attempt.isSolved {
       let next = scene.lesson?.isOver == false ? "; \(scene.hint(.nextStop))" : ""
@@ -117,7 +121,7 @@ extension LessonDrawing {
     return obstacle(to: missed.map(\.condition)).map { [Span(hinted($0), .fault)] } ?? []
   }
 
-  /// Why what is still to come does not come by itself, and the way back where it was missed.
+  /// Explains why running on will not satisfy the goal conditions; nil if no obstacle is found.
   private func obstacle(to conditions: [Condition]) -> String? {
     for condition in conditions {
       if let reason = formatter.whyPassed(condition, in: world) {
@@ -130,7 +134,7 @@ extension LessonDrawing {
     if world.next == nil { return "nothing more will happen until you act\(reason)" }
     let down = world.members.replicas.filter(world.isCrashed)
     let (up, quorum) = (world.cluster.replicaCount - down.count, settings.needs.quorum)
-    // What they sent before may still be enough.
+    // Messages still in flight from the crashed replicas may complete a quorum.
     guard up < quorum,
       !world.inFlight.contains(where: { down.map(Principal.replica).contains($0.from) })
     else { return nil }
@@ -139,7 +143,7 @@ extension LessonDrawing {
       + scene.hint(.lastGood)
   }
 
-  /// A sentence that may name keys, as the user has them.
+  /// Rewrites the key names in `text` to match the user's key bindings.
   private func hinted(_ text: String) -> String {
     display.isPlainMode ? text : scene.ascii(scene.keys.translated(text))
   }

@@ -3,27 +3,29 @@ internal import PBFT
 internal import Scenarios
 package import Simulation
 
-/// A scenario that is played from stop to stop, with the progress made in it.
+/// A scenario that is played with pauses, called stops, together with the user's progress through
+/// it.
 package struct Lesson: Sendable {
   package let scenario: Scenario
-  /// Where a stop was reached, and what was said on the way to it.
+  /// A point at which the lesson has paused: its position in the history and its narration.
   struct Stop: Hashable, Sendable {
     let step: Int
-    /// Its branch, as long as nobody forgets it.
+    /// The index of the history branch that holds the stop; nil if that branch was deleted.
     var branch: Int?
-    /// Where its branch ended then; nil where nobody knows any more.
+    /// The last step of the branch at the time the stop was reached; nil if unknown.
     var end: Int?
     let narration: String
   }
 
   /// The stops reached so far.
   var reached: [Stop] = []
-  /// The stop that was gone to last.
+  /// The index of the most recently visited stop.
   var visited: Int?
-  /// The next line.
+  /// The index of the next scenario line to run.
   var position = 0
 
-  /// A lesson whose first stops have been reached already, at these moments; without them, a new one.
+  /// Creates a lesson whose first stops were already reached at the given moments; with no moments,
+  /// the lesson starts afresh.
   package init(_ scenario: Scenario, reached: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
@@ -38,19 +40,21 @@ package struct Lesson: Sendable {
     skipParts()
   }
 
-  /// What belongs to the stop before it leads nowhere: behind the last one the lesson is over.
+  /// Skips the lines that only add detail to the previous stop, so that the lesson counts as over
+  /// after its last stop.
   private mutating func skipParts() {
     while position > 0, position < scenario.lines.count, scenario.lines[position].statement.isPart {
       position += 1
     }
   }
 
-  /// The moments of the stops reached so far, for the session file; a stop on a forgotten branch ends them.
+  /// The moments of the stops reached so far, for the session file; the list ends before the first
+  /// stop whose branch was deleted.
   package var reachedMoments: [Moment] {
     stopMoments.prefix { $0 != nil }.compactMap { $0 }
   }
 
-  /// A stop has been reached for the first time; its lines end before this one.
+  /// Records a newly reached stop; `position` is the index of the scenario line that follows it.
   mutating func reach(_ stop: Stop, before position: Int) {
     reached.append(stop)
     visited = reached.count - 1
@@ -58,7 +62,8 @@ package struct Lesson: Sendable {
     skipParts()
   }
 
-  /// Branches have been forgotten: those that are left have other numbers.
+  /// Updates the stops' branch indices after branches were deleted, given the branch names by their
+  /// old index.
   mutating func renumber(_ names: [String], as history: History) {
     for index in reached.indices {
       reached[index].branch = reached[index].branch.flatMap {
@@ -67,23 +72,23 @@ package struct Lesson: Sendable {
     }
   }
 
-  /// How many stops there are; the end of the page is one.
+  /// The number of stops, counting the end of the scenario.
   package var total: Int { scenario.stopCount }
 
-  /// The places in the script of the lines that say stop.
+  /// The indices of the scenario lines at which the lesson pauses.
   let stops: [Int]
-  /// What has been answered, by the place of the line that asks.
+  /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
-  /// How far one has come with what the present stop has handed over.
+  /// The user's progress on the current stop's assignment.
   var attempt: (stop: Int, attempt: Attempt)?
-  /// The stop that one is on the way to, beyond the next one.
+  /// The index of the stop that the user is jumping to, while the stops before it are played.
   var wanted: Int?
-  /// The key that begins it was the last one pressed.
+  /// Whether the restart key was just pressed, so that a second press restarts the lesson.
   var asksToBegin = false
-  /// How many hints have been given there.
+  /// The number of hints shown for the current assignment.
   var hints = 0
 
-  /// What is said at each stop.
+  /// The narration text of each stop.
   let narrations: [String]
 
   private static func narrations(_ scenario: Scenario) -> [String] {
@@ -103,7 +108,7 @@ package struct Lesson: Sendable {
     return narrations.map { $0.hasSuffix(" ") ? String($0.dropLast()) : $0 }
   }
 
-  /// The breakpoints that the lines before a position set.
+  /// Returns the breakpoints that are active after the first `position` scenario lines have run.
   func breakpoints(upTo position: Int) -> [Condition] {
     scenario.lines.prefix(position).reduce(into: []) { breakpoints, line in
       switch line.statement {
@@ -117,12 +122,11 @@ package struct Lesson: Sendable {
 
   var isOver: Bool { position >= scenario.lines.count }
 
-  /// The place of the last stop that was reached on the way to the present moment, counted from zero; nil before the
-  /// first.
+  /// Returns the index of the latest stop at or before the current step; nil before the first stop.
   ///
-  /// On a branch that parted before a stop nobody has passed it.
+  /// A stop does not count if the current branch forked before it.
   package func lastPassed(in history: History) -> Int? {
-    // Where several stops share a moment, the one that was gone to.
+    // If several stops share the current step, prefer the one visited last.
     if let visited, reached.indices.contains(visited), reached[visited].step == history.step,
       isPassed(reached[visited], in: history)
     {
@@ -138,7 +142,7 @@ package struct Lesson: Sendable {
 }
 
 extension Lesson.Stop {
-  /// Whether the present line leads through it.
+  /// Returns whether the history's current branch passes through this stop.
   func isOnLine(of history: History) -> Bool {
     guard let branch, history.branches.indices.contains(branch), step <= history.end else {
       return false
@@ -148,7 +152,7 @@ extension Lesson.Stop {
 }
 
 extension Model {
-  /// To the next stop: one that was reached before, or on through the page.
+  /// Moves to the next stop, playing more of the scenario if that stop has not been reached yet.
   mutating func nextStop() {
     isRunning = false
     classroom.quizSession = nil
@@ -168,7 +172,8 @@ extension Model {
     }
   }
 
-  /// To where the lesson goes on, whatever the user has done since: to its last stop, or to its start.
+  /// Returns to the last stop reached, or to the start of the lesson, wherever the user has moved
+  /// since.
   mutating func returnToLesson() {
     if let last = lesson?.reached.indices.last {
       visit(last)
@@ -177,7 +182,7 @@ extension Model {
     }
   }
 
-  /// To any stop; on the way to one that was never reached the page is played.
+  /// Moves to the given stop, playing the scenario up to it if it has not been reached yet.
   mutating func goTo(stop: Int) {
     isRunning = false
     guard let lesson else { return }
@@ -187,7 +192,7 @@ extension Model {
     playToStop()
   }
 
-  /// Back to the stop before.
+  /// Moves back to the previous stop, or to the start if there is none.
   mutating func previousStop() {
     isRunning = false
     classroom.quizSession = nil
@@ -205,7 +210,8 @@ extension Model {
     }
   }
 
-  /// Where the user has gone on from a stop by hand, the lesson continues on a branch beside it.
+  /// Shows a notice when the lesson continues on a new branch because the user added steps after
+  /// the previous stop.
   mutating func reportLessonBranch() {
     guard notice == nil, let stop = lesson?.reached.dropLast().last, let branch = stop.branch,
       let end = stop.end, history.branch != branch, history.branches.indices.contains(branch),
@@ -236,11 +242,12 @@ extension Model {
   }
 }
 
-/// A lesson that runs by itself from stop to stop.
+/// Plays a lesson continuously between its stops.
 extension Model {
-  /// Runs along the way to the lesson's next stop, and pauses there; false where time runs as it always does.
+  /// Starts playback that pauses at the lesson's next stop; returns false if ordinary playback
+  /// should be used instead.
   ///
-  /// That is so without a lesson, after its end, and while the user plays freely.
+  /// Ordinary playback applies without a lesson, after its end, and during free play.
   mutating func runToStop() -> Bool {
     guard playback.direction == nil, let lesson else { return false }
     // The user controls the cluster until the assignment is solved; only the next-stop key skips it.
@@ -265,12 +272,12 @@ extension Model {
     return true
   }
 
-  /// Whether a run has just come to a stop of the lesson.
+  /// Whether the current step is one of the lesson's stops.
   var isAtStop: Bool {
     lesson?.reached.contains { $0.step == history.step && $0.isOnLine(of: history) } == true
   }
 
-  /// Begins the lesson; one that has begun already is begun again only when that is asked for twice.
+  /// Starts the lesson; restarting a lesson in progress takes a second key press as confirmation.
   mutating func beginLesson() {
     guard let lesson, let passed = lesson.lastPassed(in: history) else { return nextStop() }
     guard lesson.asksToBegin else {
@@ -286,7 +293,8 @@ extension Model {
 
 /// The tab that a lesson shows, and what it highlights.
 extension Model {
-  /// Turns to what the lesson shows at the present stop; from there on the user does.
+  /// Applies the tab, selection and size that the lesson sets for the current stop; the user may
+  /// change them afterwards.
   mutating func showLessonTab() {
     guard let lesson, let stop = lesson.lastPassed(in: history) else { return }
     let stage = lesson.scenario.display(
@@ -294,7 +302,7 @@ extension Model {
     if let replica = stage.replica { cursor.select(replica) }
     if let isBig = stage.isBig { display.isLarge = isBig }
     if let tabSelection = stage.tabSelection { show(tabSelection) }
-    // A rule that is pointed at is scrolled to.
+    // Scroll to any rule that the lesson points at.
     for case .rule(let rule) in stage.pointers { show(rule) }
   }
 

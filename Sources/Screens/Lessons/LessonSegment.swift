@@ -9,26 +9,27 @@ internal import Simulation
 /// would come too early. So the scenario is played to its stop, and the user is then taken to the
 /// step where the breakpoint became true.
 struct LessonSegment: Sendable {
-  /// Where it began; and the lasting number of the branch that one was on.
+  /// The point in the history at which the segment began.
   fileprivate let start: Moment
+  /// The stable ID of the branch that was current when the segment began.
   fileprivate let branch: Int?
-  /// The breakpoints that no line of the page had set.
+  /// The breakpoints set by the user rather than by the scenario.
   fileprivate let own: [Condition]
-  /// All there were.
+  /// All breakpoints that were set when the segment began.
   fileprivate let breakpoints: [Condition]
-  /// The user has done something since the last stop: that stays on a branch of its own.
+  /// Whether the user added steps after the last stop; those steps stay on a separate branch.
   fileprivate let isBesideUser: Bool
-  /// One is led along it, event by event.
+  /// Whether the segment is played back event by event, instead of jumping to the stop.
   fileprivate var isRun = false
-  /// The next line.
+  /// The index of the next scenario line to run.
   fileprivate var position: Int
   fileprivate var said: [String] = []
-  /// The first thing that went wrong.
+  /// The first error or failed expectation in the segment.
   fileprivate var trouble: String?
 }
 
 extension Model {
-  /// Sets out for the next stop.
+  /// Starts playing the scenario up to the lesson's next stop.
   mutating func playToStop(running isRun: Bool = false) {
     guard let lesson else { return }
     let breakpoints = lesson.breakpoints(upTo: lesson.position)
@@ -42,7 +43,8 @@ extension Model {
     beginWork()
   }
 
-  /// Plays lines until one may take long, or says stop.
+  /// Runs scenario lines until it reaches a stop or a command, which is queued because it may take
+  /// long.
   mutating func playOn(_ way: LessonSegment) {
     guard let lesson else { return }
     var way = way
@@ -61,7 +63,7 @@ extension Model {
         guard line.isStop else { continue }
         if let caption = line.caption { way.said.append(caption) }
         return arrive(way)
-      // On the screen the page is played as it stands, not its control.
+      // `control` lines describe a separate control run, which a lesson does not play.
       case .control: continue
       case .expect(let condition):
         if !world.meets(expectation: condition) { note("expected \(condition.text)", on: &way) }
@@ -78,7 +80,7 @@ extension Model {
     arrive(way)
   }
 
-  /// The end of the way reports the first thing that went wrong on it.
+  /// Records a problem to show when the segment ends, unless an earlier one was recorded.
   mutating func note(_ text: String, on way: inout LessonSegment) {
     guard way.trouble == nil, let lesson else { return }
     way.trouble = "line \(lesson.scenario.lines[way.position - 1].number): \(text)"
@@ -94,7 +96,8 @@ extension Model {
       ? last.end ?? last.step : history.end
   }
 
-  /// Why what the page waited for has not come true, and how to get back to where all was well.
+  /// Explains why the current `run until` line's condition was not reached and how to go back;
+  /// empty for other lines.
   func whyMissed(_ way: LessonSegment) -> String {
     guard let lesson,
       case .command(.runUntil(let condition, _)) = lesson.scenario.lines[way.position - 1].statement
@@ -105,13 +108,14 @@ extension Model {
     return (reason.isEmpty ? "" : " (\(reason))") + "; \(hint(.lastGood)) to the previous stop"
   }
 
-  /// The breakpoints that the page does not know of.
+  /// Returns the user's breakpoints, except those that the scenario has also set by now.
   private func own(on way: LessonSegment) -> [Condition] {
     let known = lesson?.breakpoints(upTo: way.position) ?? []
     return way.own.filter { !known.contains($0) }
   }
 
-  /// The stop is reached.
+  /// Records the stop that ends the segment, and shows it or rewinds to replay the steps leading to
+  /// it.
   private mutating func arrive(_ way: LessonSegment) {
     if let trouble = way.trouble { showRefusal(trouble) }
     let end = endOfLesson
@@ -120,7 +124,7 @@ extension Model {
         step: history.step, branch: history.branch, end: end,
         narration: way.said.joined(separator: " ")), before: way.position)
     showLessonTab()
-    // The page may have taken them away with its own.
+    // Restore the user's breakpoints, which the scenario may have cleared along with its own.
     for condition in way.own { _ = try? history.perform(.breakAt(condition)) }
     if let wanted = lesson?.wanted {
       if let lesson, lesson.reached.count <= wanted, !lesson.isOver, notice == nil {
@@ -136,7 +140,8 @@ extension Model {
       }
       return
     }
-    // The report belongs to the place where it went wrong.
+    // Rewind to look for a user breakpoint, unless a problem is shown: that message refers to the
+    // current step.
     guard !way.own.isEmpty, notice == nil, stop > way.start.step,
       moment(way.start.step) == way.start
     else { return reportLessonBranch() }
@@ -146,7 +151,8 @@ extension Model {
     pending.work = PendingWork(.ownBreakpoint, along, in: history)
   }
 
-  /// Gives it up: one is where it began, with the breakpoints of then; what is known stays known.
+  /// Cancels the segment and restores its starting step and breakpoints; steps already simulated
+  /// stay in the history.
   mutating func leave(_ way: LessonSegment) {
     lesson?.wanted = nil
     _ = try? history.perform(.breakOff(nil))

@@ -2,7 +2,7 @@ internal import Scenarios
 internal import Simulation
 internal import Teaching
 
-/// A series of questions about the moments that the user visits, with the score.
+/// A series of generated questions about the steps that the user visits, with the score.
 struct QuizSession: Sendable {
   private var quiz: Quiz
   private var item: QuizItem
@@ -10,14 +10,14 @@ struct QuizSession: Sendable {
   private(set) var right = 0
   private(set) var asked = 0
 
-  /// Begins with a question about a world; nil where there is none.
+  /// Starts a session with a question about the simulation's state; fails if no question applies.
   init?(seed: UInt64, about world: World) {
     var quiz = Quiz(seed: seed)
     guard let item = quiz.next(about: world) else { return nil }
     (self.quiz, self.item) = (quiz, item)
   }
 
-  /// The next question; false where there is none.
+  /// Moves to the next question; returns false if there is none.
   mutating func goOn(about world: World) -> Bool {
     guard let next = quiz.next(about: world) else { return false }
     (item, guess) = (next, nil)
@@ -39,14 +39,15 @@ struct QuizSession: Sendable {
 }
 
 extension Model {
-  /// The line for an answer, where a question is asked; else a question about this moment.
+  /// Opens the answer prompt if a question is unanswered; otherwise asks a quiz question about the
+  /// current step.
   mutating func askOrAnswer() {
     if let activeQuestion, !activeQuestion.isRevealed {
       if !display.isPlainMode { open("answer ") }
       return
     }
     if let obstacle = Quiz.obstacle(in: world) { return showRefusal(obstacle) }
-    // The same moment asks the same questions.
+    // Seed with the step number, so that a given step always produces the same questions.
     var next = classroom.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
     let isFound = classroom.quizSession == nil ? next != nil : next?.goOn(about: world) == true
     classroom.quizSession = next

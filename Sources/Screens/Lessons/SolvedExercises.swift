@@ -3,7 +3,7 @@ internal import Scenarios
 
 /// The exercises that the user has solved, each with the fewest commands used.
 package struct SolvedExercises: Hashable, Sendable {
-  /// By the name of the exercise.
+  /// The fewest commands used to solve each exercise, keyed by exercise name.
   package private(set) var fewest: [String: Int] = [:]
 
   package init(_ fewest: [String: Int] = [:]) { self.fewest = fewest }
@@ -16,12 +16,12 @@ package struct SolvedExercises: Hashable, Sendable {
 }
 
 extension Model {
-  /// The task on the screen is solved, and nothing more is to be done here.
+  /// Whether the task on the screen is solved.
   var hasSolvedTask: Bool {
     lesson?.attempt.map { $0.attempt.assignment.isTask && $0.attempt.isSolved } == true
   }
 
-  /// An exercise is open, at any step, that the user has not solved now or earlier.
+  /// Whether an exercise is open that the user has never solved, regardless of the current step.
   var isExerciseUnsolved: Bool {
     lesson?.scenario.exercise != nil && !hasSolvedTask
       && openExercise.flatMap { library.solved.fewest[$0.name] } == nil
@@ -36,7 +36,7 @@ extension Model {
     return exercises.first { $0.exercise == identity }
   }
 
-  /// The exercise that is chosen in the list.
+  /// The exercise selected on the Start tab.
   private var chosenExercise: DemoFile? {
     guard case .demo(let place) = tabs[StartTab.self].selectedRow(in: Scene(self)),
       library.demos[place].kind == .exercise
@@ -44,14 +44,14 @@ extension Model {
     return library.demos[place]
   }
 
-  /// The first exercise after the open one that has not been solved, or else the first of all.
+  /// The first unsolved exercise after the open one, wrapping around to the start of the list.
   var nextExercise: DemoFile? {
     let open = exercises.filter { library.solved.fewest[$0.name] == nil }
     let here = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
     return open.first { (library.demos.firstIndex(of: $0) ?? 0) > here } ?? open.first
   }
 
-  /// A task has just been solved: it is noted, and praised with the shortest known way.
+  /// Records a solved task, and shows its command count next to the shortest known solution.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isTask else { return }
     if let openExercise {
@@ -62,7 +62,8 @@ extension Model {
         + overallProgress)
   }
 
-  /// How many of the listed exercises are solved; empty until the list has been read.
+  /// The notice suffix that reports how many exercises are solved; empty until the exercise list is
+  /// loaded.
   private var overallProgress: String {
     if exercises.isEmpty { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }
@@ -77,7 +78,7 @@ extension Model {
       : "shortest known solution: \(way.joined(separator: ", "))"
   }
 
-  /// Tells the solution of what is on the screen, but only to those who have found one.
+  /// Shows the reference solution, but only once the user has solved the task.
   mutating func showSolution() {
     guard let attempt = lesson?.attempt?.attempt, !attempt.assignment.solution.isEmpty else {
       return showRefusal("there is nothing to solve here")
@@ -95,7 +96,7 @@ extension Model {
       return .none
     }
     library.solved.forget(exercise.name)
-    // In the list it stays closed.
+    // An exercise reset from the Start tab's list is not opened.
     if tab == .start {
       notice = Notice("\(exercise.name) is now marked as unsolved")
       return .none
@@ -103,7 +104,7 @@ extension Model {
     return .open(exercise.path)
   }
 
-  /// To the list of exercises, at the first that is not solved.
+  /// Opens the Start tab and selects the next unsolved exercise.
   mutating func showExercises() {
     cursor.tab = .start
     guard let exercise = nextExercise ?? exercises.first else {

@@ -2,13 +2,16 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The tour for new users: each step names a key, and is passed once its effect is there, by whatever way.
+/// The guided tour for new users.
+///
+/// Each step suggests keys to press, and is complete once their effect is seen, however the user
+/// brought it about.
 package struct Tour: Hashable, Sendable {
-  /// The step that is shown, from 0.
+  /// The zero-based index of the tour step being shown.
   package internal(set) var step = 0
-  /// How things were when it was first shown.
+  /// The counters at the time this tour step was first shown.
   var start = Counters()
-  /// Its effect was there already when the user turned back to it, so the user passes it by hand.
+  /// Whether the user went back to an already completed step, which must not advance automatically.
   var isPassed = false
 
   /// The step and request counts by which the tour detects that the user has done what it asked.
@@ -18,7 +21,7 @@ package struct Tour: Hashable, Sendable {
     var requests = 0
   }
 
-  /// What is said at each step.
+  /// The instruction shown at each tour step.
   static let texts = [
     "Press → (the right arrow) to run the next event. The bold line describes it. Press ← to go back.",
     "Capital letters switch tabs. Press N for the Network tab, then → to watch the messages travel.",
@@ -48,7 +51,8 @@ extension Model {
     notice = Notice("you left the tour; press F2 to restart it, ? for help, S for the demos")
   }
 
-  /// To the next step of the tour without doing what this one asks for, or back.
+  /// Moves the tour forwards or backwards by `distance` steps, whether or not the current step is
+  /// complete.
   mutating func turnTour(by distance: Int) {
     guard let step = classroom.tour?.step else { return }
     guard step + distance >= 0 else {
@@ -88,9 +92,9 @@ extension Model {
     }
   }
 
-  /// After every input: whether what the step asks for is there.
+  /// Advances the tour if the current step is complete; called after every input.
   mutating func refreshTour() {
-    // What was refused has to be read first; space goes on without it.
+    // Do not advance while an error is shown, so that the user can read it; Space still advances.
     guard classroom.tour != nil, notice?.isRefusal != true, !isWorking else { return }
     guard isTourStepDone else {
       classroom.tour?.isPassed = false

@@ -1,46 +1,51 @@
 internal import PBFT
 internal import Simulation
 
-/// The way from one event that matters to the next, spread over real time.
+/// The animation, during playback, of the simulated time from one significant event to the next.
 struct Motion: Hashable, Sendable {
-  /// Thirty frames a second.
+  /// The duration of one frame, at 30 frames per second.
   static let frame: Duration = .milliseconds(33)
 
   let firstStep: Int
   let start: Instant
-  /// When each event happens; all but the last are housekeeping.
+  /// The simulated time of each event covered; all but the last are routine events, such as STATUS
+  /// messages.
   let times: [Instant]
-  /// A message arrives at the end; otherwise the cluster is idle until a timer fires.
+  /// Whether the last event delivers a message; otherwise the cluster is idle until a timer fires.
   let endsWithDelivery: Bool
-  /// The step that the run has reached; at any other one this motion is out of date.
+  /// The step that playback has reached; the animation is stale if the history is at any other
+  /// step.
   var reached: Moment
-  /// From 0 to 1.
+  /// The completed fraction of the animation, from 0 to 1.
   var progress: Double = 0
 
   var end: Instant { times.last ?? start }
 
   var instant: Instant { start.moved(to: end, by: progress) }
 
-  /// How much real time it takes, in microseconds.
+  /// Returns the animation's length in microseconds of real time.
   ///
-  /// Messages fly in slow motion, 20 ms for each interval of the speed. Every event stays for at least one interval,
-  /// and a long wait is compressed: an idle one most, so that a slow message still looks slow.
+  /// Each `speed.interval` shows 20 ms of simulated time, and the animation lasts at least one
+  /// interval. Long waits are capped, idle ones more tightly, so that a slow message still looks
+  /// slow.
   func length(at speed: Speed) -> Double {
     let intervals: Double = Double(end.microseconds - start.microseconds) / 20_000
     return min(max(intervals, 1), endsWithDelivery ? 10 : 4) * Double(speed.interval.microseconds)
   }
 }
 
-/// After a step by hand, messages move to their new places; the replicas are already in their new state.
+/// The short animation that moves messages to their new positions after a manual step.
+///
+/// The replicas show their new state at once.
 struct StepAnimation: Hashable, Sendable {
   static let frames: Int = 6
 
   let start: Instant
-  /// What was in flight before the step.
+  /// The messages that were in flight before the step.
   let inFlight: [Envelope]
   var frame: Int = 1
 
-  /// Starts from what is on the screen.
+  /// Creates an animation that starts at the simulated time currently on the screen.
   init(from model: Model) {
     (start, inFlight) = (model.shownInstant ?? model.world.now, model.world.inFlight)
   }
@@ -53,7 +58,7 @@ extension Instant {
 }
 
 extension Model {
-  /// The real time until the next tick of a run.
+  /// The real time until the next playback tick.
   var motionInterval: Duration {
     guard let motion = playback.motion else { return preferences.speed.interval }
     let rest: Duration = Duration(
@@ -62,7 +67,8 @@ extension Model {
     return isAnimated ? min(rest, Motion.frame) : rest
   }
 
-  /// Moves on by one tick, and returns how many events are due.
+  /// Advances the playback animation by one tick, and returns the number of events that are now
+  /// due.
   mutating func takeFrame() -> Int {
     guard var next = playback.motion else { return preferences.speed.stepsPerTick }
     next.progress += Double(motionInterval.microseconds) / next.length(at: preferences.speed)
@@ -72,7 +78,7 @@ extension Model {
     return next.firstStep + due - history.step
   }
 
-  /// After every input: drops a motion that is out of date, and plans the next one of a run.
+  /// Discards a stale playback animation and plans the next one; called after every input.
   mutating func refreshMotion() {
     if playback.motion?.reached != moment(history.step) || playback.direction == .backwards
       || preferences.speed.stepsPerTick > 1
@@ -106,7 +112,8 @@ extension Model {
 }
 
 extension SharedState {
-  /// The instant between two events that is on the screen; nil if that is the instant of the last event.
+  /// The simulated time that an animation is showing between two events; nil if the screen shows
+  /// the last event.
   var shownInstant: Instant? {
     if let stepAnimation = playback.stepAnimation {
       return stepAnimation.start.moved(

@@ -1,21 +1,24 @@
 internal import Cells
 internal import Simulation
 
-/// The world of one step before, from which one sees what the last step has changed.
+/// Tracks the simulation state one step earlier, so that the screen can show what the last step
+/// changed.
 extension Model {
-  /// A step of the present line, on the branch on which it was first reached.
+  /// Identifies a step of the current branch by the branch on which it was first recorded.
   func moment(_ step: Int) -> Moment { Moment(branch: history.owner(of: step), step: step) }
 
-  /// Where an update begins; a copy of a world costs what is written to afterwards.
+  /// The current position and simulation state, captured before an update.
+  ///
+  /// The copy is cheap: only the parts that change afterwards are duplicated.
   var start: (moment: Moment, world: World) { (moment(history.step), world) }
 
-  /// Keeps what was one step before the moment where an update has ended.
+  /// Stores the simulation state of the step before the current one.
   ///
-  /// After a step forward that is where it began. From anywhere else it is found by doing again what led there,
-  /// once, however far the update has gone.
+  /// After a single step forward, that is the state in `start`. After any other move it is
+  /// recomputed by one replay.
   mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
-    // Another history altogether has another configuration, or has come to another time.
+    // A replaced history is detected by a different configuration or simulated time.
     let isSame = start.world.configuration == world.configuration
     if isSame, moment(step) == start.moment, start.world.now == world.now { return }
     if isSame, step > 0, moment(step - 1) == start.moment {
@@ -25,7 +28,7 @@ extension Model {
     }
   }
 
-  /// Looks up everything that the tab shows.
+  /// Finishes all the history scans that the current tab needs.
   package mutating func lookUpAll() {
     while isLookingUp, !isRunning { _ = update(.tick) }
   }

@@ -2,13 +2,13 @@ internal import Language
 internal import Simulation
 
 extension Model {
-  /// Whether time moves by itself.
+  /// Whether playback is running, in either direction.
   package internal(set) var isRunning: Bool {
     get { playback.direction != nil }
     set { playback.direction = newValue ? .forwards : nil }
   }
 
-  /// Runs forwards, or pauses if it does.
+  /// Starts forward playback, or pauses it if it is already running.
   mutating func runOrPause() {
     if playback.direction == .forwards {
       playback.direction = nil
@@ -20,7 +20,7 @@ extension Model {
     }
   }
 
-  /// Runs backwards, or pauses if it does.
+  /// Starts backward playback, or pauses it if it is already running.
   mutating func runBackOrPause() {
     if playback.direction == .backwards {
       playback.direction = nil
@@ -52,7 +52,7 @@ extension Model {
         (playback.direction, playback.motion) = (nil, nil)
         reportBreakpoint()
       }
-      // What must never happen is looked at before anything else does.
+      // Pause at an invariant violation, so that the user sees it before any further event.
       if history.marks(of: history.step).contains(.violation) {
         playback.direction = nil
         tellViolation()
@@ -67,7 +67,8 @@ extension Model {
     showRefusal("paused: \(gravest.invariant.name) is violated")
   }
 
-  /// What a run passes too fast to be read stays until the next key: the last note on the way.
+  /// Shows the last note that playback passed as a notice, so that it stays readable until the next
+  /// key.
   private mutating func keepNote(leaving step: Int, for next: Int) {
     let notes = history.notes(along: history.line(of: history.branch))
     let passed =

@@ -2,7 +2,7 @@ package import Cells
 internal import Language
 package import Simulation
 
-/// What the program does with files while the screen is open.
+/// Handles file commands and shows their results.
 extension Model {
   /// Shows a notice, such as the result of a file operation, until the next key.
   package mutating func showNotice(_ text: String) {
@@ -21,13 +21,14 @@ extension Model {
     }
   }
 
-  /// Says why nothing was done with a file.
+  /// Shows why a file operation failed.
   ///
-  /// Where it was asked for in the palette, there, so that the line can be mended.
+  /// If the prompt is open, the error appears there, so that the user can correct the line.
   ///
   /// - Parameters:
   ///   - text: The reason, in one line.
-  ///   - isQuoting: The keys in it stay as the user wrote them, even if they mean something else now.
+  ///   - isQuoting: Whether `text` quotes the user, so that key names in it must not be adapted to
+  ///     the current key bindings.
   package mutating func refuse(_ text: String, isQuoting: Bool = false) {
     if isPromptOpen {
       prompt.refusal = text
@@ -56,7 +57,7 @@ extension Model {
     }
   }
 
-  /// A line of the palette about files or worlds.
+  /// Returns the effect for a prompt command that saves, exports, opens or starts a simulation.
   mutating func execute(_ command: FileCommand) -> UpdateEffect {
     switch command {
     case .save(let path): return .save(path)
@@ -71,9 +72,9 @@ extension Model {
   }
 }
 
-/// What is looked at where nobody presses keys: for pictures that are made without a screen.
+/// Prepares the model for screenshots that are made without a terminal.
 extension Model {
-  /// Shows a page at a size, with nothing over it and nothing answered.
+  /// Shows a tab at the given size, with no window, notice or animation.
   package mutating func show(_ page: Tab, at size: Size) {
     (overlay, preferences.hasMotion) = (nil, false)
     _ = perform(.showTab(page))
@@ -81,14 +82,14 @@ extension Model {
     _ = update(.resize(size))
   }
 
-  /// Starts on a tab, unless the protocol has none of that kind.
+  /// Switches to the initial tab, unless the protocol does not support it.
   package mutating func start(on page: Tab) {
     if page != self.tab { _ = perform(.showTab(page)) }
   }
 
-  /// Plays the lesson to one of its stops, or to its end (nil).
+  /// Plays the lesson to the given stop, counted from 1, or to its end if `stop` is nil.
   ///
-  /// Returns what went wrong on the way, if anything did.
+  /// Returns the error message if playing fails.
   package mutating func playLesson(to stop: Int? = nil) -> String? {
     while let lesson, !lesson.isOver, lesson.reached.count < stop ?? .max {
       _ = update(.key(.character(" ")))
@@ -102,26 +103,26 @@ extension Model {
     return notice.flatMap { $0.isRefusal ? $0.text : nil }
   }
 
-  /// Goes to a step of the present line.
+  /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
     let start = start
     performTimeCommand(.goTo(step: step, branch: nil))
     updatePreviousWorld(start)
   }
 
-  /// The title of a picture of the screen, for readers who cannot see it.
+  /// The accessible title of a screenshot.
   package var pictureTitle: String {
     "PBFTScope: the \(tab.title) tab, step \(history.step) of branch "
       + "\(history.branches[history.branch].name)"
   }
 
-  /// What there is to see, in sentences.
+  /// The accessible description of a screenshot, in full sentences.
   package var pictureDescription: String {
     commentary.whereLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
       separator: " ")
   }
 
-  /// What the files of a picture are called, without their endings: `pbftscope-main-57-ladder`.
+  /// The file name of a screenshot without its extension, such as `pbftscope-main-57-ladder`.
   package var pictureName: String {
     "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(tab.typedTitle)"
   }

@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What keys do to the world.
+/// Performs the key actions that change the simulation.
 extension Model {
   /// Performs a command on the simulation and shows the result as the notice.
   @discardableResult
@@ -28,7 +28,8 @@ extension Model {
     return true
   }
 
-  /// Reports commands, and their branch in the tree.
+  /// Shows a notice that names the commands performed, and says whether they created or reused a
+  /// branch.
   mutating func report(_ commands: String, _ explanation: String?, _ work: PendingWork) {
     var said: String = commands
     if history.branches.count > work.branches {
@@ -42,7 +43,7 @@ extension Model {
 
   // MARK: Requests
 
-  /// The next client that waits for nothing asks for something new.
+  /// Sends a new request from the least busy client.
   mutating func request() {
     let clients = world.clients
     guard let first = clients.first else { return }
@@ -60,13 +61,14 @@ extension Model {
 }
 
 extension World {
-  /// A request from each of these clients that differs from all earlier ones.
+  /// Returns one request command per client, each appending a value based on the number of requests
+  /// so far.
   func newRequests(of senders: [ClientID]) -> [Command] {
     let count: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
     return senders.enumerated().map { .request($1, .append(key: "x", value: "\(count + $0 + 1)")) }
   }
 
-  /// What to add to the answer if a command takes one of several copies that match.
+  /// Returns a remark for the notice if the command acts on only one of several matching messages.
   func remarkOnOtherCopies(_ command: Command) -> String? {
     guard case (let action, .described(let pattern))? = command.copyAction else { return nil }
     let copies: [Envelope] = copies(matching: pattern, for: action)

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Forward and back, each with its twin.
+/// Moves forwards and backwards through the history.
 extension Model {
   /// Performs a time command on the history.
   ///
@@ -28,7 +28,8 @@ extension Model {
     reportBreakpoint()
   }
 
-  /// The answer to a command whose effect is not on the screen; nil for the others.
+  /// Returns the confirmation message for a command that has no visible effect; nil for other
+  /// commands.
   private func confirmation(_ command: TimeCommand) -> String? {
     switch command {
     case .note(let text): text.isEmpty ? "removed the note at step \(history.step)" : nil
@@ -51,9 +52,9 @@ extension Model {
     }
   }
 
-  /// One event forward: what is known already, or something new.
+  /// Moves one event forward, replaying the recorded step or simulating a new one.
   ///
-  /// False, with the reason as the notice, if there is none.
+  /// Returns false, with the reason as the notice, if that is not possible.
   @discardableResult
   mutating func advance() -> Bool {
     guard history.step < history.end || world.next != nil else {
@@ -71,16 +72,16 @@ extension Model {
     }
   }
 
-  /// Why time does not go on, and what makes it.
+  /// The message shown when no events are pending, with a hint on how to continue.
   var nothingMore: String {
     lesson.map { !$0.isOver } == true
       ? "no events are pending; \(hint(.nextStop))"
       : "no events are pending; \(hint(.request))"
   }
 
-  /// Back to where the world opened, and from there to its start.
+  /// Goes back to the step at which the simulation was opened, or from there to step 0.
   ///
-  /// What a page or a session had done by then is seldom what one wants to see again.
+  /// The user seldom wants to revisit the steps that a loaded scenario or session had already run.
   mutating func goHome() {
     let (branch, step) = playback.opened
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
@@ -113,16 +114,16 @@ extension Model {
     go(to: (history.branch + 1) % history.branches.count)
   }
 
-  /// To the end of a branch, and tells which it is.
+  /// Moves to the end of a branch and shows the branch's name.
   mutating func go(to branch: Int) {
     let name = history.branches[branch].name
     guard performTimeCommand(.goTo(step: nil, branch: name)) else { return }
     notice = Notice("\(name): branch \(branch + 1) of \(history.branches.count)")
   }
 
-  // MARK: The bar
+  // MARK: Timeline bar
 
-  /// To the next or the previous cell of the bar; at least one step.
+  /// Moves to the next or previous cell of the timeline bar, by at least one step.
   mutating func moveOnBar(by distance: Int) {
     isRunning = false
     let bar = bar
@@ -142,7 +143,7 @@ extension Model {
     }
   }
 
-  /// To the moment under the pointer, whose button is held.
+  /// Moves to the step under the mouse pointer while the timeline bar is dragged.
   mutating func scrub(to position: Position) {
     guard display.hasRoom else { return }
     let row: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
@@ -151,7 +152,7 @@ extension Model {
     if step != history.step { performTimeCommand(.goTo(step: step, branch: nil)) }
   }
 
-  /// The bar as it is drawn; before the size is known, as on a screen of 80 columns.
+  /// The timeline bar as it is drawn; an 80-column screen is assumed until the size is known.
   private var bar: TimelineBar {
     let size: Size = display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size
     let row: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
@@ -159,9 +160,10 @@ extension Model {
   }
 }
 
-/// Stepping by hand: one event, or over housekeeping to the next event that matters.
+/// Manual stepping, by one event or to the next significant event.
 extension Model {
-  /// Housekeeping can go on for ever, so one step passes over no more than this.
+  /// The most that one skip may pass over, because routine events such as STATUS messages can go on
+  /// for ever.
   private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   mutating func forward() {
@@ -172,7 +174,7 @@ extension Model {
     animate(animation)
   }
 
-  /// Advances past housekeeping events to the next significant step.
+  /// Advances past routine events, such as STATUS messages, to the next significant step.
   mutating func skipToNextSignificantStep() {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
@@ -191,7 +193,7 @@ extension Model {
     animate(animation)
   }
 
-  /// Goes on to the next event that is not housekeeping; returns the time of each event on the way.
+  /// Advances to the next event that is not routine, and returns the time of each event that ran.
   mutating func advanceOverHousekeeping() -> [Instant] {
     let deadline: Instant = world.now + Self.skipLimit.time
     var times: [Instant] = []
@@ -205,7 +207,8 @@ extension Model {
     return times
   }
 
-  /// A step with a note, a lesson's stop or a command after it is never passed over.
+  /// Returns whether a skip must stop at the step: it has a note, is a lesson stop, or is followed
+  /// by a command.
   private func isMarked(_ step: Int) -> Bool {
     if case .command? = history.recordedAction(after: step) { return true }
     return history.note(at: step) != nil

@@ -4,7 +4,7 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// What covers the tab.
+/// The prompt or window that is drawn over the current tab.
 enum Overlay: Sendable {
   case prompt
   case window(any Window)
@@ -19,7 +19,8 @@ extension Model {
     set { overlay = newValue.map(Overlay.window) }
   }
 
-  /// Lets the open window change its own state, and then does what it asks for.
+  /// Runs `body` on the open window, and then carries out the requests that it made through the
+  /// context.
   mutating func updateWindow(_ body: (inout any Window, inout ActionContext) -> Void)
     -> UpdateEffect
   {
@@ -33,7 +34,7 @@ extension Model {
   /// Opens a window, or closes it if one of its kind is open.
   mutating func toggle<Kind: Window>(_ opened: Kind) { window = window is Kind ? nil : opened }
 
-  /// Opens the palette with the beginning of a line.
+  /// Opens the command prompt with `text` already typed.
   mutating func open(_ text: String) {
     prompt = Prompt()
     prompt.replace(with: text)
@@ -50,7 +51,8 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Goes on without the upcoming command, or else lists the earlier faults.
+  /// Replays the branch without the upcoming command, if there is one; otherwise lists the earlier
+  /// faults that can be taken back.
   mutating func retract() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()
@@ -60,9 +62,10 @@ extension Model {
     (window, isRunning) = (RetractionWindow(faults: faults), false)
   }
 
-  /// Opens the window of reasons, or closes it.
+  /// Opens or closes the Why window, which explains a replica's progress.
   ///
-  /// Of a crashed replica there is one thing to say: the window begins with a living one, and a digit leads back.
+  /// There is little to explain about a crashed replica, so the window opens on a running one; a
+  /// digit key switches back.
   mutating func toggleWhy() {
     if window is WhyWindow { return overlay = nil }
     if world.isCrashed(replica),
@@ -74,7 +77,8 @@ extension Model {
     window = WhyWindow(cell: askedCell)
   }
 
-  /// The cell that y asks about: of the number that was chosen, if the replica can be asked about it.
+  /// The phase that the Why window explains first: that of the selected sequence number, if it
+  /// applies to the replica.
   private var askedCell: WhyCell {
     if let n = cursor.sequence, world.askedNumbers(at: replica).contains(n.number) {
       return WhyCell(n, at: replica, in: world)
@@ -82,14 +86,15 @@ extension Model {
     return WhyCell(for: replica, in: world)
   }
 
-  /// Starts at the sequence number that was asked about last.
+  /// Opens the Values window at the sequence number that is being explained or is selected.
   mutating func openValues() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let all: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
     window = ValuesWindow(choice: all.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
   }
 
-  /// Compares with the branch that the Timeline tab selects, or else with the parent.
+  /// Opens or closes a comparison of the current branch with the one selected on the Timeline tab,
+  /// or with its parent.
   mutating func toggleBranchComparison() {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {

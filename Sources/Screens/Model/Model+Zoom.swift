@@ -1,8 +1,8 @@
 internal import Cells
 
-/// How much is shown at once.
+/// Controls zooming and the large display.
 extension Model {
-  /// One pane alone, or all of them again.
+  /// Toggles between showing only the focused pane and showing all panes.
   mutating func zoom() {
     guard overlay == nil else {
       return showRefusal("a window is open; press Esc to close it, then z to zoom")
@@ -17,7 +17,7 @@ extension Model {
     notice = Notice("zoomed in on \(shown); press z or Esc to go back")
   }
 
-  /// Fewer things that are larger, or more that are smaller.
+  /// Switches the large display, which shows fewer but bigger items, on or off.
   mutating func makeBig(_ isWanted: Bool) {
     guard display.isLarge != isWanted else {
       return showRefusal(

@@ -18,7 +18,7 @@ package struct Model: SharedState, Sendable {
   var tabs: Tabs = Tabs()
   var overlay: Overlay?
   package internal(set) var prompt: Prompt = Prompt()
-  /// The program's last answer, until the next key.
+  /// The status or error message that is shown until the next key.
   package internal(set) var notice: Notice?
 
   package init(
@@ -40,7 +40,8 @@ package struct Model: SharedState, Sendable {
     _modify { yield &classroom.lesson }
   }
 
-  /// How long to wait for the next ``Input/tick``; nil while nothing moves by itself.
+  /// The time to wait for the next ``Input/tick``; nil if no work, playback, animation or scan is
+  /// in progress.
   package var tickInterval: Duration? {
     if isWorking { return .seconds(0) }
     if isRunning { return motionInterval }

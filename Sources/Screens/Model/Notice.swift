@@ -1,9 +1,10 @@
 /// A message from the program in response to a key or a command.
 package struct Notice: Hashable, Sendable {
   package let text: String
-  /// It says why something could not be done.
+  /// Whether the notice explains why an action failed.
   package let isRefusal: Bool
-  /// The keys in it stay as the user wrote them, whatever they do now.
+  /// Whether the text quotes the user, so that key names in it must not be adapted to the current
+  /// key bindings.
   let isQuoting: Bool
 
   init(_ text: String) {

@@ -9,19 +9,20 @@ struct PendingWork: Sendable {
   enum Origin: Sendable {
     case command(Command, explanation: String?)
     case time(TimeCommand)
-    /// On to where a breakpoint becomes true.
+    /// A run forwards until a breakpoint's condition becomes true.
     case breakpoint
-    /// A line of the page on the way to the lesson's next stop.
+    /// A scenario line that is played on the way to the lesson's next stop.
     case lesson(LessonSegment)
-    /// Along the way to a stop, to where a breakpoint of one's own became true.
+    /// A replay of the steps before a lesson's stop, up to the first of the user's breakpoints.
     case ownBreakpoint
   }
 
   let order: Origin
   var resumableOperation: ResumableOperation
-  /// Typed after `:`; a mistake is shown there.
+  /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var isTyped = false
-  /// What there was before.
+  /// The history's branch count and step count when the work began, and whether it began before the
+  /// end of the branch.
   let (branches, steps, isPast): (Int, Int, Bool)
   let startStep: Int
   let names: [String]
@@ -47,29 +48,30 @@ struct PendingWork: Sendable {
   }
 }
 
-/// What is done piece by piece, so that the screen goes on meanwhile.
+/// Runs long operations in slices, so that the screen stays responsive.
 ///
-/// Whatever may take long is begun here and goes on until it is over, or until somebody stops it. Nobody can tell
-/// from the model afterwards in how many pieces it was done.
+/// An operation continues until it finishes or the user interrupts it. The resulting model does not
+/// depend on how the work was sliced.
 extension Model {
-  /// How many steps are done at once where something begins: enough for almost all that a key can ask for.
+  /// The number of steps in the first slice, which is enough to finish almost any key action.
   private static let stepsAtFirst = 1_000
-  /// And how many between two looks at the clock: with signatures they take a few milliseconds.
+  /// The number of steps between two clock readings; with signatures they take a few milliseconds.
   private static let stepsAtOnce = 16
 
-  /// Whether something is under way that takes long; ``proceed(until:clock:)`` goes on with it.
+  /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
   package var isWorking: Bool {
     pending.work != nil || pending.search != nil || pending.pasted != nil
   }
 
-  /// Begins something; false if it is known already that it cannot be done.
+  /// Starts the work; returns false if it fails before this call returns.
   @discardableResult
   mutating func begin(_ work: PendingWork) -> Bool {
     pending.work = work
     return beginWork()
   }
 
-  /// Goes the first steps of what has just been put down as work.
+  /// Runs the first slice of the pending work, or all of it if slicing is off; returns false on an
+  /// error.
   @discardableResult
   mutating func beginWork() -> Bool {
     isRunning = false
@@ -82,14 +84,14 @@ extension Model {
     return true
   }
 
-  /// Begins a command typed after `:`; a mistake is shown there.
+  /// Starts a command typed at the `:` prompt, where any error is then shown.
   mutating func begin(typed work: PendingWork) {
     var work = work
     work.isTyped = true
     begin(work)
   }
 
-  /// Does something that takes no longer than a jump to one moment; false if it cannot be done.
+  /// Runs short work, such as a jump to a step, to completion; returns false on an error.
   mutating func finish(_ work: PendingWork) -> Bool {
     isRunning = false
     pending.work = work
@@ -100,7 +102,8 @@ extension Model {
   private mutating func carryOn(for steps: Int) -> Bool {
     var left = steps
     while var work = pending.work, left > 0 {
-      // Nothing else holds what it has found out, so that nothing is copied.
+      // Drop the stored work first, so that updating the local value does not trigger
+      // copy-on-write.
       pending.work = nil
       let before = left
       do throws(CommandError) {
@@ -119,7 +122,7 @@ extension Model {
     return true
   }
 
-  /// What follows from something that is done.
+  /// Handles finished work: records it for undo, and reports it or continues the lesson.
   private mutating func conclude(_ work: PendingWork) {
     switch work.order {
     case .command, .time(.forward), .time(.next):
@@ -142,7 +145,7 @@ extension Model {
     if work.isTyped { overlay = nil }
   }
 
-  /// Says why something cannot be done; true if it goes on all the same.
+  /// Reports an error from the work; returns true if the work continues anyway, as a lesson does.
   private mutating func takesRefusal(_ refusal: CommandError, of work: PendingWork) -> Bool {
     if case .lesson(var way) = work.order {
       note(refusal.description + whyMissed(way), on: &way)
@@ -157,12 +160,12 @@ extension Model {
     return false
   }
 
-  // MARK: Piece by piece
+  // MARK: Running in slices
 
-  /// Continues the work under way until it is done, or until the clock reaches `limit`.
+  /// Continues the pending work until it is done, or until the clock reaches `limit`.
   ///
-  /// The clock is the program's: it shows how long this has been under way. What is returned is to be done before it
-  /// goes on.
+  /// `clock` returns the real time since the work began. The caller must carry out the returned
+  /// effect before calling again.
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
     var start = start
@@ -178,23 +181,26 @@ extension Model {
       if response == .none { _ = carryOn(for: Self.stepsAtOnce) }
     } while isWorking && pending.search == nil && response == .none && clock() < limit
     if isWorking, response == .none {
-      // The picture shows what the last step has changed, so the world before it must be known.
+      // The screen highlights what the last step changed, so capture the state just before that
+      // step.
       start = self.start
       _ = carryOn(for: 1)
     }
     pending.progress = isWorking && response == .none ? Notice(progressText(after: clock())) : nil
-    // What is wrong with a pasted line stays in its place until the next one would be entered.
+    // Close the prompt only while a command runs, so that a pasted line's error stays visible until
+    // the next line is due.
     if pending.progress != nil, pending.work != nil { overlay = nil }
     refreshDerivedState(start)
     return response
   }
 
-  /// What comes while something is under way: it can be stopped, and all else waits for nobody.
+  /// Handles input during long work: Esc and Ctrl-C interrupt it, and most other input is
+  /// discarded.
   ///
-  /// Nil for what concerns the screen and not the story.
+  /// Returns nil for input that must be handled as usual, such as a resize or a request to quit.
   mutating func handleWhileWorking(_ input: Input) -> UpdateEffect? {
     switch input {
-    // A terminal makes a signal of Ctrl-C.
+    // A terminal delivers Ctrl-C as an interrupt signal.
     case .key(.escape), .key(.control("c")), .quit(.interrupt): stopWorking()
     case .resize, .background, .quit, .key(.control("l")): return nil
     case .key, .mouse, .paste, .tick: break
@@ -212,7 +218,7 @@ extension Model {
     forgetPasted()
   }
 
-  /// Ends something where it is, and tells where that is.
+  /// Interrupts the work, and returns a message that says where it stopped.
   private mutating func stop(_ work: PendingWork) -> String {
     switch work.order {
     case .lesson(let way):
@@ -229,7 +235,7 @@ extension Model {
     }
   }
 
-  /// What to type to get as far as was asked for.
+  /// Returns the command that would finish the interrupted work.
   private func rest(of work: PendingWork) -> String {
     switch (work.order, work.resumableOperation.goal) {
     case (.command(.run, _), .time(let end)):
@@ -241,12 +247,12 @@ extension Model {
     }
   }
 
-  /// Such as `step 4,312, 12.30 s`.
+  /// The current step and simulated time, such as `step 4,312, 12.30 s`.
   private var here: String { "step \(history.step.grouped), \(world.now.rounded) s" }
 
-  // MARK: How far it is
+  // MARK: Progress
 
-  /// How far it is, in a row of 80 columns.
+  /// Returns the progress message, worded for an 80-column row.
   ///
   /// `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`
   private func progressText(after time: Duration) -> String {

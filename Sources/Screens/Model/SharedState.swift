@@ -24,7 +24,7 @@ extension SharedState {
   package var cluster: Cluster { world.cluster }
   var lesson: Lesson? { classroom.lesson }
   var isRunning: Bool { playback.direction != nil }
-  /// How many machines there are, members or not.
+  /// The number of replicas, including any that are not members of the current configuration.
   var machineCount: Int { world.settings.machineCount }
 
   /// Whether the open scenario names several protocols.
@@ -40,13 +40,15 @@ extension SharedState {
     return isScripted ? nil : command
   }
 
-  /// An exercise counts every command, so there a key gives as few as it can.
+  /// Whether an exercise is counting the user's commands, in which case a key issues as few as
+  /// possible.
   var countsCommands: Bool { lesson?.attempt?.attempt.assignment.isTask == true }
 
-  /// An exercise waits for its solution, so Space runs and pauses; in plain mode nothing runs by itself.
+  /// Whether an exercise is unsolved, so that Space toggles playback; always false in plain mode,
+  /// which has no playback.
   var isSolving: Bool { !display.isPlainMode && hasOpenTask }
 
-  /// A task is on the screen and is not solved yet, so no hint may suggest a command.
+  /// Whether an unsolved task is on the screen, in which case no hint may suggest a command.
   var hasOpenTask: Bool {
     lesson?.attempt.map { $0.attempt.assignment.isTask && !$0.attempt.isSolved } == true
   }
@@ -58,7 +60,7 @@ extension SharedState {
     return lesson.activeQuestion(at: stop)
   }
 
-  /// What the lesson points at now.
+  /// The items that the lesson highlights at the current stop.
   var pointers: [HighlightTarget] {
     guard let lesson, let stop = lesson.lastPassed(in: history), let line = lesson.line(of: stop)
     else { return [] }
@@ -67,7 +69,7 @@ extension SharedState {
 
   var plainFormatter: EventFormatter { EventFormatter(world) }
 
-  /// The copies on their way that the lesson points at.
+  /// The IDs of the in-flight messages that the lesson highlights.
   var pointedMessages: [Int] {
     pointers.compactMap { pointer in
       if case .message(let reference) = pointer { try? world.envelope(reference).id } else { nil }

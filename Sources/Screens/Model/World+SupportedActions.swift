@@ -1,7 +1,7 @@
 internal import Simulation
 
 extension World {
-  /// Whether an action means something for the replicas of this world.
+  /// Returns whether the simulated protocol supports the action.
   func knows(_ action: Action) -> Bool {
     switch action {
     case .showTab(let page): knows(page)
@@ -12,9 +12,9 @@ extension World {
     }
   }
 
-  /// Whether what a word of the linear mode asks for is known of the replicas of this world.
+  /// Returns whether the simulated protocol supports the plain-mode query.
   func knows(_ word: TabQuery) -> Bool { supports(.inspection) || !word.requiresPBFT }
 
-  /// Whether a page can show the replicas of this world.
+  /// Returns whether the simulated protocol supports the tab.
   func knows(_ page: Tab) -> Bool { supports(.inspection) || !page.definition.requiresPBFT }
 }

@@ -5,16 +5,16 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// Plain mode: reads one line and prints lines in reply.
+/// Plain mode, the line-based interface: reads one line and prints lines in reply.
 ///
-/// It uses the same model as the screen, and commands take the same path as in the palette, so both
-/// modes have the same abilities and information. The reply is a sentence for each step forwards,
-/// or after `full` a line for each event; after a move backwards it is the new position.
+/// It uses the same model as the screen, and commands take the same path as at the `:` prompt, so
+/// both modes have the same abilities and information. The reply is a sentence for each step
+/// forwards, or after `full` a line for each event; after a move backwards it is the new position.
 extension Model {
   /// Handles one line of plain-mode input and prints the result, without escape codes or control
   /// characters.
   ///
-  /// As for a key, any file operation that remains to be done is returned as the effect.
+  /// Any file operation that the caller must still carry out is returned as the effect.
   package mutating func handleLine(_ line: String, tell: (String) -> Void) -> UpdateEffect {
     func say(_ text: String) { tell(text.visible) }
     (overlay, notice, display.isPlainMode) = (nil, nil, true)
@@ -22,7 +22,7 @@ extension Model {
       tell("the line has \(line.utf8.count) bytes, but the limit is \(Self.longestLine)")
       return .none
     }
-    // An empty line advances the lesson, but a comment or a fence does nothing.
+    // An empty line advances the lesson, but a comment or a Markdown code fence does nothing.
     guard !TextLines.isBlank(line) || line.allSatisfy(\.isWhitespace) else { return .none }
     var line = Typography.tidied(line).replacing("\t", with: " ").visible.trimmed
     if isBareAnswer(line) { line = "answer \(line)" }
@@ -36,11 +36,12 @@ extension Model {
     return response
   }
 
-  /// Does what a line says: a word of plain mode, or else a command of the prompt.
+  /// Executes a line as a plain-mode command or query, or otherwise as a prompt command.
   mutating func respond(to line: String, _ say: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
     let rest: [String] = line.split(separator: " ").dropFirst().map(String.init)
-    // `tab 2` and `tab next` name no tab.
+    // If the argument is not a tab name, as in `tab 2` or `tab next`, let the prompt interpret the
+    // line.
     if PlainModeCommand(words) == .page, let name = rest.first, Tab(word: name) == nil,
       let commands = interpretation(of: line)
     {
@@ -66,7 +67,9 @@ extension Model {
     return "valid names are R0 to R\(machineCount - 1), \(clients)"
   }
 
-  /// Whether a line answers the open question without the word `answer`; a free word could be a command.
+  /// Returns whether the line answers the open question without the `answer` keyword.
+  ///
+  /// Free-text answers never count, because they could be commands.
   func isBareAnswer(_ line: String) -> Bool {
     guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
@@ -76,7 +79,7 @@ extension Model {
         != nil
   }
 
-  /// Twice what the longest name of a file takes, in bytes of UTF-8.
+  /// The maximum length of an input line in UTF-8 bytes, about twice the longest file path.
   static let longestLine = 10_000
 
   /// Prints the pending notice, if there is one.
@@ -88,7 +91,7 @@ extension Model {
     overlay = nil
   }
 
-  /// The first lines, before any input.
+  /// Prints the introductory lines that precede the first input.
   package func printGreeting(_ tell: (String) -> Void) {
     if let title = lesson?.scenario.title { tell(title.visible) }
     if let lesson {
@@ -100,19 +103,23 @@ extension Model {
     for line in plain.commentary.whereLines { tell(line) }
   }
 
-  /// `step 12 main> `: stands before what is typed on a terminal.
+  /// The input prompt shown on a terminal, such as `step 12 main> `.
   package var plainModePrompt: String {
     "step \(history.step) \(history.branches[history.branch].name)> "
   }
 
-  /// Every line does without signs that a screen reader cannot speak.
+  /// A copy of the model in plain mode with ASCII glyphs, so that a screen reader can speak all of
+  /// its output.
   var plain: Model {
     var model = self
     (model.preferences.glyphs, model.display.isPlainMode) = (.ascii, true)
     return model
   }
 
-  /// Of replicas that trust one another only what has happened tells how a number has come so far.
+  /// Returns the lines that answer a query.
+  ///
+  /// Crash-tolerant protocols keep no certificates, so the reasons why a phase was reached are
+  /// taken from the history.
   func answer(_ query: Query) -> [String] {
     let lines = plainFormatter.answer(query, in: world)
     guard !world.supports(.certificates), case .cell(let replica, let milestone, let n) = query,
@@ -124,9 +131,10 @@ extension Model {
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
   }
 
-  // MARK: What has happened since
+  // MARK: Reporting steps
 
-  /// Does something, and tells what happened on the way.
+  /// Runs `body`, then prints the steps that it moved through, or the new position after a move
+  /// backwards.
   mutating func follow(
     _ say: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
@@ -148,7 +156,7 @@ extension Model {
     return response
   }
 
-  /// Reports what happened at some steps, until the user stops it.
+  /// Prints the events of the given steps, unless the user interrupts.
   private func tellSteps(_ steps: ClosedRange<Int>, _ say: (String) -> Void) {
     let formatter: EventFormatter = plainFormatter
     var next = steps.lowerBound
@@ -157,7 +165,7 @@ extension Model {
         say("steps \(next) to \(steps.upperBound) were not printed")
         return
       }
-      // As far as the next world that the history has kept, so that nothing is done again twice.
+      // End each batch at the history's next snapshot, so that no step is replayed twice.
       let last = min(steps.upperBound, (next / History.stride + 1) * History.stride)
       history.visit(next...last) { those in
         if !preferences.printsBriefly {
@@ -172,26 +180,26 @@ extension Model {
     }
   }
 
-  /// Goes somewhere, and tells only where that is.
+  /// Executes a navigation command and prints only the new position.
   mutating func jump(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
     let response = enter(line, say)
     if notice?.isRefusal != true { say(place) }
     return response
   }
 
-  /// The last step that the present line shares with the one of an earlier moment.
+  /// Returns the last step that the paths to the current moment and to `earlier` have in common.
   private func lastCommon(with earlier: Moment) -> Int {
     var step = min(earlier.step, history.step)
     while step > 0 {
       let there = history.owner(of: Moment(branch: earlier.branch, step: step))
       if there == history.owner(of: step) { break }
-      // Neither branch goes back further than to where it began.
+      // The branches differ at this step, so skip back to the later of their two fork points.
       step = max(history.branches[there].fork, history.branches[history.owner(of: step)].fork)
     }
     return step
   }
 
-  /// Where one is now.
+  /// The current step, branch and simulated time, as one line.
   private var place: String {
     "step \(history.step) of \(history.end) on branch \(history.branches[history.branch].name), "
       + "\(world.now.rounded) s"

@@ -3,7 +3,7 @@ internal import Language
 internal import PromptLanguage
 internal import Simulation
 
-/// Commands of the prompt in plain mode.
+/// Executes `:` prompt commands in plain mode.
 extension Model {
   /// Carries out a command, answers a condition, or says what to type instead.
   mutating func executeAndPrint(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
@@ -27,7 +27,8 @@ extension Model {
     }
   }
 
-  /// The commands that a line with the wrong arguments for a tab's word stands for, if any.
+  /// Returns the commands that the lenient parser reads into a line whose plain-mode arguments were
+  /// invalid, if any.
   func interpretation(of line: String) -> [PromptCommand]? {
     try? PromptCommand.interpreting(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
@@ -78,7 +79,7 @@ extension Model {
     case .statement:
       let outlook: String = LessonDrawing(scene: Scene(plain)).outlookOfStop
       let response: UpdateEffect = follow(say) { $0.enter(line, say) }
-      // The events are the answer to a command that worked.
+      // Drop a notice that only echoes the command; the printed events already confirm it.
       if notice?.text == line { notice = nil }
       let next: String = LessonDrawing(scene: Scene(plain)).outlookOfStop
       if notice == nil, next != outlook, !next.isEmpty { say("# \(next)") }
@@ -90,7 +91,7 @@ extension Model {
     -> UpdateEffect
   {
     switch command {
-    // Plain mode has words of its own for these.
+    // Plain mode has its own versions of these commands.
     case .help, .state, .log, .word(.whereAmI), .word(.faults), .word(.invariants):
       return respond(to: command.text, say)
     case .word(.play):
@@ -111,7 +112,7 @@ extension Model {
     }
   }
 
-  /// The line in the palette, and Enter.
+  /// Types the line into the prompt, presses Enter, and reports any error.
   mutating func enter(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
     overlay = .prompt
     prompt.replace(with: line)
@@ -132,7 +133,7 @@ extension Model {
   }
 
   private func tell(_ error: LanguageError, in line: String, _ say: (String) -> Void) {
-    // Of a long line what stands before the mistake, and a little of what follows.
+    // Print at most 60 columns of the line on each side of the error.
     let before: String = String(line.unicodeScalars.prefix(error.column - 1)).suffix(columns: 60)
     let after: String = String(line.unicodeScalars.dropFirst(error.column - 1)).prefix(columns: 60)
     say(before + after)

@@ -26,7 +26,7 @@ enum PlainModeCommand: String, CaseIterable {
   case help
   case quit
 
-  /// How it is typed.
+  /// The usage pattern shown in help.
   var pattern: String {
     switch self {
     case .page: "tab ladder [100x28]"
@@ -36,7 +36,7 @@ enum PlainModeCommand: String, CaseIterable {
     }
   }
 
-  /// What it does.
+  /// The description shown in help.
   var explanation: String {
     switch self {
     case .next:
@@ -62,7 +62,8 @@ enum PlainModeCommand: String, CaseIterable {
     }
   }
 
-  /// The word that a line begins with; nil where the line is one of the language.
+  /// Parses the command at the start of a line; fails if the line belongs to the scenario language
+  /// instead.
   init?(_ words: [String]) {
     guard let first = words.first else {
       self = .next
@@ -70,10 +71,11 @@ enum PlainModeCommand: String, CaseIterable {
     }
     guard let word = Self.named[first] ?? Self(rawValue: first) else { return nil }
     switch word {
-    // `next view` is of the language.
+    // With arguments, as in `next view`, these words are scenario-language commands.
     case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
       guard words.count == 1 else { return nil }
-    // So are `open "FILE"`, `open again` and the name of a demo; a path needs no quotation marks here.
+    // Only an unquoted path is handled here; `open "FILE"`, `open again` and demo names go to the
+    // prompt's parser.
     case .open where words.count > 1:
       guard !words[1].hasPrefix("\""), words.contains(where: { $0.contains(#/[\/.]/#) }) else {
         return nil
@@ -88,7 +90,7 @@ enum PlainModeCommand: String, CaseIterable {
   ]
 }
 
-/// What the words of the linear mode do.
+/// Executes plain-mode commands.
 extension Model {
   mutating func perform(
     _ word: PlainModeCommand, _ rest: [String], _ say: (String) -> Void
@@ -137,7 +139,7 @@ extension Model {
     return perform(action)
   }
 
-  /// To the lesson's next stop, or one event on.
+  /// Moves to the lesson's next stop or, without a lesson, one event forward.
   private mutating func advanceInLines(_ say: (String) -> Void) -> UpdateEffect {
     guard lesson != nil else { return follow(say) { $0.performAndSettle(.forward) } }
     let known = lesson?.reached.count
@@ -146,7 +148,7 @@ extension Model {
     return response
   }
 
-  /// What the lesson says at the stop where one is.
+  /// Prints the narration of the lesson's current stop.
   private func sayNarration(_ say: (String) -> Void) {
     guard let lesson, let stop = lesson.lastPassed(in: history) else { return }
     let told = lesson.reached[stop].narration + LessonDrawing(scene: Scene(plain)).pointersTold
@@ -156,12 +158,12 @@ extension Model {
     printQuestion(say)
   }
 
-  /// What is asked or handed over here: the choices, what is right, the goals.
+  /// Prints the current question's choices or solution, or the current assignment's goals.
   func printQuestion(_ say: (String) -> Void) {
     if let quizSession = classroom.quizSession, !quizSession.activeQuestion.isRevealed {
       say("# " + quizSession.activeQuestion.question.text)
     }
-    // Wide enough that nothing is broken: who listens needs no rows.
+    // Use a width at which nothing wraps, because a screen reader needs no line breaks.
     for line in LessonDrawing(scene: Scene(plain)).linesOfStop(width: 2_000) {
       say("# " + line.text)
     }
@@ -195,7 +197,7 @@ extension Model {
 
   // MARK: Help
 
-  /// Every word that is not of the language, in the order in which help lists them.
+  /// All plain-mode commands and tab queries, in the order in which help lists them.
   private var linearWords: [(name: String, pattern: String, explanation: String)] {
     let own = PlainModeCommand.allCases.map { ($0.rawValue, $0.pattern, $0.explanation) }
     let ofPages = TabQuery.all.map { ($0.name, $0.pattern, $0.explanation) }
@@ -225,7 +227,8 @@ extension Model {
     let name: String = PlainModeCommand([first])?.rawValue ?? first
     let own = linearWords.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // These words mean something else here than at the prompt of the full-screen display.
+    // Except for the listed names, a plain-mode command differs from the prompt command of the same
+    // name, so the prompt's help does not apply.
     let isOwn: Bool =
       !own.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let guide: [String] = isOwn ? ["example: \(example(of: name))"] : help(on: line) ?? []
@@ -236,12 +239,12 @@ extension Model {
     return begins.isEmpty ? [missingHelp(on: line)] : begins
   }
 
-  /// A word's pattern with its optional parts filled in.
+  /// Returns a command's usage pattern without the brackets around its optional parts.
   private func example(of name: String) -> String {
     linearWords.first { $0.name == name }?.pattern.filter { $0 != "[" && $0 != "]" } ?? name
   }
 
-  /// What could be typed after these words.
+  /// Returns one help line for each completion of `line`.
   private func languageHelp(_ line: String) -> [String] {
     var model = self
     model.prompt.replace(with: line)

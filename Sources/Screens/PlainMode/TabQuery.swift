@@ -1,23 +1,25 @@
 /// A plain-mode command that prints what a tab shows.
 struct TabQuery: Sendable {
   let name: String
-  /// How it is typed.
+  /// The usage pattern shown in help.
   let pattern: String
-  /// What it tells.
+  /// The description shown in help.
   let explanation: String
-  /// Whether it reports something that only PBFT has.
+  /// Whether the query reports state that only PBFT has.
   let requiresPBFT: Bool
-  /// How many words follow it; with another number of them the line is one of the language.
+  /// The required number of arguments, or nil for any; a line with a different number is not
+  /// treated as this query.
   let count: Int?
-  /// What it tells about the words that follow, a line each; nil where it expects others.
+  /// Returns the output lines for the given arguments, or nil if the arguments are invalid.
   let answer: @Sendable (inout Model, [String]) -> [String]?
 }
 
 extension TabQuery {
-  /// Those of all tabs.
+  /// The queries of all tabs.
   static let all = Tab.allCases.flatMap { $0.definition.queries }
 
-  /// The word that a line begins with; nil where there is none, or the line is one of the language.
+  /// Finds the query that the first word names; fails if there is none or the number of arguments
+  /// does not match.
   init?(_ words: [String]) {
     guard let word = Self.all.first(where: { $0.name == words.first }),
       word.count.map({ $0 == words.count - 1 }) != false
@@ -25,7 +27,7 @@ extension TabQuery {
     self = word
   }
 
-  /// The highest number that is understood.
+  /// The largest number that a query accepts as an argument.
   static let most = 1 << 40
 }
 
@@ -49,6 +51,6 @@ extension TabDefinition {
 }
 
 extension [String] {
-  /// The number that comes first: `31`, `#31` or `n31`.
+  /// The first word parsed as a number, written as `31`, `#31` or `n31`.
   var firstNumber: Int? { Int((first ?? "").drop { $0 == "#" || $0 == "n" }) }
 }

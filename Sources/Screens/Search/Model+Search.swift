@@ -4,7 +4,8 @@ internal import Simulation
 
 /// The commands `search`, `needed` and `retract`.
 extension Model {
-  /// Begins the command; ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:tell:)`` continues it.
+  /// Begins the command; ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:output:)``
+  /// continues it.
   mutating func beginSearch(_ command: SearchCommand) {
     do throws(CommandError) {
       if case .search = command, isExerciseUnsolved {
@@ -79,7 +80,8 @@ extension Model {
     if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
   }
 
-  /// Goes to the same moment on the branch without the command, or just past the place where that was given.
+  /// Switches to the branch that omits the retracted command, at the same simulated time or just
+  /// after the fork.
   private mutating func show(retraction summary: String, after fork: Int, on changed: History) {
     let (now, isAtEnd, isBefore): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
@@ -91,7 +93,7 @@ extension Model {
     )
   }
 
-  /// In plain mode, runs a search that has begun to its end and prints the result.
+  /// Runs the pending search to completion and prints the result, for plain mode.
   package mutating func finishSearch(
     clock: () -> Duration, showProgress: (String) -> Void = { _ in }, tell: (String) -> Void
   ) {

@@ -8,7 +8,10 @@ internal import Simulation
 ///
 /// It works on copies, so stopping it at any time leaves the history as it was.
 struct SearchWork: Sendable {
-  /// Indirect, because each stage holds several worlds that every copy of the model would include.
+  /// The current stage of the work.
+  ///
+  /// The enum is indirect because each stage holds several simulation states, which would otherwise
+  /// enlarge every copy of the model.
   private indirect enum Stage: Sendable {
     case searching(AttackSearch, SearchLimits)
     case reducing(NeededFaults)
@@ -16,7 +19,7 @@ struct SearchWork: Sendable {
     case building(BranchBuilder, Report)
   }
 
-  /// What is shown at the end.
+  /// The result that is shown when the command finishes.
   struct Report: Sendable {
     let summary: String
     var lines: [String] = []
@@ -28,11 +31,12 @@ struct SearchWork: Sendable {
 
   let command: SearchCommand
   private var stage: Stage
-  /// The clock's latest reading, and the time since its first.
+  /// The clock's latest reading, used to accumulate `elapsed`.
   private var lastReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// The steps of one increment, which take a few milliseconds with and without real signatures.
+  /// The steps per increment when trying out a run and when recording a branch; either takes a few
+  /// milliseconds.
   private static let (trialSteps, recordedSteps): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {
@@ -100,7 +104,7 @@ struct SearchWork: Sendable {
     return nil
   }
 
-  /// How far it is, such as `searching: 12,400 plans tried, 3 of 10 s`.
+  /// The progress message, such as `searching: 12,400 plans tried, 3 of 10 s`.
   var progress: String {
     switch stage {
     case .searching(let search, _) where search.isMinimising:

@@ -10,7 +10,10 @@ struct EquivocationPlan {
   private(set) var commands: [Command] = []
   private(set) var explanation: String?
 
-  /// Where commands are counted, there is only one; `requestHint` then says how to send the requests.
+  /// Plans the equivocation of replica `id`.
+  ///
+  /// If `isCounted` is true, as in an exercise that counts commands, the plan is a single command
+  /// and `requestHint` says how to send the requests.
   init(for id: ReplicaID, in world: World, isCounted: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil
@@ -59,7 +62,8 @@ struct EquivocationPlan {
     let names: [RequestName] = zip(clients, waiting).map {
       RequestName($0.id, $1?.timestamp ?? $0.lastTimestamp.next)
     }
-    // The plain command takes the first two waiting requests; if one has been proposed already, the plan names others.
+    // Without arguments, `equivocate` uses the first two waiting requests; if one has been proposed
+    // already, the plan names the requests explicitly.
     let isBusy: Bool = world.summary(of: id).lastUsed > world.lastExecuted(of: id)
     commands = [
       .equivocate(
@@ -70,7 +74,8 @@ struct EquivocationPlan {
       of: zip(clients, waiting).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
   }
 
-  /// One request for each half of the correct backups; the accomplices get the first.
+  /// Returns an equivocation that sends one request to each half of the correct backups; colluding
+  /// backups get the first.
   private static func split(
     _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
   )

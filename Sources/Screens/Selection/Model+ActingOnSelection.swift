@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// The keys that change the simulation act on the selection, or say why they cannot.
+/// Applies a fault or message action to the selected item, or explains why it does not apply.
 extension Model {
   mutating func actOnSelection(_ action: Action) {
     guard let offer = offeredActions.first(where: { $0.action == action }) else {
@@ -14,7 +14,8 @@ extension Model {
     cursor.message = before.map(\.id).drop { $0 != listed.id }.first(where: remaining.contains)
   }
 
-  /// The windows about a replica follow a selected copy to its recipient.
+  /// If a message is selected, makes its recipient the current replica, for the windows that
+  /// describe a replica.
   mutating func followSelectionToReplica() {
     guard overlay == nil, case .copy(let copy) = selection, case .replica(let id) = copy.to else {
       return

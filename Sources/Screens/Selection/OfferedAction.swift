@@ -2,18 +2,18 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Something that can be done to the selection.
+/// An action that is available for the selected item.
 ///
-/// The keys, the footer and the actions menu all follow this list.
+/// The keys, the footer and the actions menu all use the same list of these.
 struct OfferedAction: Hashable, Sendable {
   let action: Action
-  /// Its line in the menu.
+  /// The action's title in the actions menu.
   let title: String
-  /// Its word in the footer; nil leaves it to the menu.
+  /// The short label in the footer; nil if the action appears only in the menu.
   var hint: String?
-  /// What it does to the simulation; empty if it only shows something.
+  /// The simulation commands that the action performs; empty if it only changes the display.
   var commands: [Command] = []
-  /// What follows the commands in the answer.
+  /// The text that follows the commands in the confirmation notice.
   var explanation: String?
 
   static let inspection: OfferedAction = OfferedAction(
@@ -21,7 +21,7 @@ struct OfferedAction: Hashable, Sendable {
 }
 
 extension Model {
-  /// The actions for the selection, those of the tab first.
+  /// The actions available for the selected item, starting with those specific to the current tab.
   var offeredActions: [OfferedAction] {
     let selection: SelectedItem = selection
     let common: [OfferedAction] =
@@ -34,7 +34,7 @@ extension Model {
     return (tabs[tab].actions(in: Scene(self)) + common).filter { world.knows($0.action) }
   }
 
-  // MARK: A replica
+  // MARK: Replica actions
 
   private func actions(on id: ReplicaID) -> [OfferedAction] {
     let restart: OfferedAction = OfferedAction(
@@ -95,7 +95,7 @@ extension Model {
       commands: [isDelayed ? .heal(links) : .delay(links, by: .milliseconds(500))])
   }
 
-  // MARK: A link
+  // MARK: Link actions
 
   private func actions(on pair: NodePair) -> [OfferedAction] {
     let links: LinkPattern = LinkPattern(from: pair.first, to: pair.second, bothWays: true)
@@ -120,7 +120,7 @@ extension Model {
     ]
   }
 
-  // MARK: Copies of a message
+  // MARK: Message actions
 
   private func inspection(of selection: SelectedItem) -> [OfferedAction] {
     selection.copies.contains { $0.id != nil } && tab != .message
@@ -148,7 +148,8 @@ extension Model {
       ? "the only copy" : siblings.count == 2 ? "both copies" : "all \(siblings.count) copies"
     let dropAll: OfferedAction = offer(
       .dropAll, .drop, "Drop \(copies)", on: siblings, hint: siblings.count > 1 ? "drop all" : nil)
-    // Other replicas pass on the messages of a primary.
+    // Other replicas forward a primary's PRE-PREPARE and NEW-VIEW, so those must be blocked from
+    // every sender.
     let isPassedOn: Bool = [.prePrepare, .newView].contains(first.message.kind)
     let resent: LinkPattern = isPassedOn ? LinkPattern(from: nil, to: nil, only: all.only) : all
     return [

@@ -3,19 +3,20 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// What is highlighted on the screen, and therefore what the keys act on; each tab supplies it.
+/// The highlighted item, on which the keys act; each tab supplies its own.
 enum SelectedItem: Hashable, Sendable {
   case replica(ReplicaID)
   /// Both directions of a link.
   case link(NodePair)
-  /// One recipient's copy of a message; a vote is the copy that carries it.
+  /// One recipient's copy of a message; a selected vote is represented by the message that carries
+  /// it.
   case copy(MessageCopy)
   /// A message with all its copies, as in a row of the Ladder tab.
   case message([MessageCopy])
-  /// Something that no fault applies to, such as `seq 5` or `a branch`.
+  /// An item that no fault applies to, such as `seq 5` or `a branch`.
   case other(name: String)
 
-  /// Its name in a sentence: `R1`, `the NEW-VIEW from R1 to R3`.
+  /// The item's name for use in a sentence, such as `R1` or `the NEW-VIEW from R1 to R3`.
   var name: String {
     switch self {
     case .replica(let id): "\(id)"
@@ -26,7 +27,8 @@ enum SelectedItem: Hashable, Sendable {
     }
   }
 
-  /// The replica whose faults concern it: the sender of a message, or else its recipient, or an end of a link.
+  /// The first replica that the item involves: a message's sender, otherwise its recipient, or an
+  /// end of a link.
   var replica: ReplicaID? {
     let ends: [Principal] =
       switch self {
@@ -50,7 +52,7 @@ enum SelectedItem: Hashable, Sendable {
 
 /// One copy of a message as a tab shows it, whether or not it is in flight.
 struct MessageCopy: Hashable, Sendable {
-  /// Nil if it has not been sent, or the tab does not know its number.
+  /// The message ID; nil if the message has not been sent or the tab does not know the ID.
   let id: Int?
   let kind: Message.Kind
   let from, to: Principal
@@ -68,7 +70,8 @@ extension SharedState {
     listedCopy.map { .copy(MessageCopy($0)) } ?? .replica(replica)
   }
 
-  /// The copy that is selected among the messages in flight; once that is gone, the next one to arrive.
+  /// The message selected in the in-flight list; once it has left the list, the next message to
+  /// arrive.
   var listedCopy: Envelope? {
     guard cursor.focus == .messages else { return nil }
     let inFlight: [Envelope] = world.inFlight

@@ -2,17 +2,17 @@ package import Cells
 package import Explanations
 package import Simulation
 
-/// Moving through a finished run and reading the screen, as an export does.
+/// Lets exporters move through a finished run and capture the screen.
 extension Model {
-  /// The history, followed by those of the protocols that the scenario compares it with.
+  /// The main history, followed by the history of each protocol that the scenario compares.
   package var comparedHistories: [History] {
     [history] + (comparesProtocols ? tabs[CompareTab.self].mirroredSimulations.map(\.history) : [])
   }
 
-  /// A formatter for each of ``comparedHistories``; a request has the same letter in all.
+  /// A formatter for each of ``comparedHistories``; all of them give a request the same label.
   package var comparedFormatters: [EventFormatter] { exportedScenes.map(\.formatter) }
 
-  /// A scene for each of ``comparedHistories``, which speaks only of its own cluster.
+  /// A scene for each of ``comparedHistories``, describing only that history's cluster.
   var exportedScenes: [Scene] {
     var model: Model = self
     model.cursor.tab = .cluster
@@ -21,7 +21,7 @@ extension Model {
       : [Scene(model)]
   }
 
-  /// Plays a scenario to its end, past any line that fails; returns what failed.
+  /// Plays a scenario to its end, continuing after failing lines, and returns the error messages.
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
     while let reached = lesson?.reached.count, let problem = playLesson() {
@@ -31,7 +31,7 @@ extension Model {
     return problems
   }
 
-  /// Goes to a moment without preparing the tabs for drawing.
+  /// Moves to a point in the history without preparing the tabs for drawing.
   package mutating func seek(_ moment: Moment) {
     if moment.branch == history.branch {
       history.seek(moment.step)
@@ -42,7 +42,8 @@ extension Model {
     if comparesProtocols { update(CompareTab.self) { $0.synchronise(with: $1.scene) } }
   }
 
-  /// Goes to a moment and draws it; at a lesson's stop, on the tab that the lesson shows.
+  /// Moves to a point in the history and draws the screen; at a lesson's stop, it draws the tab
+  /// that the lesson selects.
   package mutating func picture(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previous: World = world
@@ -60,7 +61,8 @@ extension Model {
     return draw(self, size)
   }
 
-  /// The tab that the lesson shows at the present stop, unless the diagram and the cards replace it.
+  /// Draws the tab that the lesson selects at a stop; nil for tabs that the export's own diagram
+  /// and replica cards replace.
   package func tabPicture(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
     var model: Model = self
     model.lesson?.visited = stop

@@ -55,9 +55,9 @@ extension ClusterDrawing {
   }
 }
 
-/// What the screen says at one moment, without hints at keys or commands.
+/// The text of the screen at one step, without hints about keys or commands.
 package struct StepSummary: Sendable {
-  /// One for each of ``Model/comparedHistories``.
+  /// One cluster summary for each of ``Model/comparedHistories``.
   package let clusters: [ClusterSummary]
   package let lastEvent: String
   package let awaited: String?

@@ -2,23 +2,25 @@ package import Language
 package import Scenarios
 package import Simulation
 
-/// What a lesson says and asks at a stop; the speaker's notes are not part of it.
+/// The narration, question and assignment at one stop of a lesson, without the speaker's notes.
 package struct StopSummary: Sendable {
   package let text: String
-  /// The question that it asks or answers.
+  /// The question that the stop asks, or whose answer it reveals.
   package let question: Scenario.QuestionBlock?
-  /// Whether the text belongs to the answer.
+  /// Whether the stop reveals the question's answer rather than asking the question.
   package let revealsAnswer: Bool
-  /// Nil without a question, or if the lesson was not played as far as the answer.
+  /// The question's solution; nil without a question, or if the lesson was not played as far as the
+  /// answer.
   package let solution: Solution?
   package let assignment: Assignment?
 
-  /// Whether it says nothing, as the end of a scenario without a lesson's lines does.
+  /// Whether the stop has no content, as at the end of a scenario that is not a lesson.
   package var isEmpty: Bool { text.isEmpty && question == nil && assignment == nil }
 }
 
 extension Lesson {
-  /// The moment of each stop that has been reached; nil where its branch was forgotten.
+  /// The history position of each stop that has been reached; nil for a stop whose branch was
+  /// deleted.
   package var stopMoments: [Moment?] {
     reached.map { stop in stop.branch.map { Moment(branch: $0, step: stop.step) } }
   }

@@ -1,9 +1,9 @@
 package import Simulation
 
-/// What leads the user through the simulation, if anything does.
+/// The teaching aids that are active: a lesson, a quiz or the tour.
 package struct Classroom: Sendable {
   @CopyOnWrite package internal(set) var lesson: Lesson?
-  /// Questions about this moment, while they are asked.
+  /// The quiz in progress, if any.
   @CopyOnWrite var quizSession: QuizSession?
   /// The tour for new users.
   package internal(set) var tour: Tour?

@@ -8,26 +8,28 @@ package struct Display: Sendable {
   package var isPlainMode: Bool = false
   /// Whether the user wants the large display; see ``isBig``.
   package internal(set) var isLarge: Bool = false
-  /// Without a choice by the user, details are shown where there is room.
+  /// The user's choice of whether to show details; if nil, they are shown when the screen is tall
+  /// enough.
   var wantsDetails: Bool?
-  /// Where only one picture fits below the replicas, it is the diagram instead of the network.
+  /// Whether the Cluster tab shows the diagram rather than the network when only one of them fits.
   var prefersDiagram: Bool = false
   var diagramAxis: MessageDiagram.Axis = .phases
-  /// Only the pane that has the focus is shown.
+  /// Whether only the focused pane is shown.
   package internal(set) var isZoomed: Bool = false
-  /// Consecutive STATUS messages and their answers are one line.
+  /// Whether consecutive STATUS messages and their answers are collapsed into one line.
   package internal(set) var foldsStatus: Bool = true
-  /// The screen is drawn for a recording, whose viewer has no key to start the lesson.
+  /// Whether the screen is drawn for a recording, whose viewer cannot press keys.
   var isRecorded: Bool = false
 
-  /// The part that stays when another scenario is opened.
+  /// A copy with only the settings that are kept when another scenario is opened.
   var lasting: Display {
     Display(
       size: size, isPlainMode: isPlainMode, isLarge: isLarge, wantsDetails: wantsDetails,
       prefersDiagram: prefersDiagram)
   }
 
-  /// Shows fewer things, larger: because the user wants it, or because nothing else has room.
+  /// Whether the large display is in use, by the user's choice or because the normal one does not
+  /// fit.
   package var isBig: Bool { isLarge || hasOnlyLargeRoom }
 
   var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBig) }
@@ -36,10 +38,10 @@ package struct Display: Sendable {
   var hasRoom: Bool { fits(leastBigSize) }
   var hasOnlyLargeRoom: Bool { hasRoom && !fits(leastSize) }
 
-  /// Whether the Cluster tab may show the network or the diagram below the cards.
+  /// Whether the Cluster tab has space for the network or the diagram below the replica cards.
   var hasRoomForPictures: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
 
-  /// Whether they fit side by side.
+  /// Whether the network and the diagram fit side by side.
   var hasRoomForBothPictures: Bool { hasRoomForPictures && size.columns >= 160 }
 
   private func fits(_ least: Size) -> Bool {

@@ -7,11 +7,11 @@ enum Lookup: Sendable {
   case values([WatchExpression])
 }
 
-/// The results of scanning the history, which outlast the tabs and windows that ask for them.
+/// The cached results of scanning the history, shared by tabs and windows.
 ///
-/// The history is scanned a few parts at a time, so that no key has to wait.
+/// The history is scanned a few chunks at a time, so that key presses are not delayed.
 package struct Lookups: Sendable {
-  /// How many parts each scan covers for one input; two take about as long as half a frame.
+  /// The number of history chunks that each scan covers per input; two take about half a frame.
   static let partsAtOnce: Int = 2
 
   /// The simulation one step earlier; nil at the first step.
@@ -24,7 +24,7 @@ package struct Lookups: Sendable {
   private(set) var watched: WatchHistory = WatchHistory()
   private(set) var values: WatchHistory = WatchHistory()
 
-  /// Continues a scan by some parts of the history, or with nil to its end.
+  /// Continues a scan by at most `chunkLimit` chunks of the history, or to the end if that is nil.
   mutating func follow(_ lookup: Lookup, in history: History, atMost parts: Int? = partsAtOnce) {
     func follow(_ expressions: [WatchExpression], _ found: inout WatchHistory) -> Int {
       if found.watchExpressions != expressions { found = WatchHistory(expressions) }
@@ -46,7 +46,8 @@ package struct Lookups: Sendable {
     }
   }
 
-  /// Notes the step that a scan has reached; before the present step, it continues with the next tick.
+  /// Records how far a scan has got; a scan that is behind the current step continues on the next
+  /// tick.
   mutating func note(_ reached: Int, in history: History) {
     if reached < history.step { lookedUp = min(lookedUp ?? reached, reached) }
   }

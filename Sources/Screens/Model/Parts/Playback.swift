@@ -1,17 +1,17 @@
 internal import Language
 internal import PBFT
 
-/// How the screen moves through the history.
+/// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
-  /// Where the simulation opened: the lasting number of the branch, and the step.
+  /// The stable branch ID and the step at which the simulation was opened.
   let opened: (branch: Int, step: Int)
-  /// Nil while it is paused.
+  /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
-  /// The way to the next event during a run; after a pause, how far it had got.
+  /// The animation towards the next event; it keeps its progress while playback is paused.
   var motion: Motion?
-  /// The short movement after a step by hand.
+  /// The short animation after a manual step.
   var stepAnimation: StepAnimation?
-  /// How many housekeeping events the last key has passed over.
+  /// The number of routine events that the last key press skipped.
   var skipped: Int = 0
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
@@ -23,15 +23,15 @@ package struct Playback: Sendable {
 /// The direction in which the simulation plays by itself.
 package enum PlaybackDirection: Hashable, Sendable {
   case forwards
-  /// Down to the start, or to where a breakpoint became true or something was violated, whichever comes first.
+  /// Plays in reverse until it reaches a breakpoint, an invariant violation or the first step.
   case backwards
 }
 
-/// How fast a run goes.
+/// The playback speed.
 package enum Speed: Int, Hashable, Sendable, CaseIterable {
   case slowest, slow, normal, fast, faster, fastest
 
-  /// The least real time between two events.
+  /// The minimum real time between two events.
   var interval: Duration {
     switch self {
     case .slowest: .milliseconds(1_500)
@@ -46,7 +46,7 @@ package enum Speed: Int, Hashable, Sendable, CaseIterable {
   /// How many events happen at a tick.
   var stepsPerTick: Int { self == .fastest ? 10 : 1 }
 
-  /// As the screen tells it, relative to the ordinary one.
+  /// The label shown on the screen, as a multiple of the normal speed.
   var word: String {
     switch self {
     case .slowest: "x1/5"
@@ -61,7 +61,7 @@ package enum Speed: Int, Hashable, Sendable, CaseIterable {
   var next: Speed? { Speed(rawValue: rawValue + 1) }
   var previous: Speed? { Speed(rawValue: rawValue - 1) }
 
-  /// What it is good for.
+  /// A description of the speed for the user.
   var meaning: String {
     switch self {
     case .slowest: "one event every 1.5 s, with time to explain each"

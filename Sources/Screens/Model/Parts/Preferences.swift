@@ -10,7 +10,7 @@ package struct Preferences: Sendable {
   package internal(set) var speed: Speed = .normal
   /// Whether messages and timer bars move between events.
   package var hasMotion: Bool = true
-  /// Whether the program takes the mouse, so that the terminal selects no text.
+  /// Whether the program captures the mouse, which disables text selection in the terminal.
   package var hasMouse: Bool = true
   /// Whether plain mode prints one sentence for each step.
   var printsBriefly: Bool = true

@@ -3,11 +3,11 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What keys and clicks do on the Cluster tab.
+/// A key or click action specific to the Cluster tab.
 enum ClusterAction: TabAction {
   /// Swaps the network and the diagram below the cards.
   case swapPicture
-  /// On a line of its log, which tells of that message.
+  /// A click on the line of a replica's log that describes the message with this ID.
   case logLine(ReplicaID, message: Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
@@ -29,7 +29,7 @@ enum ClusterAction: TabAction {
   }
 }
 
-/// What can be clicked inside a card: a sequence number, its phase, a line of the log.
+/// Maps a click inside a replica's card to a sequence number, its phase, or a log line.
 extension ClusterDrawing {
   func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
     let row: Int = position.y - card.sequences.y
@@ -47,17 +47,17 @@ extension ClusterDrawing {
   }
 }
 
-/// How far the log of a replica is scrolled, at one moment.
+/// The scroll position of a replica's log, valid only at one step of the history.
 struct LogScroll: Hashable {
   let replica: ReplicaID
-  /// So many of the newest lines, at the foot, are left out.
+  /// The number of newest lines that are scrolled out of view at the bottom.
   let lines: Int
-  /// The lasting number of the branch, and the step.
+  /// The stable ID of the branch on which the log was scrolled.
   let branch: Int
   let step: Int
 }
 
-/// The wheel scrolls the log that is under the pointer, where a pane has one that scrolls.
+/// Scrolls the replica log under the pointer with the mouse wheel.
 extension ClusterTab {
   mutating func handleWheel(by distance: Int, at position: Position, _ context: inout ActionContext)
     -> Bool

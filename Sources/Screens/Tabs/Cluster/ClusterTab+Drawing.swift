@@ -6,12 +6,12 @@ internal import Simulation
 
 /// The regions of the Cluster tab; a part that is not shown has no rows.
 struct ClusterLayout {
-  /// All replicas.
+  /// The region that holds all the replicas.
   let replicas: Region
-  /// One for each replica; none if they get a row each.
+  /// The region of each replica's card; empty if the replicas are shown as table rows.
   let cards: [Region]
   let clients: Region
-  /// For the network, the diagram, or both.
+  /// The region for the network, the diagram, or both.
   let pictures: Region
 
   init(_ region: Region, count: Int, hasPictures: Bool) {
@@ -23,7 +23,7 @@ struct ClusterLayout {
     let (top, bottom): (Region, Region) = region.split(
       top: hasPictures && region.rows - wanted > 10 ? wanted + 1 : .max)
     pictures = bottom
-    // The clients give way if that lets every replica have a whole row.
+    // Omit the clients' row if that lets every replica have a whole row.
     (clients, replicas) = top.split(bottom: !hasCards && top.rows == count + 1 ? 0 : 1)
     cards =
       hasCards
@@ -33,7 +33,8 @@ struct ClusterLayout {
   }
 }
 
-/// A card or a row for each replica, the clients, and on a large screen the network or the diagram.
+/// Draws the Cluster tab: a card or row for each replica, the clients, and on a large screen the
+/// network or the diagram.
 struct ClusterDrawing: Drawing {
   let scene: Scene
   var logScroll: LogScroll?
@@ -76,7 +77,8 @@ struct ClusterDrawing: Drawing {
   }
 }
 
-/// A row for each replica, where cards do not fit; in several blocks side by side if rows are few.
+/// Draws one table row per replica when cards do not fit, in several side-by-side blocks if the
+/// screen is short.
 extension ClusterDrawing {
   func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [ScreenPart] {
     let ids: [ReplicaID] = world.machines
@@ -137,7 +139,8 @@ extension ClusterDrawing {
   }
 }
 
-/// The row below the cards: what each client waits for or has got, and what is in flight.
+/// Draws the row below the cards, with each client's request or result and a count of the messages
+/// in flight.
 extension ClusterDrawing {
   func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
     let row: Region = region.inset(horizontally: 1)

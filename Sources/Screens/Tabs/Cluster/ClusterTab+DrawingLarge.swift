@@ -4,9 +4,11 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The Cluster tab for the back row: one sequence number, and each replica's own request and phase.
+/// Draws the Cluster tab in the large display: one sequence number, with each replica's request and
+/// phase for it.
 extension ClusterDrawing {
-  /// The longest phase word and the frame; three lines and the frame.
+  /// The smallest large card: a border around three lines that are as wide as the longest phase
+  /// name.
   private static let leastBigCard: Size = Size(columns: 16, rows: 5)
 
   func bigParts(_ region: Region) -> [ScreenPart] {
@@ -28,7 +30,7 @@ extension ClusterDrawing {
     let (panel, rest): (Region, Region) = body.split(
       left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == rows } ?? 0)
     let cards: [Region] = rest.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }
-    // The smallest card decides for all, so that they can be compared.
+    // All cards use the smallest card's content size, so that they are easy to compare.
     let room: Size = cards[cards.count - 1].inset(by: 1).size
     return [
       scene.viewPanel(view, panel),
@@ -46,7 +48,7 @@ extension ClusterDrawing {
       }
   }
 
-  /// The sequence number, and what each request there is.
+  /// Returns the heading, which shows the sequence number and each request proposed for it.
   private func bigHeading(_ n: SequenceNumber, width: Int) -> [Span] {
     let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)
@@ -130,7 +132,7 @@ extension ClusterDrawing {
     }
   }
 
-  /// A block for each phase of the protocol, filled as far as the replica has come.
+  /// Draws one block per protocol phase, filled up to the phase that the replica has reached.
   private func drawStages(_ buffer: inout CellBuffer, _ row: Region, _ progress: SequenceProgress) {
     let phases: [Milestone] = Milestone.all(in: settings.protocol)
     let reached: Int = progress.phase.flatMap(phases.firstIndex) ?? -1

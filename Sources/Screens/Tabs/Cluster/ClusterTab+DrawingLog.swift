@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The latest events at one replica; time runs downwards, as in the sequence diagram.
+/// Draws the log of a replica's latest events; time runs downwards, as in the sequence diagram.
 extension ClusterDrawing {
   func drawLog(_ buffer: inout CellBuffer, _ region: Region, of node: Principal) {
     guard region.rows > 0 else { return }
@@ -17,23 +17,26 @@ extension ClusterDrawing {
         maxWidth: region.columns - (line.end == nil ? 0 : 2), ellipsis: glyphs.ellipsis)
       if let end = line.end { buffer.put([end], endingAt: region.endX, y: y) }
     }
-    // A log that nobody has scrolled ends with the present; that there is more above goes without saying.
+    // Show scroll indicators only in a scrolled log; an unscrolled one is expected to have older
+    // lines above.
     if first > 0 {
       scene.drawMore(&buffer, region, from: max(count - first - region.rows, 0), of: count)
     }
   }
 
-  /// A line of a log.
+  /// One formatted line of a replica's log.
   struct LogLine {
     let spans: [Span]
-    /// What was made of a message, at the right.
+    /// The symbol for a received message's verdict, drawn at the right edge.
     var end: Span?
-    /// The number of the message that it tells of.
+    /// The ID of the message that the line describes, if any.
     let message: Int?
   }
 
-  /// The lines of a log that a region shows from the top, how many newer ones are left out, and how many there are as
-  /// far as that has been looked up.
+  /// Returns the part of a node's log that is visible in `region`.
+  ///
+  /// `first` is the number of newer lines scrolled out of view, `lines` are the visible lines from
+  /// the top, and `count` is the number of lines looked up.
   func seenOfLog(
     of node: Principal, _ region: Region
   ) -> (first: Int, lines: [LogLine], count: Int) {
@@ -43,26 +46,28 @@ extension ClusterDrawing {
     return (first, all.dropFirst(first).prefix(region.rows).reversed(), all.count)
   }
 
-  /// The latest lines of a log, the last first.
+  /// Returns the latest lines of a node's log, newest first.
   func logLines(of node: Principal, width: Int, atMost count: Int) -> [LogLine] {
     let lines = logEntries(of: node, atMost: count).flatMap { entry -> [LogLine] in
       let told = LogLine(
         spans: line(entry, width: width),
         end: display.isZoomed ? entry.ruleResult.map(scene.mark) : nil,
         message: entry.id)
-      // A rejection gives its reason; the zoomed card gives every reason.
+      // Add a line with the reason for a rejected message; when zoomed, for any message that was
+      // not accepted.
       guard let finding = entry.ruleResult,
         finding.verdict == .refused || display.isZoomed && finding.verdict != .accepted
       else { return [told] }
       let style: Style = finding.verdict == .refused ? .fault : .quiet
-      // A title says what the rule demands, not what was wrong.
+      // Show the reason rather than the rule's title, which states the requirement and not what was
+      // wrong.
       let why = Span(fitting(width, reasons(finding)), style)
       return [LogLine(spans: [why], message: entry.id), told]
     }
     return Array(lines.prefix(count))
   }
 
-  /// Why a message was not taken, the longest way to say it first.
+  /// Returns wordings of the reason why a message was not accepted, longest first.
   private func reasons(_ finding: RuleResult) -> [String] {
     let words: [String] =
       finding.verdict == .refused ? formatter.briefReasons(rejectedBy: finding.rule) : []
@@ -73,7 +78,8 @@ extension ClusterDrawing {
     return texts.map { "  " + $0 }
   }
 
-  /// Only the lines of the last step have their colour; times are shown in the zoomed card.
+  /// Formats a log entry; entries from the last step are coloured, and timestamps appear only when
+  /// zoomed.
   private func line(_ entry: LogEntry, width: Int) -> [Span] {
     let stamp: [Span] =
       display.isZoomed ? [Span(entry.time.rounded.right(4) + " ", .quiet)] : []
@@ -93,7 +99,8 @@ extension ClusterDrawing {
     return stamp + [Span(description(message, entry, width: room) + times, style)]
   }
 
-  /// `got PREPARE A seq 1 from R2`, or as much as fits; the name of the message is always written out.
+  /// Describes a message as in `got PREPARE A seq 1 from R2`, shortened to fit but never
+  /// abbreviating the message type.
   private func description(_ message: Message, _ entry: LogEntry, width: Int) -> String {
     let isWide: Bool = width + entry.countText.columns >= 28
     let name: String = message.kind.rawValue + (entry.isTwin ? "'" : "")
@@ -108,9 +115,10 @@ extension ClusterDrawing {
           request.isEmpty ? " \(n.number)" : request
         ]
     }
-    // The sender tells one run of repeats from another better than the subject does.
+    // For a repeated message, drop the details before the sender, which better distinguishes groups
+    // of repeats.
     if entry.count > 1, entry.peer != nil { subjects.append("") }
-    // Only the primary proposes, so a narrow log need not name it.
+    // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isImplied: Bool =
       !isWide && message.kind == .prePrepare && entry.ruleResult?.verdict == .accepted
     let peer: String = isImplied ? "" : entry.peer.map { " \($0)" } ?? ""
@@ -147,7 +155,8 @@ extension ClusterDrawing {
       let traceEvents = history.recent[index]
       end = index
       var sent: [Message] = []
-      // What leaves follows from what the copy was told: of one step either both are of the second, or neither.
+      // A twin is a second instance of the replica. A step's sends come from the twin exactly if
+      // the twin received the step's input.
       let isByTwin = traceEvents.contains { traceEvent in
         switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true
@@ -232,7 +241,7 @@ extension ClusterDrawing {
     }
   }
 
-  /// A command in a narrow place: without the replica in whose log it stands.
+  /// Returns a short label for a fault command, omitting the replica in whose log it appears.
   private static func short(_ command: Command) -> String {
     switch command {
     case .misbehave(_, let misconduct): misconduct.kind.word

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The pane with the focus alone: a replica with all that it holds, or the messages on their way.
+/// Draws the zoomed pane: either one replica in full detail, or the messages in flight.
 extension ClusterDrawing {
   func zoomParts(_ rest: Region) -> [ScreenPart] {
     guard scene.cursor.focus == .replicas else {
@@ -40,12 +40,12 @@ extension ClusterDrawing {
 
   /// The contents and regions of a zoomed pane, shared by drawing and wheel scrolling.
   struct ZoomLayout {
-    /// All but the log where that stands beside it.
+    /// The region left of the log on a wide screen; the whole pane on a narrow one.
     let left: Region
     let status: [[Span]]
     let numbers: [SequenceNumber]
     let grid: Region
-    /// Where the state stands, if there is room for it.
+    /// The region for the replica's state; nil if the pane is too narrow.
     let state: Region?
     let log: Region
   }
@@ -72,7 +72,8 @@ extension ClusterDrawing {
       log: isWide ? right.split(left: 2).rest : below)
   }
 
-  /// A frame as of what has the focus, with the way back in its lower edge.
+  /// Draws a focused border with the zoom-out hint on its lower edge, and returns the region
+  /// inside.
   func drawZoomFrame(_ buffer: inout CellBuffer, _ region: Region, _ title: [Span]) -> Region {
     let inside = buffer.box(
       region, title: title, lines: glyphs.heavy, style: Style(.focus), ellipsis: glyphs.ellipsis)
@@ -84,7 +85,7 @@ extension ClusterDrawing {
 
   private func numbersInUse(_ id: ReplicaID) -> [SequenceNumber] {
     world.pbft(id).map { own in
-      // These may have no message in the log.
+      // These sequence numbers may have no message in the replica's log.
       let others: [SequenceNumber] =
         own.unverifiedProposals.map(\.prePrepare.sequence) + own.decisions.map(\.sequence)
         + own.forwardedSequences + [own.rolledBack?.sequence].compactMap { $0 }
@@ -93,7 +94,8 @@ extension ClusterDrawing {
       ?? world.nodeSummary(of: id, last: display.size.rows)?.numbers.map(\.sequence) ?? []
   }
 
-  /// Its timers, its state and the requests that wait, a line each.
+  /// Returns one line each for a replica's timers, key-value state, waiting requests and
+  /// optimisation details.
   private func holdings(_ id: ReplicaID) -> [[Span]] {
     func timers(_ alarms: [PendingTimer]) -> [PendingTimer] {
       alarms.filter { $0.owner == .replica(id) && !$0.isTwin }
@@ -121,7 +123,7 @@ extension ClusterDrawing {
       }
   }
 
-  /// Every sequence number with its request, its phase and its tallies.
+  /// Returns the table columns that show each sequence number's request, phase and vote counts.
   private func sequenceColumns(_ id: ReplicaID, _ numbers: [SequenceNumber]) -> [Table.Column] {
     let rows: [SequenceProgress] = numbers.map { world.progress(of: $0, at: id) }
     let votes: [Span] = rows.map { row in
@@ -145,7 +147,8 @@ extension ClusterDrawing {
       ])
   }
 
-  /// In PBFT: what each request is, and who has voted for it.
+  /// Returns the PBFT-only columns: the requests, the prepared certificate, and the votes with
+  /// their senders.
   private func numberColumns(_ replica: Replica, _ numbers: [SequenceNumber]) -> [Table.Column] {
     let was = scene.before.pbft(replica.id) ?? replica
     let rows = numbers.map {
@@ -180,7 +183,8 @@ extension ClusterDrawing {
     return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != then))
   }
 
-  /// The voters; after a colon the digest, where it is not the proposed one.
+  /// Lists the voters; a vote for a digest other than the proposed one shows that request's label
+  /// after a colon.
   private func voters(_ number: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
     let names = votes.sorted { $0.replica < $1.replica }.map { vote in
       number.matches(vote)
@@ -190,7 +194,7 @@ extension ClusterDrawing {
   }
 }
 
-/// The messages on their way as a table, in the order in which they arrive.
+/// Draws the messages in flight as a table, in order of arrival.
 extension ClusterDrawing {
   func drawMessageTable(_ buffer: inout CellBuffer, _ region: Region) {
     let title = [Span(" in flight \(scene.inFlight.count) ", Style(.focus))]
@@ -210,14 +214,14 @@ extension ClusterDrawing {
     }
   }
 
-  /// The rows of the list, and how many messages have been scrolled over.
+  /// Returns the viewport of the message table, centred on the selected message.
   func messageRows(_ region: Region) -> ListViewport {
     let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
     let chosen = scene.inFlight.firstIndex { $0.id == scene.listedCopy?.id } ?? 0
     return ListViewport(list, count: scene.inFlight.count, centring: chosen)
   }
 
-  /// The message whose row is at a place.
+  /// Returns the message whose row is at a screen position.
   func messageRow(at position: Position, _ region: Region) -> ClickTarget? {
     messageRows(region).index(at: position).map { .message(scene.inFlight[$0].id) }
   }
@@ -250,7 +254,7 @@ extension ClusterDrawing {
     ]
   }
 
-  /// The number that a message is about, if it is about one.
+  /// Returns the message's sequence number as text, or an empty string if none applies.
   private func number(of message: Message) -> String {
     switch message {
     case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data, .decided:
@@ -259,7 +263,7 @@ extension ClusterDrawing {
     }
   }
 
-  /// The content of a message beyond its view, number and digest.
+  /// Describes a message's content other than its view, sequence number and digest.
   private func content(_ message: Message) -> String {
     switch message {
     case .request(let request): "\(request) \(request.operation.text)"
@@ -275,7 +279,7 @@ extension ClusterDrawing {
     }
   }
 
-  /// Who signed it, where that is not who sent it.
+  /// Returns the message's author if that differs from its sender, and otherwise an empty string.
   private func signer(_ envelope: Envelope) -> String {
     let author = envelope.message.author
     return author == envelope.from ? "" : "\(author)"

@@ -6,7 +6,7 @@ internal import Simulation
 
 /// The Cluster tab: every replica with its phases and its log.
 struct ClusterTab: TabDefinition {
-  /// A log that the wheel has moved; nil while every log ends with the present.
+  /// The position of the log that the user has scrolled; nil if every log shows its newest lines.
   var logScroll: LogScroll?
 
   static let title = "Cluster"
@@ -78,7 +78,7 @@ struct ClusterTab: TabDefinition {
 }
 
 extension ClusterDrawing {
-  /// `R2`, `alice`; nil for nobody of this world.
+  /// Returns the replica or client with a name such as `R2` or `alice`; nil if there is none.
   fileprivate func node(named name: String?) -> Principal? {
     (world.machines.map { .replica($0) } + world.clients.map { .client($0.id) })
       .first { $0.description.lowercased() == name?.lowercased() }
@@ -102,7 +102,7 @@ extension ClusterDrawing {
     history.visit(1...history.step) { those in those.forEach(body) }
   }
 
-  /// Each replica in a line.
+  /// The plain-mode status lines of all replicas.
   fileprivate var replicaLines: [String] {
     if !world.supports(.certificates) {
       return (formatter.leaderChangeTables(in: world).first?.plainLines ?? []) + phaseLines
@@ -133,7 +133,7 @@ extension ClusterDrawing {
       }
   }
 
-  /// The phase of the sequence number under discussion at each replica.
+  /// One line per replica, giving its phase for the sequence number that the screen focuses on.
   private var phaseLines: [String] {
     guard world.lastSequence > .zero else { return [] }
     let n: SequenceNumber = scene.discussedSequence
@@ -149,7 +149,8 @@ extension ClusterDrawing {
 }
 
 extension TraceEvent.Kind {
-  /// The replica or client at which it happened; for a message that leaves, its sender.
+  /// The replica or client at which the event happened; for an event in the network, the message's
+  /// sender.
   fileprivate var place: Principal? {
     switch self {
     case .send(_, _, let from, _, _), .hold(_, _, let from, _), .release(_, _, let from, _, _),
@@ -166,7 +167,7 @@ extension TraceEvent.Kind {
   }
 }
 
-/// The marks of the Cluster tab.
+/// The legend that explains the Cluster tab's symbols.
 extension ClusterDrawing {
   var legend: [LegendChapter] {
     [

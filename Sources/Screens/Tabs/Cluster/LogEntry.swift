@@ -5,31 +5,32 @@ internal import Simulation
 
 /// An event in a replica's log, or several repeats of one.
 struct LogEntry {
-  /// The number of the message, if it is about one.
+  /// The ID of the message, if the entry describes one.
   var id: Int?
   let time: Instant
   var message: Message?
   var peer: Principal?
-  /// The timer that fired, if it is one that fires again and again.
+  /// The timer that fired, if it is a recurring timer.
   var timer: TimerName?
   var word: String = ""
   var shorterWords: [String] = []
   var style: Style = .plain
-  /// Nil unless a message was received.
+  /// The result of checking a received message; nil for other events.
   var ruleResult: RuleResult?
-  /// The second of two copies did it.
+  /// Whether the event happened at the replica's twin, a second instance with the same identity.
   var isTwin: Bool = false
-  /// It happened at the last step.
+  /// Whether the event happened in the last step.
   var isNew: Bool = false
-  /// What it has to do with STATUS messages, if anything.
+  /// The STATUS traffic that the entry summarises; nil for unrelated events.
   var fold: StatusGroup?
-  /// How often it happened.
+  /// The number of repeated events that the entry represents.
   var count: Int = 1
 
-  /// What follows the description of a repeated event, such as ` x5`.
+  /// The suffix for a repeated event, such as ` x5`.
   var countText: String { count > 1 ? " x\(count)" : "" }
 
-  /// Whether one line can stand for both entries; a log that shows every verdict keeps different ones apart.
+  /// Returns whether both entries can be merged into one line; with `showsVerdicts`, their verdicts
+  /// must match too.
   func repeats(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
     if fold != nil || other.fold != nil { return fold != nil && other.fold != nil }
     guard message != nil || timer != nil, timer == other.timer, peer == other.peer,
@@ -42,34 +43,35 @@ struct LogEntry {
       || !showsVerdicts && own.verdict != .refused && theirs.verdict != .refused
   }
 
-  /// Makes it stand for an earlier entry too.
+  /// Merges an earlier repeat into this entry.
   mutating func absorb(_ earlier: LogEntry) {
     if let group = earlier.fold {
       fold?.add(group)
       (id, ruleResult) = (nil, nil)
     } else {
       count += earlier.count
-      // Only the first copy can have had an effect.
+      // Keep the earliest message's result, because its duplicates cannot have had an effect.
       ruleResult = earlier.ruleResult
     }
   }
 }
 
-/// A log in which each run of repeats takes one line for each thing that is repeated.
+/// A log in which repeats of an event are merged into one line.
 ///
-/// Repeats may alternate, as the VIEW-CHANGEs of two replicas do, but are never folded across an event that happened once.
+/// Repeats may alternate, as the VIEW-CHANGEs of two replicas do, but are never merged across an
+/// event that happened once.
 struct FoldedLog {
-  /// The latest first.
+  /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
-  /// How many of them no earlier event can change.
+  /// The number of leading entries into which no earlier event can be merged.
   private(set) var settled: Int = 0
 
-  /// Folds the latest events of a log.
+  /// Merges the repeats among the latest events of a log.
   ///
   /// - Parameters:
-  ///   - events: The latest first.
-  ///   - isComplete: Whether there are no earlier ones.
-  ///   - reach: How many events apart two repeats may be.
+  ///   - events: The events, newest first.
+  ///   - isComplete: Whether `events` reaches back to the start of the log.
+  ///   - maxRepeatDistance: How many events apart two repeats may be.
   ///   - showsVerdicts: Whether the log shows the verdict on every message.
   init(_ events: [LogEntry], isComplete: Bool, reach: Int, showsVerdicts: Bool) {
     for (index, event) in events.dropLast(isComplete ? 0 : reach).enumerated() {

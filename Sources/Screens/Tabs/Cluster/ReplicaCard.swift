@@ -6,7 +6,7 @@ internal import Simulation
 
 /// The card of one replica on the Cluster tab: its status, its sequence numbers and its log.
 struct ReplicaCard {
-  /// A line below the heading "sequence".
+  /// A line in the card's section of sequence numbers.
   struct Line {
     let spans: [Span]
     var sequence: SequenceNumber?
@@ -14,7 +14,8 @@ struct ReplicaCard {
 
   /// The lines of one sequence number, for each replica.
   struct Block {
-    /// Nil for the row that stands for everything up to the latest stable checkpoint.
+    /// The sequence number; nil for the row that summarises everything up to the latest stable
+    /// checkpoint.
     let n: SequenceNumber?
     let lines: [[[Span]]]
 
@@ -27,7 +28,7 @@ struct ReplicaCard {
   let region: Region
   let status, sequences, log: Region
   let lines: [Line]
-  /// How many sequence numbers in use have no room.
+  /// The count of sequence numbers in use that do not fit on the card.
   let hidden: Int
 }
 
@@ -65,11 +66,14 @@ extension ClusterDrawing {
     }
   }
 
-  /// As many sequence numbers as fit, in order; if not all do, only the one under discussion keeps its votes.
+  /// Returns a block for each sequence number that fits, in ascending order, and the count of those
+  /// left out.
+  ///
+  /// If not all fit, only the most important one shows its votes.
   private func blocks(width: Int, rows: Int) -> (blocks: [ReplicaCard.Block], hidden: Int) {
     let (all, inUse): ([SequenceNumber], Int) = sequencesByImportance
     let faulty: [ReplicaID] = world.machines.filter(world.isFaulty)
-    // What a faulty primary has logged and sent to nobody would only distract.
+    // Omit proposals that a faulty primary logged but never sent, because they would only distract.
     let wanted: [SequenceNumber] = all.filter { n in
       n == all[0] || !faulty.contains { world.progress(of: n, at: $0).remark == .withheld }
         || world.correct.contains { world.progress(of: n, at: $0).digest != nil }
@@ -106,7 +110,7 @@ extension ClusterDrawing {
     return (blocks.sorted { $0.n ?? .zero < $1.n ?? .zero }, hidden)
   }
 
-  /// `1-10 discarded`.
+  /// Returns a label for a checkpointed range of sequence numbers, such as `1-10 discarded`.
   private func rangeLabel(_ range: CheckpointedRange, width: Int) -> Span {
     let (first, last): (Int, Int) = (
       range.sequences.lowerBound.number, range.sequences.upperBound.number
@@ -150,7 +154,7 @@ extension ClusterDrawing {
     let number: Span = Span("\(n.number) ", n == scene.cursor.sequence ? Style(.focus) : .plain)
     let sides: [(digest: Digest, recipients: [ReplicaID])] = scene.equivocation(at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    // The row is there for a replica that lags behind.
+    // This replica has discarded the slot; the row exists only for a replica that lags behind.
     if progress.remark == .discarded, !pinnedSequences.contains(n) { return [] }
     if let own = scene.equivocatorPhase(n, at: id, width: width) {
       return sides.enumerated().map { index, side in
@@ -171,7 +175,8 @@ extension ClusterDrawing {
       let badge: Span = scene.badge(progress, padded: padded)
       return badge.columns > 0 ? [number, badge, " "] : [number]
     }
-    // A view that the replica has left goes below the phase if that line is free, and otherwise after it.
+    // If the phase was reached in an earlier view, name that view on the line below if it is free,
+    // and otherwise after the phase.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.phrase(in: $0), .quiet) } : nil
@@ -186,7 +191,8 @@ extension ClusterDrawing {
     return lines + [[Span("".left(min(start?.columns ?? 0, width - detail.columns))), detail]]
   }
 
-  /// A view change, waiting reads, a checkpoint, and the progress of a second copy.
+  /// Returns labels for a replica's view-change votes, waiting reads, checkpoint and twin instance,
+  /// where they apply.
   func otherQuorums(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChange: Span? = world.viewChangeVotes(at: id).map {

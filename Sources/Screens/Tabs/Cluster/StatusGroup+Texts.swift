@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 
 extension StatusGroup {
-  /// How many there are, and from which replicas; the longest text first.
+  /// Summaries of the group's message counts and senders, longest first.
   var texts: [String] {
     let names: String = (statuses + answers == 0 ? owners : senders).map(\.description).joined(
       separator: " ")

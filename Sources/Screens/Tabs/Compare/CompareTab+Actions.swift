@@ -27,13 +27,15 @@ extension CompareTab {
     return Scene(scene, showing: (history, logs[choice - 1], history.previousWorld))
   }
 
-  /// The other protocols on the comparison tab that have violated an invariant.
+  /// The other protocols that have violated an invariant; empty while one protocol is shown in
+  /// full.
   var violatedProtocols: [ReplicationProtocol] {
     !isOpened
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
-  /// Why an action is not allowed: another protocol is shown in full, and is read-only.
+  /// Returns an error message if the action is blocked because another protocol is shown in full,
+  /// which is read-only.
   func refusal(of action: Action) -> String? {
     guard isOpened, choice > 0 else { return nil }
     let inspects: Bool =
@@ -45,7 +47,7 @@ extension CompareTab {
     return "this view is read-only; press Esc, then act on all protocols at once"
   }
 
-  /// Brings the mirrored simulations to the moment that the main one is at.
+  /// Moves the other protocols' simulations to the main simulation's current point in time.
   mutating func synchronise(with scene: Scene) {
     guard scene.world.supports(.inspection) else { return mirroredSimulations = [] }
     // The protocols that the scenario names, or else all others.

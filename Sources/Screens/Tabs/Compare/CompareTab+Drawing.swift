@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A column for each protocol: every replica, whether it is safe, and its diagram.
+/// Draws one column per protocol, with its replicas, its safety status and its message diagram.
 struct CompareDrawing: Drawing {
   let scene: Scene
   let tab: CompareTab
@@ -16,7 +16,7 @@ struct CompareDrawing: Drawing {
       return tab.choice == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
-    // A conflict in one protocol is shown in all.
+    // If any protocol has a conflict, every column shows that sequence number.
     let conflict: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict).first
     return zip(bodyLayout.above.columns(scenes.count), scenes.indices).map { region, place in
       ScreenPart(
@@ -30,14 +30,15 @@ struct CompareDrawing: Drawing {
     }
   }
 
-  /// The columns in words.
+  /// The columns as text tables, for plain mode.
   var compareTabColumns: [TextTable] {
     comparedScenes.enumerated().map { besideColumn($1, $0, rows: 8).table }
   }
 
-  /// A scene for each protocol, this one first.
+  /// A scene for each protocol, starting with the main simulation.
   var comparedScenes: [Scene] {
-    // A request has one letter in all columns, also where it has not got as far as elsewhere.
+    // Give each request the same label in all columns, even in a protocol that has not seen the
+    // request yet.
     var letters: DigestList = formatter.digests
     for digest in tab.mirroredSimulations.flatMap({ $0.world.letters.suffix(26) }) {
       letters.insert(digest)
@@ -82,7 +83,8 @@ struct CompareDrawing: Drawing {
 
     var lines: [[Span]] = replicaLines(
       conflict ?? scene.bigSequence, Size(columns: inside.columns, rows: inside.rows - 1))
-    // After the verdict, a remark is shown only if it leaves the diagram its room.
+    // Always show the safety verdict; show other remarks only if enough rows remain for the
+    // diagram.
     for (kind, remark) in column.remarks {
       let isAlarming: Bool =
         kind == .safety && world.gravestViolation != nil
@@ -99,7 +101,8 @@ struct CompareDrawing: Drawing {
       &buffer, diagram, DiagramLayout(rest, diagram, nameWidth: 6, selected: ReplicaID(0)))
   }
 
-  /// Every replica with its request and phase; if rows are too few, with its request alone.
+  /// Returns lines that show each replica's request and phase, or only its request if space is
+  /// short.
   private func replicaLines(_ n: SequenceNumber, _ size: Size) -> [[Span]] {
     let perRow: Int = (scene.machineCount + max(size.rows, 1) - 1) / max(size.rows, 1)
     let width: Int = size.columns / perRow

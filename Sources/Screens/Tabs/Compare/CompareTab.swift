@@ -7,11 +7,11 @@ internal import Simulation
 /// times, side by side.
 struct CompareTab: TabDefinition {
   var mirroredSimulations: [MirroredSimulation] = []
-  /// The messages of each, for its diagram.
+  /// The message log of each mirrored simulation, used to draw its diagram.
   var logs: [MessageLog] = []
-  /// 0 is the simulation that all other tabs show.
+  /// The index of the selected column; 0 is the main simulation, which the other tabs show.
   var choice = 0
-  /// The chosen world is shown in full.
+  /// Whether the selected protocol's cluster fills the tab.
   var isOpened = false
 
   static let title = "Compare"

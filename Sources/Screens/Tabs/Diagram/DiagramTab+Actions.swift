@@ -28,7 +28,7 @@ enum DiagramAction: TabAction {
 
 extension DiagramDrawing {
   var diagramIndex: DiagramIndex {
-    // This costs nothing once the tab has brought its log up to date.
+    // Updating the copy is free if the shared message log is already up to date.
     var log: MessageLog = scene.lookups.messages
     log.follow(history)
     return DiagramIndex(log, in: world)

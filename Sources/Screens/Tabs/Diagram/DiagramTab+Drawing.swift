@@ -7,9 +7,9 @@ internal import Simulation
 /// The screen positions of the lines of a diagram.
 struct DiagramLayout {
   let heading, names, plot: Region
-  /// The nodes that have room, from the top.
+  /// The nodes that fit in the diagram, from top to bottom.
   let nodes: [Principal]
-  /// The rows from one line to the next; clients stand closer to each other.
+  /// The number of rows between the timelines of two replicas; clients are one row apart.
   let pitch: Int
   private let closeLines: Int
 
@@ -24,7 +24,7 @@ struct DiagramLayout {
     }
     nodes = shown
     closeLines = max(shown.count { if case .client = $0 { true } else { false } } - 1, 0)
-    // Wide names have the phase in a second row.
+    // With a wide name column, reserve a row for the phase below the last name.
     pitch = min(
       max(
         (body.rows - closeLines - (nameWidth > 6 ? 2 : 1)) / max(shown.count - closeLines - 1, 1), 1
@@ -42,10 +42,10 @@ struct DiagramLayout {
   }
 }
 
-/// The messages of one request or view change, with time running to the right.
+/// Draws the messages of one request or view change, with time running to the right.
 struct DiagramDrawing: Drawing {
   let scene: Scene
-  /// Nil follows the run.
+  /// The request or view change that the user selected; nil shows the current one.
   var chosen: MessageDiagram.Subject?
 
   func part(_ name: String, _ region: Region) -> ScreenPart {
@@ -75,7 +75,8 @@ struct DiagramDrawing: Drawing {
       let diagram: MessageDiagram = shownDiagram
       let places: DiagramLayout = places(diagram)
       drawDiagram(&buffer, diagram, places)
-      // The cost stands below the last line if a row is free there, and else in the caption.
+      // Draw the request's cost below the last timeline if a row is free there, and otherwise in
+      // the caption.
       let plot: Region = places.plot
       let lastLine: Int = places.nodes.compactMap(places.y).max() ?? plot.y
       let costs: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
@@ -132,7 +133,8 @@ struct DiagramDrawing: Drawing {
     drawArrows(&buffer, diagram, places)
   }
 
-  /// A replica's name, and given room its phase, or its view if the diagram has no sequence number.
+  /// Returns a replica's name and, if it fits, its phase, or its view when the diagram has no
+  /// sequence number.
   private func lineLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
@@ -159,7 +161,7 @@ struct DiagramDrawing: Drawing {
   private func drawHeadings(
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout
   ) {
-    // In a conflict the colours stand for requests, so the headings have none.
+    // In a conflict, colours identify the requests, so the headings are not coloured.
     let names: [String] = formatter.headings(of: diagram)
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
@@ -184,7 +186,7 @@ struct DiagramDrawing: Drawing {
       let index = diagram.column(of: last.message),
       headings.reduce(0, { $0 + $1.span.columns + 1 }) > places.plot.columns
     {
-      // Some of the headings would look like all of them, so only the latest phase is named.
+      // Not all headings fit, and a partial set would look complete, so name only the latest phase.
       headings = [headings[index]]
     }
     var row: LabelPlacer = LabelPlacer(places.heading, obstacles: [])
@@ -196,7 +198,7 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// The subject, and a key to whatever unusual is in the picture.
+  /// Returns the diagram's title, followed by a legend for any special marks that it contains.
   private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramLayout, width: Int)
     -> [Span]
   {
@@ -245,7 +247,7 @@ struct DiagramDrawing: Drawing {
     )
   }
 
-  /// The diagram in words: a line for each column and sender.
+  /// Describes the diagram as text, with one line per phase and sender.
   func lines(of diagram: MessageDiagram) -> [String] {
     var lines: [String] = [formatter.title(of: diagram)]
     for (index, kind) in diagram.columns.enumerated() {
@@ -262,7 +264,7 @@ struct DiagramDrawing: Drawing {
     return lines
   }
 
-  /// The arrows of one kind from one sender; nil if there are none.
+  /// Describes arrows that share a message type and a sender in one line; nil if there are none.
   private func line(of arrows: [MessageDiagram.Arrow], in diagram: MessageDiagram) -> String? {
     guard let first = arrows.first else { return nil }
     let ends: [String] = arrows.map { arrow in
@@ -276,17 +278,18 @@ struct DiagramDrawing: Drawing {
   }
 }
 
-/// The arrows of a diagram.
+/// Draws the arrows of a diagram.
 extension DiagramDrawing {
-  /// The fates that have a mark of their own.
+  /// The delivery statuses that have their own symbol, each with its word in the legend.
   static let markedFates: [(mark: DeliveryStatus.Category, word: String)] = [
     (.lost, "lost"), (.refused, "rejected"), (.held, "held"),
   ]
 
-  /// With many replicas, all-to-all arrows would fill their column.
+  /// Whether only the selected replica's votes are drawn, because all-to-all arrows would fill the
+  /// column in a large cluster.
   var showsOwnVotesOnly: Bool { scene.machineCount > 5 && world.supports(.certificates) }
 
-  /// The whole line of an arrow; nil if it is not drawn.
+  /// Returns the full line segment of an arrow; nil if the arrow is not drawn.
   private func segment(
     of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ places: DiagramLayout
   ) -> Segment? {
@@ -299,13 +302,14 @@ extension DiagramDrawing {
     else { return nil }
     let span: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
     let start: Int = places.x(span.lowerBound)
-    // The head stays clear of the arrows that leave next.
+    // End one cell early, so that the arrowhead does not overlap the arrows that start next.
     return Segment(
       from: Position(x: start, y: top),
       to: Position(x: max(places.x(span.upperBound) - 1, start), y: bottom))
   }
 
-  /// A message that has just left already has a short line.
+  /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
+  /// visible.
   private func extent(of arrow: MessageDiagram.Arrow) -> Double {
     max(arrow.extent(at: scene.now), 0.15)
   }
@@ -317,10 +321,10 @@ extension DiagramDrawing {
   }
 
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
-    // Marks lie over all lines, and those of a higher rank over others.
+    // Marks are drawn on top of all lines, in ascending order of rank.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
-    // Where lines cross, a cell takes the colour of the last: that is the rival request.
-    // Tentative replies lie over the COMMITs in their column.
+    // Where lines cross, the last one drawn colours the cell. Draw the conflicting request last,
+    // and tentative replies after the COMMITs that share their column.
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
       diagram.isRival(arrow) || arrow.message.replyKind == .tentative
     }
@@ -340,7 +344,7 @@ extension DiagramDrawing {
         marks.append((3, segment.start, Span(Scene.digestReplyMark, colour.bold)))
       }
       if fate == .lost || fate == .held || fate == .refused {
-        // A rejection stands before the head, which accepted messages may share.
+        // Draw a rejection mark short of the arrowhead's cell, which accepted messages may share.
         marks.append(
           (
             4, segment.cell(at: fate == .refused ? 0.85 * extent : extent),

@@ -4,7 +4,7 @@ internal import PBFT
 
 /// The Diagram tab: the figure of the PBFT paper, for one request or view change of the run.
 struct DiagramTab: TabDefinition {
-  /// Nil follows the run.
+  /// The request or view change that the user selected; nil shows the current one.
   var subject: MessageDiagram.Subject?
 
   static let title: String = "Diagram"

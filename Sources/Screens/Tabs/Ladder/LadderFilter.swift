@@ -8,10 +8,10 @@ internal import Simulation
 /// Values of one criterion are alternatives, and all criteria must match: PREPARE or COMMIT, and
 /// seq 2, and R3.
 package struct LadderFilter: Hashable, Sendable {
-  /// Something that can be shown or not.
+  /// A category of rows that the filter can show or hide.
   package enum Kind: Hashable, Sendable {
     case message(Message.Kind)
-    /// Crashes, timers, views entered, answers accepted: all that is no message.
+    /// Every row that is not a message, such as a crash, a timer, a new view or an accepted result.
     case events
 
     static let all: [Kind] =
@@ -21,14 +21,15 @@ package struct LadderFilter: Hashable, Sendable {
     var short: String { if case .message(let kind) = self { kind.short } else { "events" } }
   }
 
-  /// The kinds that are shown; all if none is named.
+  /// The kinds of rows to show; an empty set shows all kinds.
   package internal(set) var kinds: Set<Kind> = []
-  /// Sent by, sent to, or happened at one of these; anybody if none is named.
+  /// The nodes whose sent messages, received messages and events are shown; an empty set shows all
+  /// nodes.
   package internal(set) var places: Set<Principal> = []
   package internal(set) var sequence: SequenceNumber?
   package internal(set) var view: View?
 
-  /// Whether anything is left out.
+  /// Whether any criterion is set.
   var isActive: Bool { self != LadderFilter() }
 
   func matches(_ diagramRow: SequenceDiagramRow) -> Bool {
@@ -43,7 +44,7 @@ package struct LadderFilter: Hashable, Sendable {
     return view == nil || diagramRow.view == view
   }
 
-  /// `PREPARE, COMMIT for seq 2 in view 1 at R3`: what is shown, in words.
+  /// Describes the filter in words, such as `PREPARE, COMMIT for seq 2 in view 1 at R3`.
   func text(in known: ReplicationProtocol) -> String {
     let chosen: [Kind] = Kind.all.filter(kinds.contains)
     let names: [String] = chosen.map { chosen.count > 3 ? $0.short : $0.name }
@@ -60,13 +61,13 @@ package struct LadderFilter: Hashable, Sendable {
 extension SequenceDiagramRow {
   var kind: LadderFilter.Kind { message.map { .message($0.kind) } ?? .events }
 
-  /// The view that it names.
+  /// The view number in the row's message or view event, if any.
   var view: View? {
     if case .event(.observed(_, .view(let view, _, _))) = content { return view }
     return message?.view
   }
 
-  /// Whether it is about a sequence number, or carries a proof about it.
+  /// Returns whether the row refers to sequence number `n` or carries a proof about it.
   func concerns(_ n: SequenceNumber) -> Bool {
     if case .event(.observed(_, .rolledBack(let undone))) = content { return undone.sequence == n }
     return message?.concerns(n) ?? false
