@@ -1,7 +1,8 @@
 public import PBFT
 
 extension StableStorage {
-  /// What a replica of Multi-Paxos has promised or accepted and will not know again when it starts from this disk.
+  /// Returns a refusal for each promise or accepted entry that a Multi-Paxos replica would forget
+  /// by restarting from this disk.
   public func forgotten(by replica: PaxosReplica) -> [RuleResult] {
     let disk = benign ?? CrashTolerantDisk()
     var findings: [RuleResult] = []

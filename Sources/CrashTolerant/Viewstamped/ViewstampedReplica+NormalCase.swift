@@ -1,32 +1,35 @@
 public import PBFT
 
-/// The normal case: the primary orders, backups acknowledge, and it tells them what is committed (VRR 4.1).
+/// The normal case: the primary orders requests, the backups acknowledge them, and the primary
+/// announces the commits (VRR 4.1).
 extension ViewstampedReplica {
-  /// A recovering replica answers nobody (VRR 4.3).
+  /// The reason to ignore client requests while the replica is recovering; nil otherwise (VRR 4.3).
   var requestRejection: RuleResult? {
     status == .recovering ? .refused(.recoveringSilent, Values(.replica, id.index)) : nil
   }
 
   var knownLeader: ReplicaID? { status == .normal ? primary : nil }
 
-  /// Whether the log holds it, or a later one of its client, above what is executed.
+  /// Whether the unexecuted part of the log holds this request, or a later request from the same
+  /// client.
   ///
-  /// It is looked up in the log itself: whatever replaces the log can never leave a request blocked.
+  /// The log itself is searched, so that replacing the log can never leave a request blocked.
   func isOrdered(_ request: Request) -> Bool {
     entries.dropFirst(executed.number).contains { $0.orders(request) }
   }
 
-  /// The primary appends a request and sends it to all, with what has been executed so far (VRR 4.1).
+  /// Appends a request to the primary's log, broadcasts its PREPARE and returns its sequence number
+  /// (VRR 4.1).
   mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber {
     let batch = Batch([request])
     append(batch, &effects)
     broadcast(batch, at: end, &effects)
-    // Without the rule `majority` it may be enough already.
+    // With the `majority` rule disabled, the primary may need no acknowledgement to commit.
     if needed == 0 { commit(&effects) }
     return end
   }
 
-  /// With each PREPARE all hear how far it has executed.
+  /// Broadcasts a PREPARE, which also announces the primary's last executed sequence number.
   mutating func broadcast(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     announced = executed
     effects.append(.broadcast(makeMessage(.prepare(batch, n, committed: executed))))
@@ -34,7 +37,7 @@ extension ViewstampedReplica {
 
   mutating func append(_ batch: Batch, _ effects: inout [Effect]) {
     entries.append(batch)
-    // The entry is on the disk before anybody hears that it is in the log.
+    // The entry is written to disk before any message about it is sent.
     effects.append(
       .write(.benign(.entry(AcceptedEntry(end, view, batch, isChosen: false)))))
     executor.report(
@@ -43,20 +46,22 @@ extension ViewstampedReplica {
 
   // MARK: Backups
 
-  /// A PREPARE.
+  /// Handles a PREPARE: appends and acknowledges the batch, or buffers it if earlier entries are
+  /// missing.
   mutating func process(
     _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
     _ message: CrashTolerantMessage,
     _ effects: inout [Effect]
   ) -> RuleResult {
-    // Who has left a view says nothing in it any more (VRR 4.1, 8.1).
+    // A replica stops acknowledging PREPAREs of a view that it has left, unless that rule is
+    // disabled (VRR 4.1, 8.1).
     let isLate =
       status == .viewChange && message.view == lastNormal && isOff(.viewChangingSilent)
     guard isLate || isOfThisView(message) else { return miss(message, committed, &effects) }
     guard !leads || isLate else { return .refused(.notFromPrimary, values(message)) }
     let values = Values(.n, n.number, .executed, executed.number, .have, end.number)
     if n > end.next {
-      // One number acknowledges all below: it appends n only after n - 1 (VRR 4.1).
+      // Acknowledgements are cumulative, so entry n is appended only after entry n - 1 (VRR 4.1).
       if !early.contains(where: { $0.sequence == n }), early.count < Self.most {
         early.append(BufferedPrepare(sequence: n, batch: batch))
       }
@@ -79,23 +84,25 @@ extension ViewstampedReplica {
     return isNew ? .accepted(.logInOrder, values) : .nothingNew(.logInOrder, values)
   }
 
-  /// What its log holds waits for its turn no more.
+  /// Discards the buffered PREPAREs whose sequence numbers are already in the log.
   mutating func dropEarly() {
     let end = end
     early.removeAll { $0.sequence <= end }
   }
 
-  /// How many PREPAREs wait for their turn at most.
+  /// The maximum number of out-of-order PREPAREs that a replica buffers.
   private static var most: Int { 64 }
 
-  /// In the view that it is answered for: that of the message.
+  /// Returns a response that carries the view of `message` rather than the replica's current view.
   private func answer(_ content: CrashTolerantMessage.Content, to message: CrashTolerantMessage)
     -> Message
   {
     executor.message(content, in: message.view)
   }
 
-  /// A COMMIT: a backup counts nothing itself (VRR 4.1).
+  /// Handles a COMMIT.
+  ///
+  /// A backup trusts the primary's commit number and counts no votes (VRR 4.1).
   mutating func process(
     _ committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -111,7 +118,8 @@ extension ViewstampedReplica {
     message.view == view && status == .normal
   }
 
-  /// A PREPARE or COMMIT of another view, or of this one before it has begun here: somebody is ahead.
+  /// Handles a PREPARE or COMMIT from a view that is not active at this replica, and requests state
+  /// if the sender is ahead.
   private mutating func miss(
     _ message: CrashTolerantMessage, _ committed: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -122,12 +130,12 @@ extension ViewstampedReplica {
     guard message.view > view || status == .viewChange else {
       return .refused(.sameView, values(message))
     }
-    // It has missed the START-VIEW: it asks for the log instead (VRR 5.2).
+    // This replica has missed the START-VIEW, so it requests the log instead (VRR 5.2).
     ask(message.view, after: executed, &effects)
     return .kept(.sameView, values(message))
   }
 
-  /// Executes what the primary says is committed, as far as the log goes.
+  /// Executes the log entries up to `committed`, or to the end of the log if that comes first.
   mutating func executeCommitted(_ committed: SequenceNumber, _ effects: inout [Effect]) {
     while executed < min(committed, end) {
       let n = executed.next
@@ -145,9 +153,9 @@ extension ViewstampedReplica {
     reminders = 0
   }
 
-  // MARK: The primary counts
+  // MARK: Counting acknowledgements at the primary
 
-  /// A PREPARE-OK says that its sender holds everything up to n.
+  /// Handles a PREPARE-OK, which acknowledges all log entries up to n.
   mutating func count(
     _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -162,7 +170,7 @@ extension ViewstampedReplica {
     let have = holders(of: n)
     let values = Values(.have, have, .need, needed, .n, n.number)
     guard n > executed else {
-      // Who says it again has not heard that it is committed.
+      // A backup that repeats an acknowledgement has missed the commit, so send it a COMMIT.
       if n <= before { send(.commit(executed), to: message.replica, &effects) }
       return .nothingNew(.prepareOkCounts, values)
     }
@@ -170,15 +178,15 @@ extension ViewstampedReplica {
     return .accepted(.prepareOkCounts, values)
   }
 
-  /// How many backups have all up to n.
+  /// Returns the number of backups that have acknowledged all entries up to n.
   public func holders(of n: SequenceNumber) -> Int {
     acknowledged.indices.count { $0 != id.index && acknowledged[$0] >= n }
   }
 
-  /// q - 1: with its own that makes a majority.
+  /// The number of backups that form a quorum together with the primary.
   var needed: Int { settings.needs.prepares }
 
-  /// Executes what enough backups hold (VRR 4.1).
+  /// Commits and executes each entry that enough backups have acknowledged (VRR 4.1).
   mutating func commit(_ effects: inout [Effect]) {
     while executed < end {
       let n = executed.next

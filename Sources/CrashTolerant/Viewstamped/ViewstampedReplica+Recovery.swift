@@ -1,13 +1,15 @@
 internal import PBFT
 
-/// Who has missed something asks for it (VRR 5.2), and who has lost everything for all (VRR 4.3).
+/// State transfer for a replica that has missed messages (VRR 5.2), and recovery for one that has
+/// lost its state (VRR 4.3).
 extension ViewstampedReplica {
-  /// Sends a GET-STATE for what comes after this number in a view.
+  /// Sends a GET-STATE for the view's log entries after `start`, unless the same request is already
+  /// pending.
   mutating func ask(_ view: View, after start: SequenceNumber, _ effects: inout [Effect]) {
     let isOpen = question.map { $0.view == view && $0.start == start } ?? false
     guard !isOpen else { return }
     if view > self.view, isOff(.transferKeepsLog) {
-      // The paper cuts the log here already, before the new end of it has come (VRR 5.2).
+      // The paper truncates the log at this point, before the replacement entries arrive (VRR 5.2).
       cut(after: executed.number, &effects)
     }
     let primary = settings.primary(of: view)
@@ -25,13 +27,14 @@ extension ViewstampedReplica {
         to: .replica(question.replica)))
   }
 
-  /// A GET-STATE is answered by whoever is in that view.
+  /// Handles a GET-STATE: replies with the log entries after `start` if this replica is active in
+  /// the requested view.
   func answer(
     _ start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    // Who is in another view, or changes it, has no log of this one (VRR 5.2).
+    // A replica in another view, or in a view change, has no log for the requested view (VRR 5.2).
     guard isOfThisView(message) else {
-      // It has missed that a view has begun (added here).
+      // A sender in an older view has missed the START-VIEW, so resend it (not in the paper).
       if leads, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
       return .refused(.stateFromNormal, values(message))
     }
@@ -43,7 +46,9 @@ extension ViewstampedReplica {
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, after.count))
   }
 
-  /// A NEW-STATE: only now the log is cut, when the new end of it is here (added here).
+  /// Handles a NEW-STATE.
+  ///
+  /// Unlike in the paper, the log is truncated only once the replacement entries have arrived.
   mutating func process(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -53,7 +58,7 @@ extension ViewstampedReplica {
     }
     self.question = nil
     if message.view == view, status == .normal {
-      // It may have gone on meanwhile.
+      // Skip the entries that this replica has appended since it sent the GET-STATE.
       for batch in log.batches.dropFirst(max(0, end.number &- log.start.number)) {
         append(batch, &effects)
       }
@@ -71,10 +76,10 @@ extension ViewstampedReplica {
 
   // MARK: Recovery
 
-  /// It has lost its memory, and asks everybody.
+  /// Broadcasts a RECOVERY if the replica has lost its state.
   mutating func askToRecover(_ effects: inout [Effect]) {
     guard let recovery else { return }
-    // A number is used once, also if it loses its memory again.
+    // The nonce is written to disk so that it is never reused, even after another loss of state.
     effects.append(.write(.benign(.recovery(nonce: recovery.nonce))))
     effects.append(
       .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.least)))
@@ -86,8 +91,8 @@ extension ViewstampedReplica {
   ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, values(message)) }
     guard message.view <= view else {
-      // It has been further than anybody here: they go there, so that it can find its way back (added here). It
-      // cannot lead them itself.
+      // The recovering replica had reached a later view. Start a view change so that it can rejoin,
+      // skipping that view if it would be the primary (not in the paper).
       let isLeader = settings.primary(of: message.view) == message.replica
       enter(isLeader ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, values(message))
@@ -96,7 +101,10 @@ extension ViewstampedReplica {
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, 1))
   }
 
-  /// A RECOVERY-RESPONSE: it takes q of them, and the log of the primary of the highest view among them (VRR 4.3).
+  /// Handles a RECOVERY-RESPONSE.
+  ///
+  /// Recovery completes with a quorum of responses that includes the log of the primary of their
+  /// highest view (VRR 4.3).
   mutating func recover(
     _ message: CrashTolerantMessage, _ nonce: Int, _ log: ViewLog?, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -1,23 +1,24 @@
 public import PBFT
 
-/// When a replica of VR waits, and what it does when its timers expire.
+/// The timeouts of a VR replica, and the handlers for its timers.
 extension ViewstampedReplica {
-  /// The view-change timeout: T, and longer after failed view changes.
+  /// The view-change timeout, including exponential back-off.
   ///
-  /// Each view change in a row doubles the wait, until something new is executed (added here).
+  /// Each consecutive view change doubles the timeout, until a new entry is executed (not in the
+  /// paper).
   public var wait: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : viewsInVain)
   }
 
-  /// How long it waits for who leads, or is to lead; nil where it waits for nothing.
+  /// How long the replica waits for the current or next primary; nil if it is not waiting.
   var leaderTimeout: Duration? {
     let isNeeded =
       switch status {
-      // Who does not lead waits while it knows of something that is not executed (VRR 4.2; the condition is PBFT's, so
-      // that the protocols can be compared).
+      // A backup waits while it knows of an unexecuted request, or expects heartbeats (VRR 4.2).
+      // The first condition is taken from PBFT, so that the protocols can be compared.
       case .normal:
         !isPrimary && (!waiting.isEmpty || end > executed || settings.heartbeat != nil)
-      // The wait for the next view begins once q replicas are known to be in this one (added here).
+      // The timer starts once a quorum is known to have entered this view (not in the paper).
       case .viewChange: callers.count + 1 >= settings.needs.quorum
       case .recovering: false
       }
@@ -48,16 +49,17 @@ extension ViewstampedReplica {
       if end > executed { send(.prepareOk(end), to: primary, &effects) }
     }
     if var question {
-      // Whoever is in that view can answer: the next one is asked.
+      // Any replica in the requested view can answer, so retry with the next replica.
       question.replica = settings.replica(after: question.replica, butNot: id)
       self.question = question
       send(question, &effects)
     }
   }
 
-  /// What is not committed is proposed again; who has not acknowledged what is hears of it up to six times more.
+  /// Resends the PREPAREs of uncommitted entries or, if there are none, reminds lagging backups of
+  /// the last commit up to six times.
   private mutating func tellAgain(_ effects: inout [Effect]) {
-    // Who was lied to may have executed more than its log holds now.
+    // A replica misled by a Byzantine peer may have executed beyond the end of its current log.
     guard end > executed else { return remindLagging(&effects) }
     for n in executed.number..<end.number {
       broadcast(entries[n], at: SequenceNumber(n + 1), &effects)

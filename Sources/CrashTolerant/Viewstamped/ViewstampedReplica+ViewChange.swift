@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// The view change: everybody goes to the next view, and its primary takes the newest log (VRR 4.2).
+/// The view change: all replicas move to the next view, whose primary adopts the most recent log
+/// (VRR 4.2).
 extension ViewstampedReplica {
-  /// Leaves its view for a later one.
+  /// Starts a view change to a later view, and broadcasts START-VIEW-CHANGE.
   mutating func enter(_ view: View, _ effects: inout [Effect]) {
     self.view = view
     status = .viewChange
@@ -13,7 +14,8 @@ extension ViewstampedReplica {
     hasOffered = false
     early = []
     question = nil
-    // Each view change in a row doubles the wait for the next, until something new is executed (added here).
+    // Each consecutive view change doubles the timeout, until a new entry is executed (not in the
+    // paper).
     viewsInVain += 1
     replicaTimers.viewChange.stop(&effects)
     write(&effects)
@@ -22,7 +24,9 @@ extension ViewstampedReplica {
     offerLog(&effects)
   }
 
-  /// Sends its log once enough others are in the view too, so that a crash cannot make the view forgotten (VRR 4.2, 8.2).
+  /// Submits this replica's DO-VIEW-CHANGE once a quorum has entered the view.
+  ///
+  /// Waiting for a quorum ensures that the view is not forgotten in a crash (VRR 4.2, 8.2).
   mutating func offerLog(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasOffered else { return }
     let exchange = exchange
@@ -38,7 +42,7 @@ extension ViewstampedReplica {
     }
   }
 
-  /// Whether q - 1 others are known to be in its view.
+  /// The result of checking that enough other replicas have entered this view to form a quorum.
   private var exchange: RuleResult {
     .tally(.twoExchanges, have: callers.count, need: settings.needs.quorum - 1, in: view)
   }
@@ -54,9 +58,10 @@ extension ViewstampedReplica {
     offers.append(offer)
   }
 
-  /// Somebody is in a later view: one voice is enough, since nobody lies (VRR 4.2).
+  /// Joins the sender's view change, and records that the sender takes part in it.
   ///
-  /// Returns why the message does not count, or nil.
+  /// One message is enough, because VR assumes no Byzantine replicas (VRR 4.2). Returns the reason
+  /// to ignore the message, or nil if it counts.
   private mutating func follow(
     _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -69,12 +74,12 @@ extension ViewstampedReplica {
       callers.insert(message.replica)
       return nil
     }
-    // It has missed that a view has begun.
+    // The sender has missed the start of the current view, so the primary resends START-VIEW.
     if leads { send(.startView(ownLog), to: message.replica, &effects) }
     return .nothingNew(.oneVoiceCalls, values(message))
   }
 
-  /// A START-VIEW-CHANGE.
+  /// Handles a START-VIEW-CHANGE.
   mutating func join(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     if let finding = follow(message, &effects) { return finding }
     let exchange = exchange
@@ -82,7 +87,7 @@ extension ViewstampedReplica {
     return exchange
   }
 
-  /// A DO-VIEW-CHANGE: its sender is in the view too.
+  /// Handles a DO-VIEW-CHANGE, which also shows that its sender has entered the view.
   mutating func process(
     _ offer: DoViewChange, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -95,12 +100,12 @@ extension ViewstampedReplica {
     return tally
   }
 
-  /// Whether it holds the logs of q replicas.
+  /// The result of checking that the new primary has a quorum of DO-VIEW-CHANGEs.
   private var tally: RuleResult {
     .tally(.doViewChangeQuorum, have: offers.count, need: settings.needs.newView, in: view)
   }
 
-  /// The new primary begins with the logs of q replicas, its own among them (VRR 4.2).
+  /// Starts the view once the new primary has the logs of a quorum, including its own (VRR 4.2).
   private mutating func begin(_ effects: inout [Effect]) {
     guard status == .viewChange, hasOffered, tally.verdict == .accepted, let choice = choice else {
       return
@@ -128,7 +133,9 @@ extension ViewstampedReplica {
     proposeWaiting(&effects)
   }
 
-  /// The log of the largest last normal view; the length decides only among equals, and then the number of the replica.
+  /// The DO-VIEW-CHANGE with the highest last normal view, whose log the new primary adopts.
+  ///
+  /// Ties go to the longer log, and then to the lower replica ID.
   public var choice: DoViewChange? {
     offers.min { one, other in
       if one.lastNormal != other.lastNormal, !isOff(.latestNormalView) {
@@ -139,12 +146,12 @@ extension ViewstampedReplica {
     }
   }
 
-  /// A START-VIEW.
+  /// Handles a START-VIEW: adopts the new primary's log and returns to normal status.
   mutating func start(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let values = values(message)
-    // A late copy must not undo what has been appended since (added here).
+    // A late duplicate must not erase the entries appended since the view began (not in the paper).
     let isFirst = message.view > view || (message.view == view && status == .viewChange)
     guard isFirst || (message.view == view && !leads && isOff(.startViewOnce)) else {
       return message.view < view
@@ -158,10 +165,12 @@ extension ViewstampedReplica {
     return .accepted(.startViewOnce, values)
   }
 
-  /// Its view, and how new its log is.
+  /// The current view and the last normal view, as the values of a rule result.
   private var normality: Values { Values(.view, view.number, .ownView, lastNormal.number) }
 
-  /// The last normal view moves now, and not when the view was asked for (VRR 4.2).
+  /// Returns to normal status in the current view.
+  ///
+  /// The last normal view is updated here, not at the start of the view change (VRR 4.2).
   mutating func becomeNormal(_ effects: inout [Effect]) {
     status = .normal
     lastNormal = view
@@ -173,7 +182,7 @@ extension ViewstampedReplica {
     effects.append(.observed(.view(view, active: true, nil)))
   }
 
-  /// Its log is this from now on.
+  /// Replaces the log with `batches`, rewriting only the entries after the common prefix.
   mutating func adopt(_ batches: [Batch], _ effects: inout [Effect]) {
     cut(after: zip(entries, batches).prefix { $0 == $1 }.count, &effects)
     for batch in batches.dropFirst(entries.count) { append(batch, &effects) }
@@ -187,7 +196,7 @@ extension ViewstampedReplica {
 }
 
 extension ViewstampedReplica.DoViewChange {
-  /// What it is judged by: whose it is, how new it is, and how long.
+  /// The sender, last normal view and log length, by which the new primary ranks DO-VIEW-CHANGEs.
   fileprivate var values: Values {
     Values(.replica, replica.index, .view, lastNormal.number, .n, log.end.number)
   }

@@ -1,11 +1,12 @@
 public import PBFT
 
-/// A replica of Viewstamped Replication Revisited (Liskov and Cowling 2012; sections are cited as VRR): events in, effects
-/// out.
+/// A replica of Viewstamped Replication, as a state machine that turns events into effects.
 ///
-/// It stands crashes and a network that loses, delays and repeats. It believes what it is told.
+/// It follows "Viewstamped Replication Revisited" (Liskov and Cowling 2012), whose sections are
+/// cited as VRR. It tolerates crashes and lost, delayed or duplicated messages, but not Byzantine
+/// faults.
 public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
-  /// What it takes part in (VRR 4).
+  /// The sub-protocol that a replica is currently running (VRR 4).
   public enum Status: Int, Hashable, Sendable {
     case normal, viewChange, recovering
 
@@ -20,35 +21,36 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   var executor: RequestExecutor
 
-  // On its disk
+  // Persistent state
   public internal(set) var view = View(0)
   public internal(set) var status = Status.normal
-  /// The last view in which its status was normal: how new the whole log is (VRR 4.2).
+  /// The last view in which the replica's status was normal, which shows how recent its log is (VRR
+  /// 4.2).
   public internal(set) var lastNormal = View(0)
-  /// The operations that it holds at 1, 2 and so on.
+  /// The log entries, starting at sequence number 1.
   package internal(set) var entries: SharedList<Batch> = SharedList()
   /// A copy of the whole log.
   public var log: [Batch] { Array(entries) }
 
-  // As primary of this view
-  /// Up to which number each backup has acknowledged the log.
+  // State of the primary
+  /// The highest sequence number that each backup has acknowledged, by replica index.
   var acknowledged: [SequenceNumber]
-  /// Up to which number all have been told to execute.
+  /// The highest sequence number that the primary has announced as committed.
   var announced = SequenceNumber.zero
-  /// How often backups have been told again since something was executed.
+  /// The number of commit reminders sent to lagging backups since the last execution.
   var reminders = 0
 
-  // In a view change
-  /// The others that are known to be in this view too.
+  // View-change state
+  /// The other replicas that are known to have joined the current view change.
   public internal(set) var callers = ReplicaSet()
-  /// The DO-VIEW-CHANGEs for this view: one of each sender, the last.
+  /// The latest DO-VIEW-CHANGE from each sender for this view.
   public internal(set) var offers: [DoViewChange] = []
   var hasOffered = false
-  /// How many views in a row have brought nothing new.
+  /// The number of view changes since the replica last executed an entry.
   var viewsInVain = 0
 
-  // Catching up
-  /// PREPAREs that have come before their turn.
+  // State transfer and recovery
+  /// The PREPAREs that arrived out of order.
   var early: [BufferedPrepare] = []
   var question: StateRequest?
   var recovery: Recovery?
@@ -72,14 +74,16 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   struct StateRequest: Hashable, Sendable {
     let view: View
     let start: SequenceNumber
-    /// Whom it has asked last.
+    /// The replica to which the GET-STATE was last sent.
     var replica: ReplicaID
   }
 
-  /// What it has heard since it lost its memory (VRR 4.3).
+  /// The progress of the recovery protocol at a replica that has lost its state (VRR 4.3).
   struct Recovery: Hashable, Sendable {
     let nonce: Int
-    /// The highest view that it has ever entered, which has survived.
+    /// The highest view that the replica had entered, read from disk.
+    ///
+    /// It must not recover into an earlier view.
     let least: View
     var answers: [Answer] = []
 
@@ -90,7 +94,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     }
   }
 
-  /// A replica that starts with what is on its disk: nothing at first.
+  /// Creates a replica from the contents of its disk.
   public init(
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
@@ -99,7 +103,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     acknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
     view = disk.view
     guard !disk.isEmpty else {
-      // Without its log it must not vote: it may have said something that it does not know of (VRR 4.3).
+      // A replica that has lost its log must not vote, because it could contradict its earlier
+      // messages (VRR 4.3).
       guard !isOff(.recoveringSilent) else { return }
       status = .recovering
       recovery = Recovery(nonce: disk.nonce + 1, least: disk.view)
@@ -117,24 +122,24 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   public var id: ReplicaID { executor.id }
   public var settings: Settings { executor.settings }
-  /// *k*: it has executed all up to here.
+  /// The last executed sequence number, *k* in the VR paper.
   public var executed: SequenceNumber { executor.executed }
-  /// *n*, the last number of its log.
+  /// The last sequence number in the log, *n* in the VR paper.
   public var end: SequenceNumber { SequenceNumber(entries.count) }
   public var state: Snapshot { executor.state }
   public var waiting: [Request] { executor.waiting }
   public var primary: ReplicaID { settings.primary(of: view) }
   public var isPrimary: Bool { primary == id }
-  /// It leads, and its view has begun.
+  /// Whether this replica is the primary and its view has started.
   public var leads: Bool { isPrimary && status == .normal }
 
   var currentView: View { view }
   static var heartbeatKinds: [Message.Kind] { [.prepare, .commit, .startView] }
 
-  /// Signs with another key of the same owner from now on.
+  /// Replaces the replica's signing key with another key of its own.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
 
-  /// Goes by these settings from now on.
+  /// Applies new settings, commits any entries that they allow, and updates the timers.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
     if leads { commit(&effects) }
@@ -143,7 +148,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // MARK: Events
 
-  /// A message arrives; adds what follows from it, and returns what it made of the message.
+  /// Handles a message, appends the resulting effects, and returns the verdict on the message.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
@@ -153,7 +158,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     if status == .recovering {
       guard case .recoveryResponse(let nonce, let log) = message.content else {
-        // It votes for nothing and answers nobody (VRR 4.3).
+        // A recovering replica ignores every message except RECOVERY-RESPONSE (VRR 4.3).
         return .refused(.recoveringSilent, Values(.replica, message.replica.index))
       }
       return recover(message, nonce, log, &effects)
@@ -177,14 +182,14 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     }
   }
 
-  /// Anything else happens.
+  /// Handles a message, timer, restart or reconnection, and appends the resulting effects.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
     case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart: resume(&effects)
     case .reconnected:
-      // What was lost while the link was down is told again.
+      // Restart the commit reminders, which may have been lost while the link was down.
       reminders = 0
     }
     updateTimers(&effects)
@@ -193,7 +198,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   private mutating func resume(_ effects: inout [Effect]) {
     replicaTimers.forget()
     if recovery != nil { return askToRecover(&effects) }
-    // Whether it has missed anything, nobody may tell it for a long time (added here).
+    // Request any missed entries at once, because no message may reveal the gap for a long time
+    // (not in the paper).
     if status == .normal { ask(view, after: end, &effects) }
   }
 

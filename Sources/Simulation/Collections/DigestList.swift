@@ -1,17 +1,17 @@
 public import PBFT
 
-/// Digests in the order in which they were first proposed, each once: those that are named A, B, ….
+/// The distinct digests in order of first proposal, which determines their labels A, B and so on.
 ///
-/// Where one stands is found without going through them, and copies share all but what has changed since.
+/// Finding a digest's index needs no linear search. Copies of the list share unchanged storage.
 public struct DigestList: Sendable {
   private var digests = ChunkedList<Digest>()
   private var places = PositionIndex()
 
   public init() {}
 
-  /// Adds a digest at the end, unless it is there.
+  /// Appends a digest unless the list already contains it.
   ///
-  /// Returns whether it was added.
+  /// Returns whether the digest was added.
   @discardableResult
   public mutating func insert(_ digest: Digest) -> Bool {
     if firstIndex(of: digest) != nil { return false }
@@ -20,12 +20,12 @@ public struct DigestList: Sendable {
     return true
   }
 
-  /// Where a digest stands, from zero.
+  /// Returns the zero-based index of a digest, or nil if it is not in the list.
   public func firstIndex(of digest: Digest) -> Int? {
     places.first(digest.first) { digests[$0] == digest }
   }
 
-  /// Where the digest stands whose first eight bytes these are.
+  /// Returns the index of the first digest that begins with the given eight bytes.
   public func firstIndex(beginning first: UInt64) -> Int? {
     places.first(first) { digests[$0].first == first }
   }

@@ -3,13 +3,16 @@
 /// Copies share everything that has not changed. Positions are returned in the order in which they
 /// were added.
 struct PositionIndex: Sendable {
-  /// Each place plus one, at the spot that its key asks for or the next free one; zero is free.
+  /// A hash table with linear probing.
+  ///
+  /// Each bucket holds a position plus one, or zero if it is empty.
   private var spots = ChunkedList<UInt32>()
   private(set) var count = 0
 
-  /// Adds the place that follows all others.
+  /// Adds the next position, `count`, to the index.
   ///
-  /// `key` tells the key of any place, which is asked for when the table grows.
+  /// `key` must return the key of any position, because all positions are rehashed when the table
+  /// grows.
   mutating func append(_ key: (Int) -> UInt64) {
     if 2 * count >= spots.count {
       spots = ChunkedList(repeatElement(0, count: Swift.max(32, 4 * count)))
@@ -25,11 +28,15 @@ struct PositionIndex: Sendable {
     spots[spot] = UInt32(place + 1)
   }
 
-  /// The number of spots is a power of two.
+  /// Returns the bucket at which probing for a key starts.
+  ///
+  /// The bucket count is a power of two.
   private func first(_ key: UInt64) -> Int { Int(truncatingIfNeeded: key) & (spots.count - 1) }
   private func next(_ spot: Int) -> Int { (spot + 1) & (spots.count - 1) }
 
-  /// The first place with this key for which something is true; others may be asked about, too.
+  /// Returns the first position under `key` that satisfies `isWanted`.
+  ///
+  /// After a collision, `isWanted` also receives positions with other keys.
   @inline(__always)
   func first(_ key: UInt64, where isWanted: (Int) -> Bool) -> Int? {
     guard count > 0 else { return nil }

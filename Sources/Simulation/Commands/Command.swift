@@ -4,110 +4,129 @@ public import PBFT
 /// language.
 public indirect enum Command: Hashable, Sendable {
   // Time
-  /// `step`: the next event happens.
+  /// `step`: processes the next event.
   case step
-  /// `run 500ms`: everything within this time happens.
+  /// `run 500ms`: processes all events that are due within the duration.
   case run(Duration)
-  /// `run until CONDITION [within 60s]`: until the moment at which the condition becomes true.
+  /// `run until CONDITION [within 60s]`: processes events until the condition becomes true.
   case runUntil(Condition, within: Duration?)
 
-  // One message on its way
-  /// `deliver REF`: it arrives now.
+  // Messages in flight
+  /// `deliver REF`: delivers the message immediately.
   case deliver(MessageReference)
-  /// `drop REF`
+  /// `drop REF`: discards the message.
   case drop(MessageReference)
-  /// `duplicate REF`: a second copy, with a latency of its own; of one that has arrived too.
+  /// `duplicate REF`: sends a second copy of an in-flight or recently delivered message, with its
+  /// own latency.
   case duplicate(MessageReference)
-  /// `hold REF`: it stays on its way until it is released.
+  /// `hold REF`: keeps the message in flight until it is released.
   case hold(MessageReference)
-  /// `release REF`: a held message goes on, with a new latency.
+  /// `release REF`: lets a held message continue, with a new latency.
   case release(MessageReference)
-  /// `alter REF view 3`: one copy on its way out of a faulty sender is changed, and signed again with its
-  /// key.
+  /// `alter REF view 3`: changes an in-flight message from a faulty sender, and signs it again with
+  /// the sender's key.
   case alter(MessageReference, Alteration)
   /// `drop each NEW-VIEW R1>* v1`: acts on every copy in flight that matches; the pattern names a kind of message.
   ///
   /// Each delivery is a step of its own. The other actions take one step for all copies.
   case each(CopyAction, LinkPattern)
-  /// `drop REF if any`: one of these commands on a message, or nothing where there is no such message.
+  /// `drop REF if any`: performs the wrapped message command, or does nothing if no message
+  /// matches.
   case ifAny(Command)
-  /// `in vr,paxos crash R0`: only where the replicas go by one of these protocols.
+  /// `in vr,paxos crash R0`: performs the wrapped command only if the cluster runs one of the
+  /// listed protocols.
   ///
-  /// Worlds that are shown beside each other get the same commands, and some of them mean something in some only.
+  /// Simulations compared side by side receive the same commands, but some commands apply only to
+  /// certain protocols.
   case among([ReplicationProtocol], Command)
 
   // Clients
-  /// `request alice append x a`: sent at once, or as soon as the client's earlier requests are answered.
+  /// `request alice append x a`: sends a request as soon as the client's earlier requests are
+  /// answered.
   case request(ClientID, Operation)
-  /// `load 300ms`: a request every so often, of each client in turn; `load off` (nil) ends it.
+  /// `load 300ms`: submits a request at this interval, from each client in turn; `load off` (nil)
+  /// stops the load.
   case load(every: Duration?)
 
   // Replicas
-  /// `crash R0`
+  /// `crash R0`: stops the replica.
   case crash(ReplicaID)
-  /// `restart R0`: from its stable storage.
+  /// `restart R0`: restarts a crashed replica from its stable storage.
   case restart(ReplicaID)
-  /// `restart R0 amnesia`: with an empty disk.
+  /// `restart R0 amnesia`: restarts a crashed replica with an empty disk.
   ///
-  /// It may contradict what it said before, so it counts as faulty for good.
+  /// A PBFT replica may then contradict its earlier messages, so it counts as faulty permanently.
   case restartEmpty(ReplicaID)
-  /// `corrupt R0`: a value in the memory of its service changes by itself; it counts as faulty for good.
+  /// `corrupt R0`: changes a value in the replica's in-memory service state.
+  ///
+  /// The replica counts as faulty permanently.
   case corruptState(ReplicaID)
-  /// `fire R1 view-change`: the timer runs out now; where it is not set it fires all the same, as that of a clock gone
-  /// wrong would (in a world of PBFT).
+  /// `fire R1 view-change`: makes the timer expire immediately.
+  ///
+  /// With a built-in protocol, even a timer that is not set fires, as if the clock were faulty.
   case fire(Principal, TimerName)
-  /// `timers spread 300ms`: the replicas' view-change timers that are set run out one after another, this long apart;
-  /// `timers tie` (0): all at the same instant.
+  /// `timers spread 300ms`: reschedules the running view-change timers to expire this far apart.
+  ///
+  /// `timers tie` (a gap of zero) makes them expire together.
   case spreadTimers(by: Duration)
 
-  // Links: all that is sent over them, or only some of it (`COMMIT *>R2 n1..3`)
-  /// `delay R1>R2 500ms`: adds this to the latency of the link.
+  // Links. A pattern matches all traffic on a link, or only certain messages (`COMMIT *>R2 n1..3`).
+  /// `delay R1>R2 500ms`: adds a fixed delay to the latency of the link.
   case delay(LinkPattern, by: Duration)
-  /// `jitter R1>R2 50ms`: adds a random delay up to this to each message.
+  /// `jitter R1>R2 50ms`: adds a random delay, up to the given duration, to each message.
   case jitter(LinkPattern, upTo: Duration)
-  /// `hold R1>R2`, `hold every COMMIT R1>R2`: keeps what is sent until the link is healed.
+  /// `hold R1>R2`, `hold every COMMIT R1>R2`: holds back matching messages until the link is
+  /// healed.
   case holdLink(LinkPattern)
-  /// `cut R1>R2`: loses what is sent.
+  /// `cut R1>R2`: drops every message sent over the link.
   case cut(LinkPattern)
-  /// `lose R1>R2 10%`: loses this share of what is sent.
+  /// `lose R1>R2 10%`: drops this percentage of the messages sent over the link.
   case lose(LinkPattern, percent: Int)
-  /// `duplicate R1>R2 20%`: delivers this share of what is sent twice.
+  /// `duplicate R1>R2 20%`: delivers this percentage of the link's messages twice.
   case duplicateLink(LinkPattern, percent: Int)
-  /// `heal R1>R2`: restores the link and delivers what was held; `heal`: all of them, and takes back every `timeout`.
+  /// `heal R1>R2`: restores the link and releases its held messages.
+  ///
+  /// `heal` alone (nil) restores all links and undoes every `timeout` command.
   case heal(LinkPattern?)
   /// `partition R0 R1 alice | R2 R3`: cuts all links between the groups.
   ///
-  /// A replica that is not named joins the first group; a client that is not named reaches all, and one that is
-  /// in several groups reaches those.
+  /// An unlisted replica joins the first group. A client reaches every group that lists it, or all
+  /// groups if it is unlisted.
   case partition([[Principal]])
-  /// `timeout R2 500ms`: this replica's *T*, from the next time that it sets its view-change timer.
+  /// `timeout R2 500ms`: overrides the replica's view-change timeout, from the next time that the
+  /// timer is set.
   case timeout(ReplicaID, Duration)
 
   // Rules
-  /// `rule join off`, `rule join on`: takes a rule away from all, or gives it back.
+  /// `rule join off`, `rule join on`: disables or enables a protocol rule at all replicas and
+  /// clients.
   case rule(Rule, isOn: Bool)
 
-  // Misbehaviour
-  /// `silence R2`: sends nothing and still receives.
+  // Byzantine faults
+  /// `silence R2`: stops the replica from sending messages, but not from receiving them.
   case silence(ReplicaID)
-  /// `equivocate R0 …`: tells one half this and the other that.
+  /// `equivocate R0 …`: makes the replica send conflicting messages to different replicas.
   case equivocate(ReplicaID, Equivocation)
-  /// `misbehave R0 withhold COMMIT to R1,R2`: in addition to its other misbehaviours.
+  /// `misbehave R0 withhold COMMIT to R1,R2`: adds a Byzantine fault to any that the replica
+  /// already has.
   case misbehave(ReplicaID, FaultSpecification)
-  /// `honest R2`: misbehaves no longer; stays counted as faulty.
+  /// `honest R2`: removes the replica's Byzantine faults.
+  ///
+  /// The replica still counts as faulty.
   case honest(ReplicaID)
-  /// `twin R3 R1 alice | R0 R2`: it runs as two honest copies with one key, the first for the first group, the second
-  /// for the second; everybody else talks to both, and so do all without groups (`twin R3`).
+  /// `twin R3 R1 alice | R0 R2`: runs the replica as two honest copies that share one key, one copy
+  /// for each group.
   ///
-  /// Said again with other groups, both copies stay as they are and talk to others.
+  /// Participants in neither group talk to both copies, so with a plain `twin R3` all participants
+  /// do. Repeating the command changes the groups but keeps the state of both copies.
   case twin(ReplicaID, [[Principal]])
-  /// `misbehave alice only-to R2`: a client that is faulty from now on.
+  /// `misbehave alice only-to R2`: makes a client faulty.
   ///
-  /// It does not count against f.
+  /// Faulty clients do not count against f.
   case misbehaveClient(ClientID, ClientFault)
-  /// `honest alice`
+  /// `honest alice`: removes the client's fault.
   case honestClient(ClientID)
-  /// `forge R0>R1 COMMIT v0 n1 A`
+  /// `forge R0>R1 COMMIT v0 n1 A`: makes a replica send one forged message.
   case forge(Forgery)
 }
 
@@ -124,18 +143,19 @@ public struct Equivocation: Hashable, Sendable {
     }
   }
 
-  /// Which request it proposes to which backups: `alice/1>R1,R2 bob/1>R3`.
+  /// The request that the primary proposes to each group of backups: `alice/1>R1,R2 bob/1>R3`.
   ///
-  /// Empty: the first two authentic requests it gets, the first for the lower half of the backups
-  /// and the second for the rest.
+  /// If this is empty, the first authentic request goes to the lower half of the backups and the
+  /// second to the rest.
   public let shares: [Share]
-  /// `votes`: it then votes too, to each half for the proposal that this half received.
+  /// Whether the primary also sends each group a vote for that group's proposal (the `votes`
+  /// option).
   ///
-  /// Without: silent afterwards.
+  /// Otherwise the primary falls silent after proposing.
   public let votes: Bool
   /// `with R0`: the equivocating primary that this backup colludes with.
   ///
-  /// Both then vote, to each replica for the request that it was sent.
+  /// Both send each replica votes for the request that was proposed to that replica.
   public let partner: ReplicaID?
 
   public init(shares: [Share] = [], votes: Bool = false) {
@@ -156,7 +176,7 @@ public struct Forgery: Hashable, Sendable {
   public enum Content: Hashable, Sendable {
     /// `REQUEST alice/1`: a request that the replica has seen, sent again.
     case request(RequestName)
-    /// `PRE-PREPARE v0 n1 alice/1`, with the requests where they are known.
+    /// `PRE-PREPARE v0 n1 alice/1`: a proposal, with the requests attached if they are known.
     case prePrepare(View, SequenceNumber, DigestName)
     case prepare(View, SequenceNumber, DigestName)
     case commit(View, SequenceNumber, DigestName)
@@ -164,38 +184,46 @@ public struct Forgery: Hashable, Sendable {
     case checkpoint(SequenceNumber, DigestName)
     /// `REPLY v0 alice/1 LIE`
     case reply(View, RequestName, result: String)
-    /// `VIEW-CHANGE v1`: with the replica's true C and an empty P; `stable n10 bogus` claims another C and
-    /// `prepared n1 v0 A` a proof, signed with the only key it has. With MACs it is a claim in P and Q.
+    /// `VIEW-CHANGE v1`: by default has the replica's true C and an empty P.
+    ///
+    /// `stable n10 bogus` claims a different C. `prepared n1 v0 A` adds a prepared certificate
+    /// signed only with the forger's key or, with MACs, a claim in P and Q.
     case viewChange(View, stable: ClaimedCheckpoint? = nil, prepared: [ClaimedProof])
-    /// `NEW-VIEW v1 from R1 R2 R3`: V is made of the VIEW-CHANGEs that it holds from these (all: empty), O
-    /// is left empty with `empty`.
+    /// `NEW-VIEW v1 from R1 R2 R3`: V holds the VIEW-CHANGEs that the forger has from the listed
+    /// replicas, and is empty if none are listed.
+    ///
+    /// The `empty` option leaves O empty.
     case newView(View, from: [ReplicaID], emptyO: Bool)
     /// `STATUS v0`
     case status(View)
     /// `FETCH n1 A`
     case fetch(SequenceNumber, DigestName)
-    /// `DATA n1 A`: with an empty batch in place of what was asked for.
+    /// `DATA n1 A`: carries an empty batch instead of the requested one.
     case data(SequenceNumber, DigestName)
-    /// `DATA state n5`: in answer to what the recipient asks for, with a bogus state in place of it.
+    /// `DATA state n5`: answers the recipient's state request with a bogus state.
     case dataState(SequenceNumber)
-    /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: these are the members of epoch 1, and the others of its name have signed the
-    /// state before it: those that are faulty with the keys that they still hold, the rest with the forger's.
+    /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces the members of an epoch, and claims that the
+    /// `from` replicas signed the preceding state.
+    ///
+    /// Faulty signers use the keys that they still hold. The other signatures are made with the
+    /// forger's key.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
-    /// `DECIDED n1 A`: the replica says that it has executed these requests.
+    /// `DECIDED n1 A`: claims that the replica has executed this batch.
     case decided(SequenceNumber, DigestName)
-    /// `DO-VIEW-CHANGE v1 of v9 bob/1`: what replicas say that trust one another.
+    /// `DO-VIEW-CHANGE v1 of v9 bob/1`: a VR or Multi-Paxos message.
     case told(Message.Kind, CrashTolerantFields)
   }
 
   /// The fields of a forged VR or Multi-Paxos message; each kind of message uses only some of them.
   public struct CrashTolerantFields: Hashable, Sendable {
-    /// `v1`, or `v1.2` for a ballot.
+    /// The message's view (`v1`) or Multi-Paxos ballot (`v1.2`).
     public let view: View
-    /// The sequence number that it names, such as `n1`.
+    /// The message's sequence number, such as `n1`.
     public let sequence: SequenceNumber?
-    /// `of v9`: how new the log is, or in which ballot the values were accepted.
+    /// `of v9`: the log's last normal view (VR), or the ballot in which the values were accepted
+    /// (Multi-Paxos).
     public let origin: View?
-    /// `alice/1 bob/1`: one for each number.
+    /// `alice/1 bob/1`: the batches in the message, one for each sequence number.
     public let digests: [DigestName]
 
     public init(
@@ -212,9 +240,11 @@ public struct Forgery: Hashable, Sendable {
   /// A stable checkpoint that a VIEW-CHANGE claims.
   public struct ClaimedCheckpoint: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// `bogus` is the digest of the state that `misbehave R3 bogus-state` hands out.
+    /// The claimed state digest.
+    ///
+    /// `bogus` names the state that `misbehave R3 bogus-state` sends.
     public let digest: DigestName
-    /// `from R0 R1 R2`: in whose names its CHECKPOINTs are; empty: in everybody's.
+    /// `from R0 R1 R2`: the claimed senders of the proof's CHECKPOINTs; empty means all replicas.
     public let signers: [ReplicaID]
 
     public init(_ sequence: SequenceNumber, _ digest: DigestName, from signers: [ReplicaID] = []) {
@@ -239,10 +269,11 @@ public struct Forgery: Hashable, Sendable {
 
   public let from: ReplicaID
   public let to: Principal
-  /// How many names there are to claim: those of the largest cluster.
+  /// The number of replica IDs that a forgery can claim as its sender, which is the size of the
+  /// largest cluster.
   public static let nameCount = Cluster.sizes.max() ?? 0
 
-  /// `as R2`: the replica it claims to come from, or a stranger such as R9; nil is the truth.
+  /// `as R2`: the claimed sender, which may be a non-member such as R9; nil means the real sender.
   public let claim: ReplicaID?
   public let content: Content
 

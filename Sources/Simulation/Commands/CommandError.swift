@@ -1,8 +1,8 @@
 /// The error for a command that cannot be performed in the current state of the simulation.
 public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// What is wrong, in a sentence without a full stop.
+  /// A description of the problem, as a sentence without a full stop.
   public let reason: String
-  /// What would help, or empty.
+  /// A suggested remedy, or an empty string.
   public let help: String
 
   public init(_ reason: String, help: String = "") {
@@ -13,7 +13,9 @@ public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String { help.isEmpty ? reason : "\(reason); \(help)" }
 }
 
-/// What was found possible when a command was checked, once more: nothing has happened since.
+/// Repeats a lookup that succeeded when the command was validated, and traps if it throws.
+///
+/// The simulation must not have changed since the validation.
 func checked<Value>(_ find: @autoclosure () throws(CommandError) -> Value) -> Value {
   do throws(CommandError) {
     return try find()

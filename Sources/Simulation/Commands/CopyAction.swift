@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// What can be done to one copy of a message in flight, or to all that match a pattern.
+/// An action on one in-flight message, or on all that match a pattern.
 public enum CopyAction: String, Hashable, Sendable, CaseIterable {
   case deliver, drop, hold, release
 
-  /// The command that does it to one copy.
+  /// Returns the command that applies this action to one message.
   public func command(on reference: MessageReference) -> Command {
     switch self {
     case .deliver: .deliver(reference)
@@ -16,7 +16,7 @@ public enum CopyAction: String, Hashable, Sendable, CaseIterable {
 }
 
 extension World {
-  /// The copies in flight that match a pattern and allow an action, the oldest first.
+  /// Returns the in-flight messages that match the pattern and allow the action, oldest first.
   package func copies(matching pattern: LinkPattern, for action: CopyAction) -> [Envelope] {
     inFlight.filter { envelope in
       switch action {
@@ -27,9 +27,11 @@ extension World {
     }.sorted { $0.id < $1.id }
   }
 
-  /// The single deliveries that `deliver each` stands for; nil for any other command, or if no copy matches.
+  /// Expands `deliver each` into single `deliver` commands; returns nil for any other command, or
+  /// if no message matches.
   ///
-  /// Each takes the oldest match, so none takes a copy that an earlier one has caused.
+  /// Each command delivers the oldest match, so messages sent in response to these deliveries stay
+  /// in flight.
   func singleDeliveries(of command: Command) -> [Command]? {
     switch command {
     case .ifAny(let inner): return singleDeliveries(of: inner)
@@ -44,7 +46,7 @@ extension World {
 }
 
 extension Command {
-  /// The action and the copy of a command that acts on one copy in flight.
+  /// The action and its target message, if this command acts on one in-flight message.
   package var copyAction: (action: CopyAction, reference: MessageReference)? {
     switch self {
     case .deliver(let reference): (.deliver, reference)

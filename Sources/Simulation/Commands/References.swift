@@ -17,28 +17,28 @@ public struct RequestName: Hashable, Sendable, CustomStringConvertible {
   public var description: String { "\(client)/\(timestamp.number)" }
 }
 
-/// The digest of a batch, as a person names it.
+/// The name by which a command refers to the digest of a batch.
 public enum DigestName: Hashable, Sendable {
   /// `A`, `B`, …: the digests in order of their first PRE-PREPARE in this run, counted from zero.
   case letter(Int)
   /// `alice/1`, or `alice/1+bob/1` for a batch.
   case requests([RequestName])
-  /// `null`
+  /// `null`: the digest of the null request.
   case null
-  /// `bogus`: a digest of nothing that anybody asked for.
+  /// `bogus`: a digest that matches no client request.
   case bogus
 }
 
-/// A message copy on its way, as a person names it.
+/// The way in which a command identifies an in-flight message.
 public enum MessageReference: Hashable, Sendable {
-  /// `#31`
+  /// `#31`: the message with this ID.
   case number(Int)
-  /// `PREPARE R2>R3 v0 n1`, `COMMIT *>R2`: the oldest copy that fits.
+  /// `PREPARE R2>R3 v0 n1`, `COMMIT *>R2`: the oldest message that matches the pattern.
   ///
-  /// The pattern names a kind of message.
+  /// The pattern must name a message kind.
   case described(LinkPattern)
 
-  /// `PREPARE R2>R3 v0 n1`; what is nil fits all.
+  /// Returns a reference such as `PREPARE R2>R3 v0 n1`; a nil view or sequence number matches any.
   public static func described(
     _ kind: Message.Kind, from: Principal, to: Principal, view: View?, sequence: SequenceNumber?
   ) -> MessageReference {

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// What makes a command impossible here: found before anything is changed.
+/// Validation of commands, which runs before a command changes any state.
 extension World {
   func check(_ command: Command) throws(CommandError) {
     try checkProtocolSupport(command)
@@ -71,7 +71,9 @@ extension World {
     }
   }
 
-  /// Time is the same in all worlds, and so is what happens by itself.
+  /// Validates a command restricted to certain protocols.
+  ///
+  /// Such a command must not advance time, because compared simulations stay at the same instant.
   private func check(
     _ inner: Command, among protocols: [ReplicationProtocol]
   ) throws(CommandError) {
@@ -115,7 +117,8 @@ extension World {
           "\(client) has no outstanding request", help: "send a request to start its timer")
       }
     }
-    // What a replica of another protocol would make of a timer that it has not set, nobody knows.
+    // A custom protocol may not expect a timer that it has not set, so only its running timers can
+    // be fired.
     guard
       `protocol` != nil || pendingTimers.contains(where: { $0.owner == owner && $0.name == name })
     else {
@@ -123,7 +126,9 @@ extension World {
     }
   }
 
-  /// What the replicas will make of a change they say themselves, in their replies.
+  /// Checks that the cluster is reconfigurable and that the named replicas exist.
+  ///
+  /// The replicas judge the change itself, and report the outcome in their replies.
   private func check(_ change: MembershipChange) throws(CommandError) {
     guard settings.isReconfigurable else {
       throw CommandError(
@@ -133,7 +138,7 @@ extension World {
     for replica in change.joining + change.leaving { try check(.replica(replica)) }
   }
 
-  /// Replicas and clients have different timers.
+  /// Throws unless the replica or client exists and has a timer with this name.
   func check(_ owner: Principal, has name: TimerName) throws(CommandError) {
     try check(owner)
     let isClient = if case .client = owner { true } else { false }
@@ -165,9 +170,10 @@ extension World {
   }
 }
 
-/// What can be asked of a world without changing it.
+/// Validating a command without performing it.
 extension World {
-  /// Why a command would be refused at this moment, or nil.
+  /// Returns the error that validation of the command would currently throw, or nil if the command
+  /// is valid.
   public func obstacle(to command: Command) -> CommandError? {
     do throws(CommandError) {
       try check(command)

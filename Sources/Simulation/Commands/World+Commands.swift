@@ -1,23 +1,25 @@
 public import PBFT
 
-/// Commands: one door for everything that a person can do.
+/// The single entry point for all user commands.
 extension World {
-  /// How long, in virtual time, `run until` goes on at most without `within`.
+  /// The limit on simulated time for a `run until` that has no `within` clause.
   public static let patience = Duration.seconds(600)
-  /// And how many events at most.
+  /// The limit on the number of events for a `run until` that has no `within` clause.
   public static let patienceInEvents = 100_000
 
-  /// Carries out a command and returns what happened.
+  /// Performs a command and returns the resulting trace events.
   ///
-  /// - Throws: `CommandError`, which says what would be possible. The world is then as it was.
-  ///   - Whatever names a replica, client, message or digest is refused where there is none of that name; a message
-  ///     that has arrived can only be duplicated.
-  ///   - What is so already is refused: to crash a crashed replica, hold a held message, switch off a rule that is off.
-  ///   - What an honest replica sends can be delayed, lost and corrupted, but neither altered nor forged.
-  ///   - Numbers out of their bounds are refused, such as a delay of more than an hour.
-  ///   - ``Command/step`` is refused where nothing is pending.
-  ///   - ``Command/runUntil(_:within:)`` is refused where its condition has not become true in time; only then has time
-  ///     passed.
+  /// - Throws: `CommandError`, with a suggested remedy, in the following cases. Only the last case
+  ///   changes the simulation.
+  ///   - The command names a replica, client, message or digest that does not exist. A delivered
+  ///     message can only be duplicated.
+  ///   - The command is redundant: it crashes a crashed replica, holds a held message or disables a
+  ///     disabled rule.
+  ///   - The command alters or forges an honest replica's message, which can only be delayed, lost
+  ///     or corrupted.
+  ///   - A value is out of range, such as a delay of more than an hour.
+  ///   - ``Command/step`` finds no pending event.
+  ///   - The condition of ``Command/runUntil(_:within:)`` does not become true in time.
   public mutating func perform(_ command: Command) throws(CommandError) -> [TraceEvent] {
     var traceEvents: [TraceEvent] = []
     switch command {
@@ -59,13 +61,13 @@ extension World {
         help: "use `within` to allow more time")
   }
 
-  /// When the next event happens.
+  /// The time of the next event; nil if none is scheduled.
   var nextDue: Instant? { mutating get { eventQueue.next()?.due } }
 
-  /// Time passes without an event.
+  /// Advances the clock to `instant` without processing any event.
   package mutating func wait(until instant: Instant) { now = max(now, instant) }
 
-  /// Carries out a command that is one event.
+  /// Performs a command that takes exactly one simulation step.
   mutating func performOne(
     _ command: Command, _ traceEvents: inout [TraceEvent]
   ) throws(CommandError) {
@@ -140,14 +142,14 @@ extension World {
     if let interval { eventQueue.set(loadTimer, nil, due: now + interval) }
   }
 
-  /// The next of the requests that come every so often: of each client in turn.
+  /// Submits the next request of the periodic load, using each client in turn.
   mutating func loadNext(_ traceEvents: inout [TraceEvent]) {
     guard var load else { return }
     let client = clients[load.next % configuration.clientCount].id
     load.next += 1
     eventQueue.set(loadTimer, nil, due: now + load.interval)
     self.load = load
-    // A client that still waits asks for nothing more.
+    // Skip a client that is still waiting for a reply.
     guard clients[client.index].outstanding == nil else { return }
     submit(.add(key: "count", amount: 1), by: client, &traceEvents)
   }
@@ -157,7 +159,8 @@ extension World {
   private mutating func crash(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashed[replica.index] = true
     invariantChecker.service.crashed(replica, at: now)
-    // Both copies stop, and only one starts again.
+    // If the replica runs as twins, the crash stops both copies, and a restart brings back only
+    // one.
     endTwin(replica, &traceEvents)
     for name in TimerName.allCases { eventQueue.cancel(timer(.replica(replica), name)) }
     emit(.crash(replica), &traceEvents)
@@ -180,7 +183,7 @@ extension World {
     invariantChecker.service.markFaulty(replica, at: now)
     addFault(replica, order)
     emit(.fault(command), &traceEvents)
-    // It may know enough already to act on the order.
+    // The new adversary may already have messages to send.
     applyEffects(of: .replica(replica), &traceEvents)
   }
 

@@ -1,8 +1,8 @@
 internal import PBFT
 
-/// Commands on one message on its way.
+/// Commands that act on in-flight messages.
 extension World {
-  /// Carries out a command that has been checked.
+  /// Applies a validated command to the messages that it names.
   mutating func performOnMessage(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
     case .ifAny(let inner):
@@ -37,12 +37,12 @@ extension World {
     }
   }
 
-  /// A second copy of a message, under a number of its own.
+  /// Schedules a duplicate of a message under a new message ID.
   mutating func copy(_ envelope: Envelope, due: Instant, _ traceEvents: inout [TraceEvent]) {
     lastMessageID += 1
     let id = lastMessageID
     var copy = envelope.copy(id: id, sent: now, due: due)
-    // The second copy that it had gone to may have stopped since.
+    // The original may have been addressed to a replica's twin that has since stopped.
     if case .replica(let replica) = copy.to, twins[replica.index] == nil { copy.toTwin = false }
     eventQueue.add(copy)
     emit(
@@ -51,7 +51,7 @@ extension World {
         arrives: due), &traceEvents)
   }
 
-  /// A held message goes on, with a new latency.
+  /// Schedules a held message for delivery with a new latency.
   mutating func release(
     at place: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {

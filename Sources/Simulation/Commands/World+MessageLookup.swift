@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// Finding the message that a person names.
+/// Looking up the message that a command refers to.
 extension World {
-  /// A copy on its way, or one of the last that arrived: a network can deliver that once more.
+  /// Returns the referenced in-flight message, or else a recently delivered one, which the network
+  /// can deliver again.
   func findOrRecall(_ reference: MessageReference) throws(CommandError) -> Envelope {
     do throws(CommandError) {
       return try find(reference).envelope
@@ -21,24 +22,24 @@ extension World {
     }
   }
 
-  /// Where the message copy lies that a person names.
+  /// Returns the event-queue slot of the referenced message.
   ///
-  /// A search names millions, by number: only that is looked at.
+  /// Lookup by ID has a fast path, because a state-space search does millions of them.
   func place(of reference: MessageReference) throws(CommandError) -> Int {
     if case .number(let id) = reference, let place = eventQueue.place(of: id) { return place }
     return try find(reference).place
   }
 
-  /// The copy on its way that a person names so; of several the oldest.
+  /// Returns the oldest in-flight message that matches the reference.
   ///
-  /// - Throws: `CommandError` where there is none.
+  /// - Throws: `CommandError` if no message matches.
   public func envelope(_ reference: MessageReference) throws(CommandError) -> Envelope {
     try find(reference).envelope
   }
 
-  /// The message copy that a person names: by number, or the oldest that fits the description.
+  /// Returns the oldest in-flight message that matches the reference, with its event-queue slot.
   ///
-  /// Of those that fit, one that is held, or is not, comes first where that is asked for.
+  /// If `isHeld` is given, matches in that state are preferred.
   func find(
     _ reference: MessageReference, isHeld: Bool? = nil
   ) throws(CommandError) -> (place: Int, envelope: Envelope) {
@@ -78,9 +79,11 @@ extension World {
     }
   }
 
-  // MARK: If any
+  // MARK: Commands with `if any`
 
-  /// What is named must exist, and what is there must allow what is done to it; it need not be there.
+  /// Validates a command that ends in `if any`.
+  ///
+  /// The pattern must always be valid, but the command itself is checked only if a message matches.
   func checkIfAny(_ command: Command) throws(CommandError) {
     guard let reference = command.reference else {
       throw CommandError(
@@ -91,7 +94,7 @@ extension World {
     if isThere(command) { try check(command) }
   }
 
-  /// Whether there is a message to which this can be done.
+  /// Whether there is a message that the command can act on.
   func isThere(_ command: Command) -> Bool {
     switch command {
     case .each(let action, let pattern): !copies(matching: pattern, for: action).isEmpty
@@ -104,7 +107,7 @@ extension World {
 }
 
 extension Command {
-  /// The message that it is about, or with `each` the description of all its copies.
+  /// The message that this command acts on, or the pattern of an `each` command.
   public var reference: MessageReference? {
     switch self {
     case .deliver(let reference), .drop(let reference), .duplicate(let reference),

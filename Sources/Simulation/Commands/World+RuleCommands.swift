@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Rules are taken away and given back while the world runs.
+/// Disabling and enabling protocol rules while the simulation runs.
 extension World {
   func check(_ rule: Rule, isOn: Bool) throws(CommandError) {
     if !rule.isOf(settings.protocol), let reason = rule.cannotBeOff(in: settings.protocol) {
@@ -24,14 +24,14 @@ extension World {
     }
   }
 
-  /// All replicas and clients go by the new rules at once.
+  /// Enables or disables a rule at all replicas and clients at once.
   mutating func change(
     _ rule: Rule, isOn: Bool, _ command: Command, _ traceEvents: inout [TraceEvent]
   ) {
     if isOn { settings.rulesOff.remove(rule) } else { settings.rulesOff.insert(rule) }
     emit(.fault(command), &traceEvents)
     for index in clients.indices { clients[index].use(settings) }
-    // Everybody first, so that nobody answers by the old rules.
+    // Update every replica before applying any effects, so that none responds under the old rules.
     for index in replicas.indices {
       let own = settings(of: replicas[index].id)
       replicas[index].use(own)

@@ -1,70 +1,92 @@
 public import PBFT
 
-/// Whom a condition speaks of.
+/// The replicas to which a condition applies.
 public enum Scope: Hashable, Sendable {
-  /// `R2 …`
+  /// `R2 …`: one named replica.
   case replica(ReplicaID)
-  /// `… at all correct`, the default where no replica is named: those that neither are crashed nor have misbehaved.
+  /// `… at all correct`: every replica that is running and has never misbehaved.
+  ///
+  /// This is the default if no replica is named.
   case allCorrect
-  /// `… at any correct`
+  /// `… at any correct`: at least one correct replica.
   case anyCorrect
 }
 
-/// A sentence about a world that is true or false.
-///
-/// Serves `run until`, `expect` and searches.
+/// A predicate on the state of a simulation, used by `run until`, `expect` and searches.
 public indirect enum Condition: Hashable, Sendable {
-  /// `R2 prepared 1`, `pre-prepared`, `committed`: ever, n = 1, in any view; with a digest, `R2 prepared 1 a`.
+  /// `R2 prepared 1` (or `pre-prepared`, `committed`): the replica has reached this phase for the
+  /// sequence number, in any view.
+  ///
+  /// `R2 prepared 1 a` also requires a particular digest.
   case phase(Phase, SequenceNumber, DigestName?, Scope)
-  /// `R1 tentative 1`, `R1 tentative 1 A`: it has ever executed this sequence number tentatively (§5.1).
+  /// `R1 tentative 1`, `R1 tentative 1 A`: the replica has at some point executed this sequence
+  /// number tentatively (§5.1).
   case tentative(SequenceNumber, DigestName?, Scope)
-  /// `R1 rolled-back 1`, `R1 rolled-back 1 A`: it has ever undone such an execution (§5.1).
+  /// `R1 rolled-back 1`, `R1 rolled-back 1 A`: the replica has at some point undone a tentative
+  /// execution of this sequence number (§5.1).
   case rolledBack(SequenceNumber, DigestName?, Scope)
-  /// `executed 3 at all correct`: last executed >= 3; with a digest, `R1 executed 1 alice/1`: what was
-  /// executed at exactly that number.
+  /// `executed 3 at all correct`: the last executed sequence number is at least 3.
+  ///
+  /// With a digest, as in `R1 executed 1 alice/1`, that batch was executed at exactly that sequence
+  /// number.
   case executed(SequenceNumber, DigestName?, Scope)
-  /// `view 1 at all correct`: view >= 1 and active.
+  /// `view 1 at all correct`: the replica is active in view 1 or later.
   case view(View, Scope)
-  /// `R1 changing 1`: in the change to a view >= 1.
+  /// `R1 changing 1`: the replica is changing to view 1 or later.
   case changing(View, Scope)
-  /// `stable 5`: h >= 5.
+  /// `stable 5`: the low watermark h is at least 5.
   case stable(SequenceNumber, Scope)
   /// `R1 holds x ab`: the key has this value.
   case value(key: String, String, Scope)
-  /// `alice/1 accepted`: the client has accepted a result for it; `alice/1 accepted ab`: this result.
+  /// `alice/1 accepted`: the client has accepted a result for the request.
+  ///
+  /// `alice/1 accepted ab` also requires that result to be `ab`.
   case accepted(RequestName, result: String?)
-  /// `R0 crashed`
+  /// `R0 crashed`: the replica is currently down.
   case crashed(ReplicaID)
-  /// `R0 faulty`: it counts against f now, being crashed or having misbehaved.
+  /// `R0 faulty`: the replica currently counts against f, because it is down or has misbehaved.
   case faulty(ReplicaID)
-  /// `R1 view = 2`, `executed <= 3 at all correct`: exactly, or at most; at least is what the others say.
+  /// `R1 view = 2`, `executed <= 3 at all correct`: compares a numeric property of the replica with
+  /// a constant.
+  ///
+  /// The cases without an operator, such as `view 2`, mean "at least".
   case measure(Measure, Relation, Int, Scope)
-  /// `R3 refused within-watermarks`: ever.
+  /// `R3 refused within-watermarks`: the rule has at some point given the verdict `refused`.
   case refused(Rule, Scope)
-  /// `R1 not yet join`: the rule has ever given the verdict `not yet`.
+  /// `R1 not yet join`: the rule (here `join`) has at some point given the verdict `not yet`.
   case notYet(Rule, Scope)
-  /// `R3 nothing new one-vote`: the rule has ever given the verdict `nothing new`.
+  /// `R3 nothing new one-vote`: the rule (here `one-vote`) has at some point given the verdict
+  /// `nothing new`.
   case nothingNew(Rule, Scope)
-  /// `R1 accepted state-transfer`: ever, as the catalogue of rules counts it.
+  /// `R1 accepted state-transfer`: the replica's rule coverage counts at least one `accepted`
+  /// verdict for the rule.
   case acceptedRule(Rule, Scope)
-  /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: how many copies of such messages have left, lost ones included.
+  /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: compares the number of matching messages sent,
+  /// including lost ones, with a constant.
   case sent(LinkPattern, Relation, Int)
-  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: what is in C or P of its last VIEW-CHANGE, or in V or O of the
-  /// NEW-VIEW that it entered its view with; nil: nothing.
+  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: the set contains the entry, or is empty if
+  /// the entry is nil.
+  ///
+  /// C and P come from the replica's last VIEW-CHANGE, and V and O from the NEW-VIEW that started
+  /// its view.
   case contains(ViewChangeSet, ViewChangeSet.Entry?, DigestName?, Scope)
-  /// `R1 disk prepared 1`: its disk says so; of a phase, a view, `changing` and `stable`.
+  /// `R1 disk prepared 1`: evaluates a phase, `view`, `changing` or `stable` condition against the
+  /// replica's disk.
   case disk(Condition)
-  /// `R1 timer view-change`, `alice timer retry`: it runs.
+  /// `R1 timer view-change`, `alice timer retry`: the timer is running.
   case timer(Principal, TimerName)
-  /// `violated agreement`, `violated` for any: ever.
+  /// `violated agreement`: the invariant has been violated at some point.
+  ///
+  /// `violated` alone (nil) matches any invariant.
   case violated(Invariant?)
-  /// `idle`: no message is on its way and no timer runs.
+  /// `idle`: no message is in flight and no timer is running, apart from heartbeats.
   case idle
-  /// `time 3s`: virtual time has reached it.
+  /// `time 3s`: simulated time has reached this instant.
   case time(Instant)
-  /// `in vr violated agreement`: said of worlds of these protocols only, and true in all others.
+  /// `in vr violated agreement`: evaluates the wrapped condition under the listed protocols, and is
+  /// true under all others.
   case among([ReplicationProtocol], Condition)
-  /// `not C`, `C and D`, `C or D`
+  /// The Boolean operators `not C`, `C and D` and `C or D`.
   case not(Condition)
   case and(Condition, Condition)
   case or(Condition, Condition)

@@ -1,17 +1,17 @@
 public import PBFT
 
-/// A number that every replica has at every moment.
+/// A numeric property of a replica that a condition can compare with a constant.
 public enum Measure: String, Hashable, Sendable, CaseIterable {
-  /// Last executed.
+  /// The last executed sequence number.
   case executed
-  /// The view that it is active in; none while it changes.
+  /// The replica's active view; undefined during a view change.
   case view
-  /// The view that it is changing to; none while it is active.
+  /// The view that the replica is changing to; undefined outside a view change.
   case changing
-  /// h.
+  /// The low watermark h: the sequence number of the last stable checkpoint.
   case stable
 
-  /// What it is at a replica, or nil.
+  /// Returns the value of this measure at a replica, or nil if it is undefined.
   func value(of replica: ReplicaID, in world: World) -> Int? {
     let stand = world.viewStatus(of: replica)
     return switch self {
@@ -23,7 +23,7 @@ public enum Measure: String, Hashable, Sendable, CaseIterable {
   }
 }
 
-/// How a number is compared, as it is written.
+/// A comparison operator, whose raw value is its spelling in a condition.
 public enum Relation: String, Hashable, Sendable, CaseIterable {
   case equal = "="
   case atMost = "<="
@@ -42,22 +42,22 @@ public enum Relation: String, Hashable, Sendable, CaseIterable {
 public enum ViewChangeSet: String, Hashable, Sendable, CaseIterable {
   /// The CHECKPOINTs that prove the stable checkpoint.
   case c = "C"
-  /// What prepared above it.
+  /// The prepared certificates above the stable checkpoint.
   case p = "P"
-  /// The VIEW-CHANGEs that make the new view.
+  /// The VIEW-CHANGEs that justify the new view.
   case v = "V"
-  /// What is proposed again.
+  /// The PRE-PREPAREs that the new primary issues for the new view.
   case o = "O"
 
-  /// One element: by its sequence number in P and O, by its sender in C and V.
+  /// An element of a set, identified by sequence number in P and O, and by sender in C and V.
   public enum Entry: Hashable, Sendable {
     case number(SequenceNumber)
     case replica(ReplicaID)
   }
 
-  /// Whether its elements go by sequence numbers.
+  /// Whether the set's elements are identified by sequence number rather than by sender.
   public var isNumbered: Bool { self == .p || self == .o }
 
-  /// The kind of message that it is part of.
+  /// The kind of message that carries this set.
   public var kind: Message.Kind { self == .c || self == .p ? .viewChange : .newView }
 }

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// The tentative executions of one sequence number and their rollbacks, kept for conditions (§5.1).
 struct TentativeRecord: SequenceRecord {
-  /// What a replica did with a batch.
+  /// One tentative execution or rollback of a batch at a replica.
   struct Entry: Equatable, Sendable {
     let replica: ReplicaID
     let digest: Digest

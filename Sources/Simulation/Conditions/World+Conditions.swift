@@ -1,16 +1,17 @@
 package import PBFT
 
-/// Conditions: sentences about a world, and whether they are true.
+/// Evaluating conditions against the simulation.
 extension World {
-  /// Whether a condition is true at this moment.
+  /// Whether a condition is currently true.
   ///
-  /// One that names what there is not is false.
+  /// A condition that names a nonexistent replica, client or digest is false.
   public func holds(_ condition: Condition) -> Bool {
     var counts = SentMessageCounts()
     return holds(condition, &counts)
   }
 
-  /// The same for one that is asked again and again while the world goes on: what it counts is counted on.
+  /// Whether a condition is currently true, reusing `counts` so that repeated checks count only
+  /// newly sent messages.
   func holds(_ condition: Condition, _ counts: inout SentMessageCounts) -> Bool {
     if usesOtherProtocol, condition.isUnsupported(in: self) { return false }
     switch condition {
@@ -63,9 +64,10 @@ extension World {
     }
   }
 
-  /// Checks that a condition names only what there is.
+  /// Checks that everything named in a condition exists.
   ///
-  /// - Throws: `CommandError` for a replica, a client, a timer or a feature that this cluster does not have.
+  /// - Throws: `CommandError` for a replica, a client, a timer or a feature that this cluster does
+  ///   not have.
   public func resolve(_ condition: Condition) throws(CommandError) {
     try checkProtocol(condition)
     switch condition {
@@ -99,7 +101,7 @@ extension World {
   func isTrue(_ scope: Scope, _ predicate: (ReplicaID) -> Bool) -> Bool {
     switch scope {
     case .replica(let replica): replica.index < settings.machineCount && predicate(replica)
-    // Where nobody is correct, nothing is so at all of them.
+    // `at all correct` is false, rather than vacuously true, if no replica is correct.
     case .allCorrect: !correct.isEmpty && correct.allSatisfy(predicate)
     case .anyCorrect: correct.contains(where: predicate)
     }
@@ -117,7 +119,8 @@ extension World {
     }
   }
 
-  /// Last executed >= n; with a digest: what was executed at n itself.
+  /// Whether the replica has executed up to n or, if a digest is named, has executed that batch at
+  /// n.
   private func hasExecuted(
     _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
@@ -147,8 +150,10 @@ extension World {
 
 /// Conditions on what messages contain and what is on a disk.
 extension World {
-  /// Whether a set of the last VIEW-CHANGE of a replica, or of the NEW-VIEW that it went by, has this element; nil:
-  /// whether there is such a message, and nothing in the set.
+  /// Whether a set in the replica's last VIEW-CHANGE, or in the NEW-VIEW that it accepted, contains
+  /// the entry.
+  ///
+  /// A nil entry tests that the message exists and the set is empty.
   func contains(
     _ set: ViewChangeSet, _ entry: ViewChangeSet.Entry?, _ name: DigestName?,
     _ replica: ReplicaID

@@ -1,8 +1,11 @@
 internal import PBFT
 
-/// Refusing conditions that can never hold, since a check of one could never fail.
+/// Rejecting conditions that can never hold under the cluster's settings, because checking them
+/// proves nothing.
 extension World {
-  /// Throws if the condition itself, apart from those inside it, asks about something that the settings leave out.
+  /// Throws if the condition needs a protocol or feature that this cluster lacks.
+  ///
+  /// Nested conditions are not checked.
   func checkSettings(allow condition: Condition) throws(CommandError) {
     guard let running = `protocol`, !settings.restores(.acceptingImpossibleConditions),
       let subject = Subject(of: condition)
@@ -24,7 +27,7 @@ extension World {
   }
 }
 
-/// Something that a condition asks about, and that only some clusters have.
+/// The protocols and the optional feature that a condition requires.
 private struct Subject {
   let name: String
   var protocols: [ReplicationProtocol] = ReplicationProtocol.allCases

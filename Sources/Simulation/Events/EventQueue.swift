@@ -1,19 +1,20 @@
 internal import PBFT
 
-/// The priority queue of scheduled messages and timers, ordered by (instant, ticket).
+/// The priority queue of scheduled messages and timers, ordered by due time and then by ticket (a
+/// serial number assigned on scheduling).
 ///
-/// Each pending event is stored in a slot (its `place`), and a heap holds keys to the slots.
-/// Removing an event out of order empties its slot; the stale key stays in the heap and is skipped.
-/// Each timer has a fixed slot and at most one valid key. A timer that is reset to a later time, as
-/// most repeatedly are, keeps its key, which is reinserted when it reaches the top of the heap.
+/// Each pending event is stored in a slot, and a heap holds keys to the slots. Removing an event
+/// out of order empties its slot; the stale key stays in the heap and is skipped. Each timer has a
+/// fixed slot and at most one valid key. Most timers are repeatedly reset to a later time. Such a
+/// timer keeps its key, which is reinserted when it reaches the top of the heap.
 struct EventQueue: Sendable {
   private struct Timer: Sendable {
-    /// Zero: it is not set.
+    /// The serial number assigned when the timer was set; zero if it is not set.
     var ticket = 0
-    /// nil: the next of the requests that come every so often.
+    /// The replica's or client's timer; nil for the timer of the periodic request load.
     var pendingTimer: PendingTimer?
     var due = 0
-    /// The key in the heap that stands for it; ticket zero: none does.
+    /// The timer's key in the heap; a key with ticket zero means that the heap has none.
     var key = EventQueueKey(due: 0, ticket: 0, place: 0)
 
     var pending: PendingEvent? {
@@ -23,9 +24,9 @@ struct EventQueue: Sendable {
   }
 
   private var heap = EventQueueHeap()
-  /// The places 0 … timers.count − 1.
+  /// The timers, which occupy slots `0..<timers.count`.
   private var timers: [Timer]
-  /// The places from there on.
+  /// The in-flight messages, which occupy the slots from `timers.count` upwards.
   private var messages = InFlight()
   private var lastTicket = 0
   private(set) var count = 0
@@ -34,9 +35,9 @@ struct EventQueue: Sendable {
 
   // MARK: Messages
 
-  /// Adds a copy of a message.
+  /// Adds a message, which is held if it has no due time.
   ///
-  /// What has no due time is held. Inlined, so that a copy is written where it will lie, and not before.
+  /// The function is inlined so that the envelope is written directly into its slot.
   @inline(__always)
   mutating func add(_ envelope: consuming Envelope) {
     lastTicket += 1
@@ -49,22 +50,23 @@ struct EventQueue: Sendable {
     messages.add(consume envelope, ticket: lastTicket)
   }
 
-  /// Takes out the copy of a message that lies at a place.
+  /// Removes and returns the message in a slot.
   @discardableResult
   mutating func removeMessage(at place: Int) -> Envelope {
     count -= 1
     return messages.remove(at: place - timers.count)
   }
 
-  /// Puts another copy in the place of one; it arrives when that would have.
+  /// Replaces the message in a slot without changing the delivery time.
   mutating func replaceMessage(at place: Int, with envelope: Envelope) {
     messages.replace(at: place - timers.count, with: envelope)
   }
 
-  /// Where the copy with this number lies, or nil.
+  /// Returns the slot of the message with this ID, or nil if it is not in flight.
   func place(of id: Int) -> Int? { messages.place(of: id).map { timers.count + $0 } }
 
-  /// The contribution of all messages in flight to the search key.
+  /// Returns the in-flight messages' contribution to the search key, the hash that identifies a
+  /// state during a search.
   mutating func searchKeyBitsOfMessages() -> UInt64 { messages.searchKeyBits() }
 
   // MARK: Timers
@@ -77,7 +79,7 @@ struct EventQueue: Sendable {
     timers[timer].ticket = lastTicket
     timers[timer].pendingTimer = alarm
     timers[timer].due = due.microseconds
-    // A key that comes up no later than this does for it.
+    // An existing heap key can be reused if it is due no later than the new time.
     if timers[timer].key.ticket == 0 || timers[timer].key.due > due.microseconds {
       insertKey(of: timer)
     }
@@ -95,16 +97,16 @@ struct EventQueue: Sendable {
     count -= 1
   }
 
-  /// Takes out a timer that is set, or returns nil.
+  /// Cancels a timer and returns its event, or nil if the timer was not set.
   mutating func removeTimer(_ timer: Int) -> PendingEvent? {
     let pending = timers[timer].pending
     cancel(timer)
     return pending
   }
 
-  // MARK: What happens next
+  // MARK: The next event
 
-  /// When the next thing happens, and where it lies.
+  /// Returns the due time and slot of the next event, discarding stale heap keys on the way.
   mutating func next() -> (due: Instant, place: Int)? {
     while let key = heap.first {
       let place = key.place
@@ -124,29 +126,30 @@ struct EventQueue: Sendable {
     return nil
   }
 
-  /// Whether a message lies at this place, rather than a timer.
+  /// Whether the slot is for a message rather than a timer.
   func isMessage(_ place: Int) -> Bool { place >= timers.count }
 
   /// Whether a message arrives at or before an instant.
   func hasMessage(dueBy instant: Instant) -> Bool { messages.hasMessage(dueBy: instant) }
 
-  /// Takes out the copy of a message that `next` has found at this place.
+  /// Removes and returns the message in the slot that `next()` has just returned.
   mutating func takeNextMessage(at place: Int) -> Envelope {
     heap.removeFirst()
     return removeMessage(at: place)
   }
 
-  /// Takes out the timer that `next` has found at this place.
+  /// Removes and returns the timer in the slot that `next()` has just returned.
   mutating func takeNextTimer(at place: Int) -> PendingEvent? {
     heap.removeFirst()
     timers[place].key = EventQueueKey(due: 0, ticket: 0, place: 0)
     return removeTimer(place)
   }
 
-  // MARK: Everything
+  // MARK: All pending events
 
-  /// The keys of everything pending, in the order in which it will happen; held messages last, in the order
-  /// in which they were sent.
+  /// The keys of all pending events in processing order.
+  ///
+  /// Held messages come last, in the order in which they were queued.
   private var keys: [EventQueueKey] { unorderedKeys.sorted() }
 
   private var timerKeys: [EventQueueKey] {
@@ -166,23 +169,23 @@ struct EventQueue: Sendable {
     return keys
   }
 
-  /// What lies at a place, or nil.
+  /// Returns the event in a slot, or nil if the slot is empty.
   func pending(at place: Int) -> PendingEvent? {
     isMessage(place)
       ? messages[place - timers.count].map { .delivery($0) } : timers[place].pending
   }
 
-  /// Everything pending with its place, in the same order.
+  /// All pending events with their slots, in processing order.
   var all: [(place: Int, pending: PendingEvent)] {
     keys.compactMap { key in pending(at: key.place).map { (key.place, $0) } }
   }
 
-  /// The timers of the nodes that are set, in the same order.
+  /// The running timers of replicas and clients, in order of expiry.
   var pendingTimers: [PendingTimer] {
     timerKeys.sorted().compactMap { timers[$0.place].pendingTimer }
   }
 
-  /// What happens next, without taking it out.
+  /// The next scheduled event, which stays in the queue.
   var first: PendingEvent? {
     guard let key = unorderedKeys.min(), let event = pending(at: key.place), event.due != nil
     else { return nil }
@@ -191,8 +194,8 @@ struct EventQueue: Sendable {
 }
 
 extension EventQueue: Equatable {
-  /// The same things in the same order: which places they lie at, and which keys are left over in the heap,
-  /// nobody can tell.
+  /// Two queues are equal if they hold the same events in the same order, regardless of slots and
+  /// stale heap keys.
   static func == (one: EventQueue, other: EventQueue) -> Bool {
     guard one.count == other.count else { return false }
     return zip(one.keys, other.keys).allSatisfy {

@@ -2,7 +2,7 @@
 /// scheduling) and its slot.
 struct EventQueueKey: Comparable, Sendable {
   let due: Int
-  /// The ticket, and below it the place in 24 bits.
+  /// The ticket in the upper 40 bits and the slot in the lower 24 bits.
   private let order: UInt64
 
   init(due: Int, ticket: Int, place: Int) {
@@ -14,13 +14,15 @@ struct EventQueueKey: Comparable, Sendable {
   var ticket: Int { Int(truncatingIfNeeded: order >> 24) }
   var place: Int { Int(truncatingIfNeeded: order & 0xFF_FFFF) }
 
-  /// Of two events at one instant the one scheduled first happens first.
+  /// Orders keys by due time, and simultaneous events by the order in which they were scheduled.
   @inline(__always)
   static func < (one: EventQueueKey, other: EventQueueKey) -> Bool {
     one.due != other.due ? one.due < other.due : one.order < other.order
   }
 
-  /// 1 if it comes before another, otherwise 0: the sign of the difference of both numbers taken as one.
+  /// Returns 1 if this key precedes `other`, and 0 otherwise.
+  ///
+  /// The result is the sign bit of the difference of the keys as 128-bit numbers.
   @inline(__always)
   func isBefore(_ other: EventQueueKey) -> Int {
     let borrow = order.subtractingReportingOverflow(other.order).overflow ? 1 : 0
@@ -50,8 +52,8 @@ struct EventQueueHeap: Sendable {
     guard let key = keys.popLast(), !keys.isEmpty else { return }
     var span = keys.mutableSpan
     let count = span.count
-    // The hole goes down to the end, always to where the least of four was, and the last key up from there. Which one
-    // is the least nobody can foresee: a place is computed from the comparisons, and no branch waits for them.
+    // Move the hole down to a leaf along the smallest children, then sift the last key up from
+    // there. The smallest child is unpredictable, so its index is computed without branches.
     var hole = 0
     var child = 1
     while child &+ 3 < count {
@@ -73,7 +75,7 @@ struct EventQueueHeap: Sendable {
     Self.raise(key, from: hole, &span)
   }
 
-  /// Puts a key where it belongs on the way up from a hole.
+  /// Moves the vacant index `hole` towards the root until `key` can be stored there in heap order.
   @inline(__always)
   private static func raise(
     _ key: EventQueueKey, from hole: Int, _ span: inout MutableSpan<EventQueueKey>

@@ -1,15 +1,19 @@
 internal import PBFT
 
-/// The messages on their way, each at a place of its own.
+/// The in-flight messages, each in its own slot.
 ///
-/// They lie in small groups: when one comes or goes in a copy of a world, the copy shares all groups but its own.
+/// The slots are stored in small groups, so that adding or removing a message in a copied
+/// simulation copies only one group.
 struct InFlight: Sendable {
-  /// A copy of a message and its ticket.
+  /// The contents of one slot: a message and its ticket (its serial number in the event queue).
   private struct Entry: Sendable {
-    /// Not above zero: the place is free, and this is the next free one, inverted.
+    /// The message's serial number, if positive.
+    ///
+    /// In a free slot, this is the bitwise complement of the next free slot's index.
     var ticket: Int
     var envelope: Envelope?
-    /// Its contribution to the search key; zero until it is first requested.
+    /// The message's cached contribution to the state hash used by searches; zero until first
+    /// computed.
     var searchKeyBits = UInt64(0)
   }
 
@@ -17,16 +21,16 @@ struct InFlight: Sendable {
   private static var groupSize: Int { 4 }
   private static func group(of place: Int) -> Int { place >> 2 }
   private static func index(of place: Int) -> Int { place & 3 }
-  /// The place that became free last; −1: none is free.
+  /// The most recently freed slot, which heads the free list; −1 if no slot is free.
   private var firstFree = -1
-  /// How many places there are, free ones among them.
+  /// The number of slots, including free ones.
   private(set) var count = 0
 
-  /// The place where the next message will lie.
+  /// The slot that the next added message will occupy.
   @inline(__always)
   var nextPlace: Int { firstFree < 0 ? count : firstFree }
 
-  /// Puts a message at the next place.
+  /// Stores a message in `nextSlot`.
   @inline(__always)
   mutating func add(_ envelope: consuming Envelope, ticket: Int) {
     let place = nextPlace
@@ -43,7 +47,7 @@ struct InFlight: Sendable {
     }
   }
 
-  /// Fills a free entry, and returns the next free place.
+  /// Fills a free entry, and returns the next free slot.
   @inline(__always)
   private static func put(_ envelope: consuming Envelope, ticket: Int, in entry: inout Entry) -> Int
   {
@@ -54,7 +58,7 @@ struct InFlight: Sendable {
     return nextFree
   }
 
-  /// Takes out what lies at a place.
+  /// Removes and returns the message in a slot.
   mutating func remove(at place: Int) -> Envelope {
     let envelope = Self.take(
       &groups[Self.group(of: place)][Self.index(of: place)], nextFree: firstFree)
@@ -71,25 +75,26 @@ struct InFlight: Sendable {
     return envelope
   }
 
-  /// Puts another copy in the place of one.
+  /// Replaces the message in a slot, keeping its position in the delivery order.
   mutating func replace(at place: Int, with envelope: Envelope) {
     let ticket = ticket(at: place)
     groups[Self.group(of: place)][Self.index(of: place)] = Entry(
       ticket: ticket, envelope: envelope)
   }
 
-  /// The ticket of what lies at a place; not above zero where nothing does.
+  /// Returns the serial number of the message in a slot, or a non-positive value if the slot is
+  /// free.
   @inline(__always)
   func ticket(at place: Int) -> Int {
     groups[Self.group(of: place)][Self.index(of: place)].ticket
   }
 
-  /// What lies at a place, or nil.
+  /// The message in a slot, or nil if the slot is free.
   subscript(place: Int) -> Envelope? {
     groups[Self.group(of: place)][Self.index(of: place)].envelope
   }
 
-  /// The places where something lies.
+  /// The slots that hold a message.
   var places: some Sequence<Int> { (0..<count).lazy.filter { ticket(at: $0) > 0 } }
 
   /// Whether a message arrives at or before an instant.
@@ -99,7 +104,7 @@ struct InFlight: Sendable {
     }
   }
 
-  /// Where the copy with this number lies, or nil.
+  /// Returns the slot of the message with this ID, or nil if it is not in flight.
   func place(of id: Int) -> Int? {
     for (group, entries) in groups.enumerated() {
       for index in entries.indices where entries[index].envelope?.id == id {

@@ -1,23 +1,22 @@
 public import PBFT
 
-/// A copy of a message on its way.
+/// A message in flight to one recipient, with its routing and timing.
 public struct Envelope: Hashable, Sendable {
   public let message: Message
-  /// Counts the copies sent in this world, from 1.
-  ///
-  /// Written `#31`.
+  /// The message's ID, which counts from 1 within the simulation and is written as `#31`.
   public let id: Int
   public let sent: Instant
-  /// When it will arrive; nil while it is held.
+  /// The arrival time; nil while the message is held.
   public let due: Instant?
-  /// The real sender, whichever one the message names.
+  /// The real sender, which may differ from the sender named in the message.
   public let from: Principal
   public let to: Principal
-  /// It stays until the link is healed, not until it is released by itself.
+  /// Whether the message is held by a link fault until the link is healed, rather than held
+  /// individually.
   package let heldByLink: Bool
-  /// It goes to the second of two copies of its recipient.
+  /// Whether the message is addressed to the recipient's twin (a second copy of that replica).
   public internal(set) var toTwin = false
-  /// The second of two copies of its sender has sent it.
+  /// Whether the message was sent by the sender's twin (a second copy of that replica).
   public internal(set) var fromTwin = false
 
   public var isHeld: Bool { due == nil }
@@ -38,15 +37,16 @@ public struct PendingTimer: Hashable, Sendable {
   public let name: TimerName
   public let due: Instant
   let token: Int
-  /// It wakes the second of two copies of its owner.
+  /// Whether the timer belongs to the owner's twin (a second copy of that replica).
   public internal(set) var isTwin = false
 }
 
 /// A scheduled event: a message delivery, a timer, or the next request of the periodic load.
 public enum PendingEvent: Hashable, Sendable {
   case delivery(Envelope)
+  /// The expiry of a replica's or client's timer.
   case alarm(PendingTimer)
-  /// The next of the requests that come every so often.
+  /// The next request of the periodic load.
   case load(Instant)
 
   public var due: Instant? {

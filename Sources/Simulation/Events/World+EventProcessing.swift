@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Events: what is pending happens, and its effects are carried out.
+/// Processing pending events and applying their effects.
 extension World {
   /// Takes the next event from the queue and processes it.
   ///
@@ -97,7 +97,7 @@ extension World {
     // The buffer is put back afterwards, so that its memory is reused.
     var effects: [Effect] = []
     swap(&effects, &pendingEffects)
-    // Removing each from the end moves it out of the array, where reading it would copy it.
+    // `removeLast()` moves an effect out of the array, whereas iterating would copy it.
     if effects.count > 1 { effects.reverseByMoving() }
     while !effects.isEmpty { applyEffect(effects.removeLast(), of: owner, &traceEvents) }
     swap(&effects, &pendingEffects)
@@ -139,12 +139,12 @@ extension World {
       if !records.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
       if usesOtherProtocol { noteRecovery(observation, of: owner) }
-      // Nobody asks for most of it unless something is observed.
+      // Observations need no further handling if the simulation records nothing.
       if !records.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
 
-  /// The first correct replica that begins an epoch takes all along that is said of the cluster.
+  /// Updates the simulation's membership when the first correct replica begins a new epoch.
   private mutating func begin(_ members: Membership, by owner: Principal) {
     guard case .replica(let replica) = owner, !isFaulty(replica), !actsAsTwin,
       members.epoch > settings.members.epoch
@@ -153,7 +153,9 @@ extension World {
     settings.adopt(members)
   }
 
-  /// Who has lost its memory counts as crashed until it takes part again (VRR 4.3).
+  /// Marks a replica as restarted once it is active in a view.
+  ///
+  /// A replica that has lost its state counts as crashed until then (VRR 4.3).
   private mutating func noteRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
@@ -161,7 +163,7 @@ extension World {
     invariantChecker.service.restarted(replica, at: now)
   }
 
-  /// Each replica has a clock of its own, which goes ahead of the time that there is.
+  /// Sets a replica's local clock to the simulated time plus its skew, in milliseconds.
   @inline(__always)
   mutating func moveClock(of replica: ReplicaID) {
     let clock = now.microseconds / 1_000 + skews[replica.index]
@@ -171,17 +173,18 @@ extension World {
 
   // MARK: Timers
 
-  /// The slot of a principal's timer in the event queue.
+  /// Returns the slot of a replica's or client's timer in the event queue.
   ///
   /// It is inlined, like every read-only function that is called for each event, because a call
-  /// would copy the whole world.
+  /// would copy the whole `World`.
   @inline(__always)
   func timer(_ owner: Principal, _ name: TimerName) -> Int {
     if actsAsTwin, case .replica(let replica) = owner { return twinTimer(replica, name) }
     return links.index(of: owner) * TimerName.count + Int(name.rawValue)
   }
 
-  /// The place of the timer of the load, after all others.
+  /// The event-queue slot of the periodic load's timer, which follows the timers of the replicas
+  /// and clients.
   var loadTimer: Int { links.endCount * TimerName.count }
 
   private mutating func scheduleTimer(
@@ -192,7 +195,8 @@ extension World {
     if case .client(let client) = owner, let misconduct = clientFaults[client.index] {
       duration = misconduct.patience(duration)
     }
-    // The world adds the random part, 0 to 5 % unless it is to be another, from a stream of its own.
+    // Add jitter of up to `timerSpread` percent (5 by default), drawn from a separate random
+    // stream.
     let most =
       duration.microseconds / 100 * configuration.timerSpread
       + duration.microseconds % 100 * configuration.timerSpread / 100
@@ -206,7 +210,7 @@ extension World {
 }
 
 extension [Effect] {
-  /// Like `reverse()`, which copies and releases each element that it swaps.
+  /// Reverses the array without copying and releasing each element, as `reverse()` does.
   fileprivate mutating func reverseByMoving() {
     var span: MutableSpan<Effect> = mutableSpan
     for index in 0..<span.count / 2 { span.swapAt(index, span.count - 1 - index) }

@@ -1,16 +1,16 @@
 public import PBFT
 
-/// Timers that tie, and timers that run out one after another: two races that a paper never shows.
+/// Rescheduling view-change timers to expire together or one after another, to show both races.
 ///
-/// Nothing in §4.4 depends on when the timers of different replicas run out: a view change comes about when
-/// 2f + 1 ask for it, at once or one after another, and f + 1 who ask make the others join (§4.5.2). No timer is
-/// ever made to run out earlier than it would have: nobody's patience becomes less than the T that it has.
+/// Nothing in §4.4 depends on the order in which timers expire: a view change needs 2f + 1
+/// VIEW-CHANGEs in any order, and f + 1 make the other replicas join (§4.5.2). Timers are only ever
+/// postponed, so no replica waits for less than its timeout T.
 extension World {
-  /// How far apart timers are spread where nobody says how far.
+  /// The gap between timers for a `timers spread` command that gives none.
   public static let ordinarySpread = Duration.milliseconds(300)
 
-  /// The replicas' view-change timers that are set, by the replica's number; the second of two copies after
-  /// the first.
+  /// The running view-change timers, ordered by replica ID, with a twin's timer after the
+  /// original's.
   var viewChangeTimers: [PendingTimer] {
     func order(_ alarm: PendingTimer) -> (Int, Int) {
       guard case .replica(let replica) = alarm.owner else { return (.max, 0) }
@@ -19,12 +19,11 @@ extension World {
     return pendingTimers.filter { $0.name == .viewChange }.sorted { order($0) < order($1) }
   }
 
-  /// When each of the view-change timers that are set would run out, in the order of the replicas' numbers, if they
-  /// were spread this far apart; 0 makes them tie.
+  /// Returns expiry times for the timers that are `gap` apart, in replica order.
   ///
-  /// The whole row of instants begins as early as it can without any timer losing time. So what is spread
-  /// already stays as it is, and timers that tie all run out when the last of them would have. The two copies
-  /// of a replica have the same instant.
+  /// The times are as early as possible without bringing any timer forward. Timers that are already
+  /// spread therefore keep their times, and a gap of zero moves all timers to the latest expiry. A
+  /// replica and its twin get the same time.
   func spread(_ alarms: [PendingTimer], by distance: Duration) -> [Instant] {
     var places: [Int] = []
     for (index, alarm) in alarms.enumerated() {
@@ -36,7 +35,7 @@ extension World {
     return places.map { Instant(microseconds: first + $0 * step) }
   }
 
-  /// Whether the view-change timers that are set run out this far apart already.
+  /// Whether the running view-change timers already expire `gap` apart.
   public func areTimersSpread(by distance: Duration) -> Bool {
     let alarms = viewChangeTimers
     return owners(of: alarms).count > 1 && alarms.map(\.due) == spread(alarms, by: distance)
@@ -62,7 +61,9 @@ extension World {
     }
   }
 
-  /// Sets the timers again: what is set first runs out first where two instants are equal.
+  /// Reschedules the view-change timers to expire `gap` apart.
+  ///
+  /// Timers with equal expiry times fire in replica order.
   mutating func spreadTimers(by distance: Duration, _ traceEvents: inout [TraceEvent]) {
     let alarms = viewChangeTimers
     emit(.fault(.spreadTimers(by: distance)), &traceEvents)

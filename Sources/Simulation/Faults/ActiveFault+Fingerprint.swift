@@ -1,7 +1,8 @@
 public import PBFT
 
 extension ActiveFault: Equatable, Fingerprintable {
-  /// The same was ordered, and the adversaries remember the same.
+  /// Two faults are equal if they have the same behaviour and their adversaries have the same
+  /// state.
   public static func == (one: ActiveFault, other: ActiveFault) -> Bool {
     one.order == other.order && one.adversary.isEqual(to: other.adversary)
   }

@@ -7,6 +7,7 @@ public struct ActiveFault: Sendable {
   public enum Behaviour: Hashable, Sendable {
     case silence
     case equivocation(Equivocation)
+    /// A fault requested with the `misbehave` command.
     case misconduct(FaultSpecification)
   }
 
@@ -29,7 +30,7 @@ public struct ActiveFault: Sendable {
       }
   }
 
-  /// One word for the screen.
+  /// A one-word label for displaying the fault.
   public var word: String {
     switch order {
     case .silence: "silent"
@@ -38,10 +39,11 @@ public struct ActiveFault: Sendable {
     }
   }
 
-  /// What the adversary gets to see.
+  /// The filter that selects the messages that the adversary may change or send.
   private let reach: FaultTarget
 
-  /// What really leaves for this recipient in place of a message; nothing withholds it.
+  /// Returns the messages to send to the recipient in place of `message`; an empty array withholds
+  /// it.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from host: any AdversaryHost, at now: Instant
   ) -> [Outgoing] {
@@ -49,14 +51,14 @@ public struct ActiveFault: Sendable {
     return host.outgoing(message, to: recipient, through: &adversary, at: now)
   }
 
-  /// What it sends on its own account after the replica has taken a step.
+  /// Returns the extra messages that the adversary sends after the replica has taken a step.
   mutating func ownMessages(of host: any AdversaryHost, at now: Instant) -> [AddressedMessage] {
     host.ownMessages(of: &adversary, at: now).filter {
       reach.covers($0.message, to: $0.to, in: host.view)
     }
   }
 
-  /// What it answers to a message on its own account.
+  /// Returns the extra messages that the adversary sends in response to a received message.
   func answers(to message: Message, at host: any AdversaryHost) -> [AddressedMessage] {
     host.answers(of: adversary, to: message).filter {
       reach.covers($0.message, to: $0.to, in: host.view)
@@ -64,7 +66,7 @@ public struct ActiveFault: Sendable {
   }
 }
 
-/// Sends nothing and still receives.
+/// An adversary that withholds all outgoing messages, while the replica keeps receiving.
 struct Silence: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant

@@ -85,9 +85,9 @@ extension Adversary {
 extension Replica {
   var otherMembers: [ReplicaID] { settings.members.replicas.filter { $0 != id } }
 
-  /// This replica's own PRE-PREPARE in the message, with its requests.
+  /// Returns the message's PRE-PREPARE and requests if this replica proposed them.
   ///
-  /// A proposal that it only relays for another replica is not its to alter.
+  /// A proposal relayed for another replica gives nil, because the adversary must not alter it.
   func ownProposal(in message: Message) -> (prePrepare: PrePrepare, batch: Batch?)? {
     guard case .prePrepare(let prePrepare, let batch) = message, prePrepare.replica == id else {
       return nil
@@ -112,9 +112,9 @@ extension Replica {
     [.prepare, .commit, .decided].contains(message.kind) && message.author == .replica(id)
   }
 
-  /// The same vote for something else.
+  /// Returns a copy of a vote with a different digest.
   ///
-  /// A DECIDED contains its batch, so it names another request or the null request.
+  /// A DECIDED contains its batch, so it gets another request or the null request.
   func falsified(_ vote: Message) -> Message {
     guard case .decided(let decided) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)
@@ -128,7 +128,7 @@ extension Replica {
     return vote.altered(.digest(other.digest, other), by: signer)
   }
 
-  /// Its keys, for a request that it makes in a client's name.
+  /// The signer with which this replica forges a request in a client's name.
   var requestSigner: Signer { settings.requestsUseMACs ? signer : signer.signing }
 
   /// A PRE-PREPARE for the given batch, signed by this replica.
@@ -150,7 +150,8 @@ extension Replica {
 }
 
 extension Signer {
-  /// The same keys, making what this message has: a signature, or MACs.
+  /// Returns a signer with the same keys that authenticates in the same way as `message`: by
+  /// signature or by MACs.
   ///
   /// Even with MACs some messages are signed, such as the CHECKPOINT that ends an epoch.
   func matching(_ message: Message) -> Signer { message.authenticator.isEmpty ? signing : self }

@@ -6,28 +6,29 @@ internal import PBFT
 protocol AdversaryHost {
   var view: View { get }
 
-  /// What the adversary sends to a recipient in place of a message.
+  /// Returns the messages that the adversary sends to a recipient in place of `message`.
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
     at now: Instant
   ) -> [Outgoing]
 
-  /// What the adversary sends of its own accord after a step.
+  /// Returns the messages that the adversary sends unprompted after a step.
   func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
 
-  /// What the adversary answers to a message, in addition to the replica's own answer.
+  /// Returns the adversary's responses to a message, which are sent in addition to the replica's
+  /// own.
   func answers(of adversary: any Adversary, to message: Message) -> [AddressedMessage]
 
-  /// Whether it is the replica that proposes in its view.
+  /// Whether the replica is the primary or leader of its current view.
   var isPrimary: Bool { get }
 
-  /// The client of the first request that it is waiting to execute, if known.
+  /// The client of the first request that the replica is waiting to execute, if known.
   var firstWaitingClient: ClientID? { get }
 
-  /// Why its state makes a fault impossible; nil if it does not.
+  /// Returns an error if the replica's state makes the fault impossible.
   func obstacle(to misconduct: FaultSpecification) -> CommandError?
 
-  /// Why its state makes an equivocation impossible; nil if it does not.
+  /// Returns an error if the replica's state makes the equivocation impossible.
   func obstacle(to plan: Equivocation) -> CommandError?
 }
 
@@ -55,7 +56,8 @@ extension Replica: AdversaryHost {
   func obstacle(to plan: Equivocation) -> CommandError? { plan.obstacle(for: self) }
 }
 
-/// Adversaries in other protocols answer no messages, and their faults are accepted in any state.
+/// VR and Multi-Paxos adversaries send no extra responses, and their faults are valid in any
+/// replica state.
 extension FaultyNodeContext: AdversaryHost {
   func outgoing(
     _ message: Message, to recipient: Principal, through adversary: inout any Adversary,
@@ -78,7 +80,9 @@ extension FaultyNodeContext: AdversaryHost {
 }
 
 extension World {
-  /// A replica as its adversaries see it: its second copy while that copy's effects are being carried out.
+  /// Returns the replica state that adversaries read.
+  ///
+  /// While a twin's effects are being applied, this is the twin's state.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
     guard usesOtherProtocol else { return acting(replica) }
     let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.anyNode : nil

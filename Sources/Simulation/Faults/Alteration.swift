@@ -1,39 +1,45 @@
 public import PBFT
 
-/// What is done by hand to one copy of a message on its way out of a faulty sender.
+/// A manual change to one in-flight message from a faulty sender.
 public indirect enum Alteration: Hashable, Sendable {
-  /// `view 3`
+  /// `view 3`: replaces the view.
   case view(View)
-  /// `n 5`
+  /// `n 5`: replaces the sequence number.
   case sequence(SequenceNumber)
-  /// `digest B`: a PRE-PREPARE takes the requests of B along, where they are known.
+  /// `digest B`: replaces the digest.
+  ///
+  /// A PRE-PREPARE also gets that digest's requests, if they are known.
   case digest(DigestName)
-  /// `sender R2`: it claims to come from another replica.
+  /// `sender R2`: makes the message claim to come from another replica.
   case sender(ReplicaID)
-  /// `result LIE`: another result in a REPLY.
+  /// `result LIE`: replaces the result in a REPLY.
   case result(String)
-  /// `drop`: it is withheld.
+  /// `drop`: withholds the message.
   case withheld
-  /// `repeat 500ms`: a second copy that much after the first.
+  /// `repeat 500ms`: delivers a duplicate this long after the original.
   case repeated(after: Duration)
-  /// `stale`: in its place goes the latest earlier message of the same kind on the same link.
+  /// `stale`: substitutes the latest earlier message of the same kind on the same link.
   case stale
-  /// `corrupt`: some of its bytes are destroyed, as the network can do to anybody's messages.
+  /// `corrupt`: damages the message so that it fails authentication.
+  ///
+  /// The network can do this even to a correct sender's messages.
   case corrupt
-  /// `P 1 digest B`, `O 2 drop`, `V R3 view 2`: one element of a set in a VIEW-CHANGE or NEW-VIEW, signed again with the
-  /// sender's key, whoever it is of.
+  /// `P 1 digest B`, `O 2 drop`, `V R3 view 2`: alters one element of a set in a VIEW-CHANGE or
+  /// NEW-VIEW.
+  ///
+  /// The element is signed again with the sender's key, even if another replica created it.
   case entry(ViewChangeSet, ViewChangeSet.Entry, Alteration)
 
-  /// The words with which an alteration begins, in the order in which help shows them.
+  /// The keywords that start an alteration, in the order in which the help lists them.
   public static let words =
     Message.Field.allCases.map(\.rawValue) + [
       "drop", "repeat", "stale", "corrupt",
     ] + ViewChangeSet.allCases.map(\.rawValue)
 
-  /// The words of what can be done to an element of a set.
+  /// The keywords of the alterations that apply to an element of C, P, V or O.
   public static let entryWords = ["view", "n", "digest", "sender", "drop"]
 
-  /// The field of the message that it changes, or nil.
+  /// The message field that this alteration changes, if any.
   public var field: Message.Field? {
     switch self {
     case .view: .view

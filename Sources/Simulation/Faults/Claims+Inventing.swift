@@ -1,22 +1,23 @@
 internal import PBFT
 
-/// What a Byzantine replica can make of the claims in a VIEW-CHANGE with MACs.
+/// Ways for a Byzantine replica to falsify the claims in a MAC-authenticated VIEW-CHANGE.
 extension Claims {
-  /// The same claims with another *P* or *Q*.
+  /// Returns a copy of the claims with *P* or *Q* replaced.
   func with(prepared: [Entry]? = nil, prePrepared: [Entry]? = nil) -> Claims {
     Claims(
       low: low, checkpoints: checkpoints, prepared: prepared ?? self.prepared,
       prePrepared: prePrepared ?? self.prePrepared)
   }
 
-  /// Only the stable checkpoint, as if nothing had happened since.
+  /// A copy of the claims that keeps only the stable checkpoint, hiding all later progress.
   var withoutProgress: Claims {
     Claims(
       low: low, checkpoints: checkpoints.filter { $0.sequence == low }, prepared: [],
       prePrepared: [])
   }
 
-  /// The same claims from a replica that says that this checkpoint is stable.
+  /// Returns a copy of the claims that declares the given checkpoint stable, and drops the entries
+  /// up to it.
   func starting(at n: SequenceNumber, _ digest: Digest) -> Claims {
     Claims(
       low: n, checkpoints: [Entry(n, digest)], prepared: prepared.filter { $0.sequence > n },
@@ -25,7 +26,7 @@ extension Claims {
 }
 
 extension ViewChange {
-  /// A VIEW-CHANGE for the same view and in the same name, with other claims.
+  /// Returns a VIEW-CHANGE with the same view and sender but different claims.
   func claiming(_ claims: Claims, by signer: Signer) -> ViewChange {
     ViewChange(view: view, claims: claims, replica: replica, by: signer)
   }

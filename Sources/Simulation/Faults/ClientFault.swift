@@ -1,53 +1,53 @@
 public import PBFT
 
-/// The Byzantine behaviour of a faulty client: what it sends in place of the requests of its honest
-/// code.
+/// The Byzantine behaviour of a faulty client, which replaces the requests that the honest client
+/// code sends.
 ///
-/// It signs only with the client's own key. Clients do not count against f.
+/// A faulty client signs only with its own key. Clients do not count against f.
 public enum ClientFault: Hashable, Sendable {
-  /// `only-to R2`
+  /// `only-to R2`: sends requests to this replica only.
   case onlyTo(ReplicaID)
-  /// `mute`
+  /// `mute`: sends no requests.
   case mute
-  /// `slow 3s`
+  /// `slow 3s`: delays each request.
   case slow(Duration)
-  /// `old-timestamps`
+  /// `old-timestamps`: gives each request the previous request's timestamp.
   case oldTimestamps
-  /// `two-operations`
+  /// `two-operations`: sends different operations with the same timestamp to different replicas.
   case twoOperations
-  /// `huge-timestamp`
+  /// `huge-timestamp`: gives every request the same very large timestamp.
   case hugeTimestamp
-  /// `impatient`
+  /// `impatient`: broadcasts each request at once, and retransmits it rapidly.
   case impatient
-  /// `unsigned`
+  /// `unsigned`: sends requests that fail authentication.
   case unsigned
   /// `bad-mac to R1,R2`: the MACs for these replicas are invalid.
   case badMAC([ReplicaID])
   /// `bad-mac to backups`: only the MAC for the current primary is valid.
   case badMACToBackups
-  /// `write-as-read`
+  /// `write-as-read`: sends each write as a read-only request.
   case writeAsRead
 
   /// A request that the honest code sends to one replica.
   struct Original {
     let request: Request
     let to: ReplicaID
-    /// Whether the honest code sends it to all other replicas too.
+    /// Whether the honest client code also sends the request to all other replicas.
     let isToAll: Bool
     /// The primary of the latest view that a correct replica has reached.
     let primary: ReplicaID
   }
 
-  /// A request that a faulty client sends, delayed by `late`.
+  /// A request that a faulty client sends, with its recipient and an extra delay.
   struct OutgoingRequest {
     let request: Request
     let to: ReplicaID
     var late = Duration(microseconds: 0)
-    /// Whether it goes out as a READ, whatever the honest code sent.
+    /// Whether the request is sent as a READ even if the original was an ordinary REQUEST.
     var isRead: Bool = false
   }
 
-  /// What leaves in place of a request that the honest code sends to a replica.
+  /// Returns the requests that the faulty client sends in place of `original`.
   func outgoing(_ original: Original, from client: Client) -> [OutgoingRequest] {
     let (request, replica): (Request, ReplicaID) = (original.request, original.to)
     return switch self {
@@ -69,7 +69,7 @@ public enum ClientFault: Hashable, Sendable {
     }
   }
 
-  /// Why a client of a cluster with these settings cannot do it, or nil.
+  /// Returns an error if this fault is impossible with the given settings.
   public func obstacle(under settings: Settings) -> CommandError? {
     switch self {
     case .badMAC([]):
@@ -88,18 +88,18 @@ public enum ClientFault: Hashable, Sendable {
     }
   }
 
-  /// How long it waits before it sends again; `honest` is the wait of its honest code.
+  /// Returns the faulty client's retransmission timeout, given that of an honest client.
   func patience(_ honest: Duration) -> Duration {
     self == .impatient ? min(honest, Impatient.pause) : honest
   }
 
-  /// The words of the language, in the order in which help shows them.
+  /// The keywords of all client faults, in the order in which the help lists them.
   public static let words = [
     "only-to", "mute", "slow", "old-timestamps", "two-operations", "huge-timestamp", "impatient",
     "unsigned", "bad-mac", "write-as-read",
   ]
 
-  /// One word for the screen.
+  /// The fault's name in commands and on screen.
   public var word: String {
     switch self {
     case .onlyTo: "only-to"
@@ -117,16 +117,16 @@ public enum ClientFault: Hashable, Sendable {
 }
 
 extension ClientFault.Original {
-  /// The same request, all replicas asked where the honest code asks the primary first.
+  /// Turns a request to the primary into a broadcast; `requestFor` supplies each replica's request.
   func toAll(
     from client: Client, _ choose: (ReplicaID) -> Request
   ) -> [ClientFault.OutgoingRequest] {
-    // When it sends again the honest code asks everybody by itself (§4.1).
+    // A retransmission is already a broadcast (§4.1), so it needs no extra recipients.
     let recipients = isToAll ? [to] : client.settings.members.replicas
     return recipients.map { ClientFault.OutgoingRequest(request: choose($0), to: $0) }
   }
 
-  /// The same request with invalid MACs for these replicas (§5.2).
+  /// Returns a copy of the request with invalid MACs for the given replicas (§5.2).
   func spoilt(for receivers: [ReplicaID], by client: Client) -> ClientFault.OutgoingRequest {
     ClientFault.OutgoingRequest(
       request: Request(
@@ -150,7 +150,7 @@ enum WriteAsRead {
   }
 }
 
-/// Uses up its timestamps: every request carries one far above all that it will ever reach.
+/// A client fault that exhausts the client's timestamps by giving every request a very large one.
 enum HugeTimestamp {
   static let timestamp = Timestamp(1_000_000_000)
 
@@ -164,13 +164,13 @@ enum HugeTimestamp {
   }
 }
 
-/// Asks all replicas at once, and again and again without waiting for an answer.
+/// A client fault that broadcasts each request at once, and retransmits it at short intervals.
 enum Impatient {
-  /// How long it waits before it asks again.
+  /// The longest time between retransmissions.
   static let pause = Duration.milliseconds(100)
 }
 
-/// Gives each request the timestamp before its own, which another request has had.
+/// A client fault that gives each request the timestamp of the previous request.
 enum OldTimestamps {
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
@@ -182,14 +182,14 @@ enum OldTimestamps {
   }
 }
 
-/// Sends its requests to one replica and to no other, even when nobody answers.
+/// A client fault that sends requests to only one replica, even if no reply arrives.
 struct OnlyTo {
   let chosen: ReplicaID
 
   init(_ chosen: ReplicaID) { self.chosen = chosen }
 
   func outgoing(_ original: ClientFault.Original) -> [ClientFault.OutgoingRequest] {
-    // The first time the honest code asks the primary only; when it broadcasts, one copy is enough.
+    // Redirect a request for the primary. Of a broadcast, keep only the copy for `recipient`.
     guard !original.isToAll || original.to == chosen else { return [] }
     return [ClientFault.OutgoingRequest(request: original.request, to: chosen)]
   }
@@ -208,7 +208,7 @@ enum TwoOperations {
   }
 }
 
-/// Sends its requests with a signature that nobody's key verifies.
+/// A client fault that sends requests with an invalid signature.
 enum Unsigned {
   static func outgoing(_ request: Request, to replica: ReplicaID, by signer: Signer)
     -> ClientFault.OutgoingRequest

@@ -1,9 +1,10 @@
 public import PBFT
 
 extension FaultKind {
-  /// What keeps this replica from ever doing it, or nil.
+  /// Returns an error if the replica cannot be given this fault.
   ///
-  /// A backup leads a later view: that is no obstacle, and `delay(for:in:)` says it.
+  /// A backup may be given a primary's fault, because it leads a later view;
+  /// `deferralReason(for:in:)` reports that case.
   public func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
     if let refusal = obstacle(under: world.settings) { return refusal }
     if world.isCrashed(replica) {
@@ -17,7 +18,7 @@ extension FaultKind {
     return nil
   }
 
-  /// Why it makes no sense with the way in which this cluster authenticates messages, or nil.
+  /// Returns an error if this fault does not fit the cluster's authentication mode.
   private func obstacle(under settings: Settings) -> CommandError? {
     if needsMACs, !settings.usesMACs { return .needsMACs(word) }
     guard self == .inventProofs, settings.usesMACs else { return nil }
@@ -26,12 +27,14 @@ extension FaultKind {
       help: "use `invent-prepared` for a false claim")
   }
 
-  /// Why it does not do it at once, and from when on it will; nil when it can begin now.
+  /// Explains why the fault does not take effect at once, and when it will; returns nil if it can
+  /// start immediately.
   public func delay(for replica: ReplicaID, in world: World) -> String? {
     world.pbft(replica).flatMap(delay(for:))
   }
 
-  /// The delay at a PBFT replica.
+  /// Explains why the fault starts only later at a PBFT replica; returns nil if it can start
+  /// immediately.
   func delay(for own: Replica) -> String? {
     let replica: ReplicaID = own.id
     guard let led = own.nextLed else {
@@ -63,7 +66,8 @@ extension CommandError {
 }
 
 extension Replica {
-  /// The first view from this one on that it leads; each member leads one in every n views, and nobody else any.
+  /// Returns the first view, from `first` onwards, in which this replica is the primary; nil if it
+  /// is not a member.
   fileprivate func nextLed(from first: View) -> View? {
     var view = first
     for _ in settings.members.replicas {
@@ -73,20 +77,19 @@ extension Replica {
     return nil
   }
 
-  /// The next view after its own that it will lead.
+  /// The next view after the current one in which this replica is the primary.
   var nextLed: View? {
     nextLed(from: view.next)
   }
 }
 
 extension FaultSpecification {
-  /// Why a replica could never do this, or nil: the obstacles of the kind, and those of its parameter and
-  /// target.
+  /// Returns an error if the fault's kind, parameter or target is impossible for the replica.
   func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
     kind.obstacle(for: replica, in: world) ?? world.adversaryHost(replica).obstacle(to: self)
   }
 
-  /// The obstacles of its parameter and target at a PBFT replica.
+  /// Returns an error if the fault's parameter or target is impossible for a PBFT replica.
   func obstacle(for own: Replica) -> CommandError? {
     let replica: ReplicaID = own.id
     if let refusal = parameterObstacle(for: own) { return refusal }
@@ -129,7 +132,8 @@ extension FaultSpecification {
     }
   }
 
-  /// Nothing in these views can be touched: they are over, or the replica never has this role in them.
+  /// Returns an error if the fault cannot act in any of the views, because they are over or the
+  /// replica lacks the required role in them.
   private func obstacle(_ own: Replica, _ views: ClosedRange<View>) -> CommandError? {
     if kind == .askForView {
       guard case .view(let view) = parameter, !views.contains(view) else { return nil }
@@ -160,7 +164,7 @@ extension FaultSpecification {
       help: "\(own.id) is the primary of view \(led.name)")
   }
 
-  /// Whether what it changes carries a sequence number.
+  /// Whether the messages that this fault changes carry a sequence number.
   private var concernsNumbers: Bool {
     switch (kind, parameter) {
     case (.withhold, .message(let kind)):
@@ -192,7 +196,8 @@ extension FaultSpecification {
 }
 
 extension Replica {
-  /// Whether it leads one of these views, when it leads this one of its own or a later.
+  /// Whether this replica is the primary of a view in the range that is no earlier than
+  /// `primaryView`.
   fileprivate func leads(_ views: ClosedRange<View>, from led: View) -> Bool {
     nextLed(from: max(led, views.lowerBound)).map(views.contains) ?? false
   }

@@ -1,7 +1,8 @@
 public import PBFT
 
 extension FaultKind {
-  /// A command with sensible parameters for this replica at this moment, for a menu.
+  /// Returns a `misbehave` command for a menu, with parameters that suit the replica's current
+  /// state.
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
     let host: any AdversaryHost = world.adversaryHost(replica)
     let others = world.machines.filter { $0 != replica }
@@ -11,14 +12,14 @@ extension FaultKind {
     switch form {
     case .none: if self == .badMAC { target = FaultTarget(to: [last]) }
     case .message:
-      // A primary leaves one backup in the dark, a backup keeps its votes.
+      // A primary withholds its proposals from one backup; a backup withholds its votes.
       let known = world.settings.protocol
       parameter = .message(host.isPrimary ? known.proposalKind : known.voteKind)
       if host.isPrimary { target = FaultTarget(to: [last]) }
     case .client:
       parameter = .client(host.firstWaitingClient ?? world.clients[0].id)
     case .time:
-      // Just below T: slow, and never suspected.
+      // Stay just below the view-change timeout, so that the backups do not suspect the primary.
       parameter = .time(
         Duration(microseconds: world.settings.viewChangeTimeout.microseconds / 10 * 9))
     case .count: parameter = .count(3)
@@ -29,7 +30,7 @@ extension FaultKind {
     return .misbehave(replica, FaultSpecification(self, parameter, target: target))
   }
 
-  /// The kinds of one role that replicas of a protocol know, in the order of a menu.
+  /// Returns the fault kinds for a role that the protocol supports, in menu order.
   public static func all(
     _ role: Role, in protocol: ReplicationProtocol = .pbft
   ) -> [FaultKind] {

@@ -1,10 +1,11 @@
 public import PBFT
 
 extension FaultKind {
-  /// What it is, in a line of a menu.
+  /// A one-line description of the fault for menus.
   public var title: String { texts.title }
 
-  /// What a replica does that misbehaves like this, as a sentence without its subject and full stop.
+  /// A description of the faulty replica's behaviour, as a sentence without its subject and full
+  /// stop.
   public var sentence: String { texts.sentence }
 
   private var texts: (title: String, sentence: String) {
@@ -190,10 +191,12 @@ extension FaultKind {
   /// The title for a cluster with these settings.
   public func title(under settings: Settings) -> String { texts(under: settings).title }
 
-  /// The sentence for a cluster with these settings.
+  /// Returns the description of the faulty behaviour, worded for the cluster's authentication mode.
   public func sentence(under settings: Settings) -> String { texts(under: settings).sentence }
 
-  /// With MACs, a VIEW-CHANGE contains claims instead of certificates, and nothing is signed.
+  /// Returns the title and description, adapted to the authentication mode.
+  ///
+  /// With MACs, a VIEW-CHANGE contains unsigned claims instead of certificates.
   private func texts(under settings: Settings) -> (title: String, sentence: String) {
     switch self {
     case .hideProofs where settings.usesMACs:
@@ -219,7 +222,7 @@ extension FaultKind {
     }
   }
 
-  /// What the parameter is, for a menu or a completion; empty where there is none.
+  /// A description of the fault's parameter for menus and completion; empty if it takes none.
   public var parameterHelp: String {
     switch self {
     case .withhold: "the message type to withhold, such as COMMIT"

@@ -16,6 +16,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case wrongView = "wrong-view"
 
   case withhold = "withhold"
+  /// A backup sends PRE-PREPAREs as if it were the primary.
   case usurp = "usurp"
   case wrongVotes = "wrong-votes"
   case repeatVotes = "repeat-votes"
@@ -24,16 +25,19 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case hideProofs = "hide-proofs"
   case inventProofs = "invent-proofs"
   case inventCheckpoint = "invent-checkpoint"
+  /// The replica sends conflicting VIEW-CHANGEs to different replicas.
   case twoFaced = "two-faced"
   case wrongCheckpoints = "wrong-checkpoints"
   case bogusState = "bogus-state"
   case forgeSender = "forge-sender"
+  /// The replica follows the protocol, but the user may alter its messages.
   case byHand = "by-hand"
 
   case omitInNewView = "omit-in-new-view"
   case twoNewViews = "two-new-views"
+  /// The primary sends a NEW-VIEW without a valid quorum of VIEW-CHANGEs.
   case thinNewView = "thin-new-view"
-  // Only among replicas that trust one another
+  // Only in VR and Multi-Paxos
   case falseVotes = "false-votes"
   case hideLog = "hide-log"
   case inventLog = "invent-log"
@@ -45,22 +49,22 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   case privateViewChange = "private-view-change"
   case inventViewChanges = "invent-view-changes"
 
-  /// In which role a replica can do it.
+  /// The role that a replica must have for a fault to take effect.
   public enum Role: String, Hashable, Sendable, CaseIterable {
     case primary = "as primary"
     case replica = "as any replica"
     case newPrimary = "as primary of a new view"
   }
 
-  /// The form of what it needs to know.
+  /// The type of parameter that a fault takes.
   public enum ParameterForm: Hashable, Sendable {
     case none
     case message, client, time, count, view, replica
-    /// One of these words, or none: then it is the first.
+    /// One of the listed keywords; the first is the default.
     case words([String])
   }
 
-  /// The word of the language.
+  /// The fault's name in the scenario language.
   public var word: String { rawValue }
 
   public var role: Role {
@@ -77,7 +81,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether a replica of this protocol can do it.
+  /// Whether this fault exists in the given protocol.
   public func isOf(_ protocol: ReplicationProtocol) -> Bool {
     switch self {
     // These exploit votes and logs that no certificate backs.
@@ -87,7 +91,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether it exists only with `auth=macs`.
+  /// Whether this fault exists only with `auth=macs`.
   public var needsMACs: Bool {
     switch self {
     case .badMAC, .inventPrepared, .inventPrePrepared, .privateViewChange, .inventViewChanges: true
@@ -95,17 +99,17 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether a replica of a cluster with these settings can do it.
+  /// Whether this fault is available with the cluster's protocol and authentication mode.
   public func isAvailable(under settings: Settings) -> Bool {
     isOf(settings.protocol) && (settings.usesMACs ? self != .inventProofs : !needsMACs)
   }
 
-  /// Everything that a replica of this protocol can do without MACs, in the order of a menu.
+  /// Returns the protocol's faults that do not need MACs, in menu order.
   public static func all(in protocol: ReplicationProtocol) -> [FaultKind] {
     allCases.filter { $0.isOf(`protocol`) && !$0.needsMACs }
   }
 
-  /// Everything that a replica of a cluster with these settings can do.
+  /// Returns the faults that are available with the given settings.
   public static func all(under settings: Settings) -> [FaultKind] {
     allCases.filter { $0.isAvailable(under: settings) }
   }
@@ -125,11 +129,12 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// How often a vote can be repeated.
+  /// The allowed number of copies of each vote for the `repeat-votes` fault.
   public static let counts = 2...20
 
-  /// Whether two of this kind with different parameters are two misbehaviours; otherwise the later one takes
-  /// the place of the earlier.
+  /// Whether a replica can have several faults of this kind with different parameters.
+  ///
+  /// Otherwise a new fault replaces the earlier one.
   var adds: Bool {
     switch self {
     case .withhold, .censor, .forgeSender, .wrongVotes: true
@@ -139,10 +144,10 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
 }
 
 extension FaultSpecification {
-  /// Which messages the adversary sees.
+  /// The filter that selects the messages passed to the adversary.
   var reach: FaultTarget {
     switch kind {
-    // One that leaves a number out must see every later number too.
+    // An adversary that skips a sequence number must also shift all later ones.
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
     // Every receiver gets the whole authenticator, including the invalid entries of others.
     case .badMAC: FaultTarget(numbers: target.numbers, views: target.views)
@@ -150,9 +155,9 @@ extension FaultSpecification {
     }
   }
 
-  /// The adversary that does it.
+  /// The adversary that implements this fault.
   ///
-  /// A parameter that does not fit was refused before.
+  /// Validation has already rejected any parameter of the wrong type.
   var adversary: any Adversary {
     switch (kind, parameter) {
     case (.wrongDigest, _): WrongDigest()

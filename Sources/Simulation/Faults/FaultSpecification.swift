@@ -4,7 +4,7 @@ public import PBFT
 /// recipients, sequence numbers and views that it applies to.
 public struct FaultSpecification: Hashable, Sendable {
   public let kind: FaultKind
-  /// What the kind needs to know; nil where it needs nothing, or takes what is usual.
+  /// The fault's parameter; nil if its kind takes none or the default applies.
   public let parameter: Parameter?
   public let target: FaultTarget
 
@@ -16,7 +16,7 @@ public struct FaultSpecification: Hashable, Sendable {
     self.target = target
   }
 
-  /// What a misbehaviour may need to know.
+  /// The value of a fault's parameter.
   public enum Parameter: Hashable, Sendable {
     case message(Message.Kind)
     case client(ClientID)
@@ -24,7 +24,7 @@ public struct FaultSpecification: Hashable, Sendable {
     case count(Int)
     case view(View)
     case replica(ReplicaID)
-    /// One of the words of the kind.
+    /// One of the keywords that the fault kind accepts.
     case word(String)
   }
 }
@@ -49,10 +49,10 @@ public struct FaultTarget: Hashable, Sendable {
     self.views = views
   }
 
-  /// Whether a message for this recipient is to be touched.
+  /// Whether the fault applies to this message and recipient.
   ///
-  /// A message that names no view belongs to the one that its sender is in; one that names no sequence
-  /// number belongs to none.
+  /// A message without a view counts as belonging to the sender's current view. A message without a
+  /// sequence number matches no range of sequence numbers.
   func covers(_ message: Message, to recipient: Principal, in view: View) -> Bool {
     if let recipients, !recipients.contains(recipient) { return false }
     if let views, !views.contains(message.view ?? view) { return false }

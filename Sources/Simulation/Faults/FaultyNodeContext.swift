@@ -14,12 +14,12 @@ struct FaultyNodeContext {
   var leads: Bool { node.portrait(ofLast: 0).leads }
   var others: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
 
-  /// What it holds above what is executed, in order, each with its number.
+  /// The logged batches that have not been executed, in order of sequence number.
   var open: [(sequence: SequenceNumber, batch: Batch)] {
     node.builtIn?.loggedBatches(after: node.executed) ?? []
   }
 
-  /// Builds the messages of its protocol.
+  /// The type that builds messages for the replica's protocol.
   var messages: any MessageBuilder.Type {
     guard let builder = configuration.settings.protocol.nodeType else {
       preconditionFailure("faults cannot be injected into a custom protocol")
@@ -31,13 +31,14 @@ struct FaultyNodeContext {
     .benign(CrashTolerantMessage(content, in: view, from: id, by: signer))
   }
 
-  /// Its own message, if it is one.
+  /// Unwraps a VR or Multi-Paxos message that this replica created; returns nil for any other
+  /// message.
   func own(_ message: Message) -> CrashTolerantMessage? {
     guard case .benign(let message) = message, message.replica == id else { return nil }
     return message
   }
 
-  /// What it proposes at a number; nil for anything else.
+  /// Returns the batch and sequence number if the message is this replica's own proposal.
   func proposal(in message: Message) -> (batch: Batch, sequence: SequenceNumber)? {
     switch own(message)?.content {
     case .prepare(let batch, let n, _), .accept(let batch, let n, _): (batch, n)
@@ -49,7 +50,7 @@ struct FaultyNodeContext {
     makeMessage(messages.proposal(of: batch, at: n, committed: node.executed), in: view)
   }
 
-  /// A request in the name of a client that has never made it.
+  /// A batch with one forged request, which the named client never sent.
   var invented: Batch {
     Batch([
       Request(

@@ -1,25 +1,29 @@
 internal import PBFT
 
-/// The second of two honest copies that run under one name and with one key.
+/// A second honest copy of a replica, which runs with the same ID and key.
 ///
-/// Neither copy lies, and together they do: what one half of the cluster hears from the first, the other
-/// half hears otherwise from the second. Attacks need no code of their own (Bano et al., Twins).
+/// Each copy follows the protocol, but together they equivocate, because different parts of the
+/// cluster talk to different copies. This produces attacks without attack-specific code (Bano et
+/// al., Twins).
 struct Twin: Equatable, Sendable {
-  /// Of PBFT, or of another protocol.
+  /// The twin's state under PBFT; other protocols use `anyNode` instead.
   var replica: Replica?
   var anyNode: AnyNode?
-  /// Two groups, or none: the first talks only to the first copy, the second only to the second; all others to both.
+  /// Either two groups of participants, each connected to only one copy, or no groups.
+  ///
+  /// Unlisted participants are connected to both copies.
   var groups: [[Principal]]
 
   var first: [Principal] { groups.first ?? [] }
   var second: [Principal] { groups.last ?? [] }
 
-  /// Whether messages pass between a copy and this principal.
+  /// Whether a participant exchanges messages with the twin or, if `isSecond` is false, with the
+  /// original.
   func talks(_ other: Principal, toSecond isSecond: Bool) -> Bool {
     isSecond ? !first.contains(other) : !second.contains(other)
   }
 
-  /// Delivers a message to the second copy.
+  /// Delivers a message to the twin.
   mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult? {
@@ -27,19 +31,19 @@ struct Twin: Equatable, Sendable {
       ?? anyNode?.node.receive(message, over: link, into: &effects)
   }
 
-  /// Passes any other event to the second copy.
+  /// Passes an event other than a message to the twin.
   mutating func step(_ event: Event, into effects: inout [Effect]) {
     replica?.step(event, into: &effects)
     anyNode?.node.step(event, into: &effects)
   }
 
-  /// Gives the second copy new settings.
+  /// Applies new settings to the twin.
   mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     replica?.use(settings, into: &effects)
     anyNode?.node.use(settings, into: &effects)
   }
 
-  /// Gives the second copy another key of the same owner.
+  /// Replaces the twin's signing key with another key of the same replica.
   mutating func use(_ signer: Signer) {
     replica?.use(signer)
     anyNode?.node.use(signer)

@@ -1,10 +1,10 @@
 public import PBFT
 
-/// An element of C, P, V or O: what it is named by there, and what can be made of it.
+/// An element of C, P, V or O that commands can identify and alter.
 protocol ViewChangeElement {
   var entry: ViewChangeSet.Entry { get }
   var digest: Digest { get }
-  /// The same with one field changed, signed again with this key.
+  /// Returns a copy with one field changed, signed again with `key`.
   func altered(_ change: Message.Change?, by key: Signer) -> Self
 }
 
@@ -15,7 +15,7 @@ extension Checkpoint: ViewChangeElement {
 extension PreparedProof: ViewChangeElement {
   var entry: ViewChangeSet.Entry { .number(sequence) }
 
-  /// What it proves is changed in all its parts.
+  /// Applies the change to the certificate's PRE-PREPARE and to all its PREPAREs.
   func altered(_ change: Message.Change?, by key: Signer) -> PreparedProof {
     PreparedProof(
       prePrepare: prePrepare.altered(change, by: key),
@@ -32,7 +32,7 @@ extension PrePrepare: ViewChangeElement {
 }
 
 extension Message {
-  /// What one of its sets holds, in order.
+  /// Returns the elements of the message's C, P, V or O; empty if the message has no such set.
   func elements(of set: ViewChangeSet) -> [any ViewChangeElement] {
     switch (self, set) {
     case (.viewChange(let m), .c): m.stable.checkpoints
@@ -43,7 +43,7 @@ extension Message {
     }
   }
 
-  /// The names of these elements.
+  /// Returns the sequence numbers or senders that identify the elements of a set.
   public func entries(of set: ViewChangeSet) -> [ViewChangeSet.Entry] {
     elements(of: set).map(\.entry)
   }

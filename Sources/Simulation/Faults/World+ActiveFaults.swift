@@ -1,8 +1,8 @@
 package import PBFT
 
-/// Replicas that misbehave: their orders, and the messages that leave them.
+/// Managing the faults of Byzantine replicas, and passing their messages through their adversaries.
 extension World {
-  /// Whether it misbehaves now.
+  /// Whether the replica currently has a Byzantine fault.
   @inline(__always)
   func misbehaves(_ replica: ReplicaID) -> Bool {
     byzantineMask & (1 << UInt16(replica.index)) != 0
@@ -10,8 +10,8 @@ extension World {
 
   /// Adds a Byzantine fault to a replica.
   ///
-  /// A silent replica does nothing else, and there is one equivocation at a time. For most other
-  /// kinds too, a later fault replaces an earlier one of its kind.
+  /// Silence excludes all other faults. A new equivocation replaces an earlier one, and most other
+  /// faults also replace an earlier fault of the same kind.
   mutating func addFault(_ replica: ReplicaID, _ order: ActiveFault.Behaviour) {
     let one = replica.index
     byzantineMask |= 1 << UInt16(one)
@@ -64,7 +64,8 @@ extension World {
     }
   }
 
-  /// What the adversaries in a replica add after it has taken a step.
+  /// Sends the extra messages that a replica's adversaries create after the replica has taken a
+  /// step.
   mutating func sendUnpromptedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let one = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
@@ -92,12 +93,13 @@ extension World {
 /// The different requests that an equivocating primary has proposed at one sequence number.
 package struct ConflictingProposals: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// By replica index; nil for a replica that was sent nothing.
+  /// The digest proposed to each replica, by index; nil for a replica that was sent no proposal.
   package let digests: [Digest?]
 }
 
 extension World {
-  /// What a replica has proposed under `equivocate` in its present view; nil if it has not equivocated there.
+  /// Returns the proposals that a replica sent under `equivocate` in its current view; nil if it
+  /// has not equivocated there.
   package func conflictingProposals(of replica: ReplicaID) -> ConflictingProposals? {
     for misbehaviour in activeFaults(of: replica) {
       guard let told = (misbehaviour.adversary as? Equivocator)?.told,

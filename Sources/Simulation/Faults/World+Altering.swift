@@ -1,11 +1,11 @@
 internal import PBFT
 
-/// Altering one copy of a message by hand.
+/// The `alter` command, which changes one in-flight message.
 extension World {
-  /// What makes an alteration impossible here, or nothing.
+  /// Throws if the alteration cannot be applied to the referenced message.
   func check(_ alteration: Alteration, of reference: MessageReference) throws(CommandError) {
     let envelope = try find(reference).envelope
-    // The network can destroy the bytes of any sender.
+    // The network can corrupt any message, so the sender need not be faulty.
     if alteration == .corrupt { return }
     try checkLeavesFaulty(envelope)
     if case .repeated(let duration) = alteration {
@@ -49,7 +49,8 @@ extension World {
     }
   }
 
-  /// `CHECKPOINT has no view field to alter; you can alter n, digest and sender`.
+  /// Returns an error such as `CHECKPOINT has no view field to alter; you can alter n, digest and
+  /// sender`.
   private static func misses(_ field: Message.Field, _ kind: Message.Kind) -> CommandError {
     let names = kind.fields.map(\.rawValue)
     let possible = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
@@ -59,7 +60,7 @@ extension World {
         ?? "use drop, repeat, stale or corrupt")
   }
 
-  /// Carries out an alteration that has been checked.
+  /// Applies a validated alteration to an in-flight message.
   mutating func alter(
     _ reference: MessageReference, _ alteration: Alteration, _ traceEvents: inout [TraceEvent]
   ) {
@@ -91,17 +92,20 @@ extension World {
     }
   }
 
-  /// The key of the replica that a message comes from: a client's has no part that could be altered.
+  /// Returns the signer of the replica that sent a message.
+  ///
+  /// It traps for a client's message, which has no alterable fields.
   private func signer(of envelope: Envelope) -> Signer {
     guard case .replica(let sender) = envelope.from else {
       preconditionFailure("\(envelope.message.kind.rawValue) of \(envelope.from) has no fields")
     }
-    // It keeps the MACs' receivers and key numbers, or the signature of a signed message.
+    // Authenticate like the original: with MACs for the same receivers and keys, or with a
+    // signature.
     return (allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender)))
       .making(envelope.message.authenticator)
   }
 
-  /// The change that the words stand for; nil where no field is changed.
+  /// Returns the field change that an alteration describes, or nil if it changes no field.
   func change(_ alteration: Alteration) -> Message.Change? {
     switch alteration {
     case .view(let view): return .view(view)
@@ -115,7 +119,7 @@ extension World {
     }
   }
 
-  /// Another message arrives in the place of this one, at the same time and under the same number.
+  /// Replaces an in-flight message, keeping its ID and delivery time.
   private mutating func replace(
     _ place: Int, _ envelope: Envelope, _ message: Message, _ alteration: Alteration,
     _ traceEvents: inout [TraceEvent]
@@ -127,7 +131,8 @@ extension World {
       &traceEvents)
   }
 
-  /// The latest earlier message of the same kind on the same link that says something else.
+  /// Returns the latest earlier message of the same kind, on the same link, that has different
+  /// contents.
   private func earlier(than envelope: Envelope) -> Message? {
     var latest: Envelope?
     for other in recentDeliveries.copies + inFlight
@@ -178,13 +183,15 @@ extension World {
     }
   }
 
-  /// The message with one element of a set altered or left out; all that is altered is signed with this key.
+  /// Returns the message with one element of a set altered or removed, signing the changed parts
+  /// with `key`.
   func message(
     _ message: Message, with set: ViewChangeSet, _ entry: ViewChangeSet.Entry,
     _ inner: Alteration, by key: Signer
   ) -> Message {
     let change = change(inner)
-    /// The elements of one of its sets, with this one altered if that is the set.
+    /// Alters or removes the target entry if `elements` belong to the target set; otherwise returns
+    /// them unchanged.
     func altered<Element: ViewChangeElement>(
       _ elements: [Element], in other: ViewChangeSet
     ) -> [Element] {
@@ -217,7 +224,7 @@ extension World {
 }
 
 extension ViewChangeSet {
-  /// What can be altered in an element.
+  /// The fields that can be altered in an element of this set.
   fileprivate var fields: [Message.Field] {
     switch self {
     case .c: Message.Kind.checkpoint.fields
@@ -229,7 +236,7 @@ extension ViewChangeSet {
 }
 
 extension ViewChangeSet.Entry {
-  /// `n2`, `R3`.
+  /// The entry's name in error messages, such as `n2` or `R3`.
   fileprivate var name: String {
     switch self {
     case .number(let n): "n\(n.number)"

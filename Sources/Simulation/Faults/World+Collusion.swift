@@ -10,13 +10,14 @@ extension World {
     return nil
   }
 
-  /// The running replicas that collude with this one.
+  /// Returns the running replicas that collude with `primary`.
   func accomplices(of primary: ReplicaID) -> [ReplicaID] {
     guard byzantineMask.nonzeroBitCount > 1 else { return [] }
     return machines.filter { !isCrashed($0) && equivocation(of: $0)?.partner == primary }
   }
 
-  /// Sends what the adversaries of a replica add after its step, and what those that collude with it add.
+  /// Sends the unprompted messages of a replica's adversaries, and of any replicas that collude
+  /// with it.
   mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {
@@ -44,7 +45,8 @@ extension World {
     }
   }
 
-  /// A replica can collude only in PBFT, and only with another one that equivocates by its own plan.
+  /// Throws unless the cluster runs PBFT and `partner` is another replica with its own equivocation
+  /// plan.
   func checkCollusion(of replica: ReplicaID, with partner: ReplicaID) throws(CommandError) {
     try check(.replica(partner))
     guard supports(.certificates) else {

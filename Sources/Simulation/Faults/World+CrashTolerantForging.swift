@@ -1,7 +1,7 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// Messages that a liar makes up among replicas that trust one another.
+/// Forging VR and Multi-Paxos messages.
 extension World {
   static func unknown(_ kind: Message.Kind, in protocol: ReplicationProtocol) -> CommandError {
     CommandError(

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// What makes an order to misbehave impossible here.
+/// Validation of the commands that inject Byzantine faults.
 extension World {
   func checkFaultCommand(_ command: Command) throws(CommandError) {
     switch command {
@@ -17,7 +17,7 @@ extension World {
     case .forge(let forgery):
       try checkIsUp(forgery.from)
       try check(forgery.to)
-      // The name of a stranger can be used as well: nobody here will know it.
+      // The claimed sender may be a non-member, whom no replica will recognise.
       if let claim = forgery.claim, claim.index >= Forgery.nameCount {
         try check(.replica(claim))
       }
@@ -82,7 +82,8 @@ extension World {
 }
 
 extension Equivocation {
-  /// Why a PBFT replica cannot make these proposals: only a primary proposes, and never an executed request.
+  /// Returns an error if a PBFT replica cannot make the planned proposals, because it is a backup
+  /// or has already executed one of the requests.
   func obstacle(for own: Replica) -> CommandError? {
     for share in shares {
       guard own.isPrimary else {

@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// Clients that misbehave: the messages that leave them.
+/// Sending the messages of faulty clients.
 extension World {
-  /// Sends what a faulty client substitutes for a REQUEST or READ of its honest code.
+  /// Sends a faulty client's substitutes for a REQUEST or READ that the honest client code
+  /// produced.
   mutating func sendFromFaultyClient(
     _ message: Message, _ fault: ClientFault, from id: ClientID, to: Principal, isBroadcast: Bool,
     _ traceEvents: inout [TraceEvent]

@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// Single messages made up by a faulty replica, signed with the only key it holds.
+/// The `forge` command, with which a faulty replica fabricates a message and signs it with its own
+/// key.
 extension World {
-  /// The message that a forgery stands for, or why there is none.
+  /// Builds the forged message, or returns the error that prevents it.
   func forged(_ forgery: Forgery) -> Result<Message, CommandError> {
     do throws(CommandError) {
       return .success(try message(of: forgery))
@@ -64,7 +65,7 @@ extension World {
         DataMessage(
           .batch(n, try resolve(digest).digest), .batch(.null), replica: name, by: key))
     case .dataState(let n):
-      // Only the digest that its recipient asks for makes it look at the rest.
+      // Use the digest that the recipient requested, or it would ignore the message.
       guard case .replica(let recipient) = forgery.to,
         let wanted = replicas[recipient.index].transfer, wanted.sequence == n
       else {
@@ -98,9 +99,11 @@ extension World {
     }
   }
 
-  /// The version for a forged answer to a READ; nil if the client is not waiting for such an answer.
+  /// Returns the state version for a forged reply to a READ; nil if the client is not waiting for
+  /// such a reply.
   ///
-  /// It is that of another answer with the same result, so that the two count together.
+  /// The version is copied from another reply with the same result, so that the client counts the
+  /// two as matching.
   private func readVersion(of name: RequestName, for result: String) -> SequenceNumber? {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstanding?.timestamp == name.timestamp
@@ -124,7 +127,10 @@ extension World {
     return batch
   }
 
-  /// The claims of a forged VIEW-CHANGE with MACs: its stable checkpoint unless another is given, and these entries as P and Q.
+  /// Builds the claims of a forged VIEW-CHANGE with MACs.
+  ///
+  /// They use the forger's stable checkpoint unless another is given, and `prepared` as both P and
+  /// Q.
   private func claims(
     _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
   ) throws(CommandError) -> Claims {
@@ -148,7 +154,8 @@ extension World {
     name == .bogus ? BogusState.digest : try resolve(name).digest
   }
 
-  /// Other members than there are, after the last stable checkpoint of the forger.
+  /// Forges a proof that an epoch with the given members began at the forger's last stable
+  /// checkpoint.
   private func proof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
   ) throws(CommandError) -> EpochProof {
@@ -170,7 +177,8 @@ extension World {
       })
   }
 
-  /// The claimed C: it names others, but only the forger's key has signed it.
+  /// Forges the checkpoint proof C, whose CHECKPOINTs name other replicas but are signed with the
+  /// forger's key.
   private func proof(
     _ claim: Forgery.ClaimedCheckpoint, by forger: Replica
   ) throws(CommandError) -> StableProof {
@@ -180,7 +188,8 @@ extension World {
     return .invented(claim.sequence, digest, from: signers, by: forger.signer)
   }
 
-  /// This C and, for each claim, a proof signed with its own key throughout.
+  /// Forges a VIEW-CHANGE with the given checkpoint proof and one prepared certificate per claim,
+  /// all signed with the forger's key.
   private func viewChange(
     _ view: View, _ stable: StableProof, _ claims: [Forgery.ClaimedProof], of forger: Replica,
     in name: ReplicaID
@@ -210,13 +219,15 @@ extension World {
       view: view, stable: stable, prepared: proofs, replica: name, by: forger.signer)
   }
 
-  /// V of the VIEW-CHANGEs that it holds from these replicas, its own made to fit; none of them: V is empty.
+  /// Forges a NEW-VIEW whose V holds the VIEW-CHANGEs of the listed replicas.
+  ///
+  /// The forger creates its own VIEW-CHANGE if needed, and must have received the others.
   private func newView(
     _ view: View, _ members: [ReplicaID], _ emptyO: Bool, of forger: Replica, in name: ReplicaID
   ) throws(CommandError) -> NewView {
     var chosen: [ViewChange] = []
     for member in members {
-      // Once its honest code has made a NEW-VIEW of them, it holds them there.
+      // Once the forger has built a NEW-VIEW, its received VIEW-CHANGEs are stored in that message.
       let known = forger.viewChanges + (forger.newView?.viewChanges ?? [])
       if let held = known.first(where: { $0.replica == member && $0.view == view }) {
         chosen.append(held)
@@ -264,7 +275,7 @@ extension World {
     }
   }
 
-  /// A request by name.
+  /// Returns the client request with this name, or throws if it has not been sent.
   func find(_ name: RequestName) throws(CommandError) -> Request {
     try check(.client(name.client))
     let sent = runRecord.requests[name.client.index]

@@ -1,6 +1,6 @@
 public import PBFT
 
-/// Replicas that run as two copies.
+/// Twins: replicas that run as two copies with the same ID and key.
 extension World {
   /// The second copy of a replica, while it has one.
   public func twin(of replica: ReplicaID) -> Replica? { twins[replica.index]?.replica }
@@ -8,12 +8,14 @@ extension World {
   /// Whether a replica runs as two copies.
   public func hasTwin(_ replica: ReplicaID) -> Bool { twins[replica.index] != nil }
 
-  /// Whether messages pass between somebody and a replica, or the second of its two copies.
+  /// Whether a participant exchanges messages with a replica or, if `isTwin` is true, with the
+  /// replica's twin.
   public func talks(_ other: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
     twins[replica.index]?.talks(other, toSecond: isTwin) ?? true
   }
 
-  /// The copy of a replica that somebody hears: the first, unless only the second talks to it.
+  /// Returns the replica's twin if `other` is connected only to the twin, and otherwise the
+  /// original replica.
   public func copy(of replica: ReplicaID, heardBy other: Principal) -> Replica {
     let first = replicas[replica.index]
     return talks(other, to: replica, isTwin: false) ? first : twin(of: replica) ?? first
@@ -53,9 +55,10 @@ extension World {
     }
   }
 
-  /// From here on there are two of it, equal at this moment in everything, their timers too.
+  /// Starts a twin as an exact copy of the replica, including its timers.
   ///
-  /// Messages already on their way reach the first copy. Where there are two copies already, only the groups change.
+  /// Messages already in flight reach only the original. If the replica already has a twin, only
+  /// the groups change.
   mutating func makeTwin(_ replica: ReplicaID, _ groups: [[Principal]]) {
     if twins[replica.index] != nil {
       twins[replica.index]?.groups = groups
@@ -71,7 +74,7 @@ extension World {
     }
   }
 
-  /// The second copy stops, and what is on its way to it is lost.
+  /// Stops the replica's twin, and drops the in-flight messages addressed to the twin.
   mutating func endTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     guard twins[replica.index] != nil else { return }
     for name in TimerName.allCases { eventQueue.cancel(twinTimer(replica, name)) }
@@ -87,30 +90,35 @@ extension World {
     hasTwins = twins.contains { $0 != nil }
   }
 
-  /// The slot of a twin's timer in the event queue, after that of the load.
+  /// Returns the event-queue slot of a twin's timer.
+  ///
+  /// These slots follow the timer of the periodic load.
   @inline(__always)
   func twinTimer(_ replica: ReplicaID, _ name: TimerName) -> Int {
     loadTimer + 1 + replica.index * TimerName.count + Int(name.rawValue)
   }
 
-  /// The copy whose effects are being carried out.
+  /// Returns the replica's twin while the twin's effects are being applied, and otherwise the
+  /// original.
   func acting(_ replica: ReplicaID) -> Replica {
     actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
-  /// Whether the copy that sends now talks to this principal at all.
+  /// Whether the copy of the sender that is currently acting (original or twin) is connected to the
+  /// recipient.
   func isHeard(_ from: Principal, by to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
     return twin.talks(to, toSecond: actsAsTwin)
   }
 
-  /// The copies of the recipient that the sender talks to: not the second, and the second.
+  /// Returns one flag for each copy of the recipient that the sender reaches: false for the
+  /// original and true for the twin.
   func copies(of to: Principal, hearing from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
     return [false, true].filter { twin.talks(from, toSecond: $0) }
   }
 
-  /// A message arrives at the second copy.
+  /// Delivers a message to the replica's twin, and applies the effects.
   mutating func deliverToTwin(
     _ envelope: Envelope, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
@@ -126,7 +134,7 @@ extension World {
     actsAsTwin = false
   }
 
-  /// A timer of the second copy runs out.
+  /// Fires a timer of the replica's twin.
   mutating func fireTwin(
     _ replica: ReplicaID, _ alarm: PendingTimer, _ traceEvents: inout [TraceEvent]
   ) {
@@ -135,7 +143,7 @@ extension World {
     stepTwin(.timer(alarm.name, token: alarm.token), at: replica, &traceEvents)
   }
 
-  /// The second copy, if there is one, takes new settings and acts on them.
+  /// Applies new settings to the replica's twin, if it has one.
   mutating func updateTwin(
     of replica: ReplicaID, to own: Settings, _ traceEvents: inout [TraceEvent]
   ) {
@@ -153,7 +161,7 @@ extension World {
     }
   }
 
-  /// The second copy handles an event other than a message.
+  /// Passes an event other than a message to the replica's twin, and applies the effects.
   mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     actsAsTwin = true
     moveClockOfTwin(replica)

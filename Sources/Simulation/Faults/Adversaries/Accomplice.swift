@@ -1,7 +1,9 @@
 internal import PBFT
 
-/// A backup that colludes with an equivocating primary: it votes to each replica for the request that this replica
-/// was sent, and otherwise follows the protocol.
+/// A backup that colludes with an equivocating primary.
+///
+/// It sends each replica votes for the request proposed to that replica, and otherwise follows the
+/// protocol.
 struct Accomplice: Adversary {
   /// The primary's conflicting proposals, once it has sent them.
   private(set) var proposals: Equivocator.SentProposals?

@@ -1,7 +1,8 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// Asks for a view that nobody needs, and asks again after each resend period in which it does anything.
+/// An adversary that requests a needless view change, and repeats the request at most once per
+/// resend period.
 struct AskForView: Adversary {
   let view: View
   private var last: Instant?

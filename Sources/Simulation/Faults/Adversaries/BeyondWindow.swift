@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Proposes each request at H + 1, one number beyond the window.
+/// A primary that proposes each request at H + 1, just above the high watermark.
 struct BeyondWindow: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard replica.ownProposal(in: message) != nil else { return nil }

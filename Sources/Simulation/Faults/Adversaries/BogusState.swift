@@ -1,17 +1,17 @@
 internal import PBFT
 
-/// Answers a FETCH for a state with one that never existed.
+/// An adversary that answers a FETCH for a checkpoint's state with a fabricated state.
 struct BogusState: Adversary {
   enum Lie: String, Hashable, Sendable, CaseIterable {
-    /// Its CHECKPOINTs are right; the DATA does not match their digest.
+    /// The replica's CHECKPOINTs are correct, so the bogus DATA does not match their digest.
     case data
-    /// Its CHECKPOINTs vouch for the bogus state, and the DATA matches them.
+    /// The replica's CHECKPOINTs carry the bogus state's digest, so the DATA matches them.
     case checkpoint
   }
 
   let lie: Lie
 
-  /// The state that never was.
+  /// The fabricated state.
   static let state: Snapshot = {
     var state = Snapshot()
     _ = state.store.execute(.put(key: "x", value: "BOGUS"))
@@ -32,7 +32,8 @@ struct BogusState: Adversary {
     }
   }
 
-  /// The honest code holds no such state and would not answer.
+  /// Answers a FETCH for the bogus state, which the honest replica code does not have and would not
+  /// send.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .state(_, Self.digest) = fetch.item else {
       return []

@@ -1,6 +1,8 @@
 internal import PBFT
 
-/// Never orders what one client asks for: the null request takes its place, so that the others are served.
+/// A primary that removes one client's requests from its proposals.
+///
+/// An emptied batch becomes the null request, so that other clients are still served.
 struct Censor: Adversary {
   let client: ClientID
 

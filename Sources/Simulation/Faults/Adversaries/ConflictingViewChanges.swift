@@ -5,7 +5,8 @@ internal import PBFT
 ///
 /// The named recipients get the false one; if none are named, the upper half of the replicas does.
 struct ConflictingViewChanges: Adversary {
-  /// Whether recipients are named: then only what is for them comes here.
+  /// Whether the fault names its recipients, in which case the adversary sees only messages to
+  /// them.
   let isDirected: Bool
 
   mutating func outgoing(

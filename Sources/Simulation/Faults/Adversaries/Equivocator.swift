@@ -1,22 +1,23 @@
 internal import PBFT
 
-/// Tells one half this and the other that.
+/// An adversary that sends conflicting messages to different replicas.
 ///
-/// As primary it withholds its PRE-PREPAREs until it has the authentic requests for two different ones,
-/// and proposes them at the same number to different backups; then it is silent, or goes on voting, to each
-/// for what it was told. As a backup it sends its true vote to the lower half and a vote for a bogus digest
-/// to the rest.
+/// As primary, it withholds its PRE-PREPAREs until it has two authentic requests, and proposes them
+/// to different backups at the same sequence number. It then falls silent, or sends each backup a
+/// vote for that backup's proposal. As a backup, it sends its true vote to the lower half of the
+/// replicas and a vote for a bogus digest to the rest.
 struct Equivocator: Adversary {
+  /// A request and the backups to which it is proposed.
   private typealias Share = (request: Request, replicas: [ReplicaID])
 
   let plan: Equivocation
-  /// The two stories, once it has told them.
+  /// The conflicting proposals; nil until they have been sent.
   var told: SentProposals?
-  /// The backups that collude with it.
+  /// The backups that collude with this primary.
   ///
-  /// With any, it splits only the other backups, and it votes.
+  /// If there are any, the primary splits only the other backups into halves, and always votes.
   var accomplices: [ReplicaID] = []
-  /// Whether it has sent its COMMITs for the conflicting proposals.
+  /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false
   private var votes: Bool { plan.votes || !accomplices.isEmpty }
 
@@ -24,11 +25,12 @@ struct Equivocator: Adversary {
   struct SentProposals: Hashable, Sendable {
     let view: View
     let sequence: SequenceNumber
-    /// The digest for each backup, by number; nil for those it has told nothing.
+    /// The digest proposed to each backup, by replica index; nil for a backup that was sent no
+    /// proposal.
     let digests: [Digest?]
     let requests: [Request]
 
-    /// A COMMIT for each other replica, for the request that it was sent.
+    /// Returns a COMMIT to each other replica, for the request proposed to that replica.
     func commits(from replica: Replica) -> [AddressedMessage] {
       votes(from: replica) {
         .commit(
@@ -37,7 +39,7 @@ struct Equivocator: Adversary {
       }
     }
 
-    /// A PREPARE for each other replica, for the request that it was sent.
+    /// Returns a PREPARE to each other replica, for the request proposed to that replica.
     func prepares(from replica: Replica) -> [AddressedMessage] {
       votes(from: replica) {
         .prepare(
@@ -68,7 +70,7 @@ struct Equivocator: Adversary {
       guard votes else { return nil }
       switch message {
       case .prePrepare(_, let batch):
-        // It does not propose either of the conflicting requests again.
+        // Do not propose either of the conflicting requests again.
         let repeated = batch?.requests.contains(where: told.requests.contains) ?? false
         return repeated ? nil : message
       case .commit(let commit) where commit.view == told.view && commit.sequence == told.sequence:
@@ -100,7 +102,8 @@ struct Equivocator: Adversary {
     guard told == nil, replica.isActive, replica.isPrimary,
       let shares = shares(of: replica.waiting.map(\.request), among: replica.otherMembers)
     else { return [] }
-    // The number that the honest code gave to the first of them.
+    // Use the lowest unexecuted sequence number that the honest replica code assigned to one of the
+    // requests.
     guard
       let slot = replica.log.slots.first(where: { slot in
         slot.sequence > replica.lastExecuted
@@ -131,7 +134,8 @@ struct Equivocator: Adversary {
     fingerprint.combine(told.view, told.sequence, told.digests, told.requests)
   }
 
-  /// Which request goes to which backups, once the replica has them all.
+  /// Assigns a request to each group of backups; returns nil until all the required requests have
+  /// arrived.
   private func shares(of known: [Request], among others: [ReplicaID]) -> [Share]? {
     if plan.shares.isEmpty {
       guard known.count >= 2 else { return nil }
@@ -152,10 +156,11 @@ struct Equivocator: Adversary {
   }
 }
 
-/// Equivocation in VR and Multi-Paxos: the leader proposes two different requests at one sequence number.
+/// Equivocation in VR and Multi-Paxos: the leader proposes two different requests at one sequence
+/// number.
 ///
-/// It withholds its proposals until it has two. Afterwards it is silent, or goes on and tells all that the number is
-/// decided.
+/// The leader withholds its proposals until it has two requests. Afterwards it falls silent, or
+/// continues and announces that the sequence number is decided.
 extension Equivocator {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
@@ -163,7 +168,7 @@ extension Equivocator {
     let proposal = nodeContext.proposal(in: message)
     guard let told else { return proposal == nil ? [Outgoing(message)] : [] }
     guard plan.votes else { return [] }
-    // It does not propose either of the conflicting requests again.
+    // Do not propose either of the conflicting requests again.
     let isRepeated = proposal?.batch.requests.contains(where: told.requests.contains) ?? false
     return isRepeated ? [] : [Outgoing(message)]
   }

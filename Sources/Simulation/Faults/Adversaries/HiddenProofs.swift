@@ -1,8 +1,9 @@
 internal import PBFT
 
-/// Hides in its VIEW-CHANGEs what has prepared at it: P is empty.
+/// An adversary that hides its prepared certificates by sending VIEW-CHANGEs with an empty P.
 ///
-/// With MACs it also hides Q and its later checkpoints, which would vouch for the claims of others.
+/// With MACs it also hides Q and its later checkpoints, which would support the claims of other
+/// replicas.
 struct HiddenProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let viewChange = replica.ownViewChange(in: message) else { return nil }
@@ -14,7 +15,7 @@ struct HiddenProofs: Adversary {
 }
 
 extension ViewChange {
-  /// The same with an empty P.
+  /// Returns a copy of this VIEW-CHANGE with an empty P.
   func withoutProofs(by signer: Signer) -> ViewChange {
     if let claims { return claiming(claims.with(prepared: []), by: signer) }
     return ViewChange(view: view, stable: stable, prepared: [], replica: replica, by: signer)

@@ -5,9 +5,9 @@ struct InsufficientNewView: Adversary {
   enum Flaw: String, Hashable, Sendable, CaseIterable {
     /// V holds 2f VIEW-CHANGEs.
     case few
-    /// V holds 2f + 1, two of them of the same sender.
+    /// V holds 2f + 1 VIEW-CHANGEs, but two are from the same sender.
     case twice
-    /// V holds 2f + 1, its own for the view after.
+    /// V holds 2f + 1 VIEW-CHANGEs, but the primary's own is for the next view.
     case other
   }
 
@@ -27,7 +27,7 @@ struct InsufficientNewView: Adversary {
         $0.replica != replica.id ? $0 : $0.altered(.view(old.view.next), by: replica.signer)
       }
     }
-    // Too few claims decide nothing, so O then stays as it was.
+    // If the flawed V does not determine O, keep the original O.
     let thin: NewView =
       replica.newView(old.view, from: members)
       ?? NewView(

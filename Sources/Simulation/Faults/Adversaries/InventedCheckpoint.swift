@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Claims in its VIEW-CHANGEs that a state that never was is stable, at the checkpoint after its own last
-/// execution.
+/// An adversary whose VIEW-CHANGEs claim that a fabricated state is stable at the first checkpoint
+/// after its last execution.
 ///
-/// It can sign the CHECKPOINTs of the proof with its own key only. With MACs there is no proof, and
+/// It can sign the CHECKPOINTs of the proof only with its own key. With MACs there is no proof, and
 /// the claim alone goes into *C*.
 struct InventedCheckpoint: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
@@ -24,7 +24,7 @@ struct InventedCheckpoint: Adversary {
 }
 
 extension StableProof {
-  /// A proof with a CHECKPOINT in each of these names, all signed with one key.
+  /// Returns a forged proof with a CHECKPOINT from each claimed sender, all signed with one key.
   static func invented(
     _ n: SequenceNumber, _ digest: Digest, from names: [ReplicaID], by key: Signer
   ) -> StableProof {

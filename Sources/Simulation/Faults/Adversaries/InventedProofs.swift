@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Claims in its VIEW-CHANGEs that something else had prepared, in the view before: an authentic request that
-/// it knows, otherwise one that nobody has made.
+/// An adversary whose VIEW-CHANGEs falsely claim that a request prepared in the previous view.
 ///
-/// It can sign the PRE-PREPARE and the PREPAREs of the proof with its own key only.
+/// It uses an authentic request if it knows one, and otherwise a bogus digest. It can sign the
+/// PRE-PREPARE and the PREPAREs of the proof only with its own key.
 struct InventedProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let old = replica.ownViewChange(in: message), old.view > View(0) else { return nil }

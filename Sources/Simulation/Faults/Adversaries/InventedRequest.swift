@@ -1,12 +1,13 @@
 internal import PBFT
 
-/// Proposes, in place of what a client asked for, a request in that client's name that it has not signed.
+/// A primary that replaces a client's request with a forged request, which the client has not
+/// signed.
 struct InventedRequest: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, batch) = replica.ownProposal(in: message),
       let asked = batch?.requests.first
     else { return nil }
-    // It has no key but its own to sign with (§2).
+    // A faulty replica can sign only with its own key (§2).
     let invented = Request(
       .put(key: "x", value: "INVENTED"), timestamp: asked.timestamp, client: asked.client,
       by: replica.requestSigner)

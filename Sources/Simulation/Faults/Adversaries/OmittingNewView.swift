@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Leaves out of its NEW-VIEW what V proves: O is empty.
+/// A primary that sends its NEW-VIEW with an empty O, omitting the requests that V proves prepared.
 struct OmittingNewView: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let old = replica.ownNewView(in: message) else { return nil }

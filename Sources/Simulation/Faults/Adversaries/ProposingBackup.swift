@@ -3,7 +3,7 @@ internal import PBFT
 /// The fault `usurp`: a backup proposes every request that it receives, once in each view, as if it
 /// were the primary.
 struct ProposingBackup: Adversary {
-  /// What it has proposed last, of each client the newest.
+  /// The latest request of each client that the backup has proposed in `view`.
   private var proposed: [Request] = []
   private var view = View(0)
 

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Proposes each request a second time, at the next number.
+/// A primary that proposes each request a second time, at the next sequence number.
 ///
-/// Its own honest code knows nothing of that and gives the next number to the next request: the backups
-/// refuse that proposal, and take the repetition of that request one number further on.
+/// The honest replica code is unaware of this, and assigns that sequence number to the next
+/// request. The backups reject that proposal, but accept its repetition one sequence number later.
 struct RepeatedRequest: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant

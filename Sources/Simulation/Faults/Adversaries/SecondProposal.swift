@@ -1,8 +1,10 @@
 internal import PBFT
 
-/// Some time after each proposal it proposes something else at the same number, to the same backup.
+/// A primary that follows each proposal, after a delay, with a conflicting one for the same
+/// sequence number and backup.
 ///
-/// The second is another authentic request where it knows one, otherwise the null request.
+/// The second proposal holds another authentic request if one is known, and otherwise the null
+/// request.
 struct SecondProposal: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
@@ -12,7 +14,7 @@ struct SecondProposal: Adversary {
     }
     let other = replica.otherRequest(than: batch).map { Batch([$0]) } ?? .null
     guard other.digest != prePrepare.digest else { return [Outgoing(message)] }
-    // Late enough that the first has arrived, and early enough to meet it in the log.
+    // The second proposal should arrive after the first, but while the first is still in the log.
     let pause = Duration(microseconds: replica.settings.resendPeriod.microseconds / 4)
     return [
       Outgoing(message),

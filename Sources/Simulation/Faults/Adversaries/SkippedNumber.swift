@@ -1,14 +1,14 @@
 internal import PBFT
 
-/// Leaves one number out: from there on it proposes one number further than the honest code would.
+/// A primary that skips one sequence number, and shifts all its later proposals up by one.
 ///
-/// What was proposed before, and is only sent again, keeps its number.
+/// Retransmissions of earlier proposals keep their sequence numbers.
 struct SkippedNumber: Adversary {
-  /// Where the gap may be; nil for anywhere.
+  /// The range in which a sequence number may be skipped; nil allows any.
   let numbers: ClosedRange<SequenceNumber>?
-  /// The view it leads and the number that it leaves out in it.
+  /// The skipped sequence number and its view.
   private var gap: Place?
-  /// The last number that the honest code had given away after the last step.
+  /// The last sequence number that the honest replica code had assigned as of the previous step.
   private var given: Place?
 
   private struct Place: Equatable {

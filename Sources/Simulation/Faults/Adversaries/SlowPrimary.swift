@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// Keeps each proposal back for a while, and never lets two of them leave within that time.
+/// A primary that delays each proposal by `pause`, and sends its proposals at least that far apart.
 struct SlowPrimary: Adversary {
   let pause: Duration
-  /// When each of its latest proposals leaves, in order.
+  /// The scheduled send times of the recent proposals, earliest first.
   private var departures: [Departure] = []
 
   private struct Departure: Hashable, Sendable {

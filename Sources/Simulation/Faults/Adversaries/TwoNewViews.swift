@@ -1,11 +1,12 @@
 internal import PBFT
 
-/// Begins its view with two NEW-VIEWs that are both valid: in the second, V holds a VIEW-CHANGE of its own
-/// with an empty P.
+/// A primary that starts its view with two different valid NEW-VIEWs.
 ///
-/// The recipients that are named get the second, or the upper half.
+/// In the second, the primary's own VIEW-CHANGE in V has an empty P. The named recipients get the
+/// second NEW-VIEW; if none are named, the upper half of the replicas does.
 struct TwoNewViews: Adversary {
-  /// Whether recipients are named: then only what is for them comes here.
+  /// Whether the fault names its recipients, in which case the adversary sees only messages to
+  /// them.
   let isDirected: Bool
 
   mutating func outgoing(
@@ -22,7 +23,8 @@ struct TwoNewViews: Adversary {
 }
 
 extension Replica {
-  /// A NEW-VIEW of its own with the O that follows from this V; nil if the claims in V do not settle O.
+  /// Returns a NEW-VIEW from this replica with the given V and the O computed from it; nil if V
+  /// does not determine O.
   func newView(_ view: View, from members: [ViewChange]) -> NewView? {
     guard let rows = rows(from: members) else { return nil }
     return NewView(
@@ -32,7 +34,7 @@ extension Replica {
       }, replica: id, by: signer)
   }
 
-  /// The rows of the O that follows from this V; nil if the claims in V do not settle O.
+  /// Returns the entries of O computed from the given VIEW-CHANGEs; nil if they do not determine O.
   func rows(from members: [ViewChange]) -> [Selection.Row]? {
     let choice: Selection.Choice = Selection.choose(
       from: members, by: settings.members, logSize: settings.logSize, rulesOff: settings.rulesOff)

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Withholds the messages of one kind, its own and relayed ones.
+/// An adversary that withholds all messages of one kind, including those that it only relays.
 struct Withholding: Adversary {
   let kind: Message.Kind
 

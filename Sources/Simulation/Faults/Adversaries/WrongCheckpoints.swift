@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Gives in its CHECKPOINTs a digest of no state at all.
+/// An adversary whose CHECKPOINTs carry a digest that matches no state.
 struct WrongCheckpoints: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard case .checkpoint(let checkpoint) = message, checkpoint.replica == replica.id else {

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Proposes each request under a digest that is not its own: d is not D(m).
+/// A primary that proposes each request with a digest that does not match it: d ≠ D(m).
 struct WrongDigest: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard replica.ownProposal(in: message) != nil else { return nil }

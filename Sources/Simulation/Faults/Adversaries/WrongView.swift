@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Proposes in the name of the next view, which it does not lead.
+/// A primary that labels its proposals with the next view, of which it is not the primary.
 struct WrongView: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else { return nil }

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Votes for something else: another digest, the next view, or the next number.
+/// An adversary whose votes carry a wrong digest, the next view or the next sequence number.
 struct WrongVotes: Adversary {
   enum Part: String, Hashable, Sendable, CaseIterable {
     case digest, view, number

@@ -1,8 +1,8 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// Acknowledges the number after its last one without having it, and again after each resend period in which it does
-/// anything.
+/// An adversary that acknowledges the next sequence number without having received it, at most once
+/// per resend period.
 struct FalseVotes: Adversary {
   private var last: Instant?
 

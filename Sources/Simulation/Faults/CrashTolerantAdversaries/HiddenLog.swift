@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Tells whoever is to lead next that it holds nothing.
+/// An adversary that reports an empty log to the next leader.
 struct HiddenLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let own = nodeContext.own(message) else { return nil }

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Tells whoever is to lead next that it holds a request that nobody made, and that this is newer than all else.
+/// An adversary that reports a forged request to the next leader as the most recent log entry.
 struct InventedLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let own = nodeContext.own(message) else { return nil }

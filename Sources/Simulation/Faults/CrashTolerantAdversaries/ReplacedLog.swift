@@ -1,7 +1,7 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// Begins its view with a request that nobody made in place of the first one that it took over.
+/// A new leader that replaces the first request inherited from earlier views with a forged one.
 struct ReplacedLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let own = nodeContext.own(message) else { return nil }

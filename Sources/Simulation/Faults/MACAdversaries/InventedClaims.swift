@@ -1,10 +1,12 @@
 internal import PBFT
 
-/// The faults `invent-prepared` and `invent-pre-prepared`: a false claim in each VIEW-CHANGE (TOCS 2002, §4.5).
+/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false claim in each
+/// VIEW-CHANGE (TOCS 2002, §4.5).
 ///
-/// It names another request at the first sequence number above h, in the view before the new one.
+/// The claim names a different request at the first sequence number above h, in the view before the
+/// new one.
 struct InventedClaims: Adversary {
-  /// Whether the claim is in *P*, backed by its own *Q*, or only in *Q*.
+  /// Whether the false claim goes into both *P* and *Q*, rather than only into *Q*.
   let isPrepared: Bool
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
@@ -15,7 +17,8 @@ struct InventedClaims: Adversary {
     let digest: Digest = batches(at: replica).map(\.digest).first { $0 != real } ?? .bogus
     let invented: Claims.Entry = Claims.Entry(
       n, digest, in: View(old.view.place - 1, in: old.view.epoch))
-    // It replaces the true entries, because receivers limit the entries per sequence number.
+    // The false entry replaces the true ones, because receivers limit the entries per sequence
+    // number.
     let replacing: ([Claims.Entry]) -> [Claims.Entry] = {
       [invented] + $0.filter { $0.sequence != n }
     }
@@ -25,7 +28,8 @@ struct InventedClaims: Adversary {
     return .viewChange(old.claiming(lie, by: replica.signer))
   }
 
-  /// Supplies a request that it has claimed, which its honest code does not hold at that sequence number.
+  /// Answers a FETCH for the falsely claimed batch, which the honest replica code does not hold at
+  /// that sequence number.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] {
     guard case .fetch(let fetch) = message, case .batch(let n, let digest) = fetch.item,
       n == replica.low.next,
@@ -36,7 +40,8 @@ struct InventedClaims: Adversary {
     return [(.data(data), .replica(fetch.replica))]
   }
 
-  /// The authentic batches that it can claim: waiting requests first, then those in its log.
+  /// Returns the authentic batches that the adversary can claim: waiting requests first, then
+  /// logged batches.
   private func batches(at replica: Replica) -> [Batch] {
     replica.waiting.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
   }

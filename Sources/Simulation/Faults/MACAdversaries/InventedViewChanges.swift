@@ -1,9 +1,10 @@
 internal import PBFT
 
-/// The fault `invent-view-changes`: its NEW-VIEW contains VIEW-CHANGEs that their named senders never sent.
+/// The fault `invent-view-changes`: the primary's NEW-VIEW contains VIEW-CHANGEs that their named
+/// senders never sent.
 ///
-/// Each claims that nothing has prepared, so the empty *O* follows from them. It can make their MACs
-/// only with its own keys.
+/// Each claims that nothing has prepared, which justifies an empty *O*. The primary can compute
+/// their MACs only with its own keys.
 struct InventedViewChanges: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let old = replica.ownNewView(in: message) else { return nil }
