@@ -7,7 +7,8 @@ internal import Platform
 struct PBFTScope: ParsableCommand {
   static let version: String = "0.4"
 
-  /// The version, the commit that it was built from, and the versions of what it writes.
+  /// The text of `--version`: the program's version and commit, and the versions of its file
+  /// formats.
   static let fullVersion =
     "pbftscope \(version)" + (Embedded.commit.isEmpty ? "" : " (\(Embedded.commit))")
     + "; writes traces of version \(Trace.version) and sessions of version \(Session.version)"
@@ -49,7 +50,8 @@ struct PBFTScope: ParsableCommand {
     ],
     defaultSubcommand: OpenCommand.self)
 
-  /// Does what the arguments say, and ends with the exit code of what went wrong, whether that can be told or not.
+  /// Parses the arguments and runs the command; an error sets the exit code even if its message
+  /// cannot be printed.
   static func main() {
     StandardStreams.prepare()
     do {
@@ -60,8 +62,8 @@ struct PBFTScope: ParsableCommand {
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
-      // What was asked for has to arrive; a mistake has its exit code all the same.
-      // Whole, however long a line is: a shell may read it.
+      // Failing to print requested output, such as help, is an error. Long lines are not shortened,
+      // because a shell may read the output.
       if code.isSuccess, let problem = StandardStreams.send(text + "\n", on: STDOUT_FILENO) {
         Platform.exit(fail("stdout: the output is incomplete: \(problem)").rawValue)
       }

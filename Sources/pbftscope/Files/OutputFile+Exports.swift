@@ -2,9 +2,10 @@ internal import FileFormats
 internal import Language
 internal import Platform
 
-/// What an export may replace.
+/// Checks that keep an export from overwriting the user's other files.
 extension OutputFile {
-  /// A file that replaces no scenario and no session, whatever that is called.
+  /// Opens the file for an export, and throws if it holds a scenario or a session, whatever its
+  /// extension.
   convenience init(exportingTo path: String, sparing inputs: [String]) throws(FileError) {
     try self.init(path, sparing: inputs)
     guard replaced != nil, Self.beginsAsScenario(path) else { return }

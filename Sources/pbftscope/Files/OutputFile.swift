@@ -1,25 +1,26 @@
 internal import Platform
 
-/// A file that is written atomically; apart from the journal, the program writes files in no other
-/// way.
+/// A file that is written atomically; all output files except the journal are written through this
+/// class.
 ///
-/// It is written beside its destination and renamed when it is complete, so that the old file
-/// survives if the program ends early. Links are followed; pipes, devices and files that the shell
-/// has already opened for the program are written directly. A file that the program reads, or the
-/// journal of a running instance, is never replaced.
+/// The data goes to a temporary file beside the destination, which is renamed when complete, so the
+/// old file survives if the program ends early. Links are followed. Pipes, devices and files that
+/// the shell has already opened for the program are written directly. An input file or the journal
+/// of a running instance is never replaced.
 final class OutputFile {
   let path: String
-  /// What is replaced, in a few words; nil where nothing is.
+  /// A short description of the file being overwritten, such as `a trace`; nil if nothing is
+  /// overwritten.
   let replaced: String?
   private var writer: BufferedWriter
-  /// Where it is written, and where it goes at last; nil for what is written through.
+  /// The temporary and final paths; nil if the destination is written directly.
   private var move: (from: String, to: String)?
-  /// There was nothing in its place.
+  /// Whether the destination did not exist when this file was opened.
   private let isNew: Bool
 
-  /// A file in the place of whatever is there, unless that is one of those that are read.
+  /// Opens a file that will replace any file at `path`, unless that is one of the `inputs`.
   ///
-  /// Only a session takes the place of a page or a session.
+  /// A `.pbft` file can be created or replaced only if `isSession` is true.
   init(
     _ path: String, isSession: Bool = false, sparing inputs: [String] = []
   ) throws(FileError) {
@@ -76,7 +77,7 @@ final class OutputFile {
     if let move { PartialFileCleanup.remove(move.from) }
   }
 
-  /// Whether what is written goes where answers go.
+  /// Whether this file is the same file or pipe as stdout; false for a terminal.
   var isStandardOutput: Bool {
     var (own, output) = (stat(), stat())
     return fstat(writer.descriptor, &own) == 0 && fstat(STDOUT_FILENO, &output) == 0
@@ -87,14 +88,14 @@ final class OutputFile {
 
   func write(bytes: [UInt8]) { writer.write(bytes: bytes) }
 
-  /// Writes what is left, and puts the file in its place.
+  /// Flushes the buffer and renames the temporary file to its final path.
   func finish() throws(FileError) {
     writer.flush()
     if let problem = writer.problem {
       throw FileError("\(path): the output is incomplete: \(problem)")
     }
     guard let move else { return }
-    // Else a power cut could leave the new name with nothing in it.
+    // Sync before renaming, or a power cut could leave an empty file under the final name.
     guard JournalFile.sync(writer.descriptor) else { throw Self.refused(path) }
     self.move = nil
     defer { PartialFileCleanup.forget() }
@@ -107,13 +108,14 @@ final class OutputFile {
     JournalFile.syncFolder(folder(of: move.to))
   }
 
-  /// Ends it, and says on stderr what it has replaced.
+  /// Finishes the file, and reports on stderr if it replaced an existing file.
   func finishAndReport() throws(FileError) {
     try finish()
     if let replaced { StandardStreams.writeMessage("pbftscope: \(path) replaced \(replaced)") }
   }
 
-  /// A new file in the folder of another, to take its place with the same owner and mode.
+  /// Creates a temporary file in the destination's folder, with the owner and mode of the file that
+  /// it will replace.
   private static func beside(
     _ path: String, _ old: stat?
   ) throws(FileError) -> (BufferedWriter, (from: String, to: String)?) {
@@ -126,7 +128,8 @@ final class OutputFile {
       if descriptor < 0, errno == EEXIST { continue }
       guard descriptor >= 0 else { throw refused(path) }
       if let old {
-        // Only some may give a file away; the mode comes after, for this may change it.
+        // Changing the owner may fail without privileges. It can also clear mode bits, so set the
+        // mode afterwards.
         _ = fchown(descriptor, old.st_uid, old.st_gid)
         fchmod(descriptor, old.st_mode & 0o7777)
       }
@@ -139,7 +142,7 @@ final class OutputFile {
       "\(path): cannot be written: \(lastSystemError); choose a folder that you can write to")
   }
 
-  /// Where links lead, also those that lead to nothing yet.
+  /// Follows symbolic links to the final path, even if no file exists there yet.
   private static func target(of path: String) -> String {
     var path = path
     for _ in 0..<40 {
@@ -151,7 +154,8 @@ final class OutputFile {
     return path
   }
 
-  /// A file that is open for writing already, as `/dev/stdout` is after `> FILE`.
+  /// Returns a duplicate of a descriptor that already writes to the file, as stdout does after `>
+  /// FILE`.
   private static func stream(to file: stat) -> Int32? {
     for descriptor in STDOUT_FILENO..<256 {
       var status = stat()
@@ -166,12 +170,13 @@ final class OutputFile {
   }
 }
 
-/// Files that replace nothing, whatever there is.
+/// Creates new files without ever overwriting an existing one.
 extension OutputFile {
-  /// Writes texts into files with the same name but for their endings, and returns the names: a number is added where
-  /// one of them is taken.
+  /// Writes each text to a new file named `name` plus the text's extension, and returns the file
+  /// names.
   ///
-  /// All are written, or none. A signal takes effect only afterwards, so that it leaves no empty file.
+  /// If any of the names is taken, a number is added to all of them. Either all files are written
+  /// or none. Signals are delayed meanwhile, so that no empty file is left behind.
   static func create(
     _ name: String, in folder: String, _ texts: [(ending: String, text: String)]
   ) throws(FileError) -> [String] {
@@ -191,7 +196,7 @@ extension OutputFile {
     }
   }
 
-  /// Names that nothing has yet; empty files hold them.
+  /// Finds unused file names and reserves them by creating empty files.
   private static func freeNames(
     _ name: String, _ endings: [String], in folder: String
   ) throws(FileError) -> [String] {
@@ -208,7 +213,7 @@ extension OutputFile {
     }
   }
 
-  /// Makes an empty file where there is nothing.
+  /// Creates an empty file; returns false if the path exists or cannot be created.
   private static func make(_ path: String) -> Bool {
     let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
     if descriptor >= 0 { close(descriptor) }

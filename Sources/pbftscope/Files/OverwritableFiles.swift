@@ -1,7 +1,7 @@
 internal import Platform
 
-/// The files that a session was loaded from or saved to, as they were then; only these may be
-/// overwritten.
+/// The files that `save` may overwrite: those that the session was loaded from or saved to, if
+/// unchanged since.
 struct OverwritableFiles {
   private struct Stamp: Equatable {
     let number, size, seconds, nanoseconds: Int
@@ -20,10 +20,10 @@ struct OverwritableFiles {
 
   init(_ places: [String] = []) { places.forEach { note($0) } }
 
-  /// Remembers a file as it is now.
+  /// Records a file's current inode, size and modification time.
   mutating func note(_ place: String) { stamps[place] = Stamp(of: place) }
 
-  /// Whether it is one of them, and nobody has written to it since.
+  /// Whether the file was recorded and has not changed since.
   func contains(_ place: String) -> Bool {
     guard let stamp = stamps[place] else { return false }
     return Stamp(of: place) == stamp

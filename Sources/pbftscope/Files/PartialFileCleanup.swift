@@ -29,7 +29,9 @@ enum PartialFileCleanup {
     return try body()
   }
 
-  /// Installs the handlers; the signals must be blocked, because it briefly replaces other handlers.
+  /// Stores the path and installs the signal handlers that delete it.
+  ///
+  /// The signals must be blocked, because existing handlers are briefly replaced.
   private static func remember(_ name: String) {
     forget()
     path = strdup(name)
@@ -47,7 +49,7 @@ enum PartialFileCleanup {
   }
 
   static func forget() {
-    // A signal may come in between.
+    // Clear the pointer before freeing it, because a signal handler may run at any point.
     let old = path
     path = nil
     free(old)

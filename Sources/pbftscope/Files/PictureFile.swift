@@ -4,9 +4,9 @@ internal import FileFormats
 internal import Platform
 internal import Screens
 
-/// Pictures of the screen in files.
+/// Saves screenshots to files.
 enum PictureFile {
-  /// How a picture is written: its file's ending says it.
+  /// The file format of a screenshot, named after its file extension.
   enum Format: String, CaseIterable, ExpressibleByArgument {
     case svg, txt
 
@@ -26,9 +26,9 @@ enum PictureFile {
     }
   }
 
-  /// Saves what is on the screen as SVG and as text, and returns the names of both files.
+  /// Saves the screen as SVG and as text, and returns the names of both files.
   ///
-  /// What is there already is never written over: a number is added to the name.
+  /// Existing files are never overwritten; a number is added to the name instead.
   static func save(_ model: Model, _ size: Size, in folder: String) throws(FileError) -> [String] {
     let texts = Format.allCases.map { (".\($0.rawValue)", text(of: model, size, $0)) }
     do throws(FileError) {
@@ -40,12 +40,13 @@ enum PictureFile {
 }
 
 extension EventLoop {
-  /// What is on the screen, in two files in the present folder.
+  /// Saves a screenshot as SVG and text files in the current folder.
   mutating func savePicture(of size: Size) {
     do throws(FileError) {
       var whole = model
       whole.lookUpAll()
-      // Who holds the key down does not mean thirty files a second.
+      // Do not save an identical screenshot again, or holding the key down would create a flood of
+      // files.
       let svg = PictureFile.text(of: whole, size, .svg)
       if let saved = savedPicture, saved.svg == svg,
         saved.names.allSatisfy(FileManager.default.fileExists)

@@ -5,21 +5,22 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// Sessions in files: the page, a line that says `session`, and everything that was done.
+/// Loads and saves session files, which hold a scenario, a `session` line and the recorded actions.
 enum SessionFile {
-  /// A session, or a page on which nothing was done yet.
+  /// A loaded session, or a scenario that has not been played yet.
   struct Opened {
     let history: History
-    /// The page; it may be nothing but a world.
+    /// The scenario, which may consist of just a cluster configuration.
     let page: Scenario
     let lesson: Lesson?
-    /// What was read of it beside the page, where there was anything.
+    /// The recorded part of the file that follows the scenario; nil for a plain scenario.
     let session: Session?
-    /// Whether its file would lose nothing if it were saved there.
+    /// Whether saving this session over its file would lose none of the file's contents.
     let isWhole: Bool
     let report: ReplayReport
 
-    /// A page on which nothing was done, or only what leads to the first picture.
+    /// Creates a new session from an initial history and an optional scenario, with no recorded
+    /// part.
     init(_ history: History, _ page: Scenario? = nil) {
       self.history = history
       self.page = page ?? Scenario(configuration: history.world.configuration, lines: [])
@@ -37,16 +38,17 @@ enum SessionFile {
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
         && loaded.report.matches
       report = loaded.report
-      // A session that began without a page has no lines of one.
-      // Without one of its stops the lesson goes on from the one before.
+      // If a reached stop is missing, the lesson continues from the stop before the gap. A session
+      // that began without a scenario has no lesson.
       let reached = loaded.reached.enumerated().prefix { $0.element.number == $0.offset + 1 }
       lesson = page.lines.isEmpty ? nil : Lesson(page, reached: reached.map(\.element.moment))
     }
   }
 
-  /// Reads a page or session to its end; a mistake ends the program with one line and exit code 2.
+  /// Loads a whole scenario or session; an error ends the program with exit code 2.
   ///
-  /// A caller that has read the file already passes its `text`, because a pipe can be read only once.
+  /// A caller that has read the file already passes its `text`, because a pipe can be read only
+  /// once.
   static func whole(_ path: String, text: String? = nil) throws -> Opened {
     do throws(FileError) {
       return try load(path, text: text, limit: History.ordinaryLimit, toLine: nil) {
@@ -55,9 +57,10 @@ enum SessionFile {
     } catch { throw fail(error.line) }
   }
 
-  /// Reads a session from a file.
+  /// Loads a scenario or session from a file.
   ///
-  /// One line reports what is wrong with it, what can still be loaded, and by `way` how.
+  /// If only the start of the file is valid, the error suggests the command that
+  /// `partialLoadCommand` returns for the line at which to stop.
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
     by read: SessionReadDriver = readAtOnce,
@@ -73,12 +76,12 @@ enum SessionFile {
     throw stopped(path)
   }
 
-  /// The user did not want to wait for the end.
+  /// Returns the error for a load that the user cancelled.
   static func stopped(_ path: String) -> FileError {
     FileError("\(path): loading was cancelled, and nothing has changed")
   }
 
-  /// A world of one's own: a request of alice's is on its way to the primary.
+  /// Creates a new cluster with one request from the first client in flight to the primary.
   static func waitingRequest(_ configuration: Configuration, _ limit: Int) throws(CommandError)
     -> Opened
   {
@@ -87,7 +90,8 @@ enum SessionFile {
     return Opened(history)
   }
 
-  /// A pipe would hold up the screen until somebody writes to it, and a device for ever.
+  /// Throws if the path is a pipe or a device, because reading one could block the screen
+  /// indefinitely.
   static func checkHasEnd(_ path: String) throws(FileError) {
     var status = stat()
     guard stat(path, &status) == 0, ![S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT) else {
@@ -103,7 +107,7 @@ enum SessionFile {
     return FileError("\(path): \(problem.description)\(offer)")
   }
 
-  /// The whole session.
+  /// Returns the complete text of the session file.
   static func text(of model: Model, on page: Scenario) -> String {
     SessionWriter.file(
       page, model.history, reached: model.reachedStops, program: PBFTScope.version)
@@ -117,18 +121,16 @@ extension Model {
   }
 }
 
-/// Files that are written whole or not at all.
+/// Path resolution and atomic saving.
 extension SessionFile {
-  /// The absolute path of a file, however it was named; links are followed, `~` is the home.
+  /// Returns the absolute path of a file, with `~` expanded and symbolic links resolved.
   static func place(of path: String) -> String {
     let home = FileManager.default.homeDirectoryForCurrentUser.path
     let expanded = path.hasPrefix("~/") ? home + path.dropFirst() : path
     return URL(fileURLWithPath: expanded).resolvingSymlinksInPath().path
   }
 
-  /// Saves a session.
-  ///
-  /// What is there already is written over only by the session that came from there or went there.
+  /// Saves a session; an existing file is overwritten only if `mayReplace` is true.
   static func save(
     _ model: Model, on page: Scenario, to path: String, mayReplace: Bool
   ) throws(FileError) {
@@ -137,7 +139,8 @@ extension SessionFile {
       guard status.st_mode & S_IFMT == S_IFREG else {
         throw FileError("\(path) is not a regular file; save under another name")
       }
-      // Of a journal that is held there is more to say than that it is there.
+      // Let a journal that is in use pass this check, because `OutputFile` rejects it with a more
+      // specific error.
       guard mayReplace || JournalFile.isHeld(path) else {
         throw FileError(
           "\(path) already exists with other content; save under another name")

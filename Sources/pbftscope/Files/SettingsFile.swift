@@ -4,17 +4,18 @@ internal import Screens
 
 /// The file with the user's settings for the screen.
 struct SettingsFile {
-  /// Where it would lie, as it would be typed; nil where the environment names no place.
+  /// The file's path for display, with `~` for the home folder; nil if the environment names no
+  /// folder for it.
   let name: String?
   let isThere: Bool
   let displayPreferences: DisplayPreferences
-  /// What is wrong with it, each in one line.
+  /// The errors from reading and parsing the file, one line each.
   let problems: [String]
 
-  /// A longer file is none of ours.
+  /// The maximum size of a settings file; a larger file is rejected.
   private static let longest = 20_000
 
-  /// Reads it from where the XDG base directory specification has it; that there is none is no problem.
+  /// Reads the file from the XDG configuration folder; a missing file is not an error.
   init(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
     var (text, problems) = ("", [String]())
     let path = ownFolder("XDG_CONFIG_HOME", ".config", environment).map { $0 + "/config" }

@@ -16,7 +16,7 @@ struct ListedFile: Sendable {
   /// The last part of the path.
   let name: String
   let stem: String
-  /// In lower case; empty for a folder.
+  /// The file's extension in lower case; empty for a folder.
   let fileExtension: String
 
   private static let slash: UInt8 = UInt8(ascii: "/")
@@ -42,7 +42,10 @@ struct ListedFile: Sendable {
     (stem, fileExtension) = kind == .folder ? (name, "") : Self.split(name)
   }
 
-  /// The files that a command-line argument names; several if it lost bytes that are not UTF-8.
+  /// Returns the files that a command-line argument refers to.
+  ///
+  /// There can be several, because different names that are not valid UTF-8 can decode to the same
+  /// string.
   static func named(by argument: String) -> [ListedFile] {
     let file: ListedFile = ListedFile(Array(argument.utf8), followingLink: true)
     guard file.identity == nil else { return [file] }
@@ -51,7 +54,7 @@ struct ListedFile: Sendable {
       .map { ListedFile(Self.bytes(of: $0), followingLink: true) }.filter { $0.identity != nil }
   }
 
-  /// The path of the folder that it is in.
+  /// The path of the containing folder.
   var parent: [UInt8] { Array(parts.dropLast().joined(separator: [Self.slash])) }
 
   var hasUTF8Name: Bool { String(validUTF8: Array(parts.last ?? [])) != nil }
@@ -101,14 +104,15 @@ struct ListedFile: Sendable {
     Array(UnsafeRawBufferPointer(start: string, count: strlen(string)))
   }
 
-  /// A name that is not UTF-8 is read as Latin-1, which keeps different names apart.
+  /// Decodes a file name as UTF-8 or, failing that, as Latin-1, which keeps different names
+  /// distinct.
   private static func text(_ name: ArraySlice<UInt8>) -> String {
     String(validUTF8: Array(name))
       ?? String(String.UnicodeScalarView(name.map { Unicode.Scalar($0) }))
   }
 }
 
-/// Tells whether two paths lead to the same file.
+/// A file's device and inode, which are equal for two paths to the same file.
 struct FileIdentity: Hashable, Sendable {
   private let device: dev_t
   private let inode: ino_t
@@ -122,9 +126,10 @@ struct FileIdentity: Hashable, Sendable {
   }
 }
 
-/// What the name of a file says about it, and about who handed it in.
+/// Infers a file's purpose and its student from the file's name.
 extension ListedFile {
-  /// A name without its extension, which is also returned; `anna.meier` has none.
+  /// Splits a file name into its stem and extension; an unknown long suffix, as in `anna.meier`, is
+  /// not an extension.
   static func split(_ name: String) -> (stem: String, fileExtension: String) {
     var parts: [Substring] = name.split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count > 1, !parts[0].isEmpty, case let last = parts.removeLast().lowercased(),
@@ -141,13 +146,13 @@ extension ListedFile {
     "answer", "commands", "journal", "markdown", "pages", "session", "solution",
   ]
 
-  /// Something that an operating system or an editor leaves behind.
+  /// Whether this is a hidden, backup or system file left by an operating system or an editor.
   var isLeftover: Bool {
     name.utf8.first == UInt8(ascii: ".") || name.hasPrefix("~$") || name.hasSuffix("~")
       || ["__macosx", "thumbs.db", "desktop.ini"].contains(name.lowercased())
   }
 
-  /// A file that usually accompanies submissions, such as a README.
+  /// Whether this file usually accompanies submissions without being one, such as a README.
   var isAccompanying: Bool {
     kind == .file
       && (["readme", "license", "licence", "makefile"].contains(stem.lowercased())
@@ -157,7 +162,7 @@ extension ListedFile {
 
   var isWebPage: Bool { ["html", "htm"].contains(fileExtension) }
 
-  /// An archive, a document or a picture, going by its extension.
+  /// Whether the extension is that of an archive, a document or an image.
   var isAttachment: Bool {
     isWebPage || Self.attachments.contains(fileExtension)
   }
@@ -167,13 +172,16 @@ extension ListedFile {
     "rtf", "svg", "tar", "tgz", "xlsx", "zip",
   ]
 
-  /// `Anna Meier_123`, of Moodle's `Anna Meier_123_assignsubmission_file_`.
+  /// The student in a Moodle file name, such as `Anna Meier_123` in `Anna
+  /// Meier_123_assignsubmission_file_`.
   var moodleStudent: String? {
     guard name.utf8.count > 18, name.utf8.contains(UInt8(ascii: "_")) else { return nil }
     return name.firstRange(of: "_assignsubmission_").map { String(name[..<$0.lowerBound]) }
   }
 
-  /// `meieranna_123` and the upload's number, of Canvas's `meieranna_LATE_123_456_answer.txt`.
+  /// The student and upload number in a Canvas file name.
+  ///
+  /// For `meieranna_LATE_123_456_answer.txt` they are `meieranna_123` and `456`.
   var canvasUpload: (student: String, number: Substring)? {
     func isNumber(_ part: Substring) -> Bool {
       part.utf8.count > 1 && part.utf8.allSatisfy { (0x30...0x39).contains($0) }

@@ -6,13 +6,15 @@ struct ResultNames {
   /// The name that each result should have, without `.json`.
   private let wanted: [String]
   private let reserved: Set<String>
-  /// Compared by identity, because some file systems ignore case.
+  /// The files written so far, compared by identity because some file systems ignore case.
   private var written: Set<FileIdentity> = []
 
-  /// Leaves room for a number and `.json` within the 255 bytes of a file name.
+  /// The maximum length of a name, which leaves room for a number and `.json` within the 255 bytes
+  /// of a file name.
   private static let longest: Int = 240
 
-  /// A result is named by its label, or by its student where labels are the same.
+  /// Names each result after its submission's label, or after its student if the label is not
+  /// unique.
   init(in folder: String, labels: [String], students: [String]) {
     var counts: [String: Int] = [:]
     for label in labels { counts[label, default: 0] += 1 }
@@ -21,7 +23,8 @@ struct ResultNames {
     reserved = Set(wanted.map { $0.lowercased() })
   }
 
-  /// Calls `write` with a path that no other result has had or will want.
+  /// Calls `write` with a unique path for the result at `index`, adding a number if the name is
+  /// already used.
   mutating func withPath(_ index: Int, _ write: (String) throws(FileError) -> Void)
     throws(FileError)
   {

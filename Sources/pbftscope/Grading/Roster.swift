@@ -1,7 +1,7 @@
 /// The students whose work is in the files and folders that `grade` was given.
 struct Roster {
   private(set) var students: [Student] = []
-  /// What belongs to no student, one line for each.
+  /// Warnings about skipped or oddly named files, one line each.
   private(set) var notes: [String] = []
   /// The exercise and the output, which may be among the submissions.
   private let ownFiles: Set<FileIdentity>
@@ -37,7 +37,8 @@ struct Roster {
     qualifyNames { $0.name = $0.place.path }
   }
 
-  /// What a named folder holds, looking through the single folder into which a download was unpacked.
+  /// Returns the submissions in a folder, descending into a single subfolder that holds a Canvas or
+  /// Moodle download.
   private mutating func classContents(of folder: ListedFile) -> [ListedFile]? {
     guard let all = folder.contents else { return nil }
     var contents: [ListedFile] = []
@@ -82,7 +83,8 @@ struct Roster {
 
   /// Makes one student of each entry, or of all entries that Canvas or Moodle named after the same person.
   private mutating func group(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
-    // Canvas gives each upload its own number, so `week_10_2024_anna` and `week_10_2024_bob` are not its names.
+    // A name counts as a Canvas name only if its upload number is unique. This keeps
+    // `week_10_2024_anna` and `week_10_2024_bob` from being grouped as one student.
     var uploads: [[String]: Int] = [:]
     for case let upload? in entries.map(\.canvasUpload) {
       uploads[[upload.student, String(upload.number)], default: 0] += 1
@@ -127,7 +129,7 @@ struct Roster {
 }
 
 extension ListedFile {
-  /// Why it is never opened; nil for a file or a folder.
+  /// The reason why this entry is never opened; nil for a regular file or a folder.
   var reasonToSkip: String? {
     switch kind {
     case .file, .folder: nil

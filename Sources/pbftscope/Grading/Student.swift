@@ -5,16 +5,17 @@ internal import Teaching
 struct Student: Sendable {
   struct File: Sendable {
     let entry: ListedFile
-    /// The folders below the named one and the file's stem, as in `anna-answer`; it names seed and result.
+    /// The file's subfolders and stem joined by hyphens, as in `anna-answer`; used for the seed and
+    /// the result's name.
     let label: String
   }
 
-  /// The file that is graded, and why.
+  /// The file chosen for grading, with notes on the files that were not.
   struct Choice: Sendable {
     let submission: Submission
     let likeness: Exercise.Resemblance
     let label: String
-    /// One line for each other file.
+    /// A line for each file that is not graded, with the reason.
     let notes: [String]
   }
 
@@ -23,7 +24,7 @@ struct Student: Sendable {
   let place: ListedFile
   private var files: [File] = []
   private var notes: [String] = []
-  /// How many more files and folders are looked at.
+  /// The number of further files and folders that may be examined for this student.
   private var entriesLeft: Int = Student.mostEntries
   private var hasUnreadableFolder: Bool = false
 
@@ -71,7 +72,8 @@ struct Student: Sendable {
     for file in files.filter({ !$0.entry.isAccompanying }) + files.filter(\.entry.isAccompanying) {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var likeness: Exercise.Resemblance = exercise.resemblance(of: submission)
-      // Why `answer.docx` cannot be read says more than the first line of a README.
+      // Rank a README lowest, because the error for an unreadable `answer.docx` helps the student
+      // more.
       if file.entry.isAccompanying, likeness != .answer { likeness = .unreadable }
       if best.map({ likeness > $0.likeness }) ?? true { best = (file, submission, likeness) }
       if likeness == .answer { break }

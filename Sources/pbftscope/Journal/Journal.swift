@@ -3,41 +3,42 @@ internal import Platform
 internal import Scenarios
 internal import Screens
 
-/// The running session, written down as it goes, so that nothing of it is lost however the program ends.
+/// Autosaves the running session, so that nothing is lost however the program ends.
 ///
-/// It is a session like one that was saved. What every input has added is appended in one write before the next
-/// picture is shown: whatever has been seen on the screen is in the file, after `kill -9` too. What a power
-/// cut could still take away is waited for at once where a person acts, and once a second while time runs by itself.
+/// A journal has the format of a saved session. New steps are appended in one write before the next
+/// frame is drawn, so everything shown on screen survives even `kill -9`. To survive a power cut,
+/// the file is synced to disk after each user action, and once a second during automatic playback.
 ///
-/// To wait for the disk took 0.2 ms where it was
-/// idle and 4 ms where it was busy; `pbftscope bench --only journal` measures both.
+/// A sync took 0.2 ms on an idle disk and 4 ms on a busy one; `pbftscope bench --only journal`
+/// measures the cost with and without it.
 struct Journal {
   /// A change in whether the journal can be written, to be reported to the user.
   enum StatusChange {
-    /// It cannot be written, and why; it is tried again and again.
+    /// Writing failed for the given reason, and will be retried.
     case stopped(String)
-    /// It can be written again, and nothing is missing.
+    /// Writing works again, and no lines were lost.
     case whole
   }
 
   private let folder: StateFolder
   private var writer = SessionWriter()
   private var page: Scenario
-  /// What stands before all that is done from now on, until there is a file.
+  /// The scenario and earlier history with which the file will start; nil once the file has been
+  /// created.
   private var beginning: String?
   private var file: JournalFile?
   /// Lines that could not be written yet.
   private var waiting: [String] = []
-  /// Why they could not be.
+  /// The error from the last attempt to write; nil if it succeeded.
   private(set) var problem: String?
   private var lastTry = ContinuousClock.now
-  /// Something was written that a power cut could take away.
+  /// Whether data has been written but not yet synced to disk.
   private var isUnsure = false
   private var lastSync = ContinuousClock.now
 
-  /// A journal of what is done from now on.
+  /// Creates a journal for a model that starts from `opened`.
   ///
-  /// There is no file before something is done. `opened` is what the model began with.
+  /// The file is created only when there is a first change to record.
   init(of model: Model, from opened: SessionFile.Opened, in folder: StateFolder) {
     self.folder = folder
     page = opened.page
@@ -82,12 +83,13 @@ struct Journal {
     lines.map { $0 + "\n" }.joined()
   }
 
-  /// Writes down everything done since the last call.
+  /// Appends all changes since the last call, and returns any change in whether writing works.
   ///
-  /// What cannot be written waits, and is tried again once a second and at the end: a full disk may have room soon.
+  /// After a failure the lines are kept and retried once a second and on the last call, since a
+  /// full disk may soon have space again.
   mutating func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
     if file?.isGone == true {
-      // Somebody has removed the file: a new one gets everything.
+      // The file was deleted, so write the whole session to a new one.
       startNewFile()
     }
     waiting += lines(model)
@@ -115,7 +117,7 @@ struct Journal {
       do throws(FileError) {
         try file.append((beginning ?? "") + Self.text(lines))
       } catch {
-        // With nothing in it, it would take the place of one that can be resumed.
+        // Delete the empty file, or it would displace an older journal that can be resumed.
         file.remove()
         throw error
       }

@@ -1,18 +1,18 @@
 internal import Language
 internal import Platform
 
-/// A file that is only ever appended to, and that no other running program takes meanwhile.
+/// An append-only file, locked against other instances of the program.
 ///
-/// The lock ends with the process, whatever ends it.
+/// The lock is released when the process ends for any reason.
 final class JournalFile {
   let path: String
-  /// How long it is: as far as everything in it is whole.
+  /// The file's length in bytes after the last complete write.
   private(set) var length: Int
   private let descriptor: Int32
   /// Whether the last line of the file lacks its line break, which the next append adds.
   var lacksLineBreak: Bool = false
 
-  /// A new file, which only its owner may read.
+  /// Creates and locks a new file that only its owner can access.
   init(creating path: String) throws(FileError) {
     self.path = path
     length = 0
@@ -21,11 +21,12 @@ final class JournalFile {
     try lock()
   }
 
-  /// A file that is there.
+  /// Opens and locks an existing file.
   init(appendingTo path: String) throws(FileError) {
     self.path = path
     length = 0
-    // A link could lead anywhere by now; who names one has it followed before.
+    // Do not follow a symbolic link, whose target may have changed; callers resolve user-supplied
+    // paths first.
     descriptor = open(path, O_RDWR | O_APPEND | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK)
     guard descriptor >= 0 else { throw FileError("\(path) cannot be opened: \(lastSystemError)") }
     try lock()
@@ -46,7 +47,7 @@ final class JournalFile {
     }
   }
 
-  /// Whether a running program has a file open.
+  /// Whether a running instance of the program has locked the file.
   static func isHeld(_ path: String) -> Bool {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return false }
@@ -54,7 +55,8 @@ final class JournalFile {
     return flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK
   }
 
-  /// What is in it, up to so many bytes or a few more.
+  /// Reads the file from its start in 64 KiB blocks, stopping at the end or once `limit` bytes are
+  /// reached.
   func contents(most: Int) throws(FileError) -> [UInt8] {
     var bytes: [UInt8] = []
     var piece = [UInt8](repeating: 0, count: 1 << 16)
@@ -68,7 +70,7 @@ final class JournalFile {
     }
   }
 
-  /// Appends in one write; what could be written only in part is taken back.
+  /// Appends text in one write; if the write fails, any partly written text is removed.
   func append(_ text: String) throws(FileError) {
     let bytes = Array(((lacksLineBreak ? "\n" : "") + text).utf8)
     guard length + bytes.count <= TextLimits.fileSize else {
@@ -82,25 +84,25 @@ final class JournalFile {
     lacksLineBreak = false
   }
 
-  /// Waits until what was written would survive a power cut.
+  /// Flushes the file to disk, so that its contents survive a power cut.
   func sync() throws(FileError) {
     guard Self.sync(descriptor) else {
       throw FileError("\(path) cannot be flushed to disk: \(lastSystemError)")
     }
   }
 
-  /// Waits until what was written to a file would survive a power cut; false where it may not.
+  /// Flushes a file to disk, and returns false if that fails.
   static func sync(_ descriptor: Int32) -> Bool {
     #if canImport(Darwin)
       let result = fsync(descriptor)
     #else
       let result = fdatasync(descriptor)
     #endif
-    // Some file systems cannot be asked; then nothing more can be done.
+    // Some file systems do not support syncing, which is not treated as an error.
     return result == 0 || errno == EINVAL || errno == ENOTSUP
   }
 
-  /// Waits until the names of the files in a folder would survive a power cut, where that can be asked for.
+  /// Flushes a folder's entries to disk where possible, so that new file names survive a power cut.
   static func syncFolder(_ path: String) {
     let descriptor = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     guard descriptor >= 0 else { return }
@@ -108,7 +110,7 @@ final class JournalFile {
     close(descriptor)
   }
 
-  /// Whether nobody can find it any more.
+  /// Whether the file has been deleted while it was open.
   var isGone: Bool {
     var status = stat()
     return fstat(descriptor, &status) == 0 && status.st_nlink == 0

@@ -6,7 +6,7 @@ internal import Simulation
 /// A journal or saved session that is to be resumed, read up to its last complete line.
 struct RecoveredSession {
   let opened: SessionFile.Opened
-  /// What the user should know about the file.
+  /// Warnings about a damaged last line or a replay that differs from the recording.
   let warnings: [String]
   /// Whether new steps can be appended.
   ///
@@ -40,18 +40,20 @@ struct RecoveredSession {
     guard let loaded else { throw SessionFile.stopped(file.path) }
     opened = SessionFile.Opened(loaded)
     warnings = damage + opened.report.lines
-    // After a replay that differs, the step numbers in the file are not those of the history.
+    // If the replay differs from the recording, the file's step numbers do not match the history,
+    // so do not append.
     isAppendable =
       decoded.isUTF8 && damage.isEmpty && opened.session?.ignoredLine == nil
       && opened.report.matches
     file.lacksLineBreak = decoded.text.utf8.last != 0x0A
   }
 
-  /// Whether a file has a whole `session` line.
+  /// Whether a file has a complete `session` line.
   ///
-  /// Without one, appended steps would join the scenario.
+  /// Without one, appended steps would be read as part of the scenario.
   static func hasSession(_ file: JournalFile) throws(FileError) -> Bool {
-    // Nearly always it stands at the beginning, however long the rest is.
+    // The `session` line is nearly always near the start, so try the first 64 KiB before the whole
+    // file.
     for most in [1 << 16, TextLimits.fileSize] {
       let bytes: [UInt8] = try file.contents(most: most)
       do throws(TextProblem) {

@@ -2,19 +2,20 @@ internal import Language
 internal import Platform
 internal import Screens
 
-/// Which exercises have been solved, in a file beside the journals: `solved`, a line for each.
+/// The file `solved` in the journal folder, which lists the solved exercises one per line.
 struct SolvedFile {
   private let path: String
-  /// What is in the file.
+  /// The solved exercises that were last read from the file or passed to `save`.
   private var known: SolvedExercises
-  /// Why it is left as it is: a later version may know more.
+  /// The reason why the file must not be overwritten, such as a newer format version; nil if it may
+  /// be.
   private(set) var problem: String?
 
   private static let version = 1
-  /// A longer file is none of ours.
+  /// The maximum number of bytes that are read; a valid file is far shorter.
   private static let longest = 100_000
 
-  /// Reads the file; that there is none is no problem.
+  /// Reads the file; a missing file is not an error.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
     known = SolvedExercises()
@@ -33,7 +34,7 @@ struct SolvedFile {
     }
     for line in lines.dropFirst() {
       let words = line.split(separator: " ")
-      // A line that was torn takes nothing from the others.
+      // Skip a damaged line, and keep the other entries.
       if words.count == 2, let count = Int(words[1]), count >= 0 {
         known.note(String(words[0]), commands: count)
       }
@@ -42,7 +43,7 @@ struct SolvedFile {
 
   var solved: SolvedExercises { known }
 
-  /// Writes down what has been solved since; returns why it cannot be.
+  /// Saves the solved exercises if they have changed, and returns an error message on failure.
   mutating func keep(_ solved: SolvedExercises, in folder: StateFolder) -> String? {
     guard solved != known else { return nil }
     known = solved

@@ -9,52 +9,53 @@ struct StateFolder {
   /// How many journals are kept.
   static let kept = 20
 
-  /// Nil where the environment names no place.
+  /// Locates the folder; returns nil if neither `XDG_STATE_HOME` nor `HOME` is an absolute path.
   init?(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
     guard let path = ownFolder("XDG_STATE_HOME", ".local/state", environment) else { return nil }
     self.path = path
   }
 
-  /// Makes the folder where it is missing; nobody else may look into it.
+  /// Creates the folder if it is missing, accessible only to its owner.
   func make() throws(FileError) {
     var folder = ""
     for part in path.split(separator: "/") {
       folder += "/\(part)"
-      // What is missing above it is made in the same way, as the specification wants it.
+      // Missing parent folders also get mode 0700, as the XDG specification requires.
       guard mkdir(folder, 0o700) != 0, errno != EEXIST else { continue }
       let reason = errno
       var status = stat()
-      // Where nothing may be made, the folder may be there all the same.
+      // `mkdir` can fail for lack of permission even though the folder already exists.
       guard stat(folder, &status) == 0 else {
         throw FileError("\(folder) cannot be created: \(String(cString: strerror(reason)))")
       }
     }
   }
 
-  /// Without the right to read the folder it would seem empty.
+  /// Throws if the folder exists but cannot be read, because it would otherwise appear empty.
   func checkReadable() throws(FileError) {
     if access(path, R_OK | X_OK) != 0, errno != ENOENT {
       throw FileError("\(path) cannot be read: \(lastSystemError)")
     }
   }
 
-  /// A journal that lies there.
+  /// A journal file in the state folder.
   struct Entry {
     let path: String
-    /// When it was last written.
+    /// The file's modification time.
     let time: timespec
     let length: Int
 
-    /// As a person reads it, where the machine stands.
+    /// The modification time, formatted in the local time zone.
     var moment: String { StateFolder.text(time.tv_sec, "%Y-%m-%d %H:%M:%S") }
   }
 
-  /// All journals, the one that was written last before the others.
+  /// All journals, most recently modified first.
   var entries: [Entry] {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
     return names.filter(Self.isJournal).sorted().compactMap { name in
       var status = stat()
-      // What lies elsewhere and is only linked to here was not written as a journal.
+      // Skip anything but regular files, such as links, which the program never creates as
+      // journals.
       guard lstat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
         return nil
       }
@@ -68,15 +69,18 @@ struct StateFolder {
     }
   }
 
-  /// `2026-03-09-141502-4711.pbft`, perhaps with a number at its end: nothing else in the folder is ever touched.
+  /// Whether a name has the form of a journal's, `2026-03-09-141502-4711.pbft`, optionally with a
+  /// counter.
+  ///
+  /// Files with other names are never listed or pruned.
   private static func isJournal(_ name: String) -> Bool {
     name.wholeMatch(of: #/\d{4}-\d\d-\d\d-\d{6}-\d+(?:-\d+)?\.pbft/#) != nil
   }
 
-  /// A new journal of this process.
+  /// Creates a journal named after the current time and process ID.
   func newJournal() throws(FileError) -> JournalFile {
     let name = "\(path)/\(Self.text(time(nil), "%Y-%m-%d-%H%M%S"))-\(getpid())"
-    // Who loads one session after the other may have several in a second.
+    // Add a counter if needed, because one process can start several journals within a second.
     var number = 1
     var path = name + ".pbft"
     while access(path, F_OK) == 0 {
@@ -96,7 +100,7 @@ struct StateFolder {
     }
   }
 
-  /// The present moment as machines write it: `2026-12-23T09:30:00Z`.
+  /// The current UTC time in ISO 8601 format, such as `2026-12-23T09:30:00Z`.
   static var universalTime: String { text(time(nil), "%Y-%m-%dT%H:%M:%SZ", isUniversal: true) }
 
   private static func text(
@@ -110,7 +114,7 @@ struct StateFolder {
   }
 }
 
-/// What `resume --list` says.
+/// The output of `resume --list`.
 extension StateFolder {
   /// One line for each journal, the newest first.
   var list: [String] {
@@ -119,10 +123,11 @@ extension StateFolder {
 }
 
 extension StateFolder.Entry {
-  /// How much of the beginning and of the end of a journal is looked at, however long it is.
+  /// The number of bytes read from each end of a journal to summarise it.
   private static let piece = 1 << 16
 
-  /// `step 57  "The primary crashes"`, or why it cannot be resumed.
+  /// The journal's last step and title, as in `step 57 "The primary crashes"`, or the reason why it
+  /// cannot be resumed.
   var telling: String {
     guard length <= TextLimits.fileSize else { return "unreadable: longer than 64 MB" }
     guard let head = readPiece(of: path, from: 0, count: Self.piece),
@@ -151,9 +156,10 @@ extension StateFolder.Entry {
 }
 
 extension StateFolder {
-  /// Whether nobody has opened the screen from here before; from now on somebody has.
+  /// Returns true the first time it is called for this folder, and creates a marker file to
+  /// remember that.
   ///
-  /// False if the marker file cannot be written, so that the tour does not open every time.
+  /// Returns false if the marker cannot be written, so that the tour does not open every time.
   func isFirstRun() -> Bool {
     let mark = "\(path)/toured"
     guard access(mark, F_OK) != 0, (try? make()) != nil else { return false }

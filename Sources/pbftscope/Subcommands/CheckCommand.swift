@@ -7,7 +7,7 @@ internal import Screens
 internal import Simulation
 internal import Teaching
 
-/// `pbftscope check FILE…`: what would go wrong in front of the class.
+/// `pbftscope check FILE…`: finds errors in lessons and exercises.
 struct CheckCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
@@ -105,7 +105,7 @@ struct CheckCommand: ParsableCommand {
     }
   }
 
-  /// Leads through the page as a class sees it.
+  /// Steps through the lesson on a simulated 80x24 screen, and returns the problems that occur.
   private static func troublesOnScreen(_ scenario: Scenario) -> [Problem] {
     let lesson = Lesson(scenario)
     var model = Model(history: History(scenario.configuration), lesson: lesson)

@@ -3,7 +3,8 @@ internal import PBFT
 internal import Simulation
 
 extension Configuration {
-  /// Switches these rules off, by name or by names with commas: what `--without` says.
+  /// Disables the rules named by `--without`; each element is a rule name or a comma-separated list
+  /// of names.
   mutating func disableRules(_ names: [String]) throws {
     for name in names {
       do throws(LanguageError) {

@@ -42,7 +42,8 @@ struct DemosCommand: ParsableCommand {
     try output.finish()
   }
 
-  /// A terminal gets headings, and a pipe one line for each demo that ends with its topic.
+  /// Prints the demos under topic headings on a terminal, or with the topic at the end of each line
+  /// in a pipe.
   private func list() throws {
     let pages: [BuiltInScenario] = BuiltInScenario.all
     let demos: [DemoFile] = pages.map(DemoFile.init)

@@ -2,18 +2,20 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Assigns letters to digests while a run is printed line by line, in the same way as `World`.
+/// Assigns the labels A, B, … to request digests while a run is printed, in the same way as
+/// `World`.
 struct DigestLabeller {
   private(set) var formatter: EventFormatter
 
-  /// `letters` are those that are known in advance.
+  /// Creates a labeller that starts with the labels in `requestLabels`.
   init(_ configuration: Configuration, letters: DigestList = []) {
     formatter = EventFormatter(digests: letters, cluster: configuration.settings.cluster)
   }
 
-  /// Gives a letter to each proposal among some events.
+  /// Assigns a label to the digest of each proposal in the events.
   ///
-  /// Call it before printing any of them: a primary logs a request before it sends the proposal.
+  /// Call this before printing any of the events, because a primary logs a request before it sends
+  /// the proposal.
   mutating func assignLetters(in traceEvents: some Sequence<TraceEvent>) {
     for traceEvent in traceEvents {
       switch traceEvent.kind.ofEither {
@@ -33,7 +35,7 @@ struct DigestLabeller {
     }
   }
 
-  /// Follows changes of the membership.
+  /// Updates the formatter if the event changes the cluster's membership.
   mutating func note(_ traceEvent: TraceEvent) {
     if case .observed(.replica, .epoch(let members)) = traceEvent.kind { formatter.follow(members) }
   }

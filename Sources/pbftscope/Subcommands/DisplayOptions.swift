@@ -19,7 +19,7 @@ struct DisplayOptions: ParsableArguments {
   @Flag(inversion: .prefixedNo, help: "Animate messages and timers between events.")
   var motion: Bool?
 
-  /// What is said here, and for the rest what the settings file says.
+  /// Returns the preferences from the settings file, overridden by these options.
   func preferences() throws -> ResolvedPreferences {
     let file = SettingsFile()
     var displayPreferences = file.displayPreferences

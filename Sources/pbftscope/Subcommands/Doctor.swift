@@ -5,7 +5,7 @@ internal import Platform
 internal import Screens
 internal import Terminal
 
-/// `pbftscope doctor`: what the program sees of the machine, for bug reports.
+/// `pbftscope doctor`: prints diagnostics about the terminal and the system, for bug reports.
 struct Doctor: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Check the terminal, settings and folders.",
@@ -24,7 +24,7 @@ struct Doctor: ParsableCommand {
     if survey.error != nil { throw ExitCode(1) }
   }
 
-  /// One line of the report: its subject, what was found, and whether something is missing.
+  /// One line of the report: its subject, its text, and whether it reports a problem.
   private struct Diagnostic {
     var isMissing = false
     let subject, text: String
@@ -98,7 +98,7 @@ struct Doctor: ParsableCommand {
     ]
   }
 
-  /// Where sessions are written down, and whether they can be.
+  /// Reports the folder in which sessions are autosaved, and whether it is writable.
   private static func state(_ environment: [String: String]) -> Diagnostic {
     guard let folder = StateFolder(environment) else {
       return Diagnostic(

@@ -79,7 +79,7 @@ struct ExportCommand: ParsableCommand {
         output.map { "--output \($0): \(ExportFormat.extensionAdvice)" }
           ?? "expected --output with a name such as run.html, or --format to print to stdout")
     }
-    // Before the scenario is played, which may take long.
+    // Open the output first, so that a bad path fails before the possibly slow run.
     let target: OutputFile? = try output.map { try OutputFile(exportingTo: $0, sparing: [file]) }
     let model: Model = try play(file, for: format)
     let exporter: RunExporter = RunExporter(
@@ -137,7 +137,7 @@ struct ExportCommand: ParsableCommand {
     var model: Model = Model(history: opened.history, lesson: opened.lesson)
     let problems: [String] = opened.session == nil ? model.playWholeLesson() : opened.report.lines
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
-    // A lesson's first branch is its subject, and the later ones are variations.
+    // Export a lesson's first branch, which is its main run; later branches are variations.
     if opened.session == nil, !opened.page.stops.isEmpty, !format.followsLesson {
       model.seek(Moment(branch: 0, step: 0))
     }

@@ -99,7 +99,8 @@ struct GradeCommand: ParsableCommand {
     let notes: [String]
   }
 
-  /// Grades one student; with a script, in a cluster whose seed comes from the file's name.
+  /// Grades one student; if `scenario` is given, it is replayed with a seed derived from the file's
+  /// name.
   private static func grade(_ student: Student, _ shared: Exercise, seeding scenario: Scenario?)
     -> Result
   {
@@ -153,7 +154,7 @@ struct GradeCommand: ParsableCommand {
     try file.finishAndReport()
   }
 
-  /// What the runner of Classroom 50 says of the submission.
+  /// The submission's metadata, from the environment variables that the Classroom 50 runner sets.
   private var context: GradeReport.Context {
     guard format == .classroom50 else { return [] }
     let environment = ProcessInfo.processInfo.environment

@@ -12,11 +12,11 @@ struct HistoryOptions: ParsableArguments {
     help: "Autosave the session to a journal file for `pbftscope resume`.")
   var journal = true
 
-  /// The limit, where it makes sense.
+  /// Returns the history limit, or throws if it is out of range.
   func limit() throws -> Int { try checkedLimit(historyLimit) }
 }
 
-/// A limit for the steps of a history; one that makes no sense is a mistake.
+/// Returns the value of `--history-limit`, or throws if it is out of range.
 func checkedLimit(_ limit: Int) throws -> Int {
   guard (1...1_000_000_000).contains(limit) else {
     throw fail("--history-limit \(limit): expected a number of steps from 1 to 1000000000")

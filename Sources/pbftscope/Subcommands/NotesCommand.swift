@@ -6,7 +6,8 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// `pbftscope notes [SESSION]`: the teacher's own screen beside that of the class.
+/// `pbftscope notes [SESSION]`: shows the speaker notes of a lesson that is running in another
+/// terminal.
 struct NotesCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "notes",
@@ -41,7 +42,7 @@ struct NotesCommand: ParsableCommand {
       if isScreen {
         let minutes = Int(began.duration(to: .now).components.seconds) / 60
         let plan = notes.minutes.map { " of \($0)" } ?? ""
-        // The cursor goes home, and what was there is cleared: nothing scrolls.
+        // Move the cursor to the top left and clear the screen, so that the notes do not scroll.
         if StandardStreams.send(
           "\u{1b}[H\u{1b}[2J\(visibleLines(shown))\n\n\(minutes)\(plan) minutes\n",
           on: STDOUT_FILENO) != nil
@@ -53,7 +54,7 @@ struct NotesCommand: ParsableCommand {
     }
   }
 
-  /// What there is to say at the present stop of a session.
+  /// Returns the speaker notes for a session's current stop, and the lesson's planned duration.
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
     let opened = try SessionFile.whole(path)
     guard let lesson = opened.lesson else { return ("no lesson is open in \(path)", nil) }
@@ -68,7 +69,7 @@ struct NotesCommand: ParsableCommand {
   }
 }
 
-/// What a teacher reads at a stop.
+/// The notes that the teacher sees for the current and the next stop of a lesson.
 struct SpeakerNotes {
   let outline: LessonOutline
   /// The stop that was passed last, counted from zero; nil before the first.
@@ -111,7 +112,7 @@ struct SpeakerNotes {
     return lines
   }
 
-  /// The answer that a later stop tells.
+  /// Returns the solution from the later stop that reveals the question's answer.
   private func answer(to question: Question) -> Solution? {
     outline.stops.first { $0.question == question && $0.solution != nil }?.solution
   }

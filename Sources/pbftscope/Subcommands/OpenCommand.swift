@@ -50,14 +50,17 @@ struct OpenCommand: ParsableCommand {
     help: ArgumentHelp("The tab to start on: \(Tab.words)."), completion: .screen)
   var tab: String?
 
+  // The options for the theme, ASCII drawing, the mouse and animation.
   @OptionGroup var looks: DisplayOptions
+  // The options for the history limit and autosave.
   @OptionGroup var keeping: HistoryOptions
 
   func run() throws {
     let preferences = try looks.preferences()
     let tab = try self.tab.map(Tab.init(option:))
     let limit = try keeping.limit()
-    // As it is before it is read: what somebody writes there meanwhile is not ours.
+    // Record the file's state before reading it, so that a concurrent change is not overwritten by
+    // `save`.
     let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.place))
     let story = try openSession(limit, preferences)
     let page = file.map(shellWord) ?? "1-normal-case"
@@ -68,7 +71,7 @@ struct OpenCommand: ParsableCommand {
     }
     var model = Model(history: story.history, lesson: story.lesson, theme: preferences.theme)
     let folder = keeping.journal ? StateFolder() : nil
-    // A new user who asks for nothing else gets the tour.
+    // By default, show the tour on the first start, unless a file or plain mode was requested.
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
     if let tab { model.start(on: tab) }
     let journal = folder.map { Journal(of: model, from: story, in: $0) }
@@ -122,7 +125,7 @@ struct OpenCommand: ParsableCommand {
     return try SessionFile.waitingRequest(configuration, limit)
   }
 
-  /// A page some of whose rules are off from the start.
+  /// Opens a scenario with the rules named by `--without` disabled from the start.
   private func pageWithout(_ file: String, _ limit: Int) throws -> SessionFile.Opened {
     var scenario = try readScenario(file)
     guard scenario.session == nil else {

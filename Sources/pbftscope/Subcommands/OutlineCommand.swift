@@ -4,7 +4,7 @@ internal import Platform
 internal import Scenarios
 internal import Teaching
 
-/// `pbftscope outline [LESSON]`: what a teacher reads before class.
+/// `pbftscope outline [LESSON]`: prints a lesson plan or the course index.
 struct OutlineCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "outline",
@@ -41,7 +41,7 @@ struct OutlineCommand: ParsableCommand {
     } catch { throw fail("\(lesson): \(error)") }
   }
 
-  /// What the program carries.
+  /// The index of the built-in lessons and exercises.
   static var course: CourseIndex {
     func read(_ pages: [BuiltInScenario]) -> [(String, Scenario)] {
       pages.compactMap { page in (try? Scenario(parsing: page.text)).map { (page.word, $0) } }

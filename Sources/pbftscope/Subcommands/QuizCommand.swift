@@ -6,7 +6,7 @@ internal import Scenarios
 internal import Simulation
 internal import Teaching
 
-/// `pbftscope quiz`: questions that the cluster makes and answers itself.
+/// `pbftscope quiz`: asks or exports questions generated from a simulation.
 struct QuizCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "quiz",
@@ -102,7 +102,7 @@ struct QuizCommand: ParsableCommand {
     let lessons = BuiltInScenario.lessons
     var histories: [String: History] = [:]
     var items: [QuizItem] = []
-    // One after the other, so that a few questions are about many things.
+    // Draw from the lessons in turn, so that even a short quiz covers many topics.
     var (turn, lastFind): (Int, Int) = (0, 0)
     while items.count < count, turn < count * 4 || turn - lastFind < Quiz.patience {
       defer { turn += 1 }
@@ -120,7 +120,8 @@ struct QuizCommand: ParsableCommand {
 
   private static func played(_ scenario: Scenario, _ path: String) throws -> History {
     var scenario = scenario
-    // Nobody sees the signatures, and they take most of the time.
+    // Use ideal signatures: questions never show signatures, and real ones would take most of the
+    // time.
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch { throw fail("\(path): \(error)") }
@@ -153,7 +154,7 @@ struct QuizCommand: ParsableCommand {
     }
   }
 
-  /// Asks one after the other and keeps the score; a line answers each, typed or from a pipe.
+  /// Asks each question, reads its answer from a line of stdin, and prints the score.
   private func ask(_ items: [QuizItem]) throws {
     let isTyped = isatty(STDIN_FILENO) == 1
     var output = LineWriter()
@@ -190,7 +191,7 @@ struct QuizCommand: ParsableCommand {
 
 extension QuizSheet.Format: ExpressibleByArgument {}
 
-/// The seed that belongs to a name: FNV-1a of its bytes.
+/// Derives a random seed from a name, as the FNV-1a hash of its bytes.
 enum Seed {
   static func named(_ name: String) -> UInt64 {
     name.utf8.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 }

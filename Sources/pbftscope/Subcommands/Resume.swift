@@ -4,7 +4,7 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// `pbftscope resume [FILE]`: the session that ended last goes on.
+/// `pbftscope resume [FILE]`: continues the most recent session, or the given one.
 struct Resume: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Continue the last session, even if pbftscope crashed.",
@@ -32,6 +32,7 @@ struct Resume: ParsableCommand {
   @Flag(help: "Read commands and print plain text, for screen readers, dumb terminals and pipes.")
   var plain = false
 
+  // The options for the theme, ASCII drawing, the mouse and animation.
   @OptionGroup var looks: DisplayOptions
 
   func run() throws {
@@ -88,7 +89,8 @@ struct Resume: ParsableCommand {
       "\(path): this file holds no session to resume; open it with `pbftscope \(shellWord(path))`")
   }
 
-  /// The journal that is to go on, and what is in it; of the newest that cannot, the one before is named.
+  /// Opens and replays the journal to resume; if the newest journal fails, the error suggests an
+  /// older one.
   private func recovered(
     _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
   ) throws(FileError) -> (JournalFile, RecoveredSession) {
@@ -101,7 +103,7 @@ struct Resume: ParsableCommand {
       return (journal, recovery)
     } catch {
       guard file == nil else { throw error }
-      // Only what has been read to its end is promised.
+      // Suggest an older journal only after checking that it loads.
       let before = folder.entries.drop { $0.path != journal.path }.dropFirst().first { entry in
         guard let older = try? JournalFile(appendingTo: entry.path) else { return false }
         return (try? RecoveredSession(of: older, limit: limit))?.opened.session != nil
@@ -113,7 +115,7 @@ struct Resume: ParsableCommand {
     }
   }
 
-  /// The journal that is to go on; no other program takes it meanwhile.
+  /// Opens and locks the journal to resume: the named file, or else the newest usable journal.
   private func chosen(_ folder: StateFolder) throws(FileError) -> JournalFile {
     if let file {
       let journal = try JournalFile(appendingTo: SessionFile.place(of: file))
@@ -124,7 +126,7 @@ struct Resume: ParsableCommand {
       return journal
     }
     for entry in folder.entries {
-      // Where a power cut has left nothing of what was done, the one before goes on.
+      // Skip journals that are in use, or that a power cut left without a session.
       if let journal = try? JournalFile(appendingTo: entry.path),
         (try? RecoveredSession.hasSession(journal)) == true
       {

@@ -24,7 +24,7 @@ struct RulesCommand: ParsableCommand {
     try LineWriter.print(lines)
   }
 
-  /// The rule with this name; the nearest right word where there is none.
+  /// Returns the rule with this name, or throws an error that suggests the closest name.
   private func rule(_ name: String) throws -> Rule {
     do throws(LanguageError) {
       return try Rule(parsing: name)

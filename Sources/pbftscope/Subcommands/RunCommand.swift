@@ -7,7 +7,7 @@ internal import Platform
 internal import Scenarios
 internal import Simulation
 
-/// `pbftscope run FILE…`: plays pages without a screen.
+/// `pbftscope run FILE…`: runs scenarios headless.
 struct Run: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Run scenarios headless and check their `expect` lines.",
@@ -75,13 +75,14 @@ struct Run: ParsableCommand {
     try scenario.configuration.disableRules(without)
     let tracedProtocol: ReplicationProtocol = try protocolToTrace(in: scenario, file)
     let traceFile = try trace.map { try OutputFile($0, sparing: [file]) }
-    // A trace that goes to stdout is alone there.
+    // If the trace goes to stdout, print all other output to stderr.
     var output = LineWriter(traceFile?.isStandardOutput == true ? STDERR_FILENO : STDOUT_FILENO)
     var player = ScenarioPlayer(scenario, withRules: withRules, limit: limit, keepingPast: false)
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.playing(tracedProtocol), program: PBFTScope.version) + "\n")
-    // A trace is one line of time: of a page that goes back, the one on which it ends.
+    // A trace holds one timeline. If the scenario goes back in time, its final branch is traced
+    // after the run.
     let tracesAtOnce = !scenario.needsHistory
     var letters = DigestLabeller(configuration)
     var commented = 0
@@ -100,7 +101,8 @@ struct Run: ParsableCommand {
         }
       }
     }
-    // Of a page with a mistake there is no trace; of all others what is expected is told, whatever becomes of it.
+    // A scenario with an error gets no trace. A failure to write the trace is thrown only after the
+    // results are printed.
     let traced = Result {
       guard let traceFile, case .success = result else { return }
       if !tracesAtOnce {
@@ -179,7 +181,8 @@ struct Run: ParsableCommand {
     return mirror.history
   }
 
-  /// What a line says besides what happens in it: its narration, or where in time it goes.
+  /// Returns the comment that `--plain` prints for a statement: its narration, or the text of a
+  /// time-travel command.
   private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text

@@ -5,9 +5,10 @@ internal import PBFT
 internal import Platform
 internal import Screens
 
-/// What a shell offers in the place of an argument.
+/// The shell completions for the program's arguments.
 extension CompletionKind {
-  /// A demo by its name, or a file; those that show what a rule is for only when something has been typed.
+  /// Completes demo names and file paths; with an empty prefix, the only demos offered are the
+  /// lessons.
   static var page: CompletionKind {
     .custom { _, _, typed in
       let demos = BuiltInScenario.all.filter {
@@ -21,14 +22,15 @@ extension CompletionKind {
   static var screen: CompletionKind { .list(Tab.allCases.map(\.typedTitle)) }
   static var rule: CompletionKind { .list(Rule.allCases.map(\.name)) }
 
-  /// The files and folders whose paths begin so; those that are hidden only if that is typed.
+  /// Returns the paths that start with the typed text; hidden files are included only after a
+  /// leading dot.
   private static func files(_ typed: String) -> [String] {
     let folder = typed.lastIndex(of: "/").map { String(typed[...$0]) } ?? ""
     let names =
       (try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)) ?? []
     let begin = typed.dropFirst(folder.count)
     return names.sorted().compactMap { name in
-      // A name that could steer the terminal is not offered.
+      // Do not offer names that contain terminal control characters.
       guard name.hasPrefix(begin), !name.hasPrefix(".") || begin.hasPrefix("."),
         name == name.visible
       else { return nil }

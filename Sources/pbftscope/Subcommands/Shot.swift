@@ -5,7 +5,7 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// `pbftscope shot FILE`: a picture of any moment without a screen.
+/// `pbftscope shot FILE`: takes a screenshot of any step, without a terminal.
 struct Shot: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Save a screenshot as SVG or text, without a terminal.",
@@ -67,7 +67,7 @@ struct Shot: ParsableCommand {
           + Themes.all.map(\.name).joined(separator: ", "))
     }
     let keys = try makeKeys()
-    // Before the page is played, which may take long.
+    // Open the output first, so that a bad path fails before the possibly slow run.
     let target = try output.map { try OutputFile($0, sparing: [file]) }
     var model = try makeModel(theme)
     try goTo(&model)
@@ -110,7 +110,8 @@ struct Shot: ParsableCommand {
     ("del", .delete),
   ]
 
-  /// The story, played as far as it is wanted.
+  /// Loads the file, and plays it to `--stop`; without that option, a scenario is played to its
+  /// end.
   private func makeModel(_ theme: Theme) throws -> Model {
     let opened = try SessionFile.whole(file)
     for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }

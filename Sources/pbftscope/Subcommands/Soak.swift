@@ -6,7 +6,7 @@ internal import Platform
 internal import Search
 internal import Simulation
 
-/// `pbftscope soak`: random walks until the time is up.
+/// `pbftscope soak`: runs simulations with random faults until one fails or the time is up.
 struct Soak: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Search for protocol violations with random faults.",
@@ -111,7 +111,8 @@ struct Soak: ParsableCommand {
       }
       progress.clear()
       report.shortest = shortest
-      // The failure is reported even if no file can be written, and the other way round.
+      // Save first but defer any error, so that saving the scenario and printing the report cannot
+      // prevent each other.
       do { report.path = print ? nil : try save(shortest) } catch { problem = error }
     }
     if parallel.json {

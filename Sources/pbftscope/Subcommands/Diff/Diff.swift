@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Platform
 internal import Simulation
 
-/// `pbftscope diff A B`: where two runs part.
+/// `pbftscope diff A B`: finds the first difference between two runs.
 struct Diff: ParsableCommand {
   static let configuration = CommandConfiguration(
     abstract: "Find the first difference between two runs.",
@@ -46,15 +46,15 @@ struct Diff: ParsableCommand {
 
 /// The first point at which two runs differ.
 struct FirstDifference {
-  /// What each does there; nil where it has ended.
+  /// The entry of run A at the difference; nil if that run has ended.
   private(set) var one: DiffSide.Entry?
   private(set) var other: DiffSide.Entry?
-  /// The last lines before, which both have.
+  /// The last few entries before the difference, which both runs share.
   private(set) var before: [DiffSide.Entry] = []
-  /// The last earlier step that both contain.
+  /// The step of the last entry that both runs share.
   var lastStep: Int { before.last?.step ?? 0 }
 
-  /// How many lines that both have are kept.
+  /// The number of shared entries that are kept as context.
   private static let context = 3
 
   /// Reads on to the first difference, or to the end of both.

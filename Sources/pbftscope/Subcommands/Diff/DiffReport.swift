@@ -1,7 +1,7 @@
 internal import FileFormats
 internal import Language
 
-/// What two runs have in common, and where they part, in words.
+/// The text that `diff` prints about two runs.
 struct DiffReport {
   let one: DiffSide
   let other: DiffSide
@@ -13,16 +13,16 @@ struct DiffReport {
     self.parting = parting
   }
 
-  /// What the worlds do not have in common; nil where they are the same.
+  /// Describes how the cluster settings of two runs differ, or returns nil if they are equal.
   static func worlds(_ one: DiffSide, _ other: DiffSide) -> String? {
-    // Another version of the program may well do the same.
+    // Ignore the program version, because different versions can produce the same run.
     let names = TraceFields.differing(one.header, other.header).filter { $0 != "program" }
     guard !names.isEmpty else { return nil }
     let told = names.map { values($0, one.header, other.header) }
     return "the cluster settings differ: " + told.joined(separator: "; ")
   }
 
-  /// `seed 1 in A, 2 in B`.
+  /// Describes one differing field, as in `seed 1 in A, 2 in B`.
   private static func values(_ name: String, _ one: TraceFields, _ other: TraceFields) -> String {
     let (first, second): (String, String) = (
       one[name]?.canonicalText ?? "none", other[name]?.canonicalText ?? "none"
@@ -39,13 +39,13 @@ struct DiffReport {
       : "\(name) \(excerpt(first)) in A, \(excerpt(second)) in B"
   }
 
-  /// `143 steps`.
+  /// The length of the longer run, such as `143 steps`.
   var length: String {
     let steps = max(one.steps ?? 0, other.steps ?? 0, parting.lastStep)
     return pluralised(steps, "step")
   }
 
-  /// Where they part, and what was before; nil where they do not.
+  /// The lines that describe the first difference and its context; nil if the runs do not differ.
   var difference: [String]? {
     switch (parting.one, parting.other) {
     case (let first?, let second?): return parted(first, second)
@@ -79,7 +79,8 @@ struct DiffReport {
     "\(short.name) ends at step \(short.steps ?? parting.lastStep); \(long.name) continues: \(more)"
   }
 
-  /// Two pages may differ in steps at their end at which nothing happens but that time passes.
+  /// The report for two scenarios that differ only in final steps without events, in which just
+  /// time passes.
   private var silentEnd: [String]? {
     guard let steps = one.steps, let others = other.steps, steps != others else { return nil }
     let (short, long) = steps < others ? (one, other) : (other, one)
@@ -91,7 +92,8 @@ struct DiffReport {
     return ["just before, in both:"] + parting.before.map { "   \(tell($0))" }
   }
 
-  /// Two pages are told as `run --plain` tells them; what is compared with a trace, in the words of the trace.
+  /// Formats an entry like `run --plain` if both runs are scenarios, and otherwise as its trace
+  /// fields.
   private func tell(_ entry: DiffSide.Entry) -> String {
     if one.isPage, other.isPage, let telling = entry.telling {
       return String(telling.drop { $0 == " " })
@@ -99,7 +101,7 @@ struct DiffReport {
     return entry.fields?.summary ?? String(decoding: entry.bytes, as: UTF8.self)
   }
 
-  /// The branches that only one of two sessions has, or that go on in another way; nil where all are the same.
+  /// The report on branches that only one session has or that differ; nil if there are none.
   var branches: [String]? {
     guard let ours = one.branches, let theirs = other.branches else { return nil }
     func missing(

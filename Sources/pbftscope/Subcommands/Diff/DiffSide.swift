@@ -3,9 +3,9 @@ internal import Language
 internal import Platform
 internal import Simulation
 
-/// One of the two that are compared: a trace that is read line by line, or a page that was played.
+/// One of the two runs that `diff` compares: a trace file read line by line, or a played scenario.
 struct DiffSide {
-  /// `A` or `B`.
+  /// The run's name in the report: `A` or `B`.
   let name: String
   let path: String
   /// The fields of the first line of the trace.
@@ -21,9 +21,9 @@ struct DiffSide {
   struct Entry {
     let bytes: [UInt8]
     let step: Int
-    /// The line of the file that says this, or that led to it.
+    /// The number of the trace line, or of the scenario line that caused the event.
     let line: Int?
-    /// As somebody reads it who compares pages.
+    /// The event as `run --plain` prints it; nil for an entry from a trace file.
     let telling: String?
     /// The fields, if the line had to be parsed to find its step.
     var parsed: TraceFields?
@@ -32,7 +32,7 @@ struct DiffSide {
   init(_ name: String, _ path: String, _ limit: Int) throws {
     self.name = name
     self.path = path
-    // What the program carries is a page.
+    // A built-in demo is always a scenario, so there is no file to inspect.
     let isCarried: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
     let input: (file: InputFile, isJSON: Bool)? = isCarried ? nil : try Self.open(path)
     if let input, input.isJSON {
@@ -74,7 +74,7 @@ struct DiffSide {
     return fields
   }
 
-  /// What happens next; nil at the end.
+  /// Returns the next entry, or nil at the end of the run.
   mutating func next() throws -> Entry? {
     switch source {
     case .trace(let reader):
@@ -116,7 +116,8 @@ struct DiffSide {
 
   private static let stepPrefix: [UInt8] = Array(#"{"step":"#.utf8)
 
-  /// The step of a line that starts and ends as this program writes it, found without parsing.
+  /// Reads the step from a line that begins with `{"step":`, as this program writes it, without a
+  /// full JSON parse.
   private static func leadingStep(of bytes: [UInt8]) -> Int? {
     guard bytes.starts(with: stepPrefix), bytes.last == UInt8(ascii: "}") else { return nil }
     var step: Int = 0
@@ -130,10 +131,10 @@ struct DiffSide {
     return nil
   }
 
-  /// How many steps it has; nil for a trace, which does not tell of those in which nothing happened.
+  /// The number of steps in the run; nil for a trace, which omits steps without events.
   var steps: Int? { if case .page(let playback) = source { playback.steps } else { nil } }
 
-  /// Its branches; nil for a trace, which has one line.
+  /// The branches of the run; nil for a trace, which records a single timeline.
   var branches: [ScenarioPlayback.ComparedBranch]? {
     if case .page(let playback) = source { playback.branches } else { nil }
   }

@@ -9,27 +9,28 @@ internal import Simulation
 /// ended.
 struct ScenarioPlayback {
   let configuration: Configuration
-  /// Its branches, in the order in which they were opened.
+  /// All branches of the run, in order of creation.
   let branches: [ComparedBranch]
-  /// How many steps the line has.
+  /// The number of steps on the replayed branch.
   let steps: Int
 
   /// The properties of a branch that `diff` compares.
   struct ComparedBranch: Equatable {
     let name: String
-    /// The step after which it parted.
+    /// The step after which the branch diverges from its parent.
     let fork: Int
     let end: Int
-    /// Of the state at its end.
+    /// The hash of the state at the end of the branch.
     let hash: StateHash
   }
 
   private var replay: Replay
   private var letters: DigestLabeller
-  /// The steps to which each line of the page led, in order; empty where the page goes back in time.
+  /// The last step that each scenario line produced, in order; empty if the scenario goes back in
+  /// time.
   private let lines: [(last: Int, line: Int)]
 
-  /// Plays a page; a page that cannot be played ends the program with one line and exit code 2.
+  /// Plays a scenario; an error in it ends the program with exit code 2.
   init(_ scenario: Scenario, path: String, limit: Int) throws {
     var player = ScenarioPlayer(scenario, limit: limit)
     var lines: [(last: Int, line: Int)] = []
@@ -42,7 +43,7 @@ struct ScenarioPlayback {
     } catch {
       throw fail("\(path): \(error.description)")
     }
-    // A session that does something else now is not what it was saved as.
+    // Reject a session whose replay differs from what was saved.
     if scenario.session != nil, let wrong = player.outcomes.first(where: { !$0.passed }) {
       throw fail(
         "\(path): line \(wrong.line): `\(wrong.text)` failed: \(wrong.failure ?? "")")
@@ -64,16 +65,16 @@ struct ScenarioPlayback {
 
   var header: String { Trace.header(configuration, program: PBFTScope.version) }
 
-  /// What happens next; nil at the end of the line.
+  /// Returns the next event, or nil at the end of the branch.
   mutating func next() -> TraceEvent? {
     guard let traceEvent = replay.next() else { return nil }
     letters.note(traceEvent)
     return traceEvent
   }
 
-  /// What happened, as a line for a reader.
+  /// Formats an event as `run --plain` prints it.
   func telling(_ traceEvent: TraceEvent) -> String { letters.formatter.plain(traceEvent) }
 
-  /// The line of the page that led to a step.
+  /// Returns the number of the scenario line that produced a step.
   func line(of step: Int) -> Int? { lines.first { step <= $0.last }?.line }
 }

@@ -6,7 +6,7 @@ internal import Simulation
 /// The fields of one line of a trace, in their order.
 struct TraceFields {
   private let all: [(name: String, value: JSON)]
-  /// The values by the UTF-8 of their names.
+  /// The field values, keyed by the UTF-8 bytes of the field names.
   private let values: [[UInt8]: JSON]
 
   /// Reads a line; JSON that is not an object has no fields.
@@ -29,17 +29,20 @@ struct TraceFields {
   /// The value of a field as JSON, but a string without its quotation marks.
   func text(_ name: String) -> String? { self[name].map { Self.unquoted($0.text) } }
 
-  /// The names of the fields whose values differ, in the order of `one` and then of `other`.
+  /// Returns the names of the fields whose values differ, in the order of `first` and then of
+  /// `second`.
   static func differing(_ one: TraceFields, _ other: TraceFields) -> [String] {
     let names: [String] =
       one.all.filter { other[$0.name] != $0.value }.map(\.name)
       + other.all.filter { one[$0.name] == nil }.map(\.name)
-    // Earlier releases did not write this field. Other fields imply it, so its absence is no difference.
+    // Older traces lack `quorum` in the header and `clock` in events. Other fields imply them, so
+    // ignore their absence.
     let added: String = one["format"] == nil ? "clock" : "quorum"
     return names.filter { $0 != added || (one[added] != nil && other[added] != nil) }
   }
 
-  /// The line for a reader: its step, time and kind, then the other fields with long values shortened.
+  /// A readable form of the line: its step, time and kind, then the other fields with long values
+  /// shortened.
   var summary: String {
     let rest: [String] = all.filter { !["step", "t", "kind"].contains($0.name) }
       .map { "\($0.name)=\(Self.short($0.value.text))" }
@@ -54,7 +57,7 @@ struct TraceFields {
     return scalars.first == "\"" ? String(scalars.dropFirst().dropLast()) : json
   }
 
-  /// A value in at most forty characters; of a digest its first four digits.
+  /// Shortens a value to at most 40 characters, or a digest to its first four digits.
   static func short(_ json: String) -> String {
     let text: String = unquoted(json)
     if text.count == 64, text.allSatisfy(\.isHexDigit) { return String(text.prefix(4)) }

@@ -5,9 +5,12 @@ internal import Scenarios
 internal import Search
 internal import Simulation
 
-/// An attack as a scenario file.
+/// Converts an attack that the search found into a scenario.
 extension SearchStart {
-  /// A scenario that leads to the start, stops at each sentence of the attack, and expects its goal.
+  /// Returns a scenario that reaches the search's start state, replays the attack and expects its
+  /// goal.
+  ///
+  /// The scenario pauses to show the sentences of the explanation.
   func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
     var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
     var replay: World = world
@@ -20,7 +23,8 @@ extension SearchStart {
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
         statements: lines.dropLast() + checks + lines.suffix(1))
     }
-    // The control shows that the disabled rules are to blame.
+    // A `control` line checks that the attack fails with all rules enabled, so the disabled rules
+    // are the cause.
     let controlled: Scenario = scenario(checking: [
       .expect(attack.goal), .control(.not(attack.goal)),
     ])
@@ -30,7 +34,10 @@ extension SearchStart {
     return isPrevented ? controlled : scenario(checking: [.expect(attack.goal)])
   }
 
-  /// A command and its sentences; a run is divided at the millisecond at which each becomes true.
+  /// Returns the scenario lines for a command and the sentences that explain it.
+  ///
+  /// A `run` command is split, so that the scenario pauses at the millisecond of each sentence's
+  /// event.
   private static func lines(
     for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
   ) -> [Scenario.Statement] {

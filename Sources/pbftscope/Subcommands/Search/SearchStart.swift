@@ -8,7 +8,7 @@ struct SearchStart {
   private(set) var world: World
   private(set) var statements: [Scenario.Statement] = []
 
-  /// The end of a file, or else a new cluster.
+  /// Starts from the final state of `file`, or from a new cluster if no file is given.
   init(file: String?, settings: String?, rulesOff: [String]) throws {
     guard let file else {
       var configuration: Configuration = Configuration()
@@ -42,7 +42,8 @@ struct SearchStart {
     try disable(rulesOff)
   }
 
-  /// A failed expectation is only reported, because the scenarios that `soak` saves end in one.
+  /// Plays a scenario; a failed expectation is only a warning, because the scenarios that `soak`
+  /// saves end with one.
   private static func play(_ scenario: Scenario, of file: String) throws -> History {
     var player: ScenarioPlayer = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch {
@@ -69,7 +70,8 @@ struct SearchStart {
     }
   }
 
-  /// The file's own commands if they lead to the same state, and otherwise its recorded steps.
+  /// Returns statements that reproduce the history: the scenario's commands if they do, or else the
+  /// recorded actions.
   private static func statements(leadingTo history: History, of scenario: Scenario)
     -> [Scenario.Statement]
   {

@@ -63,7 +63,7 @@ struct SearchSubcommand: ParsableCommand {
 
   func run() throws {
     let (jobs, shard): (Int, Shard) = try parallel.checked()
-    // Before the search, which may take long.
+    // Open the output first, so that a bad path fails before the possibly slow search.
     let target: OutputFile? = try output.map(outputFile)
     let start: SearchStart = try SearchStart(file: file, settings: world, rulesOff: without)
     let limits: SearchLimits = SearchLimits(
