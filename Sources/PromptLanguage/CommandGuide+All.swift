@@ -13,7 +13,7 @@ extension CommandGuide {
     ("Teaching", teaching), ("Program", program),
   ]
 
-  /// The command for a noun, or for a verb that several phrasings share.
+  /// Maps a noun, or a verb that several phrasings share, to the command whose help it selects.
   static let subjects: [String: String] = [
     "condition": "expect", "conditions": "expect", "link": "delay", "links": "delay",
     "settings": "world", "set": "world", "put": "request", "get": "request", "append": "request",

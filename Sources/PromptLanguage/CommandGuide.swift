@@ -3,13 +3,15 @@ internal import Language
 /// The help for one command: its syntax, what it does, and examples.
 package struct CommandGuide: Sendable {
   package let name: String
-  /// One line for each form.
+  /// The command's syntax, one line for each form.
   package let syntax: [String]
   private let ownSummary: String?
-  /// A template, as in a ``Phrasing``.
+  /// The template for the examples, in the notation of ``Phrasing``.
   private let exampleTemplate: String
 
-  /// `;` separates the forms of the syntax, and a command that completion offers has its summary.
+  /// Creates a guide from syntax forms and examples, each separated by `;`.
+  ///
+  /// Without a `summary`, the command's completion text is used.
   init(_ syntax: String, _ examples: String, _ summary: String? = nil) {
     self.name = String(syntax.prefix { $0 != " " && $0 != ";" })
     self.syntax = syntax.split(separator: ";").map(String.init)
@@ -46,7 +48,7 @@ package struct CommandGuide: Sendable {
       .explanation ?? ""
   }
 
-  /// Complete lines with the names of this cluster.
+  /// Returns valid example commands that use the current cluster's replicas and clients.
   package func examples(in context: PromptContext) -> [String] {
     context.expand(exampleTemplate).filter {
       (try? PromptCommand(parsing: $0, in: context.vocabulary)) != nil

@@ -2,14 +2,16 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// Says what to write instead, where aliases or a larger cluster would make a line valid.
+/// Suggestions for an invalid line that uses a prompt alias or needs a larger cluster.
 extension LanguageError {
   package static let advice: ScenarioParser.Advice = { $0.suggestingCanonical(for: $1, in: $2) }
 
-  /// This error for a line of a scenario file, with the canonical line if the prompt would find one.
+  /// Returns this error for a line of a scenario file, suggesting the canonical command if the
+  /// prompt could interpret the line.
   func suggestingCanonical(for text: String, in configuration: Configuration) -> LanguageError {
     let context: PromptContext = PromptContext(configuration)
-    // A line that the prompt accepts as it stands is only in the wrong place.
+    // A line that is already a valid prompt command is only misplaced, so there is no spelling to
+    // suggest.
     guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }
@@ -28,7 +30,7 @@ extension LanguageError {
     return error
   }
 
-  /// The error for a line that stands for several commands where there is room for one.
+  /// Returns the error for a line that expands to several commands where only one is allowed.
   func asking(for commands: [PromptCommand]) -> LanguageError {
     let lines: [String] = commands.prefix(3).map { "`\($0.text)`" }
     return LanguageError(
@@ -37,7 +39,8 @@ extension LanguageError {
         + (lines + (commands.count > 3 ? ["…"] : [])).joined(separator: ", "))
   }
 
-  /// This error with the cluster setting that the line needs, if one is missing.
+  /// Returns this error with a hint about the cluster setting that would add the unknown replica or
+  /// client.
   func namingSetting(in text: String, _ context: PromptContext) -> LanguageError {
     let vocabulary: Vocabulary = context.vocabulary
     guard kind == .unknownNode, let terms = Term.all(in: text),

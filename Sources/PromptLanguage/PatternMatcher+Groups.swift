@@ -8,7 +8,8 @@ extension PatternMatcher {
   ]
   private static let joiners: Set<String> = [",", "and", "+", "&"]
 
-  /// `R0 R1 | R2 R3`; nil unless the rest of the line divides in exactly one way.
+  /// Rewrites the rest of the line as partition groups, such as `R0 R1 | R2 R3`; nil if it is
+  /// invalid or ambiguous.
   func groups(from start: Int) -> String? {
     guard let (names, gaps) = list(from: start) else { return nil }
     let separated: [Bool] = gaps.map { !$0.isDisjoint(with: Self.separators) }
@@ -17,10 +18,10 @@ extension PatternMatcher {
     if separated.contains(true) {
       breaks = separated
     } else if gaps == [[], [","], []] || gaps == [[], ["and"], []] {
-      // `R0 R1, R2 R3`
+      // A comma or "and" separates two pairs, as in `R0 R1, R2 R3`.
       breaks = [false, true, false]
     } else if commas.count(where: { !$0 }) <= 1 && (commas.contains(true) || gaps.isEmpty) {
-      // `R0,R1 R2,R3`, or a single group
+      // Commas join the members of a group, as in `R0,R1 R2,R3`; there may be only one group.
       breaks = commas.map { !$0 }
     } else {
       return nil

@@ -2,10 +2,11 @@ internal import Language
 
 /// Matches the terms of one line against patterns.
 struct PatternMatcher {
-  /// The values of something that has matched, and the position of the term after it.
+  /// The values that a pattern element matched, and the position of the next term.
   typealias Match = (values: [String], end: Int)
 
-  /// The matches of each phrase at each position; without it, a list would take exponential time.
+  /// Memoises each phrase's matches by position, so that matching a list does not take exponential
+  /// time.
   private final class Cache {
     var matches: [Int: [String: [Match]]] = [:]
   }
@@ -13,7 +14,7 @@ struct PatternMatcher {
   let line: String
   let terms: [Term]
   let context: PromptContext
-  /// Words that may be skipped, as punctuation may.
+  /// Filler words that the matcher may skip, like punctuation.
   let ignored: Set<String>
   private let cache: Cache = Cache()
 
@@ -37,7 +38,8 @@ struct PatternMatcher {
     return nil
   }
 
-  /// The line without the verb, once for each place where a verb is found.
+  /// Returns one matcher for each occurrence of a phrasing's verb, over the line with that
+  /// occurrence removed.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(line: line, terms: terms, context: context, ignored: phrasing.ignored)
@@ -56,10 +58,11 @@ struct PatternMatcher {
     return Array(rests.prefix(Self.mostVerbs))
   }
 
-  /// The most occurrences of a phrasing's verbs in one line that are tried.
+  /// The maximum number of verb occurrences to try in one line.
   private static let mostVerbs: Int = 4
 
-  /// Where a word ends that the terms spell from this position on.
+  /// Returns the position after the consecutive terms from `start` that together spell `word`; nil
+  /// if they do not.
   private func end(of word: String, at start: Int) -> Int? {
     guard word.utf8.first == terms[start].text.utf8.first else { return nil }
     var rest: Substring.UTF8View = word[...].utf8

@@ -1,19 +1,19 @@
 internal import Language
 internal import PBFT
 
-/// A part of a pattern that code reads, because no table can list its values.
+/// A placeholder in a pattern that is matched by code, because no table can list its values.
 enum PatternSlot: String {
   case number = "NUMBER"
   /// A number with or without a decimal point.
   case decimal = "DECIMAL"
-  /// A number that is small enough to be a replica's.
+  /// A number that is small enough to be a replica's index.
   case index = "INDEX"
-  /// A number that is too large to be a delay in seconds.
+  /// A number without a unit that is too large to be a delay in seconds, and so means milliseconds.
   case milliseconds = "MILLISECONDS"
   /// A count; a line that ends in this slot is repeated that often.
   case repeats = "REPEATS"
   case clientName = "CLIENTNAME"
-  /// A replica that has crashed now.
+  /// A replica that is currently crashed.
   case crashed = "CRASHED"
   /// A replica that is misbehaving now.
   case byzantine = "BYZANTINE"
@@ -32,7 +32,7 @@ enum PatternSlot: String {
   /// The rest of the line as the groups of a partition.
   case groups = "GROUPS"
 
-  /// The most lines that one typed count stands for.
+  /// The largest count that the `REPEATS` slot accepts.
   static let mostRepeats: Int = 50
 }
 
@@ -84,7 +84,9 @@ extension PatternMatcher {
     "all", "view", "primary", "leader", "replica", "node", "server",
   ]
 
-  /// `set thme light` is a misspelt setting, and must not become a request.
+  /// Returns whether a word can be taken as a store key.
+  ///
+  /// Words that resemble settings are excluded, so that `set thme light` does not become a request.
   private static func isKey(_ word: String) -> Bool {
     guard word.first?.isLetter == true,
       word.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "_" }),

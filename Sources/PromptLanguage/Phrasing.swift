@@ -1,33 +1,36 @@
 internal import Language
 
-/// The ways to say one thing at the prompt, and the canonical lines that they stand for.
+/// Informal ways to type a command at the prompt, and the canonical lines that they expand to.
 ///
-/// A pattern is a row of elements. `a|b` is a choice and `[a]` is optional. A word in lower case
-/// matches itself however it is hyphenated or spaced. A word in capitals is a slot: one of the
-/// ``Phrase``s, or a ``PatternSlot`` that code reads.
+/// A pattern is a sequence of elements. `a|b` is a choice and `[a]` is optional. A word in lower
+/// case matches itself however it is hyphenated or spaced. A word in capitals is a slot: one of the
+/// ``Phrase``s, or a ``PatternSlot``.
 ///
-/// In a template, `$1` is the first slot, `$primary` is a variable of the ``PromptContext``, and `;`
-/// separates lines. A line is repeated for each value of a slot or variable that has several.
+/// In a template, `$1` is the first slot, `$primary` is a variable of the ``PromptContext``, and
+/// `;` separates lines. A line is repeated for each value of a slot or variable that has several.
 struct Phrasing: Sendable {
   /// The ``CommandGuide`` that help and errors show for these verbs.
   let topic: String
-  /// Without hyphens; empty if the patterns cover the whole line.
+  /// The verbs that select this phrasing, with hyphens removed; empty if the patterns cover the
+  /// whole line.
   let verbs: [String]
   let verbsByInitial: [UInt8?: [String]]
-  /// Whether the line holds the user's own text, so that the verb comes first and no word is skipped.
+  /// Whether the verb must come first and no word may be skipped, because the line can contain free
+  /// text.
   let isExact: Bool
   /// Words that may be skipped.
   let ignored: Set<String>
   let forms: [Form]
 
-  /// Every phrasing; the first form that matches decides.
+  /// Every phrasing, in order of priority: the first matching form is used.
   static let all: [Phrasing] = program + settings + requests + replicas + links + time + display
 
   private static let fillers: [String] = [
     "the", "a", "an", "please", "now", "just", "make", "let", "be", "become", "becomes", "again",
   ]
 
-  /// A verb that may stand anywhere in the line; the patterns cover the rest.
+  /// Creates a phrasing whose verb may appear anywhere in the line; the patterns match the
+  /// remaining words.
   init(
     _ topic: String, verbs: String, ignoring ignored: String = "",
     _ forms: KeyValuePairs<String, Meaning>
@@ -35,7 +38,7 @@ struct Phrasing: Sendable {
     self.init(topic, verbs, Set(Self.fillers + Self.words(ignored)), forms)
   }
 
-  /// A verb that begins the line, or none, followed by text that is taken as it is typed.
+  /// Creates a phrasing whose verb, if any, must start the line, and in which no word is skipped.
   init(_ topic: String, leading verbs: String = "", _ forms: KeyValuePairs<String, Meaning>) {
     self.init(topic, verbs, [], forms)
   }
@@ -57,13 +60,14 @@ struct Phrasing: Sendable {
   }
 }
 
-/// What a line that matches a pattern stands for.
+/// The interpretation of a line that matches a pattern.
 enum Meaning: Sendable, ExpressibleByStringLiteral {
-  /// The lines of this template.
+  /// Runs the commands that this template expands to.
   case lines(String)
-  /// A new cluster with these settings, and otherwise like the present one.
+  /// Starts a new cluster that differs from the current one only in these settings.
   case settings(String)
-  /// Nothing is run: the line has this problem, and the template gives the lines to choose from.
+  /// Runs nothing, but shows a problem (the first value) and the commands that a template (the
+  /// second) suggests.
   case unclear(String, String)
 
   init(stringLiteral template: String) { self = .lines(template) }
@@ -75,7 +79,7 @@ struct Form: Sendable {
     let choices: [String]
     let isOptional: Bool
 
-    /// Whether a template can refer to what it matches.
+    /// Whether the element contains a slot, whose value a template can refer to.
     var isCaptured: Bool { choices.contains(where: Form.isSlot) }
   }
 
@@ -97,7 +101,8 @@ struct Form: Sendable {
     choice.utf8.first.map { $0 >= UInt8(ascii: "A") && $0 <= UInt8(ascii: "Z") } == true
   }
 
-  /// A word without its hyphens, as its terms spell it; signs such as `->` stay as they are.
+  /// Removes a word's hyphens, as splitting a line into terms does; symbols such as `->` are
+  /// unchanged.
   static func spelling(_ word: String) -> String {
     word.first?.isLetter == true ? word.filter { $0 != "-" } : word
   }

@@ -6,7 +6,7 @@ package enum PromptCommand: Hashable, Sendable {
   case statement(Scenario.Statement)
   case query(Query)
   case file(FileCommand)
-  /// With the line that it was read from.
+  /// A classroom command and the line that it was parsed from.
   case classroom(ClassroomCommand, String)
   case screen(ScreenCommand)
   case search(SearchCommand)
@@ -28,10 +28,10 @@ package enum PromptCommand: Hashable, Sendable {
     }
   }
 
-  /// The canonical line; parsed again, it gives the same command.
+  /// The canonical text, which parses back to the same command.
   package var text: String {
     switch self {
-    // Its own text is the older name, which saved sessions use.
+    // The statement itself prints the tab's older name, `beside`, which saved sessions use.
     case .statement(.lesson(.show(.beside))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text
@@ -50,7 +50,7 @@ package enum PromptCommand: Hashable, Sendable {
     return (try? FileCommand(parsing: short, in: Vocabulary())) == full ? short : full.text
   }
 
-  /// Whether a scenario file can contain it.
+  /// Whether a scenario file can contain the command.
   var fitsInFile: Bool {
     switch self {
     case .statement, .file(.world): true

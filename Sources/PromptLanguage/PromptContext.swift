@@ -6,7 +6,7 @@ package import Simulation
 package struct PromptContext: Sendable {
   let vocabulary: Vocabulary
   private let configuration: Configuration
-  /// Nil for a line of a file, which is read before anything has run.
+  /// The running simulation; nil for a line of a file, which is parsed before anything has run.
   private let world: World?
   /// The replica that examples are about, if the line names one.
   var subject: String?
@@ -26,7 +26,8 @@ package struct PromptContext: Sendable {
     self.world = world
   }
 
-  /// The lines of a template; none if it needs something that the cluster does not have now.
+  /// Expands a template into lines, omitting any line with a variable that has no value in the
+  /// current cluster.
   func expand(_ template: String, _ slots: [[String]] = []) -> [String] {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
@@ -53,14 +54,15 @@ package struct PromptContext: Sendable {
     case "client": vocabulary.clients.prefix(1).map(\.description)
     case "next": (world?.inFlight ?? []).prefix(1).map { "#\($0.id)" }
     case "epoch": ["\(world?.members.epoch ?? 0)"]
-    // Without spare replicas the line fails, and its error names the setting.
+    // Without spare replicas, use any replica: the command then fails with an error that names the
+    // `spare` setting.
     case "spare" where !vocabulary.hasAdministrator: [example]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
     case "undo": ["\(undoSteps)"]
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.words.count - 1)]
-    // The rest are for examples, and always have one value.
+    // The remaining variables are used in examples, and always have exactly one value.
     case "replica": [example]
     case "other": [names(running + members).first { $0 != example } ?? "R0"]
     case "down": [subject ?? values(of: "crashed").first ?? example]

@@ -31,7 +31,8 @@ extension Completer {
     ]
   }
 
-  /// How the view-change timers that are set may run out.
+  /// The arguments of the `timers` command, which makes the running view-change timers expire
+  /// together or in turn.
   var spreads: [Completion] {
     [
       Completion("tie", "the timers all expire at the same instant"),
@@ -39,7 +40,7 @@ extension Completer {
     ]
   }
 
-  /// One end of a link after the other.
+  /// The completions for a link such as `R1>R2`: first the sender, then the recipient.
   var links: [Completion] {
     let ends = principals + [Completion("*", "any replica or client")]
     if let end = partial.lastIndex(of: ">") {
@@ -105,7 +106,8 @@ extension Completer {
       ]
   }
 
-  /// A client, and what it does.
+  /// Returns the completions for `misbehave` with a client: the client, a fault, and the fault's
+  /// argument.
   func clientFault(_ rest: [String]) -> [Completion] {
     switch rest.count {
     case 0: return clients
@@ -148,7 +150,7 @@ extension Completer {
     return content(of: kind, rest.count - 1)
   }
 
-  /// What may stand at this place in a forged message.
+  /// Returns the completions for the field at `position` in a forged message.
   private func content(of kind: Message.Kind, _ place: Int) -> [Completion] {
     let view = [Completion("v0", "a view"), Completion("v1", "a view")]
     let number = [Completion("n1", "a sequence number")]

@@ -1,7 +1,8 @@
 internal import Simulation
 
 extension Completer {
-  /// What may follow a word that is about the history; nil where the line is about something else.
+  /// Returns the completions for the arguments of a timeline command, such as `back`; nil for any
+  /// other command.
   func timeCommand(_ first: String, _ rest: [String]) -> [Completion]? {
     switch first {
     case "step": return rest.isEmpty ? [Completion("12", "a number of events")] : []
@@ -50,7 +51,8 @@ extension Completer {
     return rest.isEmpty ? others + durations + known : known
   }
 
-  /// The landmarks, or the replica of one; nil behind that.
+  /// Returns the completions for a navigation target and its argument; nil if the target takes no
+  /// further word.
   private func landmark(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
       return NavigationTarget.general.map { Completion($0.word, Self.explanation(of: $0)) }

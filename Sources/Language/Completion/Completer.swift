@@ -6,7 +6,7 @@ struct Completer {
   let context: CompletionContext
   /// The words before the one that is being typed.
   let words: [String]
-  /// What has been typed of the word.
+  /// The part of the current word that has been typed.
   let partial: String
 
   func candidates() -> [Completion] {

@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// A word that could stand where the line ends, and what it means.
+/// A suggested word for the end of a partly typed line, with its explanation.
 package struct Completion: Hashable, Sendable {
   /// The whole word, the part already typed included.
   package let text: String
@@ -14,13 +14,13 @@ package struct Completion: Hashable, Sendable {
   }
 }
 
-/// What there is to name in a world at this moment.
+/// The names that completion can offer in the simulation's current state.
 package struct CompletionContext: Hashable, Sendable {
-  /// A copy of a message on its way.
+  /// A message in flight to one recipient.
   package struct InFlight: Hashable, Sendable {
-    /// `31` for `#31`.
+    /// The message's identifier, which the user writes as `#31`.
     package let number: Int
-    /// What it is, such as `PREPARE R2>R3 v0 n1 A`.
+    /// A summary of the message, such as `PREPARE R2>R3 v0 n1 A`.
     package let description: String
 
     package init(_ number: Int, _ description: String) {
@@ -32,11 +32,11 @@ package struct CompletionContext: Hashable, Sendable {
   package var vocabulary: Vocabulary
   package var messages: [InFlight]
   package var requests: [RequestName]
-  /// How many digests have a letter.
+  /// The number of digests that have been given a short name (A, B and so on).
   package var digestCount: Int
-  /// The names of the branches.
+  /// The names of the timeline's branches.
   package var branches: [String]
-  /// The pages that can be opened by their names, each with its title.
+  /// The scenarios that can be opened by name, each with its title.
   package var pages: [Completion]
   /// The message types that the cluster's settings add to those of its protocol.
   package var optionalKinds: [Message.Kind]
@@ -56,7 +56,7 @@ package struct CompletionContext: Hashable, Sendable {
   }
 }
 
-/// Every word that could stand where the line ends, in the order in which a list shows them.
+/// Returns every completion for the end of a partly typed line, in display order.
 package func completions(for line: String, in context: CompletionContext) -> [Completion] {
   var words = line.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
   let endsWithBlank = line.isEmpty || line.hasSuffix(" ")
@@ -74,7 +74,7 @@ package func completions(for line: String, in context: CompletionContext) -> [Co
     .map { Completion(opening + $0.text, $0.explanation) }
 }
 
-/// The word without the parentheses around it, which stand apart.
+/// Splits a word's leading and trailing parentheses into words of their own.
 private func separated(_ word: String) -> [String] {
   var word = Substring(word)
   var before: [String] = []

@@ -3,38 +3,43 @@ package import Simulation
 
 /// An expression that is evaluated on the cluster to give the answer to a question.
 package enum AnswerExpression: Hashable, Sendable {
-  /// `whether R1 prepared 1`: yes or no.
+  /// `whether R1 prepared 1`: whether the condition holds.
   case whether(Condition)
-  /// `who prepared 1 A`: the replicas of which this is true; the condition speaks of R0.
+  /// `who prepared 1 A`: the replicas at which the condition holds.
+  ///
+  /// The stored condition uses R0 as a placeholder.
   case who(Condition)
-  /// `R1 view`, `R1 h`, `R1 phase 3`: what could be watched as well.
+  /// `R1 view`, `R1 h` or `R1 phase 3`: any value of a replica that the `watch` command accepts.
   case watchExpression(WatchExpression)
   /// `primary 5`: the replica that leads this view.
   case primary(View)
-  /// `copies PREPARE R1>*`: how many copies of such messages have left.
+  /// `copies PREPARE R1>*`: the number of matching messages sent, counting one per recipient.
   case copies(LinkPattern)
-  /// `R1 has COMMIT 1`: how many of these votes it holds that count.
+  /// `R1 has COMMIT 1`: the number of votes of this kind that the replica has counted for the
+  /// sequence number.
   case votes(ReplicaID, Message.Kind, SequenceNumber)
-  /// `R1 lacks COMMIT 1`: how many more it needs.
+  /// `R1 lacks COMMIT 1`: the number of further votes that the replica needs for the sequence
+  /// number.
   case lack(ReplicaID, Message.Kind, SequenceNumber)
-  /// `R1 request 2`: what it has accepted at a number, by its letter.
+  /// `R1 request 2`: the short name of the digest that the replica accepted at the sequence number.
   case digest(ReplicaID, SequenceNumber)
-  /// `R1 O`: what the NEW-VIEW proposes by which it entered its view.
+  /// `R1 O`: the proposals in the NEW-VIEW with which the replica entered its view.
   case proposals(ReplicaID)
-  /// `n`, `f` or `quorum`.
+  /// `n`, `f` or `quorum`: a size parameter of the cluster.
   case size(ClusterSize)
-  /// `36`, `R2`, `yes`, `rule committed if R1 refused committed`: what the page says by itself; the condition, where
-  /// there is one, must agree.
+  /// A literal answer, such as `36`, `yes` or `rule committed if R1 refused committed`.
+  ///
+  /// The optional condition must hold for the answer to be valid.
   case stated(AnswerValue, given: Condition?)
 
-  /// The sizes that all others follow from.
+  /// The number of replicas, the number of tolerated faults, or the quorum size.
   package enum ClusterSize: String, Hashable, Sendable, CaseIterable {
     case n, f, quorum
   }
 }
 
 extension AnswerExpression {
-  /// What kind of value it gives.
+  /// The kind of value that the expression evaluates to.
   package var kind: AnswerValue.Kind {
     switch self {
     case .whether: .truth

@@ -6,20 +6,21 @@ package enum AnswerValue: Hashable, Sendable {
   case truth(Bool)
   case number(Int)
   case replica(ReplicaID)
-  /// `R1 R3` in their order, or `none`.
+  /// A sorted list of replicas, written as `R1 R3` or `none`.
   case replicas([ReplicaID])
-  /// The letter of a digest, `null`, or `none` where nothing has been proposed.
+  /// A digest's short name such as `A`, `null` for the null request, or `none` if nothing has been
+  /// proposed.
   case digest(String)
-  /// What a NEW-VIEW proposes, number by number: `1:A 2:null`, or `empty`.
+  /// A NEW-VIEW's proposals by sequence number, written as `1:A 2:null` or `empty`.
   case proposals([Proposal])
   case rule(Rule)
-  /// One of a few words, such as `backup` or `prepared`; or what a key holds.
+  /// A keyword such as `backup` or `prepared`, or a value from the key-value store.
   case word(String)
 
-  /// One element of O.
+  /// One PRE-PREPARE in the set O of a NEW-VIEW.
   package struct Proposal: Hashable, Sendable {
     package let sequence: SequenceNumber
-    /// The letter of its digest, or `null`.
+    /// The digest's short name, such as `A`, or `null`.
     package let digest: String
 
     package init(_ sequence: SequenceNumber, _ digest: String) {
@@ -33,7 +34,7 @@ extension AnswerValue {
   package enum Kind: Hashable, Sendable, CaseIterable {
     case truth, number, replica, replicas, digest, proposals, rule, word
 
-    /// What is to be typed, for whoever has typed something else.
+    /// A description of valid input, for the error about an answer of the wrong kind.
     package var expected: String {
       switch self {
       case .truth: "yes or no"
@@ -61,7 +62,7 @@ extension AnswerValue {
     }
   }
 
-  /// How it is told, and typed.
+  /// The value as it is displayed and typed.
   package var text: String {
     switch self {
     case .truth(let isTrue): isTrue ? "yes" : "no"
@@ -82,9 +83,9 @@ extension AnswerValue {
 }
 
 extension AnswerValue {
-  /// Reads what somebody answers to a question for this kind of value.
+  /// Parses a student's answer as a value of the given kind.
   ///
-  /// - Throws: `LanguageError` for a value of another kind; it says what was expected.
+  /// - Throws: A `LanguageError` that describes the expected input if the text is not of that kind.
   package init(
     parsing text: String, as kind: Kind, in vocabulary: Vocabulary
   ) throws(LanguageError) {
@@ -95,7 +96,7 @@ extension AnswerValue {
 }
 
 extension Parser {
-  /// A value of this kind.
+  /// Parses an answer value of the given kind.
   mutating func fact(_ kind: AnswerValue.Kind) throws(LanguageError) -> AnswerValue {
     guard let token = next, token.kind != .sign else { throw unexpected(kind.expected) }
     let word = token.text.lowercased()
@@ -123,7 +124,7 @@ extension Parser {
     case .proposals: return .proposals(try proposals(kind))
     case .rule: return .rule(try rule())
     case .word:
-      // What a key holds may be of several words.
+      // A value from the key-value store may consist of several words.
       skip()
       var words = [token.text]
       while let next, next.kind == .word {
@@ -138,13 +139,14 @@ extension Parser {
     parseError("\(token.shown) is not a valid answer", at: token, kind.expected)
   }
 
-  /// `A`, `null` or `none`, however it is written.
+  /// Normalises a lower-case digest name to its display form, such as `A`, `null` or `none`; nil if
+  /// it is invalid.
   private static func nameOfDigest(_ word: String) -> String? {
     word == "null" || word == "none"
       ? word : DigestLetters.index(of: word).map(DigestLetters.name)
   }
 
-  /// `R1 R3`, `R1, R3`, `R1 and R3`, or `none`.
+  /// Parses a list of replicas: `R1 R3`, `R1, R3`, `R1 and R3` or `none`.
   private mutating func replicas(_ kind: AnswerValue.Kind) throws(LanguageError) -> [ReplicaID] {
     if take("none") { return [] }
     var replicas: [ReplicaID] = []
@@ -159,7 +161,7 @@ extension Parser {
     return replicas.sorted()
   }
 
-  /// `1:A 2:null`, or `empty`.
+  /// Parses a NEW-VIEW's proposals: `1:A 2:null` or `empty`.
   private mutating func proposals(_ kind: AnswerValue.Kind) throws(LanguageError) -> [AnswerValue
     .Proposal]
   {

@@ -1,8 +1,7 @@
 /// A question that courses ask about PBFT in exams, exercise sheets and forums, with its section of
 /// the paper.
 ///
-/// A lesson names those that it answers in a `topic` line, from which the manual's index is
-/// generated.
+/// A lesson lists its topics in a `topic` line, from which the manual's index is generated.
 package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case tolerance, intersection, messages, prepares, tallies, conditions
   case twoPhases = "two-phases"
@@ -19,7 +18,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case dark, recovery, membership, macs
   case nondeterminism, tentative, others
 
-  /// How it is typed.
+  /// The topic's keyword in a `topic` line.
   package var word: String { rawValue }
 
   package var question: String {
@@ -59,7 +58,7 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// The section of the paper; empty for what is not in it.
+  /// The section of the PBFT paper that covers the topic; empty if the paper does not cover it.
   package var section: String {
     switch self {
     case .tolerance, .asynchrony: "3"
@@ -80,6 +79,6 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether no lesson, exercise or quiz question covers it.
+  /// Whether the topic has no lesson, exercise or quiz question.
   package var isLater: Bool { self == .nondeterminism }
 }

@@ -5,50 +5,52 @@ package import Simulation
 ///
 /// None of these lines affects the cluster.
 package enum LessonLine: Hashable, Sendable {
-  /// `show view-change 1`: the lesson turns to this page.
+  /// `show view-change 1`: switches to this tab.
   case show(TabSelection)
-  /// `focus R1`.
+  /// `focus R1`: selects this replica.
   case focus(ReplicaID)
-  /// `big on`: fewer things, larger.
+  /// `big on`: switches to a layout with fewer, larger elements.
   case big(Bool)
-  /// `point R1 prepared 1`: marked until the next stop; `point off` takes all marks away.
+  /// `point R1 prepared 1`: highlights the target until the lesson's next stop.
+  ///
+  /// `point off` (nil) removes all highlights.
   case point(HighlightTarget?)
-  /// `speaker "…"`: for the teacher alone.
+  /// `speaker "…"`: a note that only the presenter sees.
   case presenterNote(String)
-  /// `ask "…"`: a stop at which the learner answers.
+  /// `ask "…"`: pauses the lesson to ask the learner a question.
   case ask(String)
   case choice(Choice)
-  /// `answer R1 lacks COMMIT 1`: what the cluster says when the answer is revealed.
+  /// `answer R1 lacks COMMIT 1`: the correct answer, evaluated on the cluster when it is revealed.
   case answer(AnswerExpression)
   case because(Cause)
-  /// `reveal "…"`: a stop at which the answer is told.
+  /// `reveal "…"`: pauses the lesson to show the correct answer.
   case reveal(String?)
-  /// `free "…"`: the learner does what he likes; `task "…"`: with goals that are judged.
+  /// `free "…"` lets the learner experiment freely; `task "…"` does so with goals that are scored.
   case free(String), task(String)
-  /// `when R1 changing 1 "…"`: what is said once this is so.
+  /// `when R1 changing 1 say "…"`: shows the text once the condition holds.
   case when(Condition, String)
-  /// `until R2 executed 3`: what free play leads to.
+  /// `until R2 executed 3`: the condition that the learner should reach during free play.
   case until(Condition, text: String? = nil)
   case goal(Goal)
-  /// `allow crash restart`: no other commands.
+  /// `allow crash restart`: restricts the learner to these commands.
   case allow([String])
   case limit(Limit)
   case hint(String)
-  /// `solution crash R0`: a command of the shortest known way.
+  /// `solution crash R0`: one command of the task's shortest known solution.
   case solution(Command)
 
-  /// One of several answers.
+  /// One option of a multiple-choice question.
   package struct Choice: Hashable, Sendable {
     package let text: String
     package let mark: Mark?
-    /// `because "…"`: what is to be said of this choice.
+    /// The feedback for this choice, written as `because "…"`.
     package let remark: String?
 
-    /// What makes it right.
+    /// The criterion that makes a choice correct.
     package enum Mark: Hashable, Sendable {
-      /// The page says so.
+      /// The scenario declares the choice correct.
       case right
-      /// This is true when the answer is revealed.
+      /// The choice is correct if the condition holds when the answer is revealed.
       case given(Condition)
     }
 
@@ -60,16 +62,16 @@ package enum LessonLine: Hashable, Sendable {
   /// Why an answer is right.
   package enum Cause: Hashable, Sendable {
     case text(String)
-    /// `because why R1 committed 1`: as the cluster explains it.
+    /// `because why R1 committed 1`: the explanation is the result of a `why` query.
     case query(Query)
   }
 
-  /// What a task is to lead to.
+  /// A condition that the learner must achieve in a task, and the points that it earns.
   package struct Goal: Hashable, Sendable {
     package let points: Int
     package let text: String?
     package let condition: Condition
-    /// `keep`: it must be so all the time; else it must come true once.
+    /// Whether the condition must hold throughout (`keep`), rather than become true once (`goal`).
     package let isKept: Bool
 
     package init(_ condition: Condition, points: Int = 1, text: String? = nil, isKept: Bool = false)
@@ -78,19 +80,19 @@ package enum LessonLine: Hashable, Sendable {
     }
   }
 
-  /// What a task may cost.
+  /// A limit on the commands, faults or time that the learner may use in a task.
   package enum Limit: Hashable, Sendable {
-    /// `limit 12 commands`: other than `step` and `run`.
+    /// `limit 12 commands`: the maximum number of commands, not counting `step` and `run`.
     case commands(Int)
-    /// `limit 1 fault`: so many replicas may be faulty at one moment.
+    /// `limit 1 fault`: the maximum number of replicas that may be faulty at the same time.
     case faults(Int)
-    /// `limit 30s`: of virtual time from the last command on.
+    /// `limit 30s`: the maximum simulated time after the last command.
     case time(Duration)
   }
 }
 
 extension LessonLine {
-  /// Whether a lesson waits here.
+  /// Whether the lesson pauses for the learner at this line.
   package var isStop: Bool {
     switch self {
     case .ask, .reveal, .free, .task: true
@@ -98,7 +100,7 @@ extension LessonLine {
     }
   }
 
-  /// What is said where a lesson waits.
+  /// The text shown while the lesson is paused at this line.
   package var caption: String? {
     switch self {
     case .ask(let text), .free(let text), .task(let text): text
@@ -107,7 +109,8 @@ extension LessonLine {
     }
   }
 
-  /// Whether it belongs to the stop before it, and leads nowhere.
+  /// Whether the line adds to the lesson's preceding stop, such as a question or task, instead of
+  /// preparing the next one.
   package var isPart: Bool {
     switch self {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,
@@ -117,7 +120,7 @@ extension LessonLine {
     }
   }
 
-  /// As the language writes it.
+  /// The line in scenario syntax.
   package var text: String {
     switch self {
     case .show(let tabSelection): "show \(tabSelection.text)"

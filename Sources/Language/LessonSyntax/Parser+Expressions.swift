@@ -1,11 +1,12 @@
 internal import PBFT
 internal import Simulation
 
-/// The words with which an expression may begin, beside replicas and values.
+/// The keywords that can start an answer expression; a replica or a literal value can also start
+/// one.
 private let expressionWords = ["whether", "who", "primary", "copies", "rule", "n", "f", "quorum"]
 
 extension Parser {
-  /// What follows `answer`.
+  /// Parses the expression after `answer`.
   mutating func expression() throws(LanguageError) -> AnswerExpression {
     let expected =
       "a query such as `R1 lacks COMMIT 1` or `who prepared 1`, or the answer itself"
@@ -46,7 +47,9 @@ extension Parser {
     return try expression(of: try replica())
   }
 
-  /// What follows a replica: a value of it, votes that it has or lacks; or nothing, and it is the answer.
+  /// Parses the rest of an expression that starts with a replica.
+  ///
+  /// If no property or vote count follows, the replica itself is the answer.
   private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> AnswerExpression
   {
     if isAtEnd || nextIs("if") { return try stated(.replica(replica)) }
@@ -60,12 +63,13 @@ extension Parser {
     return .watchExpression(try watchExpression(of: replica))
   }
 
-  /// A value that the page says by itself, and what must be true for it.
+  /// Wraps a literal answer, and parses its optional `if` condition.
   private mutating func stated(_ fact: AnswerValue) throws(LanguageError) -> AnswerExpression {
     .stated(fact, given: take("if") ? try condition() : nil)
   }
 
-  /// `PREPARE`, `PREPARE v0 n1` or `PREPARE R1>R2`.
+  /// Parses the message pattern after `copies`, such as `PREPARE`, `PREPARE v0 n1` or `PREPARE
+  /// R1>R2`.
   private mutating func copies() throws(LanguageError) -> LinkPattern {
     guard case .sent(let pattern, .atLeast, 1) = try sent(nil) else {
       throw unexpected("the end of the line")
@@ -86,11 +90,11 @@ extension Parser {
 }
 
 extension AnswerExpression {
-  /// As the language writes it, without `answer`.
+  /// The expression in scenario syntax, without the keyword `answer`.
   package var text: String {
     switch self {
     case .whether(let condition): "whether \(condition.text)"
-    // What is said of R0 is said of each.
+    // The condition is stored with R0 as a placeholder for each replica, so drop that name.
     case .who(let condition): "who \(condition.text.dropFirst("R0 ".count))"
     case .watchExpression(let watchExpression): watchExpression.text
     case .primary(let view): "primary \(view.name)"
@@ -109,7 +113,7 @@ extension AnswerExpression {
 }
 
 extension AnswerValue {
-  /// As a page states it.
+  /// The value as a literal in a scenario's `answer` line.
   fileprivate var statement: String {
     switch self {
     case .rule(let rule): "rule \(rule.name)"

@@ -1,14 +1,14 @@
 internal import PBFT
 internal import Simulation
 
-/// The first words of the lines that teach.
+/// The keywords that start a `LessonLine`.
 let lessonWords = [
   "show", "focus", "big", "point", "speaker", "ask", "choice", "answer", "because", "reveal",
   "free", "task", "when", "until", "goal", "keep", "allow", "limit", "hint", "solution",
 ]
 
 extension Parser {
-  /// A line that teaches; nil where the next word begins another one.
+  /// Parses a lesson line; nil if the next word is not a lesson keyword.
   mutating func lessonLine() throws(LanguageError) -> LessonLine? {
     guard let token = next, token.kind == .word else { return nil }
     let word = token.text.lowercased()
@@ -44,7 +44,7 @@ extension Parser {
     }
   }
 
-  /// `"R1 leads" if R1 view 1 because "…"`.
+  /// Parses the arguments of `choice`, such as `"R1 leads" if R1 view 1 because "…"`.
   private mutating func choice() throws(LanguageError) -> LessonLine.Choice {
     let text = try narration()
     var mark: LessonLine.Choice.Mark?
@@ -56,7 +56,8 @@ extension Parser {
     return LessonLine.Choice(text, mark, because: take("because") ? try narration() : nil)
   }
 
-  /// `2 "Alice has her answer" alice/1 accepted`.
+  /// Parses a goal's optional points, optional text and condition, as in `2 "Alice has her answer"
+  /// alice/1 accepted`.
   private mutating func goal(isKept: Bool) throws(LanguageError) -> LessonLine.Goal {
     var points = 1
     if let token = next, token.kind == .word, let number = naturalNumber(token.text) {
@@ -71,7 +72,7 @@ extension Parser {
     return LessonLine.Goal(try condition(), points: points, text: text, isKept: isKept)
   }
 
-  /// The most points of one goal.
+  /// The maximum number of points for one goal.
   private static let mostPoints = 1_000
 
   private mutating func allowed() throws(LanguageError) -> [String] {
@@ -90,7 +91,7 @@ extension Parser {
     return words
   }
 
-  /// `12 commands`, `1 fault` or `30s`.
+  /// Parses the argument of `limit`, such as `12 commands`, `1 fault` or `30s`.
   private mutating func limit() throws(LanguageError) -> LessonLine.Limit {
     let expected = "a number of commands or faults, or a time such as 30s"
     guard let token = next, token.kind == .word else { throw unexpected(expected) }

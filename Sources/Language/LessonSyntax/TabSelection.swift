@@ -4,24 +4,24 @@ package import Simulation
 /// The tab that a lesson shows, and what is selected in it.
 package enum TabSelection: Hashable, Sendable {
   case cluster, network, diagram, ladder, timeline, beside
-  /// `quorums 2`: the votes of this number.
+  /// `quorums 2`: the Quorums tab, showing the votes for this sequence number.
   case quorums(SequenceNumber?)
   /// `view-change 1`: the change to this view.
   case viewChange(View?)
-  /// `message PREPARE R2>R3`: a copy that is on its way.
+  /// `message PREPARE R2>R3`: the Message tab, showing this in-flight message.
   case message(MessageReference?)
-  /// `rules committed`: the entry of this rule.
+  /// `rules committed`: the Rules tab, showing this rule.
   case rules(Rule?)
 }
 
 extension TabSelection {
-  /// The names of the pages, as they are typed.
+  /// The tab names that `show` accepts.
   package static let words = [
     "cluster", "network", "diagram", "ladder", "quorums", "view-change", "message", "rules",
     "timeline", "compare",
   ]
 
-  /// As the language writes it, without `show`.
+  /// The selection in scenario syntax, without the keyword `show`.
   package var text: String {
     func words(_ page: String, _ part: String?) -> String { part.map { "\(page) \($0)" } ?? page }
     return switch self {
@@ -41,20 +41,20 @@ extension TabSelection {
 
 /// What a lesson highlights with a `point` line.
 package enum HighlightTarget: Hashable, Sendable {
-  /// `R1`.
+  /// A replica, written as `R1`.
   case replica(ReplicaID)
-  /// `R1 prepared 1`: how far a number has come there.
+  /// A phase of a sequence number at a replica, written as `R1 prepared 1`.
   case cell(ReplicaID, Milestone, SequenceNumber)
-  /// `R1 timer view-change`.
+  /// A timer, written as `R1 timer view-change`.
   case timer(Principal, TimerName)
-  /// `PREPARE R2>R3 v0 n1`, `#31`: a copy that is on its way.
+  /// A message in flight, written as `PREPARE R2>R3 v0 n1` or `#31`.
   case message(MessageReference)
-  /// `rule committed`.
+  /// A protocol rule, written as `rule committed`.
   case rule(Rule)
 }
 
 extension HighlightTarget {
-  /// As the language writes it, without `point`.
+  /// The target in scenario syntax, without the keyword `point`.
   package var text: String {
     switch self {
     case .replica(let replica): "\(replica)"
@@ -67,7 +67,7 @@ extension HighlightTarget {
 }
 
 extension Parser {
-  /// What follows `show`.
+  /// Parses the arguments of `show`.
   mutating func tabSelection() throws(LanguageError) -> TabSelection {
     let expected = "a tab: \(TabSelection.words.joined(separator: ", "))"
     let token = try word(expected, among: TabSelection.words)
@@ -88,7 +88,7 @@ extension Parser {
     }
   }
 
-  /// What follows `point`.
+  /// Parses the arguments of `point`.
   mutating func pointer() throws(LanguageError) -> HighlightTarget {
     if take("rule") { return .rule(try rule()) }
     guard let token = next, token.kind == .word else {

@@ -1,7 +1,7 @@
 package import Simulation
 
 extension Command {
-  /// Reads one command, as it is typed or stands in a file.
+  /// Parses one command from the prompt or from a scenario file.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
       try parser.command()

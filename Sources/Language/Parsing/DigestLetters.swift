@@ -4,12 +4,12 @@
 /// (`append x a`). Lower case is accepted too, so the sequence omits the words that can follow a
 /// digest in the language (`at`, `or`, …).
 package enum DigestLetters {
-  /// The words that are no names of digests.
+  /// The language's keywords that cannot be used as digest names.
   private static let reserved = [
     "as", "at", "or", "and", "not", "say", "from", "null", "bogus", "empty", "votes",
   ]
 
-  /// The longest name that is read; longer words are mistakes.
+  /// The maximum length of a digest name; longer words are rejected.
   static let longest = 4
 
   private static let skipped = reserved.compactMap(code).sorted()
@@ -37,7 +37,8 @@ package enum DigestLetters {
     return code - skipped.count { $0 < code }
   }
 
-  /// The place of the word in the full row of letters.
+  /// Returns the word's index in the sequence a, b, …, z, aa, ab, …, including reserved words; nil
+  /// if it is not all letters.
   private static func code(_ word: String) -> Int? {
     var number = 0
     for scalar in word.unicodeScalars {

@@ -1,14 +1,14 @@
-/// An error in a text of the language: its position, the problem, and what was expected.
+/// An error in a scenario or command: its position, the problem, and what was expected.
 package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible {
-  /// Counted from one.
+  /// The line number, counted from one.
   package var line: Int
-  /// Counted from one, in Unicode scalars.
+  /// The column, counted from one in Unicode scalars.
   package var column: Int
   /// What is wrong, in a few words.
   package var problem: String
-  /// What could have stood there instead.
+  /// A description of the input that would have been valid at this position.
   package var expected: String?
-  /// The right word that is nearest to the wrong one, if any is near.
+  /// The valid word whose spelling is closest to the invalid one, if any is close.
   package var nearest: String?
   /// Complete lines that would work instead.
   package var suggestions: [String] = []
@@ -33,7 +33,8 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
     self.nearest = nearest
   }
 
-  /// The mistake without its place: `unknown command "crsh"; did you mean "crash"? (expected …)`.
+  /// The error without its position, as in `unknown command "crsh"; did you mean "crash"? (expected
+  /// …)`.
   package var message: String {
     var text = problem
     if let nearest { text += "; did you mean \"\(nearest)\"?" }
@@ -43,11 +44,12 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
       + suggestions.map { "`\($0)`" }.joined(separator: " or ")
   }
 
-  /// The mistake in one line with its place.
+  /// The error message, preceded by its line and column.
   package var description: String { "line \(line), column \(column): \(message)" }
 }
 
-/// How many letters must be changed, added, removed or swapped with the next to make one word the other.
+/// Returns the case-insensitive edit distance of two words, counting a swap of adjacent letters as
+/// one edit.
 func editDistance(_ one: String, _ other: String) -> Int {
   let a = Array(one.lowercased().unicodeScalars)
   let b = Array(other.lowercased().unicodeScalars)
@@ -66,12 +68,12 @@ func editDistance(_ one: String, _ other: String) -> Int {
   return above[b.count]
 }
 
-/// The word that is nearest to a wrong one, or nil if none is near; of equally near ones the first.
+/// Returns the first of the words closest in spelling to `misspelling`; nil if none is close.
 ///
-/// A word that is right elsewhere is wrong here: it is never its own remedy.
+/// An identical word is never suggested, because it was invalid in this position.
 package func nearestWord(to wrong: String, among words: [String]) -> String? {
   guard wrong.unicodeScalars.count <= 40 else { return nil }
-  // A sign is one edit away from every one-letter word, and resembles none.
+  // A punctuation mark is one edit away from every one-letter word, but resembles none of them.
   if wrong.count == 1, wrong.allSatisfy({ !$0.isLetter && !$0.isNumber }) { return nil }
   var best: (word: String, distance: Int)?
   for word in words {

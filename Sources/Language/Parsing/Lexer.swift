@@ -1,4 +1,4 @@
-/// Whether a scalar means something wherever it stands outside quotation marks.
+/// Returns whether a scalar is punctuation that forms its own token outside quotation marks.
 private func isSign(_ scalar: Unicode.Scalar) -> Bool {
   switch scalar {
   case "(", ")", "<", ">", "|", ",", "*", "+", "=", "%": true
@@ -10,18 +10,19 @@ private func isSign(_ scalar: Unicode.Scalar) -> Bool {
 struct Lexer {
   private let scalars: [Unicode.Scalar]
   private let line: Int
-  /// The column of the first scalar: a text inside a line begins later than at one.
+  /// The column of the first scalar, which is greater than one if the text is only part of a line.
   private let firstColumn: Int
   /// Whether curly quotation marks and unusual spaces are ordinary letters.
   private let isLiteral: Bool
   private var index = 0
-  /// Whether a comment follows what is said.
+  /// Whether the line contains a comment.
   private(set) var hasComment: Bool
-  /// How many marks there are on the last letter.
+  /// The number of combining marks on the most recent letter.
   private var marks = 0
 
-  /// The most marks on one letter, by the standard's stream-safe format: no language needs a third of them, and
-  /// what compares texts takes the square of their number.
+  /// The maximum number of combining marks on one letter, from Unicode's stream-safe text format.
+  ///
+  /// No language needs a third as many, and string comparison takes time quadratic in their number.
   private static let mostMarks = 30
 
   init(_ text: String, line: Int, firstColumn: Int = 1, isLiteral: Bool = false) {
@@ -31,11 +32,11 @@ struct Lexer {
     self.line = line
     self.isLiteral = isLiteral
     self.firstColumn = firstColumn + all[..<command.startIndex].count
-    // A fence counts as a comment, because saving the file again would drop it too.
+    // A Markdown code fence counts as a comment, because saving the file again would drop it too.
     hasComment = command.isEmpty && all.contains { $0 == "`" || $0 == "~" }
   }
 
-  /// The column behind the last scalar.
+  /// The column after the last scalar.
   var endColumn: Int { firstColumn + scalars.count }
 
   private var column: Int { firstColumn + index }
@@ -72,9 +73,9 @@ struct Lexer {
     return index + 1 >= scalars.count || !("0"..."9").contains(scalars[index + 1])
   }
 
-  /// The length of the `->` or `<->` that begins here.
+  /// The length of the `->` or `<->` at the current position; nil if there is none.
   ///
-  /// No other line has a dash before `>`.
+  /// No other syntax has a dash before `>`, so an arrow is unambiguous.
   private var arrow: Int? {
     var end: Int = scalars[index] == "<" ? index + 1 : index
     let shaft: Int = end
@@ -129,9 +130,10 @@ struct Lexer {
     throw parseError("this quotation mark is never closed", "a closing \"", at: start)
   }
 
-  /// Where the text ends that the double quotation mark here opens.
+  /// The index of the quotation mark that closes the double quote at the current position.
   ///
-  /// A mark of the same kind is preferred: `"a “b”"` and `“a "b"”` are one text each, and so is `"a”`.
+  /// A mark of the same kind, straight or curly, is preferred: `"a “b”"` and `“a "b"”` are one
+  /// string each, and so is `"a”`.
   private var closingQuote: Int? {
     let opening: Unicode.Scalar = scalars[index]
     var otherKind: Int?
@@ -156,9 +158,9 @@ struct Lexer {
     return otherKind.flatMap { endsWord($0) ? $0 : nil }
   }
 
-  /// Where the text ends that the `‘` here opens.
+  /// The index of the `’` that closes the `‘` at the current position.
   ///
-  /// The same mark inside a word is an apostrophe.
+  /// A `’` inside a word is an apostrophe.
   private var closingSingleQuote: Int? {
     guard !isLiteral else { return nil }
     let end: Int = min(scalars.count, index + 2 * Scenario.longestText)
@@ -199,7 +201,7 @@ struct Lexer {
     }
   }
 
-  /// `\u{1f}`: a scalar by its number.
+  /// Parses the hexadecimal code point of an escape such as `\u{1f}`.
   private mutating func numbered(from start: Int) throws(LanguageError) -> Unicode.Scalar {
     var digits = ""
     if index < scalars.count, scalars[index] == "{" {
@@ -233,7 +235,7 @@ struct Lexer {
     scalar == "\"" || (!isLiteral && Typography.isCurlyQuote(scalar))
   }
 
-  /// Whether the scalar belongs to no text: a control character other than a tab.
+  /// Returns whether the scalar is a control character other than a tab.
   static func isControl(_ scalar: Unicode.Scalar) -> Bool {
     scalar != "\t" && (scalar.value < 0x20 || (scalar.value >= 0x7f && scalar.value <= 0x9f))
   }

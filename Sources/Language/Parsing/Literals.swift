@@ -1,9 +1,10 @@
 internal import PBFT
 
-/// The words that end a sentence: where a text may stand, they are none.
+/// The keywords that end a simple condition, and so must be quoted when used as a value.
 let wordsOfSentences: Set<String> = ["and", "or", "within", "because", "say"]
 
-/// A text as the language writes it: as it is where it is one plain word, else in quotation marks.
+/// Returns the text unchanged if it is one plain word and does not end a condition; otherwise
+/// returns it quoted.
 package func written(_ text: String) -> String {
   let plain = text.unicodeScalars.allSatisfy { scalar in
     ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || ("0"..."9").contains(scalar)
@@ -13,7 +14,7 @@ package func written(_ text: String) -> String {
     ? text : quoted(text)
 }
 
-/// A text in quotation marks.
+/// Wraps the text in quotation marks, escaping quotes, backslashes and control characters.
 package func quoted(_ text: String) -> String {
   var result = String.UnicodeScalarView()
   result.append("\"")
@@ -38,7 +39,7 @@ package func quoted(_ text: String) -> String {
 
 /// Parses and prints times such as `2s`, `1.5s`, `500ms` and `800us`; it also parses minutes, `5m`.
 package enum TimeLiteral {
-  /// The longest time that the language takes.
+  /// The longest time that the language accepts, in microseconds.
   static let longest = 1_000_000_000_000
 
   private static let units = [
@@ -58,14 +59,15 @@ package enum TimeLiteral {
     return sign + String(magnitude / unit.size) + (rest.isEmpty ? "" : "." + rest) + unit.name
   }
 
-  /// The digits behind the point, without zeros at the end beyond the least number of them.
+  /// Formats `number` as `places` decimal digits, then removes trailing zeros down to
+  /// `minimumDigits`.
   package static func fraction(_ number: Int, places: Int, atLeast least: Int) -> String {
     var digits = (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
     while digits.count > least, digits.hasSuffix("0") { digits.removeLast() }
     return digits
   }
 
-  /// The time that this word tells, or nil.
+  /// Parses a time such as `1.5s` into microseconds; nil if it is invalid or too long.
   package static func microseconds(_ word: String) -> Int? {
     let word = word.lowercased()
     for unit in units {
@@ -92,7 +94,8 @@ package enum TimeLiteral {
     return Int(digits)
   }
 
-  /// What the digits behind the point are worth in microseconds; nil where that is no whole number.
+  /// Converts the digits after the decimal point to microseconds; nil if the result is not a whole
+  /// number.
   private static func fractionValue(_ digits: Substring, unit: Int) -> Int? {
     guard !digits.isEmpty, digits.unicodeScalars.allSatisfy({ ("0"..."9").contains($0) }) else {
       return nil
@@ -110,7 +113,7 @@ package enum TimeLiteral {
 }
 
 extension String {
-  /// Without blanks before and after it.
+  /// The string without leading and trailing spaces.
   package var trimmed: String {
     String(drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())
   }

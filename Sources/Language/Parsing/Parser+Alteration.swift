@@ -2,7 +2,8 @@ internal import PBFT
 internal import Simulation
 
 extension Parser {
-  /// `#31 view 3`, `COMMIT R0>R1 v0 n1 drop`, `NEW-VIEW R1>R2 O 1 digest B`.
+  /// Parses the arguments of `alter`, such as `#31 view 3`, `COMMIT R0>R1 v0 n1 drop` or `NEW-VIEW
+  /// R1>R2 O 1 digest B`.
   mutating func alteration() throws(LanguageError) -> Command {
     let reference = try messageReference(isTight: true)
     return .alter(reference, try alterationItself())
@@ -27,7 +28,7 @@ extension Parser {
     }
   }
 
-  /// What can be done to an element of a set.
+  /// Parses an alteration of one entry in the set C, P, V or O of a view-change message.
   private mutating func alterationOfEntry() throws(LanguageError) -> Alteration {
     let words = Alteration.entryWords
     let expected = "an alteration of the entry: \(words.joined(separator: ", "))"
@@ -37,7 +38,8 @@ extension Parser {
       "\(token.shown) is not an alteration of a set entry", at: token, expected, among: words)
   }
 
-  /// What can be done to a message and to an element of a set.
+  /// Parses an alteration that applies both to messages and to set entries; nil if the token names
+  /// none.
   private mutating func commonAlteration(_ token: Token) throws(LanguageError) -> Alteration? {
     switch token.text.lowercased() {
     case "view": .view(try view())
@@ -49,7 +51,7 @@ extension Parser {
     }
   }
 
-  /// `2` in P and O, `R3` in C and V.
+  /// Parses an entry of a view-change set: a sequence number for P and O, or a replica for C and V.
   mutating func entry(of set: ViewChangeSet) throws(LanguageError) -> ViewChangeSet.Entry {
     set.isNumbered ? .number(try sequence()) : .replica(try replica())
   }

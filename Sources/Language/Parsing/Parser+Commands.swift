@@ -80,7 +80,8 @@ extension Parser {
     return .runUntil(condition, within: take("within") ? try duration() : nil)
   }
 
-  /// `#31`, `COMMIT R1>R2` for one message; `R1>R2` and `every COMMIT R1>R2` for all from now on.
+  /// Parses the arguments of `hold`: `#31` or `COMMIT R1>R2` holds one message, and `R1>R2` or
+  /// `every COMMIT R1>R2` holds all future matches.
   private mutating func hold() throws(LanguageError) -> Command {
     if take("every") { return .holdLink(try traffic()) }
     if let next, next.kind == .word, second?.kind != .sign || nextIsKind {
@@ -107,7 +108,8 @@ extension Parser {
     }
   }
 
-  /// `tie`, `spread 250ms`, `spread`.
+  /// Parses the arguments of `timers` (`tie`, `spread` or `spread 250ms`) as the interval between
+  /// expiries.
   private mutating func timersApart() throws(LanguageError) -> Duration {
     if take("tie") { return .seconds(0) }
     guard take("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }
@@ -124,7 +126,9 @@ extension Parser {
     .partition(try groups("the partition", withBridges: true))
   }
 
-  /// `R0 R1 alice | R2 R3`; a client may be a bridge between several groups.
+  /// Parses groups of nodes, as in `R0 R1 alice | R2 R3`.
+  ///
+  /// If `hasBridges` is true, a client may appear in several groups.
   private mutating func groups(
     _ name: String, withBridges hasBridges: Bool = false
   ) throws(LanguageError) -> [[Principal]] {
@@ -148,7 +152,7 @@ extension Parser {
     return groups
   }
 
-  /// `alice/1>R1,R2 bob/1>R3 votes`, or `with R0`.
+  /// Parses the arguments of `equivocate`, such as `alice/1>R1,R2 bob/1>R3 votes` or `with R0`.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
     if take("with") { return Equivocation(with: try replica()) }
     var shares: [Equivocation.Share] = []

@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// What can be said of replicas, whether one is named or not.
+/// The keywords of conditions about replicas, which are valid with or without a preceding replica
+/// name.
 private let predicateWords =
   [
     "pre-prepared", "prepared", "committed", "logged", "chosen", "executed", "view", "changing",
@@ -14,7 +15,8 @@ private let wordsOfReplicas = predicateWords + ["crashed", "faulty", "timer"]
 /// The words with which a condition may begin.
 private let conditionWords = predicateWords + ["violated", "idle", "time", "not", "in"]
 
-/// The phases of a sequence number, by their words.
+/// The phases that a condition can name, except `accepted`, whose keyword is ambiguous and is
+/// parsed separately.
 private let phases = Phase.allCases.filter { $0 != .accepted }
 
 private let ruleNames = Rule.allCases.map(\.name)
@@ -22,10 +24,11 @@ private let ruleNames = Rule.allCases.map(\.name)
 private let conditionExpected = "a condition such as R2 prepared 1, view 1 or alice/1 accepted"
 
 extension Parser {
-  /// The most operators and parentheses in one condition.
+  /// The maximum number of operators and parentheses in one condition.
   static let mostOperators = 100
 
-  /// `A or B`, or `in vr A or B`.
+  /// Parses a condition such as `A or B`, optionally limited to some protocols, as in `in vr A or
+  /// B`.
   mutating func condition() throws(LanguageError) -> Condition {
     if nextIs("in") {
       try countOperator()
@@ -42,7 +45,7 @@ extension Parser {
     return condition
   }
 
-  /// `A and B`, which binds more than `or`.
+  /// Parses `A and B`, which binds more tightly than `or`.
   private mutating func conjunction() throws(LanguageError) -> Condition {
     var condition = try factor()
     while nextIs("and") {
@@ -52,7 +55,7 @@ extension Parser {
     return condition
   }
 
-  /// `not A`, `(A)` or a plain sentence.
+  /// Parses `not A`, `(A)` or a condition without operators.
   private mutating func factor() throws(LanguageError) -> Condition {
     if nextIs("not"), !nextIsNotYet {
       try countOperator()
@@ -67,7 +70,7 @@ extension Parser {
     return try sentence()
   }
 
-  /// Passes over an operator; a condition has room for so many.
+  /// Consumes an operator, and throws if the condition has too many.
   private mutating func countOperator() throws(LanguageError) {
     operators += 1
     if operators > Self.mostOperators, let next {
@@ -87,7 +90,7 @@ extension Parser {
     return try sentence(of: try replica())
   }
 
-  /// What is said of this replica.
+  /// Parses the rest of a condition that starts with a replica's name.
   mutating func sentence(of replica: ReplicaID) throws(LanguageError) -> Condition {
     if take("crashed") { return .crashed(replica) }
     if take("faulty") { return .faulty(replica) }
@@ -100,7 +103,7 @@ extension Parser {
     return try predicate(of: replica)
   }
 
-  /// What a client has sent, and whether it waits.
+  /// Parses a condition about a client's sent messages or its timer.
   private mutating func sentence(of client: ClientID) throws(LanguageError) -> Condition {
     skip()
     if take("sent") { return try sent(.client(client)) }
@@ -116,7 +119,8 @@ extension Parser {
     guard let token = next, token.kind != .sign,
       token.kind == .quoted || !wordsOfSentences.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
-    // `at` may be a result; what follows a result is none of these.
+    // The word `at` can be a result, but if an ordinary word follows it, the user meant a scope
+    // such as `at R1`.
     if nextIs("at"), let place = second, place.kind == .word,
       !wordsOfSentences.contains(place.text.lowercased())
     {
@@ -175,17 +179,18 @@ extension Parser {
     }
   }
 
-  /// `not yet` is a verdict, not a negation.
+  /// Whether the next words are `not yet`, which name a rule's verdict and are not a negation.
   private var nextIsNotYet: Bool { nextIs("not") && second?.text.lowercased() == "yet" }
 
-  /// `accepted 1` is a phase, `accepted back-off` is about a rule.
+  /// Whether a sequence number is next, which distinguishes the phase `accepted 1` from the rule
+  /// verdict `accepted back-off`.
   private var nextIsNumber: Bool {
     guard let next, next.kind == .word else { return false }
     let digits = next.text.first?.lowercased() == "n" ? next.text.dropFirst() : next.text[...]
     return naturalNumber(digits) != nil
   }
 
-  /// `3`, `>= 3`, `= 3` or `<= 3`.
+  /// Parses a comparison with a measure, such as `3`, `>= 3`, `= 3` or `<= 3`.
   private mutating func condition(
     on measure: Measure, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
@@ -202,7 +207,7 @@ extension Parser {
     }
   }
 
-  /// A digest, where the next word can be one.
+  /// Parses an optional digest name.
   mutating func digestIfAny() throws(LanguageError) -> DigestName? {
     guard let token = next, token.kind == .word,
       token.text.lowercased() != "at", !wordsOfSentences.contains(token.text.lowercased())
@@ -210,7 +215,8 @@ extension Parser {
     return try digestName()
   }
 
-  /// `at all correct`, `at any correct`; the replica itself where one was named.
+  /// Returns `replica` as the scope if it is given; otherwise parses an optional `at all correct`,
+  /// `at any correct` or `at R1`.
   mutating func scope(_ replica: ReplicaID?) throws(LanguageError) -> Scope {
     if let replica { return .replica(replica) }
     guard take("at") else { return .allCorrect }

@@ -2,7 +2,7 @@ package import PBFT
 package import Simulation
 
 extension Parser {
-  /// `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
+  /// Parses a Byzantine behaviour and its target, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
   mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
     let words = FaultKind.allCases.map(\.word)
     let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
@@ -40,7 +40,7 @@ extension Parser {
     }
   }
 
-  /// `to R1,R2 n 1..3 v 0..2`, each of them or none, in this order.
+  /// Parses the optional clauses `to R1,R2`, `n 1..3` and `v 0..2`, in this order.
   private mutating func target() throws(LanguageError) -> FaultTarget {
     var recipients: [Principal]?
     if take("to") {
@@ -64,7 +64,7 @@ extension Parser {
       views: views)
   }
 
-  /// `0..2`, or `1.0` for one view of a later epoch.
+  /// Parses a range of views such as `0..2`, or a single view of a later epoch such as `1.0`.
   private mutating func viewRange() throws(LanguageError) -> ClosedRange<View> {
     if let view = next.flatMap({ Self.viewOfEpoch($0.text) }) {
       skip()
@@ -76,13 +76,13 @@ extension Parser {
 }
 
 extension Parser {
-  /// Whether the next word names a client of this world or has the form of one.
+  /// Whether the next word names a client of this cluster or looks like a client's name.
   var nextIsClient: Bool {
     guard let next, next.kind == .word else { return false }
     return vocabulary.looksLikeClient(next.text) || vocabulary.client(named: next.text) != nil
   }
 
-  /// `alice only-to R2`, `alice mute`.
+  /// Parses a client and its fault, as in `alice only-to R2` or `alice mute`.
   mutating func clientFault() throws(LanguageError) -> Command {
     let client = try client()
     let words = ClientFault.words
@@ -107,7 +107,7 @@ extension Parser {
     return .misbehaveClient(client, misconduct)
   }
 
-  /// `to R1,R2` or `to backups`.
+  /// Parses the recipients after `bad-mac`: `to R1,R2` or `to backups`.
   private mutating func badMAC() throws(LanguageError) -> ClientFault {
     guard take("to") else { throw unexpected("`to R1,R2` or `to backups`", among: ["to"]) }
     if take("backups") { return .badMACToBackups }
@@ -125,7 +125,7 @@ extension Parser {
 }
 
 extension ClientFault {
-  /// As the language writes it: `only-to R2`.
+  /// The fault in scenario syntax, such as `only-to R2`.
   var text: String {
     switch self {
     case .onlyTo(let replica): "only-to \(replica)"
@@ -136,7 +136,7 @@ extension ClientFault {
     }
   }
 
-  /// What it does, in a sentence about the client.
+  /// Describes in a sentence how the client behaves under this fault.
   package func sentence(_ client: ClientID) -> String {
     let what =
       switch self {

@@ -2,14 +2,15 @@ package import PBFT
 internal import Simulation
 
 extension ReplicationProtocol {
-  /// Whether a forged message takes the one form that VR and Multi-Paxos have for all messages between replicas.
+  /// Returns whether `forge` uses the generic syntax that VR and Multi-Paxos share for all messages
+  /// between replicas.
   package func usesGenericForgery(for kind: Message.Kind) -> Bool {
     toleratesOnlyCrashes && kind != .request && kind != .reply
   }
 }
 
 extension Parser {
-  /// `R0>R1 as R2 COMMIT v0 n1 A`.
+  /// Parses the arguments of `forge`, such as `R0>R1 as R2 COMMIT v0 n1 A`.
   mutating func forgery() throws(LanguageError) -> Forgery {
     let from = try replica()
     try need(sign: ">", "> between sender and recipient, as in R0>R1")
@@ -21,7 +22,7 @@ extension Parser {
     return Forgery(from: from, to: to, claim: claim, content: try content(of: kind))
   }
 
-  /// A replica's name, or that of a stranger, which may be in a larger cluster.
+  /// Parses the replica that a forgery impersonates, which need not exist in this cluster.
   private mutating func name() throws(LanguageError) -> ReplicaID {
     if let token = next, token.kind == .word, let stranger = vocabulary.stranger(named: token.text)
     {
@@ -56,7 +57,8 @@ extension Parser {
     }
   }
 
-  /// `v1 n1 of v9 alice/1 bob/1`, as much of it as there is.
+  /// Parses the generic fields of a forged message, as in `v1 n1 of v9 alice/1 bob/1`; only the
+  /// first view is required.
   private mutating func told(_ kind: Message.Kind) throws(LanguageError) -> Forgery.Content {
     let view = try view()
     var sequence: SequenceNumber?
@@ -71,7 +73,7 @@ extension Parser {
     return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: origin, digests))
   }
 
-  /// `1 R0 R1 R2 R4 from R0 R1 R2`.
+  /// Parses a forged EPOCH's number, members and signers, as in `1 R0 R1 R2 R4 from R0 R1 R2`.
   private mutating func epoch() throws(LanguageError) -> Forgery.Content {
     let number = try number(as: "an epoch number", "an epoch number, such as 1")
     var (members, signers) = ([ReplicaID](), [ReplicaID]())
@@ -80,7 +82,7 @@ extension Parser {
     return .epoch(number, members: members, from: signers)
   }
 
-  /// `stable n10 bogus from R0 R1 R2`.
+  /// Parses a forged VIEW-CHANGE's optional checkpoint, as in `stable n10 bogus from R0 R1 R2`.
   private mutating func claimedCheckpoint() throws(LanguageError) -> Forgery.ClaimedCheckpoint? {
     guard take("stable") else { return nil }
     let n = try sequence()
@@ -92,7 +94,8 @@ extension Parser {
     return Forgery.ClaimedCheckpoint(n, digest, from: signers)
   }
 
-  /// `prepared n1 v0 A prepared n2 v0 B`.
+  /// Parses a forged VIEW-CHANGE's prepared certificates, as in `prepared n1 v0 A prepared n2 v0
+  /// B`.
   private mutating func claimedProofs() throws(LanguageError) -> [Forgery.ClaimedProof] {
     var proofs: [Forgery.ClaimedProof] = []
     while take("prepared") {
@@ -101,7 +104,7 @@ extension Parser {
     return proofs
   }
 
-  /// `v1 from R1 R2 R3 empty`.
+  /// Parses the fields of a forged NEW-VIEW, as in `v1 from R1 R2 R3 empty`.
   private mutating func newView() throws(LanguageError) -> Forgery.Content {
     let view = try view()
     var members: [ReplicaID] = []

@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Links, what travels on them, and single messages: one pattern for all, `KIND link [v0] [n1..3]`.
+/// Parsing of links, traffic and single messages, which share the pattern `KIND link [v0] [n1..3]`.
 extension Parser {
-  /// `R1>R2`, `COMMIT *>R2 v0 n1..3`: some links, and all or some of the messages on them.
+  /// Parses a link pattern with optional message filters, such as `R1>R2` or `COMMIT *>R2 v0
+  /// n1..3`.
   mutating func traffic() throws(LanguageError) -> LinkPattern {
     let kind = try kindIfAny()
     return try link(kind, isTight: false)
@@ -14,7 +15,7 @@ extension Parser {
     return Message.Kind(rawValue: next.text.uppercased()) != nil
   }
 
-  /// A kind of message, where the next word is not the end of a link.
+  /// Parses the optional message kind before a link.
   private mutating func kindIfAny() throws(LanguageError) -> Message.Kind? {
     guard let token = next, token.kind == .word else { return nil }
     let isEnd = vocabulary.looksLikeReplica(token.text) || vocabulary.looksLikeClient(token.text)
@@ -23,9 +24,9 @@ extension Parser {
     return try messageKind(token, "a link such as R1>R2, optionally after a message type")
   }
 
-  /// `R1>R2 v0 n1..3`, `R1<>R2`, `R1>*`.
+  /// Parses a link and its filters, such as `R1>R2 v0 n1..3`, `R1<>R2` or `R1>*`.
   ///
-  /// Where it is tight, `v 0` and `n 1` mean something else than `v0` and `n1`.
+  /// With `compactFiltersOnly`, the spaced forms `v 0` and `n 1` are left for the caller to parse.
   mutating func link(
     _ kind: Message.Kind?, isTight: Bool
   ) throws(LanguageError) -> LinkPattern {
@@ -38,7 +39,7 @@ extension Parser {
       from: from, to: to, bothWays: bothWays, only: only, fromTwin: fromTwin, toTwin: toTwin)
   }
 
-  /// `*`, `R2`, `alice`, or `R2'` for the second of two copies.
+  /// Parses one end of a link: `*`, `R2`, `alice`, or `R2'` for a replica's second instance.
   private mutating func linkEnd() throws(LanguageError) -> (Principal?, isTwin: Bool) {
     if take(sign: "*") { return (nil, false) }
     if let token = next, token.kind == .word, token.text.hasSuffix("'"),
@@ -50,7 +51,9 @@ extension Parser {
     return (try principal(), false)
   }
 
-  /// `v0 n1..3`, each of them or none; `v 0 n 1..3` too, unless it is tight.
+  /// Parses the optional filters `v0` and `n1..3`.
+  ///
+  /// Unless `compactFiltersOnly` is set, `v 0` and `n 1..3` are accepted too.
   mutating func filter(
     of kind: Message.Kind?, isTight: Bool = false
   ) throws(LanguageError) -> MessageFilter {
@@ -84,7 +87,7 @@ extension Parser {
     return MessageFilter(kind, views: views, numbers: numbers)
   }
 
-  /// `1..3`, or `2` for `2..2`.
+  /// Parses a range such as `1..3`, or a single number.
   mutating func range(_ what: String) throws(LanguageError) -> ClosedRange<Int> {
     let expected = "\(what) such as 1..3"
     let token = try word(expected)
@@ -107,7 +110,8 @@ extension Parser {
 
   // MARK: Single messages
 
-  /// `#31` or `PREPARE R2>R3 v0 n1`; the first that fits is meant.
+  /// Parses a message's number, `#31`, or a description such as `PREPARE R2>R3 v0 n1`, which
+  /// selects the first match.
   mutating func messageReference(isTight: Bool = false) throws(LanguageError) -> MessageReference {
     let expected = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
     let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
@@ -121,7 +125,8 @@ extension Parser {
     return .described(try link(kind, isTight: isTight))
   }
 
-  /// One copy, or with `each` all that match: `each NEW-VIEW`, `each COMMIT *>R2 v0`.
+  /// Parses the target of an action: one in-flight message, or all matches of a pattern such as
+  /// `each COMMIT *>R2 v0`.
   mutating func copies(_ action: CopyAction) throws(LanguageError) -> Command {
     guard take("each") else { return try ifAny(action.command(on: try messageReference())) }
     let expected: String = "a message type such as NEW-VIEW, optionally followed by a link"
@@ -143,19 +148,21 @@ extension Parser {
     return kind
   }
 
-  /// A command on one message, which need not be there where the line ends with `if any`.
+  /// Parses an optional `if any`, which lets the command do nothing if no message matches.
   mutating func ifAny(_ command: Command) throws(LanguageError) -> Command {
     guard take("if") else { return command }
     guard take("any") else { throw unexpected("`any` after `if`", among: ["any"]) }
     return .ifAny(command)
   }
 
-  // MARK: Shares
+  // MARK: Percentages
 
-  /// `10%`.
+  /// Whether a percentage such as `10%` is next.
   private var nextIsShare: Bool { second?.kind == .sign && second?.text == "%" }
 
-  /// `R1>R2 10%` or `10% R1>R2`; without a share all is lost.
+  /// Parses the arguments of `lose`: `R1>R2 10%` or `10% R1>R2`.
+  ///
+  /// The default is 100%.
   mutating func loss() throws(LanguageError) -> Command {
     let before = nextIsShare ? try percent() : nil
     let traffic = try traffic()
@@ -163,7 +170,8 @@ extension Parser {
     return .lose(traffic, percent: isAtEnd ? 100 : try percent())
   }
 
-  /// `#31`, `COMMIT R1>R2` for one message; with a share, before or behind it, whatever is sent from now on.
+  /// Parses the arguments of `duplicate`: one message, such as `#31` or `COMMIT R1>R2`, or a
+  /// pattern with a percentage of its future messages.
   mutating func duplication() throws(LanguageError) -> Command {
     if nextIsShare {
       let percent = try percent()

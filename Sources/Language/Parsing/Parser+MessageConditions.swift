@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Conditions on what was sent, what messages contain, and what is on a disk.
 extension Parser {
-  /// `=`, `<=` or `>=`, if one comes next.
+  /// Parses `=`, `<=` or `>=`; nil if none is next.
   mutating func relation() throws(LanguageError) -> Relation? {
     if take(sign: "=") { return .equal }
     for (sign, relation) in [("<", Relation.atMost), (">", .atLeast)] where take(sign: sign) {
@@ -13,7 +13,9 @@ extension Parser {
     return nil
   }
 
-  /// What follows `sent`: `VIEW-CHANGE v2`, `PREPARE R1>R2 <= 9`; without a number, at least one.
+  /// Parses the arguments of `sent`, such as `VIEW-CHANGE v2` or `PREPARE R1>R2 <= 9`.
+  ///
+  /// The default count is at least one.
   mutating func sent(_ sender: Principal?) throws(LanguageError) -> Condition {
     let expected = "a message type, such as COMMIT"
     var kind: Message.Kind?
@@ -42,11 +44,12 @@ extension Parser {
   }
 
   private var nextIsLink: Bool {
-    // `PREPARE >= 9` is no link.
+    // The `>` in `PREPARE >= 9` is part of a comparison, not of a link.
     nextIs(sign: "*") || second?.text == "<>" || (second?.text == ">" && third?.text != "=")
   }
 
-  /// What follows C, P, V or O: `2 a`, `R3`, `empty`.
+  /// Parses a condition on the view-change set C, P, V or O, whose argument is an entry such as `2
+  /// A` or `R3`, or `empty`.
   mutating func contents(
     of set: ViewChangeSet, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
@@ -55,7 +58,8 @@ extension Parser {
     return .contains(set, entry, set.isNumbered ? try digestIfAny() : nil, try scope(replica))
   }
 
-  /// What follows `disk`: what could be said of the replica itself.
+  /// Parses the condition after `disk`, which applies to a replica's stored state instead of its
+  /// memory.
   mutating func disk(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
     let words = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
     let expected = "a state that is stored on disk: \(words.joined(separator: ", "))"

@@ -2,7 +2,7 @@ package import PBFT
 internal import Simulation
 
 extension Parser {
-  /// `R2`.
+  /// Parses a replica's name, such as `R2`.
   package mutating func replica() throws(LanguageError) -> ReplicaID {
     let token = try word("a replica: \(vocabulary.replicaList)")
     guard let replica = vocabulary.replica(named: token.text) else {
@@ -13,7 +13,7 @@ extension Parser {
     return replica
   }
 
-  /// `alice`.
+  /// Parses a client's name, such as `alice`.
   mutating func client() throws(LanguageError) -> ClientID {
     let expected = "a client: \(vocabulary.clientList)"
     let token = try word(expected)
@@ -23,7 +23,9 @@ extension Parser {
     return client
   }
 
-  /// `R2` or `alice`; those that have been named already are not suggested.
+  /// Parses the name of a replica or client.
+  ///
+  /// An error does not suggest any node in `listedNodes`.
   mutating func principal(after named: Set<Principal> = []) throws(LanguageError) -> Principal {
     let expected = "a replica or client: \(vocabulary.replicaList), \(vocabulary.clientList)"
     let token = try word(expected)
@@ -49,7 +51,8 @@ extension Parser {
     return parseError("\(token.shown) is not a replica", at: token, expected, among: words)
   }
 
-  /// `rest` stands behind the client's name in the same word.
+  /// Returns the error for an invalid client name; `suffix`, such as `/3`, is appended to the
+  /// suggested name.
   private func notClient(
     _ token: Token, _ expected: String, _ rest: String = ""
   ) -> LanguageError {
@@ -65,7 +68,7 @@ extension Parser {
       expected: expected, nearest: nearest.map { $0 + rest })
   }
 
-  /// `alice/3`.
+  /// Parses a request's client and timestamp, as in `alice/3`.
   mutating func requestName() throws(LanguageError) -> RequestName {
     try requestName(try word("a request such as alice/1"))
   }
@@ -87,7 +90,7 @@ extension Parser {
     return RequestName(client, Timestamp(timestamp))
   }
 
-  /// `a`, `alice/1+bob/1`, `null` or `bogus`.
+  /// Parses a digest's name: `A`, `alice/1+bob/1`, `null` or `bogus`.
   mutating func digestName() throws(LanguageError) -> DigestName {
     let expected = "a digest: A, B, …, alice/1, null or bogus"
     let token = try word(expected)
@@ -108,12 +111,13 @@ extension Parser {
     }
   }
 
-  /// `1` or `n1`.
+  /// Parses a sequence number, written as `1` or `n1`.
   mutating func sequence() throws(LanguageError) -> SequenceNumber {
     SequenceNumber(try number("n", "a sequence number such as n1"))
   }
 
-  /// `1` or `v1`; `1.0` or `v1.0` in epoch 1, and `b1.0` for a ballot of Multi-Paxos.
+  /// Parses a view: `1` or `v1`, `1.0` or `v1.0` for view 0 of epoch 1, or `b1.0` for a Multi-Paxos
+  /// ballot.
   mutating func view() throws(LanguageError) -> View {
     if let token = next, token.kind == .word, let view = Self.viewOfEpoch(token.text) {
       skip()
@@ -124,6 +128,7 @@ extension Parser {
       try number(next?.text.lowercased().first == letter ? letter : "v", "a view such as v1"))
   }
 
+  /// Parses a view that is written with its epoch, such as `1.2` or `v1.2`; nil for any other text.
   static func viewOfEpoch(_ text: String) -> View? {
     let parts = (["v", "b"].contains(text.first?.lowercased()) ? text.dropFirst() : text[...])
       .split(separator: ".", omittingEmptySubsequences: false)
@@ -147,7 +152,7 @@ extension Parser {
       : parseError("\(token.shown) is not a number", at: token, expected)
   }
 
-  /// `500ms`.
+  /// Parses a time such as `500ms`.
   mutating func duration() throws(LanguageError) -> Duration {
     let expected = "a time such as 500ms, 1.5s or 800us"
     let token = try word(expected)
@@ -159,10 +164,13 @@ extension Parser {
     return Duration(microseconds: time)
   }
 
-  /// A word or a text in quotation marks, of no more than so many bytes of UTF-8; what looks the same is the same.
+  /// Parses a word or quoted string of at most `longest` UTF-8 bytes.
+  ///
+  /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, longest: Int) throws(LanguageError) -> String {
     guard let token = next, token.kind != .sign else { throw unexpected(expected) }
-    // Composed, a text has at least a third of its bytes.
+    // Composition shrinks a string to a third at most, so a longer string can be rejected without
+    // composing it.
     let staysSo = isExact || token.text.utf8.count > 3 * longest
     let text = staysSo ? token.text : composed(token.text)
     try check(text, longest: longest, at: token)
@@ -179,7 +187,7 @@ extension Parser {
 }
 
 extension Rule {
-  /// Reads the name of a rule; a mistake tells the nearest right one.
+  /// Parses a rule's name; the error for an unknown name suggests the closest match.
   package init(parsing text: String) throws(LanguageError) {
     self = try Parser(text, in: Vocabulary()).whole { parser throws(LanguageError) in
       try parser.rule()

@@ -4,7 +4,7 @@ internal import PBFT
 let operationWords = ["put", "add", "append", "get", "delete", "members"]
 
 extension Parser {
-  /// `append x 1`, or the same as one text: `"append x 1"`.
+  /// Parses an operation such as `append x 1`, which may be quoted as a whole.
   mutating func operation() throws(LanguageError) -> Operation {
     let expected = "an operation: \(operationWords.joined(separator: ", "))"
     if let token = next, token.kind == .quoted {
@@ -31,7 +31,8 @@ extension Parser {
     }
   }
 
-  /// `0: +R4 -R2`.
+  /// Parses the epoch and the joining and leaving replicas of a reconfiguration, as in `0: +R4
+  /// -R2`.
   private mutating func membersChange() throws(LanguageError) -> MembershipChange {
     let expected = "the number of the epoch to reconfigure and a colon, such as 0:"
     let epoch = try word(as: "an epoch number with a colon", expected) {
@@ -55,7 +56,7 @@ extension Parser {
     return MembershipChange(for: epoch, joining: joining, leaving: leaving)
   }
 
-  /// `-R2`.
+  /// Parses a replica to remove, written as `-R2`.
   private mutating func leavingReplica() throws(LanguageError) -> ReplicaID {
     let expected = "+R4 to add a replica, or -R2 to remove one"
     let token = try word(expected)

@@ -1,14 +1,14 @@
 package import PBFT
 internal import Simulation
 
-/// `in vr,paxos`: where the rest of a line is meant.
+/// Returns the prefix, such as `in vr,paxos`, that limits a command or condition to some protocols.
 func among(_ protocols: [ReplicationProtocol]) -> String {
   "in " + protocols.map(\.rawValue).joined(separator: ",")
 }
 
-/// Lines that are meant for the worlds of some protocols only.
+/// Parsing of lines that apply only to some protocols.
 extension Parser {
-  /// `vr,paxos`; what follows is read with the names that there are in the first of them.
+  /// Parses a comma-separated list of protocols, such as `vr,paxos`.
   mutating func protocols() throws(LanguageError) -> [ReplicationProtocol] {
     var protocols = [try protocolName()]
     while take(sign: ",") { protocols.append(try protocolName()) }
@@ -22,7 +22,7 @@ extension Parser {
     }
   }
 
-  /// Reads on with the names of the worlds of these protocols.
+  /// Calls `read` with the replica and client names of the first of the protocols.
   mutating func reading<Value>(
     among protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value
@@ -35,7 +35,8 @@ extension Parser {
 }
 
 extension Vocabulary {
-  /// The names in a world of another protocol that stands as many faults.
+  /// Returns the vocabulary of a cluster that runs another protocol and tolerates the same number
+  /// of faults.
   package func beside(_ other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
     let faults = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))

@@ -1,13 +1,13 @@
 internal import PBFT
 package import Simulation
 
-/// The first words of what is done with a history, in the order in which help shows them.
+/// The keywords of the timeline commands, in the order in which help shows them.
 ///
-/// `step 12` is one of these lines too; `step` alone is a command.
+/// `step 12` is also a timeline command, whereas `step` alone is a simulation command.
 package let timeWords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
 
 extension TimeCommand {
-  /// Reads what is done with a history: `back until R2 prepared 1`.
+  /// Parses a timeline command, such as `back until R2 prepared 1`.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
       try parser.timeCommand()
@@ -16,7 +16,7 @@ extension TimeCommand {
 }
 
 extension Parser {
-  /// Whether the line that begins here is about the history rather than its world.
+  /// Whether a timeline command is next, rather than a command that changes the simulation.
   var nextIsTime: Bool {
     nextIs("step") ? second != nil : timeWords.contains { nextIs($0) }
   }
@@ -45,7 +45,8 @@ extension Parser {
     }
   }
 
-  /// What follows `back`: a number of steps, a time, `until` and a condition, or a landmark.
+  /// Parses the argument of `back`: a number of steps, a time, `until` with a condition, or a kind
+  /// of event.
   private mutating func back() throws(LanguageError) -> TimeCommand {
     guard let next else { return .back(1) }
     if take("until") { return .backUntil(try condition()) }
@@ -75,7 +76,8 @@ extension Parser {
     return landmark
   }
 
-  /// What follows `goto`: `41`, `41 of crash-R2`, `start`, `end`, `crash-R2`, `3.2s`.
+  /// Parses the argument of `goto`, such as `41`, `41 of crash-R2`, `start`, `end`, `crash-R2` or
+  /// `3.2s`.
   private mutating func goTo() throws(LanguageError) -> TimeCommand {
     guard let token = next, token.kind == .word else {
       throw unexpected("a step such as 41, a time such as 3.2s, a branch name, start or end")
@@ -96,7 +98,7 @@ extension Parser {
     return .goTo(step: step, branch: take("of") ? try branchName() : nil)
   }
 
-  /// `crash-R2`.
+  /// Parses the name of a timeline branch, such as `crash-R2`.
   private mutating func branchName() throws(LanguageError) -> String {
     let expected =
       "1 to \(Branch.longestName) letters, digits, - or _, but not digits alone, as in crash-R2"
@@ -106,7 +108,7 @@ extension Parser {
     }
   }
 
-  /// A number of steps, at least one.
+  /// Parses a positive number of steps.
   private mutating func count() throws(LanguageError) -> Int {
     let token = next
     let count = try stepNumber("a number of steps, such as 12")
@@ -116,7 +118,7 @@ extension Parser {
     return count
   }
 
-  /// `41`.
+  /// Parses a step number, such as `41`.
   mutating func stepNumber(
     _ expected: String = "a step number, such as 41"
   ) throws(LanguageError) -> Int {

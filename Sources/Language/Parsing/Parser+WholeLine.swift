@@ -36,7 +36,8 @@ extension Parser {
     } catch { return .failure(error) }
   }
 
-  /// The first conversion near an error with which the line parses further.
+  /// Converts words near the error to ASCII, and returns the first attempt that parses past the
+  /// error.
   private func improved<Value>(
     after error: LanguageError, _ read: Production<Value>
   ) -> (Parser, Result<Value, LanguageError>)? {
@@ -56,7 +57,8 @@ extension Parser {
     return nil
   }
 
-  /// The parser with ASCII punctuation in some words, and perhaps ASCII letters and digits too.
+  /// Returns a parser whose tokens in `range` have ASCII punctuation and, if `withLetters` is true,
+  /// ASCII letters and digits.
   private func converting(_ range: Range<Int>, withLetters: Bool) -> Parser {
     var parser: Parser = self
     for place in range.reversed() where tokens[place].firstNonASCII != nil {
@@ -72,7 +74,9 @@ extension Parser {
     return parser
   }
 
-  /// The error for `1,5s`, which is not accepted because `1,500s` could mean two things.
+  /// Returns the error for a number with a comma, such as `1,5s`; nil for other errors.
+  ///
+  /// Commas are rejected because `1,500s` is ambiguous.
   private func decimalComma<Value>(
     at error: LanguageError, _ read: Production<Value>
   ) -> LanguageError? {
@@ -100,7 +104,8 @@ extension Parser {
     return nil
   }
 
-  /// Adds the character that is hard to see in a wrong word, such as a Cyrillic letter in `сrash`.
+  /// Extends an error with the name of an invisible or look-alike character in the word, such as a
+  /// Cyrillic letter in `сrash`.
   private func namingCharacter(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
       error.problem.contains(token.shown), let scalar = token.firstNonASCII,

@@ -6,12 +6,13 @@ package struct Parser {
   let line: Int
   var tokens: [Token]
   private let endColumn: Int
-  /// Whether a comment stands behind them.
+  /// Whether the line contains a comment.
   let hasComment: Bool
   private var index = 0
-  /// Whether texts are left as they are written, rather than composed: what a session tells was done with them.
+  /// Whether strings are kept as written instead of being Unicode-normalised, so that a saved
+  /// session replays with its original values.
   var isExact = false
-  /// How many operators the condition read so far holds.
+  /// The number of operators parsed so far in the current condition.
   var operators = 0
   /// How many `in PROTOCOL` prefixes the command has so far.
   var nesting: Int = 0
@@ -36,17 +37,18 @@ package struct Parser {
   /// The token after the next.
   var second: Token? { index + 1 < tokens.count ? tokens[index + 1] : nil }
 
-  /// And the one after that.
+  /// The third unread token, if there is one.
   var third: Token? { index + 2 < tokens.count ? tokens[index + 2] : nil }
 
-  /// Where the next token stands, or where the line ends.
+  /// The column of the next token, or of the end of the line.
   package var column: Int { next?.column ?? endColumn }
 
   package mutating func skip() { index += 1 }
 
   /// Whether the next token is this word of the language.
   func nextIs(_ word: String) -> Bool {
-    // Three bytes can have a lower case of one.
+    // Skip lowercasing a token that is too long to match: lowercasing can shrink three bytes to
+    // one.
     guard let next, next.kind == .word, next.text.utf8.count <= 3 * word.utf8.count else {
       return false
     }
@@ -58,7 +60,7 @@ package struct Parser {
     return next.text == sign
   }
 
-  /// Passes over this word if it comes next.
+  /// Consumes the keyword if it is next, and returns whether it was.
   package mutating func take(_ word: String) -> Bool {
     let found = nextIs(word)
     if found { skip() }
@@ -71,7 +73,8 @@ package struct Parser {
     return found
   }
 
-  /// The next token if it is a word, or a mistake that tells what was expected.
+  /// Consumes and returns the next token if it is a word; otherwise throws an error that says what
+  /// was expected.
   mutating func word(_ expected: String, among words: [String] = []) throws(LanguageError) -> Token
   {
     guard let next, next.kind == .word else { throw unexpected(expected, among: words) }
@@ -97,17 +100,17 @@ package struct Parser {
     try word(as: noun, expected) { naturalNumber($0).flatMap { range.contains($0) ? $0 : nil } }
   }
 
-  /// Passes over this sign, which must come next.
+  /// Consumes the punctuation token, or throws if it is not next.
   mutating func need(sign: String, _ expected: String) throws(LanguageError) {
     if !take(sign: sign) { throw unexpected(expected) }
   }
 
-  /// Makes sure that nothing follows.
+  /// Throws if any token is left on the line.
   package func end() throws(LanguageError) {
     if !isAtEnd { throw unexpected("the end of the line") }
   }
 
-  /// A mistake at the next token, or at the end of the line.
+  /// Returns an error for an unexpected next token, or for a line that ends too early.
   func unexpected(_ expected: String, among words: [String] = []) -> LanguageError {
     guard let next else {
       return LanguageError(
@@ -116,7 +119,7 @@ package struct Parser {
     return parseError("unexpected \(next.shown)", at: next, expected, among: words)
   }
 
-  /// A mistake at this token, with the nearest of the words that would have been right.
+  /// Returns an error at the token, suggesting the closest match among `words`.
   func parseError(
     _ problem: String, at token: Token, _ expected: String? = nil, among words: [String] = []
   ) -> LanguageError {

@@ -1,26 +1,27 @@
-/// A word, a text in quotation marks or a sign, and where it stands.
+/// A word, quoted string or punctuation mark, with its column.
 package struct Token: Hashable, Sendable {
   package enum Kind: Hashable, Sendable {
     case word
-    /// A text in quotation marks, without them and with its escapes resolved.
+    /// A quoted string, with the quotation marks removed and the escapes resolved.
     case quoted
+    /// A punctuation mark, such as `>` or `,`.
     case sign
   }
 
   package let kind: Kind
   package let text: String
-  /// Counted from one, in Unicode scalars.
+  /// The token's column, counted from one in Unicode scalars.
   package let column: Int
 
-  /// The token as a mistake quotes it.
+  /// The token's excerpt in quotation marks, for error messages.
   package var shown: String { "\"\(excerpt)\"" }
 
-  /// The text, or the beginning of a long one.
+  /// The token's text, truncated if it is long.
   var excerpt: String {
     let beginning = text.unicodeScalars.prefix(Self.longestExcerpt)
     return beginning.endIndex == text.endIndex ? text : String(beginning.dropLast()) + "…"
   }
 
-  /// The most scalars of a token that a mistake quotes.
+  /// The maximum number of a token's scalars that an error message quotes.
   private static let longestExcerpt = 60
 }

@@ -1,13 +1,13 @@
 package import PBFT
 package import Simulation
 
-/// The names that mean something in one world: its replicas and clients.
+/// The replica and client names that are valid in one cluster.
 package struct Vocabulary: Hashable, Sendable {
   package let replicaCount: Int
   package let clientCount: Int
   /// Whether the last client is the administrator, who may change the members.
   package let hasAdministrator: Bool
-  /// What its replicas go by: a name may stand for something else in another protocol.
+  /// The cluster's protocol, which determines the meaning of some words.
   package let `protocol`: ReplicationProtocol
 
   package init(
@@ -41,7 +41,7 @@ package struct Vocabulary: Hashable, Sendable {
     Self.number(in: word, after: "r").flatMap { $0 < replicaCount ? ReplicaID($0) : nil }
   }
 
-  /// A replica outside this cluster, such as R9 when n = 4.
+  /// Returns the replica that the word names if it is outside this cluster, such as R9 when n = 4.
   package func stranger(named word: String) -> ReplicaID? {
     Self.number(in: word, after: "r").flatMap {
       (replicaCount..<max(replicaCount, Forgery.nameCount)).contains($0) ? ReplicaID($0) : nil
@@ -59,20 +59,22 @@ package struct Vocabulary: Hashable, Sendable {
     return client(named: word).map { .client($0) }
   }
 
-  /// Whether the word has the form of a replica's name, in this world or another.
+  /// Returns whether the word has the form of a replica's name, even if the cluster has no such
+  /// replica.
   package func looksLikeReplica(_ word: String) -> Bool { Self.number(in: word, after: "r") != nil }
 
-  /// Whether the word has the form of a client's name, in this world or another.
+  /// Returns whether the word has the form of a client's name, even if the cluster has no such
+  /// client.
   package func looksLikeClient(_ word: String) -> Bool {
     ClientID.names.contains(word.lowercased()) || word.lowercased() == "admin"
       || Self.number(in: word, after: "c") != nil
   }
 
-  /// `R0, R1, R2, R3`.
+  /// The replicas' names for error messages, as in `R0, R1, R2, R3`.
   var replicaList: String { Self.list(replicas.map(\.description)) }
   var clientList: String { Self.list(clients.map(\.description)) }
 
-  /// The words in a row; the middle of a long row is left out.
+  /// Joins the words with commas, omitting the middle of a long list.
   private static func list(_ words: [String]) -> String {
     guard words.count > 13, let last = words.last else { return words.joined(separator: ", ") }
     return words.prefix(3).joined(separator: ", ") + ", …, " + last
@@ -87,7 +89,7 @@ package struct Vocabulary: Hashable, Sendable {
 /// The largest view, sequence number, timestamp or message number that the language takes.
 let greatestNumber = 1_000_000_000
 
-/// The number written with these digits, or nil if it is none or too large.
+/// Parses decimal digits; nil for any other text or a number above `greatestNumber`.
 package func naturalNumber(_ text: some StringProtocol) -> Int? {
   let digits = text.unicodeScalars
   guard !digits.isEmpty, digits.allSatisfy({ ("0"..."9").contains($0) }) else { return nil }

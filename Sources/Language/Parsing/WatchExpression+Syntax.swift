@@ -1,16 +1,16 @@
 internal import PBFT
 package import Simulation
 
-/// What can be watched of a replica, by the words for it.
+/// The keywords for the values of a replica that `watch` can follow.
 private let watchExpressionWords = ["view", "status", "executed", "h", "H", "phase", "holds"]
 
 extension WatchExpression {
-  /// The words of the language for it: `R1 view`, `R1 phase 3`, `R1 holds x`.
+  /// The expression in command syntax, such as `R1 view`, `R1 phase 3` or `R1 holds x`.
   package var text: String { "\(replica) \(quantity.text)" }
 }
 
 extension WatchExpression.Quantity {
-  /// The same without the replica.
+  /// The quantity in command syntax, such as `view` or `phase 3`.
   package var text: String {
     switch self {
     case .view: "view"
@@ -25,7 +25,7 @@ extension WatchExpression.Quantity {
 }
 
 extension WatchExpression.Value {
-  /// `3`, `view change`, `prepared`, `"a b"`.
+  /// The value as displayed, such as `3`, `view change`, `prepared` or `"a b"`.
   package var text: String {
     switch self {
     // A ballot, or a view of a later epoch, is written as 1.2; other numbers are unchanged.
@@ -38,19 +38,19 @@ extension WatchExpression.Value {
 }
 
 extension NavigationTarget {
-  /// The words of the language for it: `view`, `at R2`, `change R1 view`.
+  /// The target in command syntax, such as `view`, `at R2` or `change R1 view`.
   package var text: String {
     if case .change(let watchExpression) = self { "\(word) \(watchExpression.text)" } else { word }
   }
 }
 
 extension Parser {
-  /// `R1 view`.
+  /// Parses a replica and one of its values, as in `R1 view`.
   mutating func watchExpression() throws(LanguageError) -> WatchExpression {
     try watchExpression(of: try replica())
   }
 
-  /// `view`, of this replica.
+  /// Parses the value to watch, such as `view`, after the replica's name.
   mutating func watchExpression(of replica: ReplicaID) throws(LanguageError) -> WatchExpression {
     let expected = watchExpressionWords.dropLast(2).joined(separator: ", ") + ", phase 3 or holds x"
     let token = try word(expected, among: watchExpressionWords)
@@ -76,7 +76,7 @@ extension Parser {
 }
 
 extension Completer {
-  /// What may follow where something to watch is to be named.
+  /// Returns the completions for a partly typed watch expression.
   func watchExpression(_ rest: [String]) -> [Completion] {
     switch (rest.count, rest.last?.lowercased()) {
     case (0, _): replicas

@@ -2,7 +2,7 @@ internal import PBFT
 package import Simulation
 
 extension Command {
-  /// The line of the language that says this; parsed again, it gives the same command.
+  /// The command in scenario syntax, which parses back to the same command.
   package var text: String {
     switch self {
     case .step: "step"
@@ -58,7 +58,7 @@ extension Command {
 }
 
 extension Equivocation {
-  /// What follows the replica, with the blank before it.
+  /// The arguments of `equivocate` after the replica's name, with a leading space.
   fileprivate var text: String {
     let parts = shares.map { share in
       " \(share.request)>" + share.replicas.map(\.description).joined(separator: ",")
@@ -68,14 +68,14 @@ extension Equivocation {
 }
 
 extension Forgery {
-  /// As the language writes it: `R0>R1 as R2 COMMIT v0 n1 A`.
+  /// The forgery in scenario syntax, such as `R0>R1 as R2 COMMIT v0 n1 A`.
   package var text: String {
     "\(from)>\(to) " + (claim.map { "as \($0) " } ?? "") + content.text
   }
 }
 
 extension Forgery.Content {
-  /// As the language writes it: `COMMIT v0 n1 A`.
+  /// The forged message in scenario syntax, such as `COMMIT v0 n1 A`.
   package var text: String {
     switch self {
     case .request(let name): "REQUEST \(name)"
@@ -100,14 +100,14 @@ extension Forgery.Content {
     }
   }
 
-  /// ` from R0 R1 R2`; empty for nobody.
+  /// Returns a clause such as ` from R0 R1 R2`; empty if there are no members.
   fileprivate static func from(_ members: [ReplicaID]) -> String {
     (members.isEmpty ? "" : " from") + members.map { " \($0)" }.joined()
   }
 }
 
 extension Forgery.CrashTolerantFields {
-  /// As the language writes it: `v1 n1 of v9 alice/1 bob/1`.
+  /// The fields in scenario syntax, such as `v1 n1 of v9 alice/1 bob/1`.
   fileprivate var text: String {
     let words =
       ["\(view)"] + (sequence.map { ["\($0)"] } ?? []) + (origin.map { ["of", "\($0)"] } ?? [])
@@ -117,14 +117,15 @@ extension Forgery.CrashTolerantFields {
 }
 
 extension Forgery.ClaimedCheckpoint {
-  /// As the language writes it, with the blank before it: ` stable n10 bogus from R0 R1 R2`.
+  /// The checkpoint in scenario syntax with a leading space, such as ` stable n10 bogus from R0 R1
+  /// R2`.
   fileprivate var text: String {
     " stable \(sequence) \(digest.text)" + Forgery.Content.from(signers)
   }
 }
 
 extension ViewChangeSet.Entry {
-  /// As the language writes it: `2`, `R3`.
+  /// The entry in scenario syntax, such as `2` or `R3`.
   var text: String {
     switch self {
     case .number(let n): "\(n.number)"
@@ -134,7 +135,7 @@ extension ViewChangeSet.Entry {
 }
 
 extension Alteration {
-  /// As the language writes it: `view 3`, `repeat 500ms`.
+  /// The alteration in scenario syntax, such as `view 3` or `repeat 500ms`.
   package var text: String {
     switch self {
     case .view(let view): "view \(view.name)"
@@ -152,7 +153,7 @@ extension Alteration {
 }
 
 extension TimeCommand {
-  /// The line of the language that says this; parsed again, it gives the same.
+  /// The canonical text, which parses back to the same command.
   package var text: String {
     switch self {
     case .forward(let count): "step \(count)"
@@ -163,7 +164,7 @@ extension TimeCommand {
     case .next(let landmark): "next \(landmark.text)"
     case .previous(let landmark): "back \(landmark.text)"
     case .goTo(nil, nil): "goto end"
-    // A branch may be called like a time.
+    // A branch name that looks like a time, such as `2s`, needs the unambiguous long form.
     case .goTo(nil, let name?):
       TimeLiteral.microseconds(name) == nil ? "goto \(name)" : "goto end of \(name)"
     case .goToTime(let instant): "goto \(instant.text)"

@@ -2,13 +2,13 @@ internal import PBFT
 package import Simulation
 
 extension Condition {
-  /// How much an operator binds.
+  /// The precedence of the operators, from lowest to highest.
   private enum Binding: Int { case among, or, and, not }
 
-  /// The words of the language that say this; parsed again, they give the same condition.
+  /// The condition in scenario syntax, which parses back to the same condition.
   package var text: String { text(within: .among) }
 
-  /// In parentheses where the condition binds less than what stands around it.
+  /// Prints the condition, in parentheses if its operator has lower precedence than `outer`.
   private func text(within outer: Binding) -> String {
     switch self {
     case .or(let one, let other):
@@ -19,17 +19,19 @@ extension Condition {
       return outer == .not ? "(\(text))" : text
     case .not(let condition): return "not \(condition.text(within: .not))"
     case .among(let protocols, let condition):
-      // What stands behind it all belongs to it.
+      // An `in` prefix applies to everything after it, so it needs parentheses inside any other
+      // operator.
       let text = "\(Language.among(protocols)) \(condition.text(within: .among))"
       return outer == .among ? text : "(\(text))"
     default: return sentence
     }
   }
 
-  /// A condition without operators.
+  /// The text of a condition that has no operators.
   private var sentence: String { sentence(with: "") }
 
-  /// The same, with a word before what is said of a phase, a view or a checkpoint.
+  /// Prints a condition that has no operators, inserting `prefix` before a phase, view or
+  /// checkpoint keyword.
   private func sentence(with word: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
@@ -72,7 +74,8 @@ extension Condition {
     }
   }
 
-  /// `R1 sent VIEW-CHANGE v2`, `sent COMMIT R1>R2`.
+  /// Prints a `sent` condition without its count, as in `R1 sent VIEW-CHANGE v2` or `sent COMMIT
+  /// R1>R2`.
   private static func sent(_ pattern: LinkPattern) -> String {
     let kind = pattern.only.kind.map { " \($0.rawValue)" } ?? ""
     let isFromOne = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.only)
@@ -87,7 +90,7 @@ extension Condition {
 }
 
 extension Scope {
-  /// The sentence with whom it speaks of.
+  /// Adds this scope to a condition's text, as a leading replica name or a trailing `at` clause.
   fileprivate func around(_ sentence: String) -> String {
     switch self {
     case .replica(let replica): "\(replica) \(sentence)"

@@ -2,14 +2,14 @@ internal import PBFT
 package import Simulation
 
 extension FaultSpecification {
-  /// As the language writes it: `withhold COMMIT to R1,R2 n 1..3 v 0`.
+  /// The fault in scenario syntax, such as `withhold COMMIT to R1,R2 n 1..3 v 0`.
   package var text: String {
     kind.word + (parameter.map { " \($0.text)" } ?? "") + target.text
   }
 }
 
 extension FaultSpecification.Parameter {
-  /// As the language writes it.
+  /// The parameter in scenario syntax.
   package var text: String {
     switch self {
     case .message(let kind): kind.rawValue
@@ -24,7 +24,8 @@ extension FaultSpecification.Parameter {
 }
 
 extension FaultTarget {
-  /// As the language writes it, with the blank before it: ` to R1,R2 n 1..3 v 0`; empty for everything.
+  /// The target in scenario syntax with a leading space, such as ` to R1,R2 n 1..3 v 0`; empty if
+  /// the fault is unrestricted.
   package var text: String {
     var text = ""
     if let recipients {
@@ -34,7 +35,7 @@ extension FaultTarget {
       text += " n " + Self.range(numbers.lowerBound.number, numbers.upperBound.number)
     }
     if let views {
-      // A view of a later epoch is written singly, as in a link filter.
+      // A view of a later epoch cannot be written as a range, just as in a link filter.
       let (first, last): (View, View) = (views.lowerBound, views.upperBound)
       text += " v " + (first.epoch > 0 ? first.name : Self.range(first.number, last.number))
     }

@@ -2,17 +2,17 @@ package import PBFT
 package import Simulation
 
 extension Duration {
-  /// As the language writes it: `500ms`, `1.5s`.
+  /// The duration in scenario syntax, such as `500ms` or `1.5s`.
   package var text: String { TimeLiteral.text(microseconds: microseconds) }
 }
 
 extension Instant {
-  /// As the language writes it: `3s`.
+  /// The instant in scenario syntax, such as `3s`.
   package var text: String { TimeLiteral.text(microseconds: microseconds) }
 }
 
 extension Operation {
-  /// As the language writes it, texts in quotation marks where they need them: `append x "a b"`.
+  /// The operation in scenario syntax, with quotation marks where needed, such as `append x "a b"`.
   package var text: String {
     switch self {
     case .put(let key, let value): "put \(written(key)) \(written(value))"
@@ -26,7 +26,7 @@ extension Operation {
 }
 
 extension DigestName {
-  /// As the language writes it: `a`, `alice/1+bob/1`, `null`, `bogus`.
+  /// The digest's name in scenario syntax: `A`, `alice/1+bob/1`, `null` or `bogus`.
   package var text: String {
     switch self {
     case .letter(let index): DigestLetters.name(of: index)
@@ -38,7 +38,7 @@ extension DigestName {
 }
 
 extension LinkPattern {
-  /// As the language writes it: `R1>R2`, `R3'<>*`, `COMMIT *>R2 v0 n1..3`.
+  /// The pattern in scenario syntax, such as `R1>R2`, `R3'<>*` or `COMMIT *>R2 v0 n1..3`.
   package var text: String {
     let ends = "\(Self.text(from, fromTwin))\(bothWays ? "<>" : ">")\(Self.text(to, toTwin))"
     return (only.kind.map { "\($0.rawValue) " } ?? "") + ends + only.suffix
@@ -50,7 +50,8 @@ extension LinkPattern {
 }
 
 extension MessageFilter {
-  /// What follows the link, with the blank before it: ` v0 n1..3`.
+  /// The view and sequence filters to print after a link, with a leading space, such as ` v0
+  /// n1..3`.
   var suffix: String {
     func text(_ low: Int, _ high: Int) -> String { low == high ? "\(low)" : "\(low)..\(high)" }
     func text(_ views: ClosedRange<View>) -> String {
@@ -63,7 +64,7 @@ extension MessageFilter {
 }
 
 extension MessageReference {
-  /// As the language writes it: `#31`, `PREPARE R2>R3 v0 n1`.
+  /// The reference in scenario syntax, such as `#31` or `PREPARE R2>R3 v0 n1`.
   package var text: String {
     switch self {
     case .number(let number): "#\(number)"

@@ -2,31 +2,31 @@ package import PBFT
 
 /// The terms of one protocol, for text that all protocols share.
 package struct Terminology: Sendable {
-  /// The protocol's name where text must say which one is meant; text without a name is about PBFT.
+  /// The protocol's name for use in labels; nil for PBFT, which is assumed if no protocol is named.
   package let qualifier: String?
   /// The period under one primary: `view` or `ballot`.
   package let view: String
   /// The letter before a view's number, as in `v1` or `b1.1`.
   package let viewLetter: Character
-  /// The replica that proposes.
+  /// The term for the replica that proposes: `primary` or `leader`.
   package let primary: String
-  /// Any other replica.
+  /// The term for a replica that does not propose: `backup` or `follower`.
   package let backup: String
-  /// What the primary is to its view, as in `the owner of ballot 1.1`.
+  /// The term for the replica that a view belongs to, as in `the owner of ballot 1.1`.
   package let viewOwner: String
   /// The verb for becoming active in a view.
   package let enters: String
   /// The verb for asking for a view.
   package let requests: String
-  /// The same in a full sentence.
+  /// The longer phrase for asking for a view, such as `starts a view change to`.
   package let startsViewChange: String
-  /// What a waiting replica resends.
+  /// A phrase for the messages that a waiting replica resends.
   package let resentMessages: String
-  /// What a PREPARE is for.
+  /// A short description of the protocol's PREPARE message.
   package let prepareSummary: String
-  /// What a COMMIT is for.
+  /// A short description of the protocol's COMMIT message.
   package let commitSummary: String
-  /// What a REPLY is for.
+  /// A short description of the protocol's REPLY message.
   package let replySummary: String
 }
 
@@ -62,6 +62,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Its name in traces, sessions and printed settings, or nil for PBFT, which these formats assume.
+  /// The protocol's name in traces, sessions and printed settings; nil for PBFT, which these
+  /// formats assume.
   package var formatTag: String? { self == .pbft ? nil : rawValue }
 }

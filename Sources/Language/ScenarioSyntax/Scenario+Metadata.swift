@@ -1,17 +1,17 @@
-/// For whom a lesson is, and what it is about: the lines at the head of a page.
 extension Scenario {
   /// The header lines of a lesson: its audience, prerequisites, sections of the paper, topics and
   /// length.
   package struct Metadata: Hashable, Sendable {
-    /// `audience "…"`.
+    /// The lesson's intended audience, from the `audience` line.
     package var audience: String?
-    /// `needs 1-normal-case`: the lessons that come before this one.
+    /// The lessons to complete first, from a line such as `needs 1-normal-case`.
     package var needs: [String] = []
-    /// `section 4.2 4.4`: of the paper.
+    /// The sections of the PBFT paper that the lesson covers, from a line such as `section 4.2
+    /// 4.4`.
     package var sections: [String] = []
-    /// `topic tallies`: the questions that it answers.
+    /// The course topics that the lesson covers, from a line such as `topic tallies`.
     package var topics: [CourseTopic] = []
-    /// `minutes 10`: how long it takes in front of a class.
+    /// The lesson's length in class, from a line such as `minutes 10`.
     package var minutes: Int?
 
     package init(
@@ -23,7 +23,7 @@ extension Scenario {
       (self.topics, self.minutes) = (topics, minutes)
     }
 
-    /// The lines of the language that say this.
+    /// The metadata as lines of a scenario file.
     var text: [String] {
       [
         audience.map { "audience \(quoted($0))" },
@@ -36,7 +36,7 @@ extension Scenario {
   }
 }
 
-/// The first words of these lines.
+/// The keywords that start a scenario's metadata lines.
 let aboutWords = ["audience", "needs", "section", "topic", "minutes"]
 
 /// The sections of the paper that describe the protocol.
@@ -45,7 +45,7 @@ private let sectionsOfPaper = [
 ]
 
 extension Parser {
-  /// Reads a line at the head of a page, if the next word begins one.
+  /// Parses a metadata line into `metadata`; returns false if the line is of another kind.
   mutating func about(_ about: inout Scenario.Metadata) throws(LanguageError) -> Bool {
     guard let first = next, first.kind == .word else { return false }
     let word = first.text.lowercased()

@@ -5,7 +5,8 @@ extension Scenario {
   /// The longest text of a title, a narration or a caption, in bytes of UTF-8.
   package static let longestText = 1_000
 
-  /// Reads a page, its session included; the first mistake in it is thrown with its place.
+  /// Parses a scenario file, including any saved session, and throws the first error with its
+  /// position.
   package init(
     parsing text: String, advice: @escaping ScenarioParser.Advice = { error, _, _ in error }
   ) throws(LanguageError) {
@@ -19,7 +20,7 @@ extension Scenario {
 }
 
 extension Scenario.Statement {
-  /// Reads one line of a script that is neither its title nor its world.
+  /// Parses one line of a scenario's body; header lines such as `title` and `world` are rejected.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
       try parser.statement()
@@ -59,7 +60,9 @@ extension Parser {
     return .command(try command())
   }
 
-  /// Whether the word that comes next begins a command; the nearest may be one of other words too.
+  /// Throws unless the token is a command keyword.
+  ///
+  /// The error may suggest a command or one of `words`.
   func checkIsCommand(_ token: Token, or words: [String]) throws(LanguageError) {
     if !commandWords.contains(token.text.lowercased()) {
       throw parseError(
@@ -69,7 +72,7 @@ extension Parser {
     }
   }
 
-  /// A text in quotation marks.
+  /// Parses a quoted string of prose, such as a title or caption.
   mutating func narration() throws(LanguageError) -> String {
     if let next, next.kind == .word { throw unexpected("text in quotation marks") }
     return try text("text in quotation marks", longest: Scenario.longestText)

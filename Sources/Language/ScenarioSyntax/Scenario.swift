@@ -3,26 +3,27 @@ package import Simulation
 
 /// A parsed `.pbft` file: a demo, a lesson, an exercise, a saved session or a test.
 package struct Scenario: Hashable, Sendable {
-  /// What a line of a script says.
+  /// The parsed content of one line in a scenario's body.
   package enum Statement: Hashable, Sendable {
     case command(Command)
-    /// `back 12`, `goto 41 of crash-R2`: what is done with the history.
+    /// A timeline command, such as `back 12` or `goto 41 of crash-R2`.
     case time(TimeCommand)
-    /// `expect CONDITION`: must be true when the script comes here.
+    /// `expect CONDITION`: asserts that the condition holds at this point of the scenario.
     case expect(Condition)
-    /// `control CONDITION`: must be true here when the script is played with every rule on.
+    /// `control CONDITION`: asserts that the condition holds at this point in a control run, which
+    /// has every rule enabled.
     case control(Condition)
     /// `say "…"`: narration; several in a row make a paragraph.
     case say(String)
-    /// `stop`, `stop "caption"`: where a lesson waits for its teacher.
+    /// `stop` or `stop "caption"`: pauses the lesson until the presenter continues.
     case stop(String?)
-    /// `ask "…"`, `point R1`: what only teaches.
+    /// A teaching line, such as `ask "…"` or `point R1`, which does not affect the cluster.
     case lesson(LessonLine)
   }
 
-  /// A statement and the line that it stands in.
+  /// A statement with its line number.
   package struct Line: Hashable, Sendable {
-    /// Counted from one.
+    /// The line number, counted from one.
     package let number: Int
     package let statement: Statement
 
@@ -39,7 +40,7 @@ package struct Scenario: Hashable, Sendable {
   /// commands.
   package var otherProtocols: [ReplicationProtocol] = []
   package var lines: [Line]
-  /// What was done by hand, where the page is a session that was saved.
+  /// The user's recorded commands, if the file is a saved session.
   package var session: Session?
 
   package init(
@@ -54,7 +55,7 @@ package struct Scenario: Hashable, Sendable {
     self.session = session
   }
 
-  /// The statements, numbered as `text` writes them.
+  /// Creates a scenario whose statements have the line numbers at which `text` prints them.
   package init(
     title: String? = nil, configuration: Configuration = Configuration(), statements: [Statement]
   ) {
@@ -72,13 +73,13 @@ package struct Scenario: Hashable, Sendable {
     }
   }
 
-  /// How many stops there are; the end of the page is one.
+  /// The number of points at which the lesson pauses, including the end of the scenario.
   package var stopCount: Int {
     let isEndAStop = statements.last { !$0.isPart }?.isStop == true
     return statements.count(where: \.isStop) + (isEndAStop ? 0 : 1)
   }
 
-  /// The page as the language writes it; parsed again, it says the same.
+  /// The scenario as the text of a file, which parses back to an equivalent scenario.
   package var text: String {
     var lines: [String] = []
     if let title { lines.append("title \(quoted(title))") }
@@ -95,7 +96,7 @@ package struct Scenario: Hashable, Sendable {
 }
 
 extension Scenario.Statement {
-  /// The line of the language that says this.
+  /// The statement in scenario syntax.
   package var text: String {
     switch self {
     case .command(let command): command.text
@@ -109,7 +110,7 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether a lesson waits here.
+  /// Whether the lesson pauses at this statement.
   package var isStop: Bool {
     switch self {
     case .stop: true
@@ -118,6 +119,7 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether it belongs to the stop before it, and leads nowhere.
+  /// Whether the statement adds to the lesson's preceding stop, such as a question or task, instead
+  /// of preparing the next one.
   package var isPart: Bool { if case .lesson(let line) = self { line.isPart } else { false } }
 }

@@ -4,7 +4,7 @@ package import Simulation
 /// Parses a scenario line by line, and then the session that follows it, if any.
 package struct ScenarioParser: Sendable {
   package private(set) var scenario = Scenario(lines: [])
-  /// Whether there have been comments; a script does not keep them.
+  /// Whether the text contained comments, which the parsed scenario does not keep.
   package private(set) var hasComments = false
   private var isWorldSet = false
   private var commandCount: Int = 0
@@ -17,7 +17,7 @@ package struct ScenarioParser: Sendable {
 
   package init(advice: @escaping Advice) { self.advice = advice }
 
-  /// Whether the session begins with this line.
+  /// Returns whether the line is the `session` heading that starts a saved session.
   package static func isHeading(_ line: String) -> Bool {
     Typography.command(in: line).prefix(7).map { Character($0).lowercased() }.joined() == "session"
       && (try? Parser(line, in: Vocabulary()))?.nextIs("session") == true
@@ -71,7 +71,8 @@ package struct ScenarioParser: Sendable {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
     guard let first = parser.next else { return }
-    // The parser may try a line several times, so nothing changes before it has succeeded.
+    // The parser may try a line several times, so the scenario is changed only after parsing
+    // succeeds.
     switch try parser.whole({ parser throws(LanguageError) in try pageLine(&parser, first) }) {
     case .title(let title): scenario.title = title
     case .about(let about): scenario.about = about
@@ -88,7 +89,7 @@ package struct ScenarioParser: Sendable {
     scenario.session?.checksum = checksum
   }
 
-  /// A line before the session, or the heading that begins it.
+  /// A parsed line of the scenario, or the heading that starts the saved session after it.
   private enum ParsedLine {
     case title(String)
     case about(Scenario.Metadata)
@@ -121,7 +122,9 @@ package struct ScenarioParser: Sendable {
     return .world(try parser.settings(base: scenario.configuration, at: first))
   }
 
-  /// `compare pbft vr paxos`, or the same with `beside`: the first of them is the world that the rest of the page is about.
+  /// Parses the protocols after `compare` or `beside`.
+  ///
+  /// The rest of the scenario refers to the first protocol's cluster.
   private func comparedProtocols(
     _ parser: inout Parser, _ first: Token
   ) throws(LanguageError) -> [ReplicationProtocol] {

@@ -5,7 +5,8 @@ package struct EventCheck: Hashable, Sendable {
   package let step: Int
   /// The running hash of the events at that step; it decides whether a replay differs.
   let hash: StateHash
-  /// One character of the running hash for each step since the last check; they locate a difference.
+  /// One character of the running hash for each step since the last check, used to find the step at
+  /// which a replay diverges.
   let stepCodes: String
 }
 
@@ -22,9 +23,10 @@ extension EventCheck {
       stepCodes: String(decoding: hashes.map(Self.code), as: UTF8.self))
   }
 
-  /// The first saved step at which a replay differs, given the replay's hash at each; nil if none.
+  /// Returns the first step at which a replay differs from the saved run, given the replay's hash
+  /// for each step; nil if none.
   ///
-  /// One time in 62 a code matches by chance, and a later step is named.
+  /// One time in 62 a step's code matches by chance, and a later step is reported.
   package func firstDifference(from replayed: (Int) -> UInt64) -> Int? {
     if replayed(step) == hash.bits { return nil }
     return zip((step - stepCodes.utf8.count + 1)..., stepCodes.utf8)

@@ -29,7 +29,8 @@ extension Session {
 }
 
 extension Session.Entry {
-  /// Whether the line from which this was read cannot be the beginning of a longer line.
+  /// Returns whether `line`, from which this entry was parsed, is certainly not a truncated longer
+  /// line.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
     // A hash has a fixed length, and a note ends with its quotation mark.

@@ -1,14 +1,15 @@
 internal import PBFT
 internal import Simulation
 
-/// The first words of the lines that stand only in the session of a page.
+/// The keywords that are valid only in the saved session of a scenario file.
 private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
 
 /// The longest text of a program's version, in bytes of UTF-8.
 private let longestVersion = 100
 
 extension Session.Heading {
-  /// What a line after this heading says, if anything.
+  /// Parses a line of the session that this heading starts; the entry is nil for a blank or comment
+  /// line.
   package func entry(
     in line: String, number: Int, _ vocabulary: Vocabulary
   ) throws(LanguageError) -> (entry: Session.Entry?, hasComment: Bool) {
@@ -21,21 +22,23 @@ extension Session.Heading {
       }
       return (entry, parser.hasComment)
     }
-    // The releases that wrote format 1 took curly quotes and no-break spaces for part of a value.
+    // Releases that wrote session format 1 treated curly quotes and no-break spaces as part of a
+    // value.
     if version == 1, let literal = try? read(isLiteral: true) { return literal }
     return try read(isLiteral: false)
   }
 }
 
 extension Parser {
-  /// What follows `session`: the versions of the format, the program and the engine.
+  /// Parses the arguments of `session`: the versions of the format, the program and the engine, and
+  /// the protocol.
   mutating func heading() throws(LanguageError) -> Session.Heading {
     let expected = "the format version, such as \(Session.version)"
     let token = try word(expected)
     guard let version = naturalNumber(token.text) else {
       throw parseError("\(token.shown) is not a version number", at: token, expected)
     }
-    // Nothing behind the version is read: a later one may write what it likes there.
+    // Check the version first, because a later format may define the rest of the line differently.
     guard (1...Session.version).contains(version) else {
       throw parseError(
         "this session has format version \(version); this program reads versions 1 to \(Session.version)",
@@ -59,7 +62,7 @@ extension Parser {
     return Session.Heading(version: version, program: program, engine: engine, protocol: played)
   }
 
-  /// One line of a session.
+  /// Parses one line of a saved session.
   mutating func entry() throws(LanguageError) -> Session.Entry {
     if take("state") { return .state(step: try stepNumber(), try stateHash()) }
     if take("check") { return .check(try eventCheck()) }
@@ -101,7 +104,7 @@ extension Parser {
     try word(as: "a hash", "a hash: ~ and 16 hexadecimal digits (0-9, a-f)") { StateHash($0) }
   }
 
-  /// A line of a page that may stand only in its session.
+  /// Throws if the token is a keyword that is valid only in a saved session.
   func checkIsOfPage(_ token: Token) throws(LanguageError) {
     if sessionWords.contains(token.text.lowercased()) {
       throw parseError(

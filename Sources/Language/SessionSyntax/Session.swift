@@ -9,12 +9,13 @@ package struct Session: Hashable, Sendable {
   /// The format that this program writes; it reads all earlier ones too.
   package static let version: Int = 2
 
-  /// The line `session 2 "0.1" engine 2 vr`.
+  /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
+  /// engine 2 vr`.
   package struct Heading: Hashable, Sendable {
     package let version: Int
-    /// The version of the program that wrote it.
+    /// The version of the program that wrote the session.
     package let program: String
-    /// Nil in format 1.
+    /// The revision of the simulation engine; nil in session format 1.
     package let engine: Int?
     package let `protocol`: ReplicationProtocol
 
@@ -32,26 +33,30 @@ package struct Session: Hashable, Sendable {
     }
   }
 
-  /// What a line of a session says.
+  /// The parsed content of one line of a session.
   package enum Entry: Hashable, Sendable {
     case command(Command)
     case time(TimeCommand)
     /// `skipped drop #12`: an empty step in place of a command that no longer applied.
     case skipped(Command)
-    /// `reached 3`: stop 3 of the scenario was reached here; `reached 0`: none was.
+    /// `reached 3`: the lesson reached its third stop at this point.
+    ///
+    /// `reached 0` means no stop.
     case reached(Int)
     /// `state 57 ~a41f09c21b7733d0`: the hash of the internal state, in format 1.
     case state(step: Int, StateHash)
     case check(EventCheck)
     /// `checksum ~a41f09c21b7733d0`: the hash of the text before it.
     case checksum(StateHash)
-    /// Another format or engine revision verified the lines before it, and wrote those after it.
+    /// A further `session` line, from a program with another format or engine revision.
+    ///
+    /// That program verified the earlier lines and wrote the later ones.
     case heading(Heading)
   }
 
-  /// An entry and the line that it stands in.
+  /// An entry with its line number.
   package struct Line: Hashable, Sendable {
-    /// Counted from one.
+    /// The line number, counted from one.
     package let number: Int
     package let entry: Entry
 
@@ -62,7 +67,7 @@ package struct Session: Hashable, Sendable {
   }
 
   package let heading: Heading
-  /// The line of the heading, counted from one.
+  /// The line number of the heading, counted from one.
   package let number: Int
   package var lines: [Line] = []
   /// The state of the checksum at the end of the file.
@@ -82,12 +87,12 @@ package struct Session: Hashable, Sendable {
     return heading
   }
 
-  /// The lines of the session as the language writes them.
+  /// The session as lines of a file.
   package var text: [String] { [heading.text] + lines.map(\.entry.text) }
 }
 
 extension Session.Entry {
-  /// The line of the language that says this.
+  /// The entry as a line of a session file.
   package var text: String {
     switch self {
     case .command(let command): command.text
@@ -101,7 +106,8 @@ extension Session.Entry {
     }
   }
 
-  /// The step at which it compares the replay with the saved run; nil if it compares nothing.
+  /// The step at which this entry compares a replay with the saved run; nil if the entry is not a
+  /// check.
   package var checkedStep: Int? {
     switch self {
     case .state(let step, _): step

@@ -1,10 +1,11 @@
 internal import PBFT
 package import Simulation
 
-/// The running checksum of a session's text, which tells an edited file from a changed engine.
+/// The running checksum of a session's text, which shows whether a replay differs because of an
+/// edit or a changed engine.
 ///
 /// Each `checksum` line covers the previous one and the lines since. Line endings, blank lines,
-/// comment lines and blanks around a line do not count.
+/// comment lines and whitespace around a line do not count.
 package struct TextChecksum: Hashable, Sendable {
   private var fingerprint: Fingerprint = Fingerprint()
   /// The number of the last `checksum` line read; 0 if there was none.

@@ -2,7 +2,7 @@ internal import PBFT
 package import Simulation
 
 extension Configuration {
-  /// The world of `base` with some settings changed: `n=7 seed=3`.
+  /// Creates a copy of `base` with the settings in `text` applied, such as `n=7 seed=3`.
   package init(parsing text: String, base: Configuration) throws(LanguageError) {
     let parser = try Parser(text, in: Vocabulary(base))
     guard let first = parser.next else {
@@ -13,7 +13,7 @@ extension Configuration {
     }
   }
 
-  /// All settings as the language writes them behind `world`.
+  /// The settings as the arguments of a `world` line.
   package var text: String {
     func word(_ setting: Setting) -> String? {
       setting.writtenValue(in: self).map { "\(setting.word)=\($0)" }
@@ -25,18 +25,20 @@ extension Configuration {
 }
 
 extension Parser {
-  /// `n=7 seed=3`; `start` is where a mistake lies that belongs to no setting.
+  /// Parses settings such as `n=7 seed=3` and applies them to `base`.
+  ///
+  /// An error that belongs to no single setting is reported at `start`.
   mutating func settings(
     base: Configuration, at start: Token
   ) throws(LanguageError) -> Configuration {
     var configuration = base
-    // What the rest means depends on it, wherever in the line it stands.
+    // Apply `protocol=` first, wherever it is in the line, because the other settings depend on it.
     if let named = try protocolAhead(), named != base.settings.protocol {
       configuration.settings = Settings(of: named, like: base.settings)
     }
     var seen: [Token] = []
     while let token = next {
-      // It is for old files only, so menus and completion do not offer it.
+      // The `compat` setting exists only for old files, so menus and completion do not offer it.
       if take("compat") {
         try need(sign: "=", "= after compat")
         configuration.settings.compatibility = try release(having: configuration.settings.protocol)
@@ -62,12 +64,12 @@ extension Parser {
       try need(sign: "=", "= after \(setting.word)")
       try set(setting, in: &configuration)
     }
-    // A log that is shorter than W has no room for it; who names W means it.
+    // Limit the window W to the log size, unless the line sets W explicitly.
     if !seen.contains(where: { Setting(named: $0.text) == .assignAhead }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
     }
-    // The order of the primaries comes from the seed, wherever in the line that stands.
+    // A shuffled order of primaries must use the final seed, which may come later in the line.
     if case .permuted = configuration.settings.primaries {
       configuration.settings.primaries = .permuted(seed: configuration.seed)
     }
@@ -81,7 +83,8 @@ extension Parser {
     return configuration
   }
 
-  /// Refuses a setting on this line that another one rules out, and resets those that need MACs when MACs are off.
+  /// Rejects a setting on this line that conflicts with another, and resets the MAC settings when
+  /// MACs are off.
   private func reconcileOptimisations(
     in settings: inout Settings, named seen: [Token]
   ) throws(LanguageError) {
@@ -152,14 +155,14 @@ extension Parser {
     }
   }
 
-  /// Whether it is the first of two words.
+  /// Consumes one of two keywords, and returns true for the first.
   private mutating func either(_ one: String, or other: String) throws(LanguageError) -> Bool {
     if take(one) { return true }
     if take(other) { return false }
     throw unexpected("\(one) or \(other)", among: [one, other])
   }
 
-  /// The value of `compat=`; release 0.1 had only PBFT.
+  /// Parses the value of `compat=`; release 0.1 is valid only for PBFT, its only protocol.
   private mutating func release(having known: ReplicationProtocol) throws(LanguageError) -> Release?
   {
     let releases: [Release] = known == .pbft ? Release.allCases : [.second, .third]
@@ -175,7 +178,7 @@ extension Parser {
     throw unexpected("in-turn or random", among: ["in-turn", "random"])
   }
 
-  /// The protocol that the rest of the line names, wherever it does so.
+  /// Looks ahead for a `protocol=` setting without consuming any tokens.
   private func protocolAhead() throws(LanguageError) -> ReplicationProtocol? {
     var ahead = self
     while let token = ahead.next {
@@ -188,7 +191,7 @@ extension Parser {
     return nil
   }
 
-  /// `join,back-off`.
+  /// Parses a list of rules to disable, such as `join,back-off`.
   private mutating func rulesOff(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> RuleSet {
@@ -202,7 +205,7 @@ extension Parser {
     return rules
   }
 
-  /// Some rules cannot be taken away, and say why.
+  /// Throws an error with the reason if the rule cannot be disabled in this protocol.
   func checkMayBeOff(
     _ rule: Rule, in protocol: ReplicationProtocol, at token: Token
   ) throws(LanguageError) {
@@ -211,13 +214,14 @@ extension Parser {
     }
   }
 
-  /// So many replicas.
+  /// Parses the value of `n=` and returns a cluster with that many replicas.
   private mutating func cluster(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
     let expected = "\(`protocol`.sizes.lowerBound) to \(`protocol`.sizes.upperBound)"
     let token = try word("\(expected) replicas")
-    // One replica too few is for a world without the rule that forbids it; that may stand behind it.
+    // Accept 3 replicas for now, because a later `without=` on the line may disable the
+    // cluster-size rule.
     if naturalNumber(token.text) == 3, Rule.clusterSize.isOf(`protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
@@ -228,7 +232,7 @@ extension Parser {
     return cluster
   }
 
-  /// As few replicas as it takes for so many faults.
+  /// Parses the value of `f=` and returns the smallest cluster that tolerates that many faults.
   private mutating func cluster(
     of protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
@@ -267,7 +271,7 @@ extension Parser {
     }
   }
 
-  /// `50ms..100ms`, or `50ms` for both.
+  /// Parses a latency range such as `50ms..100ms`, or a fixed latency such as `50ms`.
   private mutating func latency() throws(LanguageError) -> (Duration, Duration) {
     let expected = "times such as 50ms..100ms"
     let token = try word(expected)
@@ -277,7 +281,7 @@ extension Parser {
     return (Duration(microseconds: least), Duration(microseconds: most))
   }
 
-  /// The texts before and behind `..`; the same text twice where there is none.
+  /// Splits the text at `..`; a text without `..` is returned as both bounds.
   private static func range(_ text: String) -> (String, String)? {
     var parts: [String] = []
     var part = ""

@@ -1,19 +1,21 @@
 /// One line of the settings file: a preference that applies to every run of the program.
 package enum Preference: Hashable, Sendable {
-  /// `theme light`.
+  /// `theme light`: selects the colour theme.
   case theme(String)
   /// `ascii on`: only plain ASCII characters.
   case ascii(Bool)
   /// `motion off`: nothing moves between events.
   case motion(Bool)
-  /// `mouse off`: the terminal selects text.
+  /// `mouse off`: leaves the mouse to the terminal, for selecting text.
   case mouse(Bool)
-  /// `pace x2`: how fast runs go.
+  /// `pace x2`: sets the playback speed.
   case pace(String)
-  /// `key x drop`: what a key does; the key stands at this column.
+  /// `key x drop`: binds a key to an action.
+  ///
+  /// `column` locates the key in the line.
   case key(String, column: Int, does: String)
 
-  /// What may be told once; nil for keys, of which there are many.
+  /// The keyword of a preference that may be set only once; nil for key bindings, which may repeat.
   var word: String? {
     switch self {
     case .theme: "theme"
@@ -25,7 +27,7 @@ package enum Preference: Hashable, Sendable {
     }
   }
 
-  /// The first words of all lines, in the order in which they are told.
+  /// The keywords of all preferences, in the order in which error messages list them.
   static let words = ["theme", "ascii", "motion", "mouse", "pace", "key"]
 }
 
@@ -33,11 +35,11 @@ package enum Preference: Hashable, Sendable {
 ///
 /// Each line is parsed by itself, so an error in one does not affect the others.
 package struct PreferenceList: Sendable {
-  /// What a line may name; the names are those of the screen.
+  /// The valid names of themes, playback speeds and key actions, which the user interface defines.
   package struct Names: Sendable {
     let themes, paces, actions: [String]
 
-    /// The names of the themes, of the paces and of what a key can do, each as it is to be written.
+    /// Creates the lists of valid names, each spelt as in the settings file.
     package init(themes: [String], paces: [String], actions: [String]) {
       (self.themes, self.paces, self.actions) = (themes, paces, actions)
     }
@@ -45,7 +47,7 @@ package struct PreferenceList: Sendable {
 
   /// The preferences, each with its line number, counted from one.
   package private(set) var entries: [(line: Int, preference: Preference)] = []
-  /// What is wrong in the lines that say nothing, in their order.
+  /// The errors in the lines that could not be parsed, in line order.
   package private(set) var parseErrors: [LanguageError] = []
 
   /// Reads a settings file; never fails as a whole.
@@ -86,7 +88,7 @@ extension Parser {
     case "mouse": return .mouse(try onOrOff())
     case "pace": return .pace(try name("pace", among: names.paces))
     case "key":
-      // Not only words: `*` and `"\""` are keys, too.
+      // Accept any token, because `*` and `"\""` are keys too.
       guard let key = next else { throw unexpected("a key and an action, such as x drop") }
       skip()
       return .key(key.text, column: key.column, does: try keyActionName(among: names.actions))
@@ -108,9 +110,9 @@ extension Parser {
     return name
   }
 
-  /// What a key does, in one word or in those that the palette shows: `stop-back`, `stop back`.
+  /// Parses a key action's name, written with hyphens or spaces: `stop-back` or `stop back`.
   ///
-  /// Of so many names only those are told that have something to do with the wrong one.
+  /// There are many actions, so an error lists only those that resemble the unknown name.
   private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {
     let examples = "a key action, such as step, drop or page-ladder"
     let token = try word(examples, among: names)

@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// A setting of a world, in the order in which they are written.
+/// A cluster setting on a `world` line; the cases are in the order in which they are printed.
 package enum Setting: String, Hashable, Sendable, CaseIterable {
   case `protocol`
   case faults = "f"
@@ -28,10 +28,10 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     .auth, .requests, .keyRefresh, .tentative, .reads, .replies, .digestReplies,
   ]
 
-  /// The name as it is written.
+  /// The setting's name on a `world` line.
   package var word: String { rawValue }
 
-  /// The setting with this name; `k` is K as well.
+  /// Looks up a setting by name, ignoring case.
   init?(named word: String) {
     guard let found = Self.byName[word.lowercased()] else { return nil }
     self = found
@@ -40,7 +40,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   private static let byName: [String: Setting] = Dictionary(
     allCases.map { ($0.word.lowercased(), $0) }, uniquingKeysWith: { first, _ in first })
 
-  /// What it is, in a short sentence.
+  /// A short description of the setting.
   package var explanation: String {
     switch self {
     case .protocol: "the protocol: pbft, vr or paxos (the last two tolerate only crashes)"
@@ -78,7 +78,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Values that make sense, each with what it means; others do too.
+  /// Suggested values with their explanations; other values may be valid too.
   package var values: [Completion] {
     switch self {
     case .protocol:
@@ -249,7 +249,8 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     return "f = \(cluster.faultsTolerated), a quorum is \(cluster.quorum)"
   }
 
-  /// Its value on a `world` line; nil if the line omits it, because it has its default or does not apply.
+  /// Returns the setting's value for a `world` line; nil if the line omits it, because it has its
+  /// default or does not apply.
   func writtenValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
     guard needless(in: settings.protocol) == nil else { return nil }
@@ -290,7 +291,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Its value in a configuration, also where a `world` line omits it.
+  /// Returns the setting's value in a configuration, even if a `world` line would omit it.
   package func text(in configuration: Configuration) -> String {
     if let written = writtenValue(in: configuration) { return written }
     let settings: Settings = configuration.settings
@@ -321,7 +322,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     optimisations.filter { $0.writtenValue(in: configuration) != nil }
   }
 
-  /// A world in which it has another value, written so.
+  /// Returns a copy of the configuration with this setting parsed from `text`.
   package func set(
     to text: String, in configuration: Configuration
   ) throws(LanguageError) -> Configuration {
@@ -330,7 +331,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 }
 
 extension Setting {
-  /// Why it means nothing in a world of this protocol; nil where it does.
+  /// Returns the reason why the setting does not apply to a protocol; nil if it applies.
   func needless(in protocol: ReplicationProtocol) -> String? {
     guard `protocol`.toleratesOnlyCrashes else {
       return self == .heartbeat
@@ -356,7 +357,7 @@ extension Setting {
     }
   }
 
-  /// Those that mean something in a world of this protocol.
+  /// Returns the settings that apply to a protocol.
   package static func all(in protocol: ReplicationProtocol) -> [Setting] {
     allCases.filter { $0.needless(in: `protocol`) == nil }
   }

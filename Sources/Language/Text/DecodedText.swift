@@ -2,7 +2,7 @@
 package struct DecodedText: Sendable {
   /// The text with LF as its line ending.
   ///
-  /// Its last line has one only if it had one in the file.
+  /// The last line ends with LF only if it had a line ending in the file.
   package let text: String
   /// Whether the file is valid UTF-8, so that more UTF-8 can be appended to it.
   package let isUTF8: Bool

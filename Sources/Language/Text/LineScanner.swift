@@ -10,13 +10,13 @@ struct LineScanner: Sendable {
   private var context: Context = .command
   /// How many bytes of the line have been scanned, including its ending.
   private(set) var length: Int = 0
-  /// Where its comment begins, if it has one.
+  /// The byte offset at which the line's comment begins, if it has one.
   private(set) var commentStart: Int?
   private(set) var isASCII: Bool = true
 
-  /// Scans on, given the line from its start.
+  /// Continues scanning a line, given all its bytes so far.
   ///
-  /// Returns the length of its ending, once that is found.
+  /// Returns the length of the line ending, or nil if none has been found yet.
   mutating func scan(_ line: UnsafePointer<UInt8>, count: Int) -> Int? {
     while length < count {
       let byte: UInt8 = line[length]

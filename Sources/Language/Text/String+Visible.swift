@@ -1,8 +1,6 @@
 extension Unicode.Scalar {
-  /// Whether it does something to a line instead of standing in it: control characters, breaks of lines and
-  /// paragraphs, and what turns the direction of writing for more than itself.
-  ///
-  /// A tab is none of them.
+  /// Whether the scalar is a control character other than a tab, a line or paragraph separator, or
+  /// a control that changes the direction of the following text.
   package var disturbsLine: Bool {
     if value >= 0x20, value < 0x7f { return false }
     return switch value {
@@ -14,10 +12,10 @@ extension Unicode.Scalar {
 }
 
 extension String {
-  /// The text as one line that no terminal obeys: what disturbs a line is written as the language writes it, `\n`
-  /// or `\u{001B}`.
+  /// The text as one line that is safe to print to a terminal, with control characters escaped as
+  /// `\n` or `\u{001B}`.
   package var visible: String {
-    // Most lines have nothing but letters of ASCII.
+    // Fast path: most lines contain only printable ASCII.
     if utf8.allSatisfy({ (0x20..<0x7f).contains($0) }) { return self }
     var visible = String.UnicodeScalarView()
     for scalar in unicodeScalars {

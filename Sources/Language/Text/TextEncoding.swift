@@ -7,9 +7,9 @@ enum TextEncoding: Hashable, Sendable {
   /// How many bytes are enough to recognise an encoding or another format.
   static let signatureLength: Int = 5
 
-  /// Stands for bytes that cannot be decoded.
+  /// The replacement for bytes that cannot be decoded.
   ///
-  /// The lexer reports it, except in a comment.
+  /// The lexer reports this scalar as an error, except in a comment.
   static let substitute: Unicode.Scalar = "\u{1A}"
 
   private static let otherFormats: [(signature: [UInt8], name: String)] = [

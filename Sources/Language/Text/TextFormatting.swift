@@ -32,7 +32,7 @@ extension String {
 }
 
 extension Int {
-  /// With a comma between thousands.
+  /// The number with commas as thousands separators.
   package var grouped: String {
     let digits = String(magnitude)
     var text = self < 0 ? "-" : ""

@@ -1,24 +1,25 @@
-/// The largest input that is read.
+/// Size limits on input text.
 ///
-/// Anything larger is refused before it is parsed.
+/// Larger input is rejected before it is parsed.
 package enum TextLimits {
-  /// The bytes of a scenario, session or journal.
+  /// The maximum size in bytes of a scenario, session or journal file.
   ///
-  /// A session of a million steps has fewer.
+  /// A session of a million steps is smaller.
   package static let fileSize: Int = 64_000_000
 
-  /// The lines of such a file.
+  /// The maximum number of lines in a file.
   ///
   /// A journal reaches `fileSize` first, at under four million lines.
   package static let lineCount: Int = 5_000_000
 
-  /// The commands of a scenario or session, which is also the most steps that a history holds by default.
+  /// The maximum number of commands in a scenario or session, which equals a history's default step
+  /// limit.
   static let commandCount: Int = 1_000_000
 
-  /// The bytes of one line of commands.
+  /// The maximum length in bytes of a command line.
   package static let lineLength: Int = 1_000_000
 
-  /// The bytes of one line of a trace, where a NEW-VIEW lists a whole log.
+  /// The maximum length in bytes of a trace line, in which a NEW-VIEW may list a whole log.
   package static let traceLineLength: Int = 64_000_000
 
   /// How many `in PROTOCOL` prefixes one command may have.

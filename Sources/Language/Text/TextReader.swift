@@ -34,7 +34,8 @@ package struct TextReader: Sendable {
     buffer.removeFirst(start)
     start = 0
     if transcoder == nil { buffer += bytes } else { transcoder?.append(bytes, to: &buffer) }
-    // A short line that is typed must be answered before more bytes arrive.
+    // Do not wait for a full encoding signature after a short interactive line, which needs an
+    // immediate response.
     let hasLine: Bool = buffer.last == 0x0A && buffer.first ?? 0 < 0xFE
     if encoding == nil, buffer.count >= TextEncoding.signatureLength || hasLine {
       try chooseEncoding()
@@ -60,7 +61,8 @@ package struct TextReader: Sendable {
     }
     let ending: Int? = scanToEnding()
     var line: ArraySlice<UInt8> = buffer[start..<start + scanner.length - (ending ?? 0)]
-    // Only the first line, because a power cut can leave zeros at the end of a journal.
+    // Only the first line is checked for zero bytes, because a power cut can leave zeros at the end
+    // of a journal.
     if lineNumber == 0, longestLine != .max, line.prefix(1_000).contains(0) { throw .binary }
     if line.count > longestLine { throw .lineTooLong(line: lineNumber + 1, limit: longestLine) }
     guard ending != nil || (isFinished && !line.isEmpty) else { return nil }

@@ -32,7 +32,7 @@ package enum Typography {
     case "。": "."
     case "…", "‥": ".."
     case "│", "¦": "|"
-    // It asks for the emoji form of the arrow before it.
+    // U+FE0F only selects the emoji form of the preceding arrow.
     case "\u{FE0F}": ""
     default: fullWidth(scalar).flatMap { $0.isLetter || $0.isNumber ? nil : String($0) }
     }
@@ -55,7 +55,7 @@ package enum Typography {
       if inner.count > fence, inner.suffix(fence).allSatisfy({ $0 == mark }) {
         rest = inner.dropLast(fence)
       } else if fence >= 3, !inner.contains(where: isSpace) {
-        // What follows an opening fence names a language.
+        // The word after an opening Markdown fence names a language and is not a command.
         rest = rest[rest.endIndex...]
       }
     }

@@ -4,7 +4,9 @@ enum Windows1252 {
   private static let extras: [Unicode.Scalar] = Array(
     "€\u{1A}‚ƒ„…†‡ˆ‰Š‹Œ\u{1A}Ž\u{1A}\u{1A}‘’“”•–—˜™š›œ\u{1A}žŸ".unicodeScalars)
 
-  /// Western languages have no more accented letters in a row, but Cyrillic, Greek or Chinese text has.
+  /// The maximum number of consecutive non-ASCII letters expected in a Western language.
+  ///
+  /// A longer run suggests Cyrillic, Greek or Chinese text.
   private static let longestRun: Int = 3
 
   /// The line in UTF-8, with a substitute for each byte whose meaning is in doubt.
@@ -27,7 +29,8 @@ enum Windows1252 {
     !transcode(bytes.makeIterator(), from: UTF8.self, to: UTF8.self, stoppingOnError: true) { _ in }
   }
 
-  /// Quotation marks, dashes, the ellipsis and the no-break space, which stand next to accented letters.
+  /// Returns whether the byte is a quotation mark, dash, ellipsis or no-break space, any of which
+  /// may adjoin accented letters.
   private static func isPunctuation(_ byte: UInt8) -> Bool {
     switch byte {
     case 0x82, 0x84, 0x85, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xAB, 0xBB: true

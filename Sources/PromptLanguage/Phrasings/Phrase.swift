@@ -49,7 +49,7 @@ enum Phrase {
       "timeline|branches|history|tree": "timeline",
       "compare|comparison|beside": "compare",
     ],
-    // What the parser may stop at in an otherwise canonical line.
+    // Phrases that can be respelt where the strict parser fails in an otherwise canonical line.
     "RESPELT": ["TIME|REPLICA|CLIENT|KIND|BEHAVIOUR|RULE|TIMER|PHASE": "$1"],
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]
@@ -96,7 +96,7 @@ enum Phrase {
       "FLOW KIND": "$2 $1",
       "[next|first|one] KIND": "$1 *>*",
     ],
-    // More than one message of a type.
+    // Wordings that refer to several messages of one kind.
     "MANY": [
       "[all|every] KINDS": "$1", "all|every KIND": "$1", "KIND messages|msgs|packets": "$1",
     ],
@@ -159,7 +159,8 @@ enum Phrase {
     ],
   ]
 
-  /// The names that the simulator defines.
+  /// The phrases generated from the simulator's own names, such as message kinds, rules and
+  /// settings.
   private static let catalogue: [String: [Form]] = {
     func forms(_ names: [String], spelt: (String) -> String = { $0 }) -> [Form] {
       names.map { Form(spelt($0.lowercased()), .lines($0)) }
@@ -169,7 +170,7 @@ enum Phrase {
       "KIND": forms(kinds),
       "KINDS": forms(kinds) { $0 == "reply" ? "replies" : $0 + "s" },
       "BEHAVIOUR": forms(FaultKind.allCases.map(\.word)),
-      // The behaviours whose names mean nothing else.
+      // The Byzantine behaviours whose names are unambiguous; `slow` can also mean a link delay.
       "ATTACK": forms(FaultKind.allCases.filter { $0 != .slow }.map(\.word)),
       "PROTOCOL": forms(ReplicationProtocol.allCases.map(\.rawValue)),
       "FRACTION": (1...99).map {

@@ -1,6 +1,6 @@
 internal import Language
 
-/// Ways to send a request; a line that names no client is sent by the first.
+/// Ways to send a request; if the line names no client, the first client sends it.
 extension Phrasing {
   static let requests: [Phrasing] = [
     Phrasing(
