@@ -12,7 +12,7 @@ package struct Tab: Sendable, CaseIterable {
   package static let compare: Tab = Tab(CompareTab.self)
   package static let start: Tab = Tab(StartTab.self)
 
-  /// In the order of the tab bar.
+  /// All tabs, in the order of the tab bar.
   package static let allCases: [Tab] = [
     .cluster, .network, .diagram, .ladder, .quorums, .viewChange, .message, .rules, .timeline,
     .compare, .start,
@@ -28,7 +28,7 @@ package struct Tab: Sendable, CaseIterable {
   /// The key that opens the tab.
   package var letter: Character { Self.letters[self] ?? "?" }
 
-  /// Computed once, because the tab bar needs each letter several times in every frame.
+  /// The key of each tab, computed once because the tab bar needs it several times in every frame.
   private static let letters: [Tab: Character] = allCases.reduce(into: [:]) {
     $0[$1] = $1.word.uppercased().first
   }

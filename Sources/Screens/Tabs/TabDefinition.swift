@@ -12,7 +12,8 @@ protocol TabDefinition: Sendable {
 
   /// The name in settings and benchmarks, whose first letter is the tab's key.
   ///
-  /// It follows from the title unless a release has used another.
+  /// It is derived from the title by default; a tab overrides it to keep a name from an earlier
+  /// release.
   static var word: String { get }
 
   /// A short description of what the tab shows.
@@ -29,7 +30,7 @@ protocol TabDefinition: Sendable {
   /// They fill the space above the rows that all tabs share: `bodyLayout.above`.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
-  /// What the tab highlights, and so what the keys act on.
+  /// Returns the item that the tab highlights, on which the keys act.
   func selection(in scene: Scene) -> SelectedItem
   /// Forgets the tab's own highlighted item, because a replica has been selected.
   mutating func clearSelection()
@@ -37,10 +38,10 @@ protocol TabDefinition: Sendable {
   func actions(in scene: Scene) -> [OfferedAction]
   /// Whether the tab can highlight each of the messages in flight.
   static var listsMessages: Bool { get }
-  /// How to select a message, for the answer to a key that needs one.
+  /// The hint on how to select a message, shown when a key needs one and none is selected.
   static var messageHint: String { get }
 
-  /// What has been typed to search the tab's list; nil if letters act as keys on this tab.
+  /// The text typed to search the tab's list; nil if letters act as shortcuts on this tab.
   var search: TypedFilter? { get }
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene)
 
@@ -52,15 +53,17 @@ protocol TabDefinition: Sendable {
 
   /// The shared scans of the history that the tab needs while it is shown.
   func lookups(on display: Display) -> [Lookup]
-  /// Whether the tab needs further ticks to find what it shows.
+  /// Whether the tab needs more ticks to finish loading its content from the history.
   var isLookingUp: Bool { get }
-  /// Where the tab shows a copy of a message, or the votes for a phase, that a lesson points at.
+  /// Returns the region in which the tab shows a message copy, so that a lesson can highlight it.
   func region(ofCopy id: Int, in page: Region, _ scene: Scene) -> Region?
+  /// Returns the region in which the tab shows a replica's votes for a phase, so that a lesson can
+  /// highlight it.
   func region(of cell: WhyCell, at replica: ReplicaID, in page: Region, _ scene: Scene) -> Region?
   /// Called before the user's key opens the tab, with the selection of the previous tab.
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext)
 
-  /// Why the tab does not allow an action now, or nil.
+  /// Returns the reason why the tab currently blocks an action; nil if the action is allowed.
   func refusal(of action: Action) -> String?
   /// Handles Esc; returns false if Esc should leave the tab.
   mutating func handleEscape(_ context: inout ActionContext) -> Bool

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A line of the list of what the page Ladder shows.
+/// One option in the Ladder tab's filter window.
 enum LadderFilterLine: Hashable {
   case everything
   case sequence
@@ -21,11 +21,11 @@ enum LadderFilterLine: Hashable {
   }
 }
 
-/// The options for which rows the Ladder tab shows.
+/// The window in which the user chooses which rows the Ladder tab shows.
 struct LadderFilterWindow: ListWindow {
   var choice: Int = 0
   private var filter: LadderFilter = LadderFilter()
-  /// How many rows match.
+  /// The number of matching rows as text, such as `14 rows`.
   private var count: String?
 
   mutating func refresh(from model: Model) -> Bool {
@@ -61,7 +61,8 @@ struct LadderFilterWindow: ListWindow {
       + (replicas + asked).map(LadderFilterLine.place)
   }
 
-  /// Changes what is shown: one more, one less, or (nil) the other way round.
+  /// Changes a filter option: a positive `distance` increases or ticks it, a negative one decreases
+  /// or unticks it, and nil toggles it.
   private func change(_ line: LadderFilterLine, by distance: Int?, _ context: inout ActionContext) {
     let world: World = context.world
     var filter: LadderFilter = filter
@@ -76,7 +77,8 @@ struct LadderFilterWindow: ListWindow {
         "no sequence number has been assigned", &context)
       if let number { filter.sequence = number.value.map { SequenceNumber($0) } }
     case .view:
-      // The ballots of Multi-Paxos are counted round by round.
+      // A Multi-Paxos ballot is a round and a replica, so number the ballots consecutively across
+      // rounds.
       let perRound: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
       func index(_ view: View) -> Int { view.epoch * perRound + view.place }
@@ -97,7 +99,8 @@ struct LadderFilterWindow: ListWindow {
     if isOn { values.insert(value) } else { values.remove(value) }
   }
 
-  /// The number after a key; nil, with the reason as the notice, where there is none.
+  /// Returns a numeric option's value after moving by `distance`; at the end of the range, shows an
+  /// error and returns nil.
   private func chosen(
     _ now: Int?, _ distance: Int?, _ least: Int, _ most: Int, _ letter: String, _ none: String,
     _ context: inout ActionContext
@@ -174,7 +177,7 @@ struct LadderFilterWindow: ListWindow {
   }
 }
 
-/// A number that is chosen, or any (nil).
+/// The value of a numeric filter option, where nil means any number.
 private struct ChosenNumber {
   let value: Int?
 }

@@ -9,9 +9,9 @@ struct LadderRows: Sendable {
   var selected: SequenceDiagramIndex?
   /// The rows around the selected one, oldest first; more than any screen shows.
   private(set) var shown: [SequenceDiagramRow] = []
-  /// Where the selected one is among them.
+  /// The index of the selected row in `loadedRows`.
   private(set) var index = 0
-  /// There are earlier ones than those, or later ones.
+  /// Whether more rows exist before and after the loaded ones.
   private(set) var goesOn = (before: false, after: false)
   /// The number of matching rows counted so far; nil without a filter.
   private(set) var count: Int?
@@ -29,12 +29,13 @@ struct LadderRows: Sendable {
 
   /// The number of rows that are loaded before and after the selected one.
   static let reach = 120
-  /// How many pieces are looked up at one input: together with a jump itself within one frame of 60 a second.
+  /// The number of chunks computed per input, chosen so that they and a jump fit in one frame at 60
+  /// frames per second.
   static let budget = 3
 
-  /// Looks up what is shown at the present moment.
+  /// Loads the rows for the history's current step.
   ///
-  /// With a filter everything is shown that is asked for, and nothing is folded.
+  /// While a filter is active, every matching row is shown and STATUS messages are not collapsed.
   mutating func follow(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     folds = foldsStatus && !filter.isActive
     let common = cache.follow(history)
@@ -55,7 +56,7 @@ struct LadderRows: Sendable {
     cache.evict(farFrom: SequenceDiagramCache.place(of: selected?.step ?? history.step))
   }
 
-  /// A piece that is known, or may still be looked up.
+  /// Returns a chunk from the cache, or computes it if the budget allows; otherwise returns nil.
   private mutating func piece(
     _ place: Int, _ history: History, _ budget: inout Int
   ) -> SequenceDiagramChunk? {
@@ -79,7 +80,7 @@ struct LadderRows: Sendable {
     return piece
   }
 
-  /// Whether it is known that the filter lets nothing of a piece through.
+  /// Returns whether a chunk is already known to contain no row that matches the filter.
   private func isEmpty(_ place: Int, _ history: History) -> Bool {
     guard filter.isActive, let known = counts[place] else { return false }
     return known.count == 0
@@ -93,7 +94,7 @@ struct LadderRows: Sendable {
     let (here, last) = (
       SequenceDiagramCache.place(of: anchor.step), SequenceDiagramCache.place(of: history.step)
     )
-    // One more than is kept tells that it goes on.
+    // Load one extra row on each side to detect whether more rows exist.
     var before: [SequenceDiagramRow] = []
     for place in stride(from: here, through: 0, by: -1) where !isEmpty(place, history) {
       guard before.count <= Self.reach, let piece = piece(place, history, &budget) else { break }
@@ -109,9 +110,10 @@ struct LadderRows: Sendable {
       after = Array(folded(after + those).prefix(Self.reach + 1))
     }
     goesOn = (before.count > Self.reach, after.count > Self.reach)
-    // The selected one may lie within what is folded.
+    // Collapse again after joining, because the selected row may be inside a run of STATUS
+    // messages.
     shown = folded(Array(before.suffix(Self.reach) + after.prefix(Self.reach)))
-    // Where the selected one is not shown any more, the nearest before it is taken for it.
+    // If the selected row is no longer listed, use the nearest earlier row.
     index = shown.lastIndex { $0.place <= anchor } ?? 0
   }
 
@@ -119,19 +121,20 @@ struct LadderRows: Sendable {
     folds ? diagramRows.withStatusFolded : diagramRows
   }
 
-  /// The end of what is shown may be decided long after it was sent.
+  /// Loads the later chunks in which the listed messages arrive or are lost, which may be long
+  /// after they were sent.
   private mutating func lookForEnds(
     _ history: History, _ inFlight: [Int: Envelope], _ budget: inout Int
   ) {
     let end = SequenceDiagramCache.place(of: history.step)
-    // The farther from the selected one, the later.
+    // Spend the budget on the rows nearest the selection first.
     for diagramRow in shown.indices.sorted(by: { abs($0 - index) < abs($1 - index) }).map({
       shown[$0]
     }) {
       let start = SequenceDiagramCache.place(of: diagramRow.place.step)
       let own = cache.pieces[start]
       for copy in diagramRow.copies where inFlight[copy.id] == nil {
-        // Mostly it is decided soon.
+        // Most messages arrive or are lost within the chunk in which they were sent.
         if own?.decides(copy.id, upTo: history.step) ?? false { continue }
         var outcome = DeliveryOutcome()
         for place in start...min(end, start + SequenceDiagramCache.most / 2) {
@@ -153,7 +156,7 @@ struct LadderRows: Sendable {
     count = sum
   }
 
-  /// `14 rows`, or how many have been found so far.
+  /// The number of matching rows as text, such as `14 rows` or `14 rows so far`.
   var countText: String? {
     count.map { count in
       pluralised(count, "row") + (isLookingUp ? " so far" : "")

@@ -5,11 +5,11 @@ internal import Simulation
 enum LadderAction: TabAction {
   /// Moves the selection down or up by this many rows.
   case move(Int)
-  /// Selects this copy, which is in flight.
+  /// Selects the in-flight message with this ID.
   case chooseCopy(Int)
   /// Selects this row, or the nearest one before it.
   case choose(SequenceDiagramIndex)
-  /// The list of what is shown.
+  /// Opens the filter window.
   case filter
   case setFilter(LadderFilter)
 
@@ -57,7 +57,8 @@ extension LadderTab {
     refresh(&context)
   }
 
-  /// Returns to the newest row, then clears the filter; false if there is nothing to undo.
+  /// Handles Esc by clearing the message selection, the row selection or the filter, in that order;
+  /// false if none is set.
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
     if context.scene.listedCopy != nil {
       context.cursor.focus = .replicas

@@ -5,9 +5,9 @@ internal import Simulation
 
 /// The regions of the Ladder tab.
 struct LadderLayout {
-  /// Without rows where nothing is left out, or where there is no room.
+  /// The heading is empty without a filter, and the legend is empty on a short screen.
   let heading, names, rows, legend: Region
-  /// The column that shows which part of the time is seen.
+  /// The scroll bar, which shows which steps are visible.
   let bar: Region
 
   init(_ region: Region, hasHeading: Bool) {
@@ -73,7 +73,8 @@ struct LadderDrawing: ClickableDrawing {
     scene.put(&buffer, [[Span(told, Style(.notice))]], in: region)
   }
 
-  /// What the marks mean: first of those that are on the screen, then of others while there is room.
+  /// Draws the legend, listing the symbols that are on the screen first and then as many others as
+  /// fit.
   private func drawLadderLegend(
     _ buffer: inout CellBuffer, _ region: Region, _ lanes: SequenceDiagramLanes
   ) {
@@ -97,7 +98,7 @@ struct LadderDrawing: ClickableDrawing {
     buffer.put(spans, at: region.origin, maxWidth: region.columns)
   }
 
-  /// Which steps are seen of all up to the present moment.
+  /// Draws the scroll bar, which shows the visible steps as a share of all steps so far.
   private func drawLadderBar(
     _ buffer: inout CellBuffer, _ region: Region, _ sheet: SequenceDiagram
   ) {
@@ -120,7 +121,7 @@ struct LadderDrawing: ClickableDrawing {
     }
   }
 
-  /// Where the arrow of a message copy ends; nil if its row is not visible.
+  /// Returns the cell of a message copy's arrowhead; nil if its row is not visible.
   func ladderPlace(ofCopy id: Int, _ region: Region) -> Region? {
     let rows = LadderLayout(region, hasHeading: tab.rows.filter.isActive).rows
     let sheet = visibleSequenceDiagram(rows.rows)
@@ -135,7 +136,7 @@ struct LadderDrawing: ClickableDrawing {
     return nil
   }
 
-  /// What can be clicked there.
+  /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let places = LadderLayout(region, hasHeading: tab.rows.filter.isActive)
     if places.heading.contains(position) { return .action(.onTab(LadderAction.filter)) }

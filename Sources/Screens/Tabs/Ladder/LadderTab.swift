@@ -84,13 +84,13 @@ struct LadderTab: TabDefinition {
   }
 }
 
-/// The marks that the page Ladder has brought in.
+/// The legend for the message symbols.
 extension LadderDrawing {
   var legend: [LegendChapter] {
     [LegendChapter(title: "Message symbols (all tabs)", lines: diagramRowMarks)]
   }
 
-  /// Those of messages stand for the same on every page.
+  /// The message symbols and their meanings, which are the same on every tab.
   private var diagramRowMarks: [(mark: Span, meaning: String)] {
     let ladder = glyphs.delivery
     let heads = ladderMarks.map { mark in

@@ -7,15 +7,16 @@ internal import Simulation
 /// The rows of a sequence diagram that are to be drawn, with what is known about their message
 /// copies.
 struct SequenceDiagram {
-  /// Oldest first.
+  /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]
   let pieces: [SequenceDiagramChunk]
   var selected: SequenceDiagramIndex?
-  /// Whether it shows when each copy arrived, where there is room.
+  /// Whether each copy's arrival time is shown where it fits.
   var tellsTimes = false
 }
 
-/// Lanes as columns, time downwards, a row for each message to all its recipients.
+/// Draws the sequence diagram, with one lane per node and one row per message to all its
+/// recipients.
 extension LadderDrawing {
   /// Draws the lane names, the lanes and the rows.
   func drawDiagramRows(
@@ -37,7 +38,8 @@ extension LadderDrawing {
       }
       draw(&buffer, diagramRow, outcomes, y, lanes, inFlight, tellsTimes: sheet.tellsTimes)
       if sheet.selected == diagramRow.place {
-        // From behind the time; where that has no room, the mark of what is new makes some.
+        // Start the highlight just after the timestamp, or one column later if the timestamp is
+        // long.
         let isLong =
           sheet.diagramRows[row].time.rounded.columns >= SequenceDiagramLanes.timeWidth - 1
         let start = SequenceDiagramLanes.timeWidth - (isLong ? 0 : 1)
@@ -76,7 +78,7 @@ extension LadderDrawing {
       return
     }
     guard let from = diagramRow.from else {
-      // What is of the whole world goes across all lanes.
+      // An event that belongs to no single node is drawn across all lanes.
       let length = lanes.x(lanes.owners.count - 1) - lanes.x(0) + 1
       buffer.horizontalLine(
         at: Position(x: lanes.x(0), y: y), length: length, glyph: glyphs.dashed, style: style)
@@ -104,7 +106,7 @@ extension LadderDrawing {
     _ y: Int,
     _ lanes: SequenceDiagramLanes, _ sender: Int
   ) {
-    // Nobody saw the way of what never left.
+    // A withheld copy never left its sender, so it gets no line.
     let ends = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
       outcome.fate == .withheld ? nil : lanes.lane(of: copy.to)
     }
@@ -133,7 +135,7 @@ extension LadderDrawing {
       marks += text(isRight ? glyphs.delivery.overtakenRight : glyphs.delivery.overtakenLeft)
     }
     let when = tellsTime && outcome.fate.hasArrived ? outcome.time.map(\.rounded) ?? "" : ""
-    // At least one piece of the path is left to be seen.
+    // Keep the annotation short enough to leave at least one cell of the arrow visible.
     let said = fitting(
       width - 2, isRight ? [when + marks, marks, String(marks.suffix(1))] : [marks + when, marks])
     guard said.columns <= width - 2 else { return }
@@ -145,7 +147,7 @@ extension LadderDrawing {
     }
   }
 
-  /// What travels, where it is by now, while time runs.
+  /// Draws a marker at an in-flight message's current position on its arrow during playback.
   private func drawTraveller(
     _ buffer: inout CellBuffer, _ envelope: Envelope, from start: Int, to end: Int, _ y: Int,
     _ style: Style
@@ -200,7 +202,7 @@ extension LadderDrawing {
     }
     switch message {
     case .prePrepare, .prepare, .commit:
-      // The view before the rest, where not all has room.
+      // The shorter labels keep the view number for as long as possible.
       let view = message.view.map { "\($0) " } ?? ""
       if let n = message.sequence, let digest = message.requestDigest {
         labels.append("\(message.kind.rawValue) \(view)\(n.number):\(scene.letter(digest))")
@@ -218,7 +220,7 @@ extension LadderDrawing {
     return labels + [short]
   }
 
-  /// What stands at the sender, or where something happened.
+  /// Returns the symbol drawn on the sender's lane, or on the lane where an event happened.
   func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
     switch diagramRow.content {
     case .message, .folded: glyphs.received
@@ -229,7 +231,8 @@ extension LadderDrawing {
     }
   }
 
-  /// Every mark of messages, to the right and to the left, with its meaning; the most frequent first.
+  /// Every message symbol, in its right- and left-pointing forms, with its meaning; the most
+  /// frequent come first.
   var ladderMarks: [(right: Unicode.Scalar, left: Unicode.Scalar, meaning: String)] {
     let ladder = glyphs.delivery
     return [

@@ -7,20 +7,21 @@ internal import Simulation
 /// shown, because a chunk costs as much as a jump to one step. Chunks stay cached while time moves
 /// along the branch.
 struct SequenceDiagramCache: Sendable {
-  /// Pieces begin where snapshots are kept.
+  /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
   static let stride = History.stride
-  /// How many pieces are kept; more are looked up again.
+  /// The maximum number of cached chunks; evicted ones are recomputed when needed.
   static let most = 256
 
-  /// The pieces by their places on the line.
+  /// The cached chunks, keyed by chunk index.
   private(set) var pieces: [Int: SequenceDiagramChunk] = [:]
-  /// The line on which they are.
+  /// Tracks the history branch that the cached chunks belong to.
   private var trail = HistoryCursor()
 
-  /// In which piece a step is.
+  /// Returns the index of the chunk that contains a step.
   static func place(of step: Int) -> Int { max(step - 1, 0) / stride }
 
-  /// Forgets what is not of the present line; returns the last step that is.
+  /// Discards the chunks that do not belong to the current branch, and returns the last step that
+  /// is still valid.
   mutating func follow(_ history: History) -> Int {
     let common = trail.turn(to: history)
     for place in pieces.keys.sorted() where (pieces[place]?.last ?? 0) > common {
@@ -29,12 +30,12 @@ struct SequenceDiagramCache: Sendable {
     return common
   }
 
-  /// Whether a chunk is cached, as far as it reaches up to the current step.
+  /// Returns whether a chunk is cached up to its end or the current step, whichever comes first.
   func hasChunk(_ place: Int, of history: History) -> Bool {
     (pieces[place]?.last ?? 0) >= min((place + 1) * Self.stride, history.step)
   }
 
-  /// Computes a chunk, as far as it reaches up to the current step.
+  /// Computes a chunk up to its end or the current step, whichever comes first.
   mutating func computeChunk(_ place: Int, of history: History) {
     let last = min((place + 1) * Self.stride, history.step)
     var piece =
@@ -52,7 +53,8 @@ struct SequenceDiagramCache: Sendable {
     for place in far.prefix(pieces.count - Self.most * 3 / 4) { pieces[place] = nil }
   }
 
-  /// The pieces from one step on, up to the first that is not known.
+  /// Returns the consecutive cached chunks that cover `step...last`, stopping at the first missing
+  /// one.
   func pieces(from step: Int, upTo last: Int) -> [SequenceDiagramChunk] {
     guard step <= last else { return [] }
     var known: [SequenceDiagramChunk] = []
@@ -67,7 +69,7 @@ struct SequenceDiagramCache: Sendable {
 }
 
 extension [SequenceDiagramChunk] {
-  /// The outcome of one of a row's message copies, up to a given moment.
+  /// Returns the delivery outcome, as of `step`, of one of a row's message copies.
   func outcome(
     of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
     inFlight: [Int: Envelope]
@@ -77,7 +79,7 @@ extension [SequenceDiagramChunk] {
     for piece in self where piece.last >= diagramRow.place.step && piece.first <= step {
       piece.follow(copy, of: diagramRow, upTo: step, &outcome)
       if outcome.state.isFinal { break }
-      // What is on its way now needs no more looking for.
+      // The copy is still in flight, so later chunks cannot hold its outcome.
       if envelope != nil, piece.last >= step { break }
     }
     if let envelope {
@@ -85,7 +87,7 @@ extension [SequenceDiagramChunk] {
     } else if !outcome.fate.isLast {
       outcome.state.status = .unknown
     }
-    // Only what has arrived has been overtaken; what is still on its way may be the only one.
+    // Mark a copy as overtaken only once it has arrived.
     if !outcome.fate.hasArrived { outcome.isOvertaken = false }
     return outcome
   }

@@ -7,10 +7,11 @@ internal import Simulation
 /// The positions of the lanes (lifelines) of a sequence diagram, and of the times and labels beside
 /// them.
 struct SequenceDiagramLanes {
-  /// Whose lane it is; nil is the lane of all clients that have none of their own.
+  /// The node of each lane; nil marks the lane shared by the clients that have no lane of their
+  /// own.
   let owners: [Principal?]
   let labels: Region
-  /// Where the rows are, from the times to the labels.
+  /// The region of the rows, including the timestamps and the labels.
   let region: Region
   /// The columns from one lane to the next.
   let width: Int
@@ -24,7 +25,7 @@ struct SequenceDiagramLanes {
     self.region = region
     let room = region.columns - Self.timeWidth
     func width(_ lanes: Int, _ label: Int) -> Int { (room - label) / max(lanes, 1) }
-    // Where there are many lanes, the words make room for them, and then the clients share one.
+    // If the lanes are too narrow, first shrink the labels, then let clients share one lane.
     let widest = min(max(region.columns / 4, 18), 44)
     var (own, label) = (clients.count, widest)
     while label > 9, width(replicas.count + own, label) < min(6, 2 + label / 4) { label -= 1 }
@@ -65,12 +66,12 @@ extension LadderDrawing {
 
   private func isDown(_ lane: Principal?, atStep step: Int) -> Bool {
     guard case .replica(let replica) = lane else { return false }
-    // A lane begins where its machine joins, and ends where it has left.
+    // A replica's lane is inactive before it joins the cluster and after it leaves.
     return world.isCrashed(replica) || !world.tookPart(replica, atStep: step)
   }
 
-  /// A piece of a lane: dotted where its owner was no member, and while it is crashed; dashed while a fault is on one of its
-  /// links.
+  /// Returns one cell of a lane: dotted if the replica is crashed or was not a member, dashed if
+  /// one of the node's links is faulty.
   func laneCell(_ lane: Principal?, atStep step: Int) -> Cell {
     if isDown(lane, atStep: step) { return Cell(glyphs.empty, .quiet) }
     let isConcerned = lane.map(scene.net.concerns) ?? false
@@ -96,7 +97,7 @@ extension LadderDrawing {
     }
   }
 
-  /// A lane's name, the longest first.
+  /// Returns the alternative names for a lane, longest first.
   private func laneNames(_ lane: Principal?, _ lanes: SequenceDiagramLanes) -> [String] {
     switch lane {
     case nil:
@@ -126,7 +127,8 @@ extension LadderDrawing {
     return world.leads(id) ? Style(.leader) : Style(.plain, .bold)
   }
 
-  /// The words for a lane after its name.
+  /// Returns whether the lane's replica is faulty, crashed and primary, so that a change can be
+  /// highlighted.
   private func laneMarks(_ lane: Principal, in world: World) -> [Bool] {
     guard case .replica(let id) = lane else { return [] }
     return [world.isFaulty(id), world.isCrashed(id), world.leads(id)]

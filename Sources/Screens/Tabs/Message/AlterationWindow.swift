@@ -2,7 +2,7 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// The alterations of one copy in flight.
+/// The window that lists the ways to alter one in-flight message.
 struct AlterationWindow: ListWindow {
   let id: Int
   var choice: Int

@@ -2,15 +2,16 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// What the keys of the page Message do.
+/// An action on the Message tab.
 enum MessageAction: TabAction {
-  /// Moves by some copies down or up; while the user reads, by some lines.
+  /// Moves the selection by this many copies or, while the details have the focus, scrolls them by
+  /// this many lines.
   case move(Int)
-  /// To the copy with this number.
+  /// Selects the message copy with this ID.
   case choose(Int)
-  /// From the copies to the details of one of them, and back.
+  /// Switches the focus between the list of copies and the details.
   case pane
-  /// The window of all that can be made of the chosen copy.
+  /// Opens the window for altering the selected copy.
   case alter
 
   func perform(on tab: inout MessageTab, _ context: inout ActionContext) {
@@ -25,7 +26,8 @@ enum MessageAction: TabAction {
 }
 
 extension MessageTab {
-  /// Opens the tab with this copy, or else with the one that is selected.
+  /// Opens the tab on the message copy with the given ID, or on the selected message if `copy` is
+  /// nil.
   mutating func show(_ copy: Int?, from selection: SelectedItem, _ context: inout ActionContext) {
     let selected: Int? =
       context.scene.envelopes(of: selection).first?.id ?? selection.copies.compactMap(\.id).first
@@ -37,7 +39,8 @@ extension MessageTab {
     selectInspected(&context)
   }
 
-  /// The copy that arrives next, or else the one that arrived last.
+  /// Returns the ID of the next message to arrive or, if none is in flight, of the last one
+  /// received or sent.
   private func defaultMessage(in scene: Scene) -> Int? {
     if let next = scene.world.inFlight.first { return next.id }
     for traceEvent in scene.history.recent.reversed().joined() {
@@ -77,12 +80,13 @@ extension MessageTab {
     }
   }
 
-  /// The next copy of the message; beyond the last, the message that was sent next.
+  /// Selects the next or previous copy; past either end of the list, moves to the next or previous
+  /// message sent.
   fileprivate mutating func choose(by distance: Int, _ context: inout ActionContext) {
     guard let sending,
       let here = sending.copies.firstIndex(where: { $0.id == id })
     else {
-      // Before what is sent later, there is what has been sent last by now.
+      // The selected message has not been sent yet, so moving up selects the last message that has.
       if distance < 0, context.world.copiesSent > 0 {
         return choose(context.world.copiesSent, &context)
       }
@@ -96,7 +100,7 @@ extension MessageTab {
     }
     let own = sending.copies.filter { $0.original == nil }.map(\.id)
     guard let first = own.first, let last = own.last else { return }
-    // Copies of copies are shown with what they are copies of.
+    // Skip network duplicates, which are listed with their original message.
     let others =
       distance > 0
       ? Array((last + 1)..<max(min(last + 17, context.world.copiesSent + 1), last + 1))
@@ -114,7 +118,7 @@ extension MessageTab {
         : "no message was sent before this one")
   }
 
-  /// The list of the messages in flight follows the copy that is shown.
+  /// Selects the displayed copy in the shared list of in-flight messages too.
   fileprivate mutating func selectInspected(_ context: inout ActionContext) {
     guard let id, context.world.inFlight.contains(where: { $0.id == id }) else { return }
     context.cursor.message = id
@@ -137,7 +141,8 @@ extension MessageTab {
     if copy?.status.isPending == true { context.cursor.message = id }
   }
 
-  /// What followed where the chosen copy was received: phases, executions, views, and what was sent.
+  /// Returns the events caused by the selected copy's arrival, such as phase changes, executions
+  /// and sends.
   private func findConsequences(in scene: Scene) -> [TraceEvent] {
     guard let copy,
       let arrival = copy.traceEvents.first(where: {
@@ -159,7 +164,8 @@ extension MessageTab {
     }
   }
 
-  /// Opens the window of what can be made of the copy that is shown; before it is sent, goes to where it is.
+  /// Opens the alteration window for the displayed copy or, if it has not been sent yet, jumps to
+  /// the step that sends it.
   mutating func beginAltering(_ context: inout ActionContext) {
     if sending == nil, let later {
       return context.request(.time(.goTo(step: later, branch: nil)))
@@ -169,7 +175,8 @@ extension MessageTab {
         selection(in: context.scene).copies.first.map(context.scene.whyNotInFlight)
           ?? "no message has been sent; \(context.scene.hint(.request))")
     }
-    // The first that is possible; of a correct sender's message that is the last.
+    // Preselect the first available alteration; for a correct sender that is corruption, the last
+    // in the list.
     let first = context.world.alterations(of: envelope).firstIndex { $0.obstacle == nil } ?? 0
     context.request(.open(AlterationWindow(id: id, choice: first)), .pause)
   }

@@ -4,7 +4,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The copies of one message, and the details of the selected copy.
+/// Draws the Message tab: the list of a message's copies, one per recipient, and the details of the
+/// selected copy.
 struct MessageDrawing: ClickableDrawing {
   let scene: Scene
   let tab: MessageTab
@@ -27,7 +28,7 @@ struct MessageDrawing: ClickableDrawing {
     drawTold(&buffer, places, chosen)
   }
 
-  /// The details of the chosen copy, under a line that names it.
+  /// Draws the selected copy's details below a divider that names the copy.
   private func drawTold(_ buffer: inout CellBuffer, _ places: MessageLayout, _ copy: SentCopy) {
     let isReading = tab.isReading
     buffer.horizontalLine(
@@ -50,7 +51,7 @@ struct MessageDrawing: ClickableDrawing {
     }
   }
 
-  /// Where there is no message: why not, and what leads to one.
+  /// The placeholder that explains why there is no message to show and how to reach one.
   private var notSent: [[Span]] {
     guard let id = tab.id else {
       return [
@@ -85,7 +86,8 @@ struct MessageDrawing: ClickableDrawing {
     ]
   }
 
-  /// The first row: the message, its sender, when it left, and whether all recipients get the same.
+  /// Returns the title row: the message, its sender, its send time, and the number of versions if
+  /// the copies differ.
   private func messageTitle(_ sending: SentMessage, _ copy: SentCopy, _ width: Int) -> [Span] {
     let message = copy.message
     let isFaulty = world.isFaultySender(sending.from)
@@ -109,7 +111,7 @@ struct MessageDrawing: ClickableDrawing {
       ])
   }
 
-  /// Whose name it bears, where that is not its sender's.
+  /// Returns a "relayed for" or "posing as" note if the message's stated author is not its sender.
   private func claim(_ message: Message, _ sending: SentMessage) -> Span {
     guard message.author != sending.from else { return Span("") }
     return message.isOfAuthor
@@ -117,7 +119,7 @@ struct MessageDrawing: ClickableDrawing {
       : Span(", posing as \(message.author)", .fault)
   }
 
-  /// What a message is, without what has a row of its own below.
+  /// Returns a short name for the message, omitting contents that the details list anyway.
   private func heading(_ message: Message) -> String {
     switch message {
     case .viewChange, .newView: "\(message.kind.rawValue) \(message.view?.description ?? "")"
@@ -131,7 +133,7 @@ struct MessageDrawing: ClickableDrawing {
     return messageLayout(region).told.contains { $0.contains(position) }
   }
 
-  /// What can be clicked there.
+  /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let places = messageLayout(region)
     guard let sending = tab.sending, let chosen = tab.copy else {
@@ -155,7 +157,7 @@ struct MessageDrawing: ClickableDrawing {
 struct MessageLayout {
   let title, heading, line: Region
   let list: ListViewport
-  /// The details of the chosen copy; the second region where there is room for two columns.
+  /// The regions for the selected copy's details: two columns on a wide screen, otherwise one.
   let told: [Region]
 }
 
@@ -178,17 +180,17 @@ extension MessageDrawing {
   }
 }
 
-/// How wide the columns of the list of copies are, and what stands in them.
+/// The column widths of the list of a message's copies.
 struct CopyColumns {
   let number: Int
   let to: Int
-  /// When each was sent; zero where there is no room for it.
+  /// The width of the send-time column; zero if it does not fit.
   let sent: Int
   /// The names of the fields in which the copies differ.
   let fields: [MessageField.Kind]
   let says: Int
   let fate: Int
-  /// The recipient's MAC; zero for a signed message.
+  /// The width of the column for the recipient's MAC; zero for a signed message.
   let mac: Int
 
   var heading: String {
@@ -216,7 +218,7 @@ extension MessageDrawing {
       says: fields.isEmpty ? 0 : min(says, max(room, 10)), fate: fate, mac: mac)
   }
 
-  /// `key 0 valid`: the MAC that the recipient of a copy checks.
+  /// Describes the MAC that a copy's recipient checks, such as `key 0 valid`.
   private func macLabel(_ copy: SentCopy, _ sending: SentMessage) -> Span {
     let delivery: DeliveryFormatter = DeliveryFormatter(
       copy, of: sending, to: recipient(copy), in: world, formatter)
@@ -227,19 +229,19 @@ extension MessageDrawing {
       own.status == .valid ? .plain : .fault)
   }
 
-  /// The fields in which the copies differ, the most telling ones first.
+  /// Returns the fields in which the copies differ, the most informative first.
   private func differingFields(_ sending: SentMessage) -> [MessageField.Kind] {
     guard let first = sending.copies.first?.message else { return [] }
     let names: [MessageField.Kind] = sending.copies.filter { $0.message != first }.flatMap {
       formatter.differences(first, $0.message).map(\.kind)
-    }.uniqued().filter { $0 != .authenticator }  // The MAC column shows that.
+    }.uniqued().filter { $0 != .authenticator }  // MACs have their own column.
     let telling: [MessageField.Kind] = [.view, .sequence, .digest, .stateDigest, .result, .sender]
     let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
-    // The requests differ because their digest does; the sender is shown with the signature.
+    // Different digests imply different requests, so listing the requests too is redundant.
     return known.contains(.digest) ? known.filter { $0 != .requests } : known
   }
 
-  /// `digest B`: what this copy says where not all say the same.
+  /// Returns this copy's values for the fields in which the copies differ, such as `digest B`.
   private func saysText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
     let own = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in
@@ -248,7 +250,8 @@ extension MessageDrawing {
     }.joined(separator: ", ")
   }
 
-  /// Whom a copy goes to: of two copies of a replica that one which gets it.
+  /// Returns a copy's recipient, distinguishing a replica from its twin (a second instance with the
+  /// same identity).
   func recipient(_ copy: SentCopy) -> LinkEndpoint {
     let isTwin =
       scene.inFlight.first { $0.id == copy.id }?.toTwin
@@ -294,7 +297,7 @@ extension MessageDrawing {
     }
   }
 
-  /// The verdict in ever fewer words.
+  /// Returns alternative wordings of the recipient's verdict on a copy, longest first.
   private func verdictSpans(_ copy: SentCopy, _ sending: SentMessage) -> [[Span]] {
     var notes = ""
     if copy.alteration != nil { notes += ", altered" }
@@ -317,7 +320,8 @@ extension MessageDrawing {
     }
   }
 
-  /// `✗ rejected by rule within-watermarks`.
+  /// Returns wordings of a rule result, longest first, such as `✗ rejected by rule
+  /// within-watermarks`.
   private func variants(_ finding: RuleResult) -> [[Span]] {
     let mark = scene.mark(finding)
     let style = mark.style

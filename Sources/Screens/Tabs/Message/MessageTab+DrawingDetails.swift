@@ -8,16 +8,17 @@ internal import Simulation
 /// A line in the details of a message copy.
 struct MessageDetailLine {
   var spans: [Span]
-  /// A click on it opens the window of alterations.
+  /// Whether clicking the line opens the window for altering the message.
   var alters = false
 }
 
-/// The details of one copy: its verdict, how it differs, its fields, its signature and its journey.
+/// Builds the details of one message copy: its verdict, its differences from other copies, its
+/// fields, its signature and its history.
 extension MessageDrawing {
-  /// The room for the names of the parts.
+  /// The width of the margin that holds the section names.
   static let detailIndent = 11
 
-  /// The lines of each column, broken to its width.
+  /// Returns the detail lines for each column, wrapped to the column's width.
   func copyDetails(
     _ copy: SentCopy, _ places: MessageLayout
   ) -> [(region: Region, lines: [MessageDetailLine])] {
@@ -38,7 +39,7 @@ extension MessageDrawing {
     told.map { max($0.lines.count - $0.region.rows, 0) }.max() ?? 0
   }
 
-  /// How far the details of the chosen copy can be scrolled on the present size of the screen.
+  /// The maximum scroll offset of the selected copy's details at the current screen size.
   var mostMessageScroll: Int {
     guard let copy = tab.copy else { return 0 }
     return mostScroll(copyDetails(copy, messageLayout(BodyLayout(scene).above)))
@@ -46,7 +47,8 @@ extension MessageDrawing {
 
   // MARK: The verdict
 
-  /// What its recipient made of it, or would if it arrived now.
+  /// Returns the section with the recipient's verdict, or the verdict it would reach if the copy
+  /// arrived now.
   private func verdictPart(_ formatter: DeliveryFormatter, _ copy: SentCopy) -> MessageDetailSection
   {
     var part = MessageDetailSection("at \(recipient(copy))")
@@ -60,7 +62,7 @@ extension MessageDrawing {
     return part
   }
 
-  /// A verdict with its rule, what the rule says and what it protects.
+  /// Adds a verdict, followed by the rule's statement and the property that the rule protects.
   private func add(_ judgement: DeliveryFormatter.VerdictText, to part: inout MessageDetailSection)
   {
     let rule = judgement.ruleResult.rule
@@ -77,7 +79,7 @@ extension MessageDrawing {
     ])
   }
 
-  /// What its arrival led to at once.
+  /// Returns the section that lists the immediate effects of the copy's arrival.
   private func consequencePart(_ copy: SentCopy) -> MessageDetailSection {
     var part = MessageDetailSection("effects")
     var sent: [String] = []
@@ -93,9 +95,10 @@ extension MessageDrawing {
     return part
   }
 
-  // MARK: How it differs
+  // MARK: Differences
 
-  /// Field by field, from what the others get and from what it was before it was altered.
+  /// Returns the section that compares the copy, field by field, with its unaltered form and with
+  /// the other recipients' copies.
   private func differencePart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
     var part = MessageDetailSection("differs")
     if copy.message != copy.sent, let alteration = copy.alteration {
@@ -120,7 +123,7 @@ extension MessageDrawing {
     return part
   }
 
-  // MARK: Its journey
+  // MARK: History
 
   private func journeyPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
     var part = MessageDetailSection("history")
@@ -141,7 +144,8 @@ extension MessageDrawing {
 
   // MARK: Altering
 
-  /// Whether it can be altered, and what would make it possible.
+  /// Returns the section that explains how the copy can be altered, or what would make that
+  /// possible.
   private func alterationPart(_ copy: SentCopy, _ sending: SentMessage) -> MessageDetailSection {
     var part = MessageDetailSection("alter")
     part.alters = true
@@ -188,7 +192,7 @@ extension MessageDrawing {
 /// A named group of lines in the details of a message copy.
 struct MessageDetailSection {
   let name: String
-  /// Each with what stands before it; what follows a break is as far in as the text.
+  /// The section's lines, each with a prefix; wrapped text is indented by the prefix's width.
   private(set) var lines: [(head: [Span], text: [Span])] = []
   var alters = false
 
@@ -198,7 +202,7 @@ struct MessageDetailSection {
 
   mutating func add(_ text: [Span], after head: [Span] = []) { lines.append((head, text)) }
 
-  /// Broken to a width: the name at the left of the first, all others as far in.
+  /// Wraps the section to `width`, with the section name in the margin of the first line.
   func lines(_ width: Int) -> [MessageDetailLine] {
     let indent = MessageDrawing.detailIndent
     var told: [MessageDetailLine] = []
@@ -220,9 +224,10 @@ struct MessageDetailSection {
   }
 }
 
-/// What a message says, and who has signed it.
+/// Builds the sections on a message's fields and its authentication.
 extension MessageDrawing {
-  /// Every field by the paper's name, with its value and what it means.
+  /// Returns the section that lists each field with its name in the paper, its value and its
+  /// meaning.
   func fieldPart(_ copy: SentCopy) -> MessageDetailSection {
     var part = MessageDetailSection("fields")
     let fields = formatter.fields(copy.message).filter {
@@ -239,7 +244,8 @@ extension MessageDrawing {
     return part
   }
 
-  /// Whom it says it comes from, whose key has really signed it, and what follows.
+  /// Returns the section that shows the message's claimed author and whether its signature or MACs
+  /// are valid.
   func signaturePart(_ formatter: DeliveryFormatter, to recipient: Principal)
     -> MessageDetailSection
   {

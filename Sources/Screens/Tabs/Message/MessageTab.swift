@@ -10,19 +10,20 @@ internal import Simulation
 struct MessageTab: TabDefinition {
   /// The tab from which this one was opened; Esc returns to it.
   var previousTab: Tab = .cluster
-  /// The number of the chosen copy; nil while no message has been sent.
+  /// The ID of the selected message copy; nil while no message has been sent.
   var id: Int?
-  /// Whether the arrows scroll the details of the copy; otherwise they choose among the copies.
+  /// Whether the arrow keys scroll the details; otherwise they select among the copies.
   var isReading = false
   /// How many lines of the details are scrolled out at the top.
   var scroll = 0
-  /// The message with all its copies, as far as they have come; nil where it has not been sent.
+  /// The selected message with all its copies, as of the current step; nil if it has not been sent.
   var sending: SentMessage?
-  /// The step at which it is sent, where that is after the present moment.
+  /// The step at which the selected message is sent, if that is after the current step.
   var later: Int?
-  /// What the arrival of the chosen copy led to at once.
+  /// The events that the selected copy's arrival caused in the same step.
   var consequences: [TraceEvent] = []
-  /// What these were found out for.
+  /// Identifies the state for which `sentMessage`, `futureSendStep` and `consequences` were
+  /// computed.
   var moment: CacheKey?
 
   /// The copy, branch and step for which the details were computed.
@@ -33,7 +34,7 @@ struct MessageTab: TabDefinition {
     let end: Int
   }
 
-  /// The chosen copy.
+  /// The selected recipient's copy of the message.
   var copy: SentCopy? { id.flatMap { sending?.copy($0) } }
 
   static let title = "Message"
@@ -103,7 +104,8 @@ struct MessageTab: TabDefinition {
 }
 
 extension MessageDrawing {
-  /// Every field of a message, and its journey up to now.
+  /// Returns plain-mode lines with a message's fields and its delivery history up to the current
+  /// step.
   fileprivate func journeyLines(_ id: Int) -> [String] {
     guard let sending = history.sentMessage(of: id), let copy = sending.copy(id) else {
       return ["#\(id) has not been sent yet"]
@@ -129,7 +131,7 @@ extension MessageDrawing {
     return lines
   }
 
-  /// Each message on its way in a line, the next to arrive first.
+  /// One plain-mode line per message in flight, in order of arrival.
   fileprivate var messageLines: [String] {
     guard !scene.inFlight.isEmpty else { return ["no message is in flight"] }
     return scene.inFlight.map { envelope in

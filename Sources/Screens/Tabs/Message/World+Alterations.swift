@@ -3,20 +3,21 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One thing that can be made of a message on its way.
+/// One way to alter a message in flight, as listed in the alteration window.
 struct AlterationItem {
   let command: Command
-  /// What it is, in a few words.
+  /// A short name for the alteration.
   let title: String
-  /// What would come of it.
+  /// An explanation of the alteration's effect.
   let sentence: String
-  /// Why it cannot be done.
+  /// The reason why the alteration is unavailable; nil if it can be applied.
   let obstacle: CommandError?
 }
 
 /// The alterations that are offered for a message in flight.
 extension World {
-  /// All that messages of this kind offer, in the order of the language.
+  /// Returns the alterations offered for this type of message, in the order in which the scenario
+  /// language lists them.
   func alterations(of envelope: Envelope) -> [AlterationItem] {
     tried(envelope).map { alteration in
       let command = Command.alter(.number(envelope.id), alteration)
@@ -27,7 +28,8 @@ extension World {
     }
   }
 
-  /// One or more contents for every field that these messages have, and what can be done to any.
+  /// Returns sample changes to each field of the message, followed by the alterations that apply to
+  /// any message.
   private func tried(_ envelope: Envelope) -> [Alteration] {
     let message = envelope.message
     let fields: [Alteration] = message.kind.fields.flatMap { field -> [Alteration] in
@@ -43,7 +45,7 @@ extension World {
     return fields + [.withheld, .repeated(after: .milliseconds(500)), .stale, .corrupt]
   }
 
-  /// The last digests that have been proposed, and one that nobody has.
+  /// Returns up to three other recent digests, the null request's digest, and a bogus digest.
   private func digests(otherThan digest: Digest?) -> [DigestName] {
     let others = letters.indices.suffix(4).filter { letters[$0] != digest }
     return others.suffix(3).map { .letter($0) } + [.null, .bogus]

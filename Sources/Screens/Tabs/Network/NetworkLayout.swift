@@ -1,9 +1,10 @@
 internal import Cells
 internal import PBFT
 
-/// Where the nodes and links of the network are.
+/// The screen positions of the network's nodes and links.
 ///
-/// A few replicas form a ring with all their links. Otherwise one replica is the hub, with a lane to each other node.
+/// A small cluster is drawn as a ring with all its links. Otherwise one replica is the hub, with a
+/// horizontal line to each other node.
 struct NetworkLayout {
   struct Node {
     let name: Principal
@@ -12,16 +13,16 @@ struct NetworkLayout {
 
   struct Edge {
     let pair: NodePair
-    /// From the first node of the pair to the second.
+    /// The line from the pair's first node to its second.
     let segment: Segment
   }
 
   private(set) var nodes: [Node] = []
   private(set) var links: [Edge] = []
-  /// The replica whose traffic alone is shown; nil in a ring.
+  /// The replica at the hub, whose messages are the only ones shown; nil in a ring layout.
   private(set) var hub: ReplicaID?
 
-  /// The corners of a ring, clockwise, in percent of the width and height.
+  /// The clockwise node positions for each ring size, in percent of the width and height.
   private static let rings: [Int: [(x: Int, y: Int)]] = [
     3: [(0, 0), (100, 50), (0, 100)],
     4: [(0, 0), (100, 0), (100, 100), (0, 100)],

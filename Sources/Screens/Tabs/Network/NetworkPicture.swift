@@ -4,22 +4,24 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The network at one instant, with a place for every label; each lies on its own link, and keeps its distance from the others.
+/// The network at one instant, with each label positioned on its link and clear of the other
+/// labels.
 struct NetworkPicture {
   struct Label {
     let region: Region
     let spans: [Span]
     let pair: NodePair
-    /// The messages that it stands for; none if it names a fault of the link.
+    /// The messages that the label represents; empty if it names a link fault.
     let messages: [Envelope]
   }
 
   let region: Region
   let layout: NetworkLayout
-  /// The gravest fault of each faulty link, with its direction if it has only one.
+  /// The most severe fault of each faulty link, with the affected direction if only one is
+  /// affected.
   var faults: [NodePair: (condition: LinkCondition, only: Link?)] = [:]
   private(set) var labels: [Label] = []
-  /// The messages in flight that have no label.
+  /// The number of in-flight messages that have no label.
   var unlabelled: Int = 0
   private var taken: LabelPlacer
 
@@ -28,9 +30,10 @@ struct NetworkPicture {
     taken = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
   }
 
-  /// Adds the first of several texts that has room over one of some cells of its link; false if none has.
+  /// Places a label, using the first of `texts` that fits over one of `cells`; returns false if
+  /// none fits.
   ///
-  /// `lead` is the share of the text that should lie left of the cell.
+  /// `lead` is the fraction of the text that should be left of the cell.
   mutating func add(
     _ texts: [[Span]], over cells: [Position], lead: Double, _ pair: NodePair,
     _ messages: [Envelope]
@@ -49,10 +52,10 @@ struct NetworkPicture {
 }
 
 extension NetworkDrawing {
-  /// The last row of `region` is left for the caption.
+  /// Lays out the network in `region`, leaving the last row for the caption.
   func networkLayout(_ region: Region) -> NetworkLayout {
     var hub: ReplicaID = scene.replica
-    // The selected message is always on the screen.
+    // Move the hub if necessary, so that the selected message stays visible.
     if let chosen = selectedMessage, ![chosen.from, chosen.to].contains(.replica(hub)),
       case .replica(let id) = min(chosen.from, chosen.to)
     {
@@ -103,7 +106,8 @@ extension NetworkDrawing {
     return all.filter { $0.id == chosen } + all.filter { $0.id != chosen }
   }
 
-  /// How much of its link a message has behind it; a held one waits near its sender.
+  /// Returns the fraction of its link that a message has travelled; a held message stays near its
+  /// sender.
   func travelled(_ envelope: Envelope) -> Double {
     envelope.due.map { scene.now.fraction(from: envelope.sent, to: $0) } ?? 0.2
   }
@@ -120,7 +124,7 @@ extension NetworkDrawing {
       let way: Segment =
         envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
       let cell: Position = way.cell(at: travelled(envelope))
-      // Messages that are too close for a label each share one.
+      // Messages that are too close together for separate labels share one label.
       let near: Int? = groups.firstIndex {
         $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
       }
@@ -141,7 +145,7 @@ extension NetworkDrawing {
       let lead: Double = !isLevel ? 0.5 : width > 0 ? travelled(first) : 1 - travelled(first)
       let texts: [[Span]] = messageLabels(
         messages, arrow: arrow, namesEnds: picture.layout.hub == nil)
-      // The selected message comes first, and may take any place on its link.
+      // The selected message is placed first, and its label may go anywhere on its link.
       let cells: [Position] = way.cells(
         near: travelled(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
       if !picture.add(texts, over: cells, lead: lead, NodePair(first.from, first.to), messages) {
@@ -150,9 +154,10 @@ extension NetworkDrawing {
     }
   }
 
-  /// `[PREPARE A R1→R2]►`, with `+2` for a group; the longest first.
+  /// Returns labels such as `[PREPARE A R1→R2]►`, longest first, with `+2` for two more messages in
+  /// the group.
   ///
-  /// In a ring, where links cross, it names both ends.
+  /// In a ring, where links cross, the label names the sender and the recipient.
   private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesEnds: Bool)
     -> [[Span]]
   {
@@ -181,7 +186,8 @@ extension NetworkDrawing {
 }
 
 extension NetworkPicture {
-  /// In a ring, a client's link is left out if its fault is also shown between replicas.
+  /// Returns whether a link's fault is drawn; a ring omits it on a client's link if it is also
+  /// shown between replicas.
   func showsFault(of pair: NodePair) -> Bool {
     guard let condition = faults[pair]?.condition else { return false }
     guard hasClient(pair), layout.hub == nil else { return true }

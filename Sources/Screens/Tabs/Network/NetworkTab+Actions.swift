@@ -9,7 +9,7 @@ struct NodePair: Hashable, Sendable {
   }
 }
 
-/// Selecting a link.
+/// An action that selects a link on the Network tab.
 enum NetworkAction: TabAction {
   case moveLink(Int)
   case chooseLink(NodePair)

@@ -23,7 +23,10 @@ struct NetworkDrawing: Drawing {
     }
   }
 
-  /// The links in the order of drawing; in a ring a client's link is drawn only when it matters.
+  /// Returns the links to draw, in drawing order.
+  ///
+  /// A ring shows a client's link only if it leads to the primary, is selected, or has a fault or
+  /// label to show.
   private func shownLinks(_ picture: NetworkPicture) -> [NetworkLayout.Edge] {
     let shown: [NetworkLayout.Edge] = picture.layout.links.filter { edge in
       guard picture.layout.hub == nil, picture.hasClient(edge.pair),
@@ -38,7 +41,7 @@ struct NetworkDrawing: Drawing {
     return shown.sorted { rank($0) < rank($1) }
   }
 
-  /// Dotted if it works, dashed if it is slow, with gaps if it loses messages, and two stubs if it is cut.
+  /// Draws a link: dotted if healthy, dashed if slow, with gaps if lossy, and as two stubs if cut.
   private func drawLink(
     _ buffer: inout CellBuffer, _ edge: NetworkLayout.Edge, _ condition: LinkCondition?
   ) {
@@ -87,7 +90,8 @@ struct NetworkDrawing: Drawing {
     case .replica(let id):
       let width: Int = region.columns - 2
       let timer: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
-      // A low box shows a running timer in its lower edge, unless its view is changing.
+      // A box with few rows shows a running timer in its bottom border, unless the replica is
+      // changing view.
       let timed: [[Span]] =
         region.rows < 5 && !timer.text.isEmpty && world.summary(of: id).isActive
         ? [["timer ", timer]] : []
@@ -109,7 +113,8 @@ struct NetworkDrawing: Drawing {
     }
   }
 
-  /// What is selected and which keys act on it; at the right, how many messages have no label.
+  /// Draws the caption: the selected item, the keys that act on it, and the number of unlabelled
+  /// messages.
   private func drawCaption(
     _ buffer: inout CellBuffer, _ row: Region, _ picture: NetworkPicture, _ n: SequenceNumber
   ) {

@@ -2,9 +2,9 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// A line of the page Quorums below its heading.
+/// One line of the Quorums tab's vote table.
 enum QuorumLine: Hashable {
-  /// The name of a kind of votes, what it takes, and the tally of each replica.
+  /// A section header, with the vote type, the number of votes needed, and each replica's tally.
   case head(VoteKind)
   case voteStatuses(VoteRow)
 }
@@ -13,12 +13,12 @@ enum QuorumLine: Hashable {
 struct QuorumSection {
   let kind: VoteKind
   let rows: [VoteRow]
-  /// Something is missing at the focused replica, or anywhere.
+  /// Whether the selected replica still needs votes of this kind.
   let isLackedHere: Bool
   let isLacked: Bool
 }
 
-/// What the page Quorums is made of.
+/// The rows and sections that the Quorums tab shows for one sequence number.
 struct QuorumsContent {
   let table: QuorumTable
   let proposals: [VoteRow]
@@ -28,8 +28,8 @@ struct QuorumsContent {
   /// Every row of votes, from the top.
   var rows: [VoteRow] { proposals + parts.flatMap(\.rows) + replies }
 
-  /// At most `count` lines, chosen in this order: each replica's totals, the selected or missing
-  /// votes, the replies, then the other votes.
+  /// Returns at most `count` lines, giving priority to each replica's totals, then the selected or
+  /// missing votes, the replies, and the other votes.
   func lines(_ count: Int, selected: VoteRow?) -> [QuorumLine] {
     var room = count - proposals.count - parts.count
     var replies = selected.map(replies.contains) == true ? replies : []
@@ -60,7 +60,7 @@ struct QuorumsContent {
     return Array(all.prefix(max(count, 0)))
   }
 
-  /// The section whose votes take priority over those of the others.
+  /// Returns the index of the section whose votes are shown first when space is short.
   private func opened(_ selected: VoteRow?) -> Int? {
     parts.firstIndex { part in selected.map(part.rows.contains) ?? false }
       ?? parts.firstIndex { $0.isLackedHere && !$0.rows.isEmpty }
@@ -70,13 +70,14 @@ struct QuorumsContent {
 }
 
 extension QuorumsDrawing {
-  /// What the page shows of the chosen number, now and one step before.
+  /// The tab's content for the displayed sequence number.
   var quorumsContent: QuorumsContent {
     let number = shownNumber
     let strays = tab.strays
     var table = QuorumTable(number, in: world, recalling: strays)
     if table.isDiscarded {
-      // What proves the checkpoint is all that is left.
+      // The votes have been garbage-collected, so show the CHECKPOINT messages of the stable
+      // checkpoint instead.
       let stable = world.pbftReplicas.map(\.low).min() ?? number
       let replies = table.replies
       table = QuorumTable(max(stable, SequenceNumber(1)), in: world, recalling: strays)
@@ -118,7 +119,8 @@ extension QuorumTable {
     voteStatus(row, in: replica.index)
   }
 
-  /// The same by the place of the column; the second copies come after the replicas.
+  /// Returns the status of a row's vote by column index; columns for twins (second instances of a
+  /// replica) come last.
   func voteStatus(_ row: VoteRow, in column: Int) -> VoteStatus? {
     let lamps =
       switch row {

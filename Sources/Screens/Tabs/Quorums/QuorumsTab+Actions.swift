@@ -10,15 +10,16 @@ package enum VoteRow: Hashable, Sendable {
   case reply(RequestName)
 }
 
-/// What the keys of the page Quorums do.
+/// An action on the Quorums tab.
 enum QuorumsAction: TabAction {
-  /// So many numbers up, or down.
+  /// Moves to a higher sequence number if the value is positive, or to a lower one if it is
+  /// negative.
   case move(Int)
   /// Selects the next vote of the focused replica.
   case nextVoteStatus
   /// Selects the vote in this row and this replica's column.
   case voteStatus(VoteRow, at: ReplicaID)
-  /// The window of reasons, for the number at the focused replica.
+  /// Opens the Why window for the displayed sequence number at the selected replica.
   case why
 
   func perform(on tab: inout QuorumsTab, _ context: inout ActionContext) {
@@ -84,7 +85,8 @@ extension QuorumsTab {
     voteStatus = rows.indices.contains(next) ? rows[next] : nil
   }
 
-  /// To the next number that anybody holds something at; behind the last one it follows the number in progress.
+  /// Changes the displayed sequence number in VR and Multi-Paxos; moving past the last one follows
+  /// the sequence number in progress.
   private mutating func moveTallies(by distance: Int, _ context: inout ActionContext) {
     let n = (context.cursor.sequence ?? context.world.sequenceInProgress).number + distance
     context.cursor.sequence =

@@ -7,7 +7,7 @@ internal import Simulation
 struct QuorumsDrawing: ClickableDrawing {
   let scene: Scene
   let tab: QuorumsTab
-  /// Nil follows the sequence number in progress.
+  /// The selected sequence number; nil means the one currently in progress.
   let sequence: SequenceNumber?
 
   var shownNumber: SequenceNumber { sequence ?? QuorumTable.mostInteresting(in: world) }
@@ -17,7 +17,7 @@ struct QuorumsDrawing: ClickableDrawing {
     let places = quorumsLayout(region, content)
     scene.put(&buffer, places.title, in: region.inset(horizontally: 1))
     drawHeading(&buffer, places, content.table)
-    // What differs from the table one step earlier is marked.
+    // Build the previous step's table too, so that changes can be highlighted.
     let then: QuorumTable = QuorumTable(
       content.table.sequence, in: scene.before, recalling: tab.strays)
     for (row, line) in places.lines.enumerated() {
@@ -31,7 +31,7 @@ struct QuorumsDrawing: ClickableDrawing {
       &buffer, places.spent, "cost", [Span(fitting(region.columns - 8, spent(content)))])
   }
 
-  /// Where the tab shows how many votes a replica has for a phase.
+  /// Returns the screen region of a replica's vote count for a phase; nil if it is not visible.
   func tallyRegion(of cell: WhyCell, at id: ReplicaID, in page: Region) -> Region? {
     guard world.supports(.certificates), cell.sequence == shownNumber else { return nil }
     let places: QuorumsLayout = quorumsLayout(page, quorumsContent)
@@ -52,13 +52,13 @@ struct QuorumsDrawing: ClickableDrawing {
   /// The regions of the Quorums tab, shared by drawing and hit testing.
   struct QuorumsLayout {
     let title: [[Span]]
-    /// Names, and a row of views where they differ.
+    /// The row of replica names, plus a row of view numbers if the replicas' views differ.
     let heading: Region
     let list: Region
     let lines: [QuorumLine]
     let label: Int
     let cell: Int
-    /// The replicas whose columns are seen.
+    /// The indices of the replica columns that fit on the screen.
     let shown: Range<Int>
     let lacks, spent: Region
 
@@ -73,8 +73,8 @@ struct QuorumsDrawing: ClickableDrawing {
     let (heading, below) = rest.split(top: 1 + viewRows)
     rest = below
     let (spent, others) = rest.split(bottom: region.rows < 11 ? 0 : 1)
-    // The text on what is missing is shown in full, if necessary in place of votes; the votes have
-    // the next claim on space.
+    // The text about missing votes gets up to two rows even at the table's expense, and a third
+    // only if every vote fits.
     let wanted =
       content.proposals.count + content.replies.count
       + content.parts.reduce(0) { $0 + 1 + $1.rows.count }
@@ -85,7 +85,7 @@ struct QuorumsDrawing: ClickableDrawing {
     let label = (width - 21) / count >= 20 ? 21 : (width - 18) / count >= 8 ? 18 : 12
     let cell = min(max((width - label) / count, count < 14 ? 5 : 6), 26)
     let fitting = min(max((width - label) / cell, 1), count)
-    // The column of the focused replica is always among those seen.
+    // Keep the selected replica's column visible.
     let first = ListViewport.first(centring: scene.replica.index, of: count, in: fitting)
     func widened(_ region: Region) -> Region {
       Region(x: region.x - 1, y: region.y, columns: region.columns + 2, rows: region.rows)
@@ -132,7 +132,8 @@ struct QuorumsDrawing: ClickableDrawing {
     }
   }
 
-  /// The name of a column with its marks; the focused one stands in brackets.
+  /// Returns a column's replica name and status symbols; the selected replica's name is in
+  /// brackets.
   private func name(_ column: QuorumColumn, width: Int) -> [Span] {
     let id = column.replica
     let isFocused = id == scene.replica && !column.isTwin
@@ -152,7 +153,7 @@ struct QuorumsDrawing: ClickableDrawing {
     return spans
   }
 
-  // MARK: A line
+  // MARK: Table lines
 
   private func drawLine(
     _ buffer: inout CellBuffer, _ places: QuorumsLayout, _ line: QuorumLine, y: Int,
@@ -192,13 +193,14 @@ struct QuorumsDrawing: ClickableDrawing {
     }
   }
 
-  /// The digests among which one is coloured: of requests, or of states.
+  /// Returns the set of digests from which a vote's colour is chosen: state digests for
+  /// CHECKPOINTs, otherwise request digests.
   private func digests(of kind: Message.Kind, _ table: QuorumTable) -> [Digest] {
     guard kind == .checkpoint else { return table.digests }
     return table.checkpoints.rows.flatMap { $0.statuses.compactMap(\.digest) }.uniqued()
   }
 
-  /// The name of a line.
+  /// Returns the label at the left of a table line.
   private func label(_ line: QuorumLine, _ table: QuorumTable, width: Int) -> [Span] {
     switch line {
     case .head(let kind):
@@ -206,7 +208,8 @@ struct QuorumsDrawing: ClickableDrawing {
       let number: String = kind == .checkpoint ? " \(table.checkpoint.number)" : ""
       let name: String = kind.message.rawValue
       let long: String = kind == .checkpoint ? "\(name) \(table.checkpoint.label)" : name
-      // The tallies beside the label show the number, so the formula can do without it.
+      // The tallies already show how many votes are needed, so a short label can drop the `=2` from
+      // `2f=2`.
       let formula: Substring = need.prefix { $0 != "=" }
       let labels: [String] = [
         "\(long) \(need)", "\(name)\(number) \(need)", "\(name)\(number) \(formula)", long,
@@ -219,7 +222,7 @@ struct QuorumsDrawing: ClickableDrawing {
       ]
     case .voteStatuses(.vote(_, let sender)): return [Span("  \(sender)", .label)]
     case .voteStatuses(.reply(let request)):
-      // All in the form for which the longest has room.
+      // Use the same wording for all reply rows: the longest one that fits every row.
       let labels = table.replies.map { row in
         let count = "\(min(row.tally.have, row.tally.need))/\(row.tally.need)"
         let kind: Message.Kind = row.isRead ? .read : .reply
@@ -245,7 +248,8 @@ struct QuorumsDrawing: ClickableDrawing {
     }
   }
 
-  /// `2f=2`: what it takes; where a rule is off, the number alone.
+  /// Returns the number of votes needed, as a formula such as `2f=2`, or as a plain number if a
+  /// disabled rule changes it.
   private func need(_ kind: VoteKind, at n: SequenceNumber) -> String {
     let settings = world.settings(at: n)
     let need: VoteRequirement
@@ -276,7 +280,7 @@ struct QuorumsDrawing: ClickableDrawing {
 }
 
 extension QuorumTable {
-  /// All are of one view, and none is leaving it.
+  /// Whether all replicas are in the same view and none is changing view.
   var areViewsAlike: Bool { isOfOneView && columns.allSatisfy(\.isActive) }
 }
 
@@ -309,7 +313,8 @@ extension QuorumsDrawing {
 }
 
 extension VoteKind {
-  /// How far enough of these votes bring a number; nil for those that are not about the number alone.
+  /// The phase that enough votes of this kind establish; nil for CHECKPOINTs, which cover many
+  /// sequence numbers.
   fileprivate var milestone: Milestone? {
     switch self {
     case .prePrepare: .prePrepared

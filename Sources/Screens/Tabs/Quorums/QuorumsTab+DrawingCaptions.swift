@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The title of the page Quorums: the number, the view, and what each digest stands for.
+/// Builds the title of the Quorums tab.
 extension QuorumsDrawing {
   private var discardedText: String {
     // CHECKPOINTs with MACs prove nothing to a third party.
@@ -22,7 +22,7 @@ extension QuorumsDrawing {
       + (meanings.isEmpty ? ["no messages yet"] : [])
   }
 
-  /// The number, the view, and what each digest stands for.
+  /// Returns the title lines: the sequence number, the view, and the requests behind each digest.
   func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
     let n = shownNumber
     let table = content.table
@@ -35,7 +35,7 @@ extension QuorumsDrawing {
         ([spans[0], Span("  \(discardedText)", .label)]).wrapped(width: width).prefix(rows))
     }
     if table.digests.isEmpty { spans.append(Span("   no messages yet", .quiet)) }
-    // Where there is no room for the operations, the names of the requests tell as much.
+    // If the operations do not fit, identify the requests by name alone.
     let texts = [true, false].map { isLong in
       (spans + table.digests.flatMap { [Span("  ")] + legend($0, table, isLong: isLong) }).wrapped(
         width: width)
@@ -46,7 +46,8 @@ extension QuorumsDrawing {
       + [lines[rows - 1] + [Span(" " + lines[rows].text)]]
   }
 
-  /// A digest in its colour, what it stands for, and who holds a proof of it from an earlier view.
+  /// Returns a digest's coloured label, its requests, and the replicas that prepared it in an
+  /// earlier view.
   private func legend(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> [Span] {
     let style = Style(scene.role(of: digest, among: table.digests), .bold)
     var spans = [
@@ -66,7 +67,7 @@ extension QuorumsDrawing {
     return spans
   }
 
-  /// Which view the votes are of.
+  /// Describes the view that the table's votes belong to.
   private func viewWords(_ table: QuorumTable) -> String {
     guard table.isOfOneView else { return "views differ" }
     let leaving = table.columns.filter { !$0.isActive }.map(\.name)
@@ -78,7 +79,7 @@ extension QuorumsDrawing {
       ? "\(view), left by all" : "\(view), left by \(leaving.joined(separator: " "))"
   }
 
-  /// What a digest stands for.
+  /// Describes the requests that have the given digest.
   private func meaning(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> String {
     if digest == Batch.null.digest { return isLong ? "the null request" : "null" }
     if formatter.isMadeUp(digest) { return "no request" }
@@ -109,7 +110,8 @@ extension QuorumsDrawing {
     }
   }
 
-  /// What the focused replica lacks for the number, and why each of it.
+  /// Describes which votes the selected replica is missing for the displayed sequence number, and
+  /// why.
   func lacks(_ content: QuorumsContent) -> [Span] {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
@@ -122,9 +124,10 @@ extension QuorumsDrawing {
   }
 }
 
-/// How many messages a request has cost.
+/// Describes the cost of a request in messages.
 extension QuorumsDrawing {
-  /// The messages of each request of the number, the longest text first.
+  /// Returns wordings, longest first, of how many messages each request at this sequence number has
+  /// used.
   func spent(_ content: QuorumsContent) -> [String] {
     let table = content.table
     let requests = table.digests.flatMap { digest in
@@ -155,7 +158,7 @@ extension QuorumsDrawing {
     ]
   }
 
-  /// `1+3+9+12+4 by phase`.
+  /// Returns the message count of each phase, such as `1+3+9+12+4 by phase`.
   private func sum(_ cost: Cost) -> String {
     (cost.reads > 0 ? "\(cost.reads)+" : "")
       + "\(cost.requests)+\(cost.prePrepares)+\(cost.prepares)+\(cost.commits)+\(cost.replies) by phase"

@@ -4,7 +4,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// What stands in the cells of the page Quorums.
+/// Formats the cells of the Quorums tab's vote table.
 extension QuorumsDrawing {
   /// The symbol for a vote status.
   func glyph(_ voteStatus: VoteStatus) -> Unicode.Scalar {
@@ -17,7 +17,7 @@ extension QuorumsDrawing {
     }
   }
 
-  /// A vote status in `width` columns: its symbol, the letter of its digest and a word, as space
+  /// Formats a vote in `width` columns: its status symbol, its request label and a remark, as space
   /// allows.
   func quorumCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
     let mark = text(glyph(voteStatus))
@@ -29,14 +29,15 @@ extension QuorumsDrawing {
     let letter = voteStatus.digest.map(scene.letter) ?? ""
     let plain = letter.isEmpty ? mark : "\(mark) \(letter)"
     let reasons: [String] = reasons(voteStatus)
-    // Why a vote was rejected matters more than its letter.
+    // When space is short, keep the rejection reason and drop the request label.
     let texts: [String] =
       reasons.map { "\(plain) \($0)" } + reasons.flatMap { ["\(mark) \($0)", mark + $0] }
       + words(voteStatus).map { "\(plain) \($0)" }
     return Span(fitting(width, texts + [plain, mark + letter, mark]), style(voteStatus, digests))
   }
 
-  /// Why a vote was rejected, the longest wording first; empty for any other vote.
+  /// Returns wordings of the reason why a vote was rejected, longest first; empty for any other
+  /// vote.
   private func reasons(_ voteStatus: VoteStatus) -> [String] {
     voteStatus.state.fate?.refusal.map { formatter.briefReasons(rejectedBy: $0.rule) } ?? []
   }
@@ -51,7 +52,7 @@ extension QuorumsDrawing {
     }
   }
 
-  /// What follows the letter, the longest first.
+  /// Returns alternative remarks to show after a vote's request label, longest first.
   private func words(_ voteStatus: VoteStatus) -> [String] {
     if let second = voteStatus.second, second.digest != voteStatus.digest {
       let also = "\(text(scene.glyph(of: second.finding.mark)))\(scene.letter(second.digest))"
@@ -84,7 +85,7 @@ extension QuorumsDrawing {
     }
   }
 
-  /// `2 of 2 prepared`: how many votes of how many, and what follows.
+  /// Formats a replica's vote count and the phase that it establishes, such as `2 of 2 prepared`.
   func quorumCell(
     _ kind: VoteKind, of n: SequenceNumber, _ column: QuorumColumn, width: Int
   ) -> Span {
@@ -108,7 +109,8 @@ extension QuorumsDrawing {
       Style(.done, .bold))
   }
 
-  /// What follows from enough votes of a kind, and whether the replica has drawn that conclusion.
+  /// Returns the name of the state that enough votes of this kind establish, and whether the
+  /// replica has reached it.
   private func conclusion(
     from kind: VoteKind, _ n: SequenceNumber, _ column: QuorumColumn
   ) -> (word: String, isReached: Bool) {
@@ -147,7 +149,8 @@ extension QuorumsDrawing {
         fitting(width, tentative + [result] + abbreviated + [mark]),
         voteStatus.state.isCounted ? Style(.done) : Style(.fault))
     default:
-      // One that is late comes after enough others; a forged one is refused whenever it comes.
+      // A late reply arrived after the client had enough; a forged reply is rejected whenever it
+      // arrives.
       let style: Style =
         switch voteStatus.state.fate?.mark {
         case .refused: .fault

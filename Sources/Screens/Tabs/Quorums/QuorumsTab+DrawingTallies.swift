@@ -3,9 +3,9 @@ internal import Evidence
 internal import Explanations
 internal import PBFT
 
-/// Pages for replicas that trust one another: tables, with what is to be said of them.
+/// Draws the vote tallies of VR and Multi-Paxos as text tables with remarks.
 extension QuorumsDrawing {
-  /// Draws them one below the other, as far as there is room.
+  /// Draws the tables one below the other, as far as they fit.
   func drawTabulations(_ buffer: inout CellBuffer, _ region: Region, _ all: [TextTable]) {
     let place = region.inset(horizontally: 2)
     let lines = all.flatMap { tabulationLines($0, width: place.columns) + [[]] }.dropLast()

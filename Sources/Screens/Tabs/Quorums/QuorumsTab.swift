@@ -8,7 +8,7 @@ internal import Simulation
 struct QuorumsTab: TabDefinition {
   /// The row of the selected vote; its column is that of the selected replica.
   var voteStatus: VoteRow?
-  /// The votes that never counted.
+  /// The recorded events for votes that were never counted towards a quorum.
   private(set) var strays: EventArchive = EventArchive(of: .strayVotes)
 
   static let title = "Quorums"
@@ -109,9 +109,9 @@ extension [String] {
   }
 }
 
-/// What the page Quorums shows, in lines that can be read aloud: one fact each.
+/// Describes the Quorums tab for plain mode, with one fact per line.
 extension QuorumsDrawing {
-  /// The number, what its digests stand for, then what each replica has of it and lacks.
+  /// The title, the votes that each replica has and is missing, the replies, and the message cost.
   var plainQuorumLines: [String] {
     let content = quorumsContent
     return plainTitle(content)
@@ -152,7 +152,8 @@ extension QuorumsDrawing {
 }
 
 extension VoteStatus {
-  /// It neither counts nor is merely awaited.
+  /// Whether the vote is unusual enough for its own sentence, rather than simply counted, late or
+  /// still awaited.
   fileprivate var isRemarkable: Bool {
     switch state {
     case .counts: second != nil

@@ -1,11 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// What the keys of the page Rules do.
+/// An action on the Rules tab.
 enum RulesAction: TabAction {
-  /// So many rules further down, or up.
+  /// Moves the selection down by this many rules, or up if negative.
   case move(Int)
-  /// To a rule, by its place in the catalogue.
+  /// Selects the rule at this index in the list.
   case choose(Int)
   /// Switches the selected rule off or on.
   case switchOver
@@ -27,13 +27,13 @@ enum RulesAction: TabAction {
 }
 
 extension RulesTab {
-  /// The rules of this protocol that match what has been typed.
+  /// Returns the current protocol's rules that match the search text.
   func rules(in scene: Scene) -> [Rule] {
     let shown: ReplicationProtocol = scene.settings.protocol
     return matches.filter { $0.isOf(shown) }
   }
 
-  /// Nil if no rule matches.
+  /// Returns the selected rule; nil if no rule matches the search.
   func selectedRule(in scene: Scene) -> Rule? { rules(in: scene).prefix(max(choice, 0) + 1).last }
 
   /// The command that disables or enables the selected rule.

@@ -3,7 +3,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The catalogue: every rule with what it protects, what it has done in this run, and whether it is on.
+/// Draws the Rules tab: each protocol rule with the property it protects, its counts in this run,
+/// and whether it is enabled.
 struct RulesDrawing: ClickableDrawing {
   let scene: Scene
   let tab: RulesTab
@@ -22,12 +23,12 @@ struct RulesDrawing: ClickableDrawing {
     if tab.isSearchable { scene.drawSearch(&buffer, tab.filter, above: places.detail) }
   }
 
-  /// The rule whose row is there.
+  /// Returns the action that selects the rule at a screen position.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     rulesPlaces(region).list.index(at: position).map { .action(.onTab(RulesAction.choose($0))) }
   }
 
-  /// Where the parts of the page are.
+  /// Splits the tab into its heading, its list of rules and its detail area.
   private func rulesPlaces(
     _ region: Region
   ) -> (heading: Region, list: ListViewport, detail: Region) {
@@ -64,7 +65,7 @@ struct RulesDrawing: ClickableDrawing {
       } + [Span(columns.title > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
-  /// Whether it has accepted something more, and held something more back.
+  /// Returns whether the last step changed the rule's accepted count and its blocked count.
   private func changedCounts(_ rule: Rule) -> [Bool] {
     [
       scene.hasChanged { $0.coverage[rule].accepted },
@@ -72,25 +73,26 @@ struct RulesDrawing: ClickableDrawing {
     ]
   }
 
-  /// A text cut or filled to a width, with a blank after it.
+  /// Truncates or pads `text` to `width` columns, including a trailing space.
   private func cut(_ text: String, _ width: Int) -> String {
     guard text.columns >= width else { return text.left(width) }
     return text.prefix(max(width - 2, 0)) + Screens.text(glyphs.ellipsis) + " "
   }
 
-  /// How often it has accepted something in this run up to now, and how often it has held something back.
+  /// Returns the rule's accepted count and blocked count up to the current step.
   func counts(of rule: Rule) -> [Int] {
     let counts = world.coverage[rule]
     return [counts.accepted, counts.heldBack]
   }
 
-  /// The script that shows what the rule is for; nil when there is none.
+  /// Returns the paths of the scenarios that demonstrate why the rule is needed; nil if there are
+  /// none.
   func scenario(for rule: Rule) -> String? {
     guard let ruleScenarios = scene.library.ruleScenarios else {
       return rule.cannotBeOff == nil && rule.belt == nil ? "demos/rules/\(rule.name).pbft" : nil
     }
     let found = ruleScenarios.filter { $0 == rule.name || $0.hasPrefix(rule.name + "-") }
-    // A longer name may be another rule's.
+    // Exclude the scenarios of other rules whose names start with this rule's name.
     let own = found.filter { scenario in
       !Rule.allCases.contains {
         $0 != rule && $0.name.count > rule.name.count && scenario.hasPrefix($0.name)
@@ -127,7 +129,7 @@ struct RulesDrawing: ClickableDrawing {
   }
 }
 
-/// How wide the columns of the catalogue are.
+/// The column widths of the list of rules.
 struct RuleColumns {
   let name: Int
   let section: Int
@@ -151,7 +153,7 @@ struct RuleColumns {
       + words.map { $0.right(count) }.joined() + (title > 0 ? "  title" : "")
   }
 
-  /// What a rule protects, as a word that fits.
+  /// Returns the name of the property that a rule protects, abbreviated if the column is narrow.
   func word(_ protects: Rule.Protects) -> String {
     guard self.protects < 10 else { return protects.rawValue.left(self.protects) }
     let short =

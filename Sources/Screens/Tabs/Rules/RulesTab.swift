@@ -6,14 +6,15 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The Rules tab: the catalogue of rules, and how often each has accepted and rejected something.
+/// The Rules tab: the list of protocol rules, with each rule's accepted and blocked counts.
 struct RulesTab: TabDefinition {
   /// The index of the selected rule among those that are listed.
   var choice: Int = 0
   private(set) var filter: TypedFilter = TypedFilter()
   /// The result of the filter, kept because a search takes longer than a frame.
   private(set) var matches: [Rule] = Rule.allCases
-  /// False when a lesson has shown the tab: the presenter's keys then keep their meaning.
+  /// Whether typed letters search the list; false when a lesson opened the tab, so that the
+  /// presenter's shortcuts keep working.
   var isSearchable: Bool = true
 
   static let title = "Rules"
@@ -128,7 +129,7 @@ extension RulesDrawing {
     return "accepted \(counts[0]), blocked \(counts[1])"
   }
 
-  /// What counts against f, and what is wrong with the links.
+  /// Plain-mode lines on the faults that count against f, the disabled rules and the faulty links.
   fileprivate var faultLines: [String] {
     var lines = [formatter.sentence(world.guarantee)]
     let off = settings.takenAway

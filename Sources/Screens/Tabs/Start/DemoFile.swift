@@ -1,33 +1,33 @@
 package import Language
 package import Scenarios
 
-/// A page of the language that can be opened without leaving.
+/// A scenario file that can be opened from within the program.
 package struct DemoFile: Hashable, Sendable {
-  /// The name of its file, without the ending.
+  /// The file name without its extension.
   package let name: String
-  /// Where it lies, as it is named to the user.
+  /// The file's path as it is shown to the user.
   package let path: String
-  /// What it says of itself.
+  /// The scenario's title.
   package let title: String
-  /// How many stops it has; nil for a session that was saved.
+  /// The number of lesson stops; nil for a saved session.
   package let stops: Int?
   package let kind: Kind
-  /// What courses ask that it answers.
+  /// The course topics that the scenario covers.
   package let topics: [CourseTopic]
-  /// The heading that it is listed under.
+  /// The heading under which the scenario is listed.
   package let group: DemoGroup
-  /// Recognises saved sessions of its task, if it has one.
+  /// The identity of the scenario's exercise, if any, used to recognise its saved sessions.
   let exercise: ExerciseIdentity?
 
-  /// What a page is there for.
+  /// The purpose of a scenario.
   package enum Kind: Hashable, Sendable, CaseIterable {
     case lesson
-    /// It has a task.
+    /// A scenario with a task for the user to solve.
     case exercise
-    /// It shows what a rule is for.
+    /// A scenario that demonstrates why a protocol rule is needed.
     case rule
 
-    /// Where such pages lie below the demos.
+    /// The subdirectory of the demos directory that holds scenarios of this kind.
     package var folder: String {
       switch self {
       case .lesson: ""

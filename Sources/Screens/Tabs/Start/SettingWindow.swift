@@ -2,29 +2,29 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// The window in which a setting gets another value: one of a few, or what is typed.
+/// The window for changing a setting, by picking a suggested value or typing one.
 struct SettingWindow: ListWindow {
-  /// What is changed in it.
+  /// The setting that the window changes.
   enum Subject: Hashable, Sendable {
     case world(Setting)
-    /// How fast a run goes; that changes at once.
+    /// The playback speed, which takes effect immediately.
     case pace
   }
 
   let subject: Subject
   /// The settings for the new cluster.
   let draft: Configuration
-  /// The present value, as it is written.
+  /// The setting's current value as text.
   let present: String
   let takesTypedKeys: Bool = true
-  /// The chosen line; the last is what is typed.
+  /// The index of the selected line; the line after the suggested values holds the typed value.
   var choice: Int
   var typed = ""
 
-  /// The longest value that can be typed.
+  /// The maximum length of a typed value.
   static let longest = 40
 
-  /// With the present value chosen.
+  /// Creates the window with the current value selected.
   init(_ subject: Subject, of draft: Configuration, in scene: Scene) {
     (self.subject, self.draft) = (subject, draft)
     present =
@@ -58,16 +58,17 @@ struct SettingWindow: ListWindow {
     }
   }
 
-  /// Whether something else can be typed.
+  /// Whether the user may type a value other than the suggested ones.
   var takesText: Bool { if case .world = subject { true } else { false } }
 
-  /// The value of a line; nil where nothing is typed yet.
+  /// Returns the value on a line; nil for the typed-value line while it is empty.
   func value(_ line: Int) -> String? {
     if values.indices.contains(line) { return values[line].text }
     return typed.isEmpty ? nil : typed
   }
 
-  /// The world with another value, or why there is none with it.
+  /// Returns the draft configuration with the setting changed, or the error if the value is
+  /// invalid.
   func changed(_ setting: Setting, to text: String) -> Result<Configuration, LanguageError> {
     do throws(LanguageError) {
       return .success(try setting.set(to: text, in: draft))
@@ -76,7 +77,8 @@ struct SettingWindow: ListWindow {
     }
   }
 
-  /// Why a value cannot be taken, with one that can; nil if it can.
+  /// Returns the error message for an invalid value, with a valid alternative if there is one; nil
+  /// if the value is valid.
   func obstacle(to text: String) -> String? {
     guard case .world(let setting) = subject,
       case .failure(let error) = changed(setting, to: text)
@@ -85,7 +87,7 @@ struct SettingWindow: ListWindow {
       + (nearest(to: text, setting).map { "; try \(setting.word)=\($0)" } ?? "")
   }
 
-  /// Of the values that are offered, the nearest that can be taken.
+  /// Returns the valid suggested value that is numerically closest to `text`.
   private func nearest(to text: String, _ setting: Setting) -> String? {
     func number(_ text: String) -> Int { Int(text.prefix { $0.isNumber }) ?? 0 }
     let wanted = number(text)
@@ -115,7 +117,9 @@ struct SettingWindow: ListWindow {
     return true
   }
 
-  /// A digit begins a value, and letters go on with it; a word is typed where a word is wanted.
+  /// Returns whether a character is typed into the value.
+  ///
+  /// A value starts with a digit or with the first letter of a suggested value.
   private func isOfValue(_ character: Character) -> Bool {
     guard takesText, character.isASCII else { return false }
     if character.isNumber || !typed.isEmpty {
@@ -124,7 +128,7 @@ struct SettingWindow: ListWindow {
     return character.isLetter && values.contains { $0.text.hasPrefix(String(character)) }
   }
 
-  /// Takes the value of the chosen line, or says why not.
+  /// Applies the value on the selected line, or shows why it is invalid.
   private func takeValue(_ context: inout ActionContext) {
     guard let value = value(choice) else { return context.refuse("type a value for \(name) first") }
     switch subject {

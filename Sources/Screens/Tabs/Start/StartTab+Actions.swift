@@ -2,19 +2,19 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What the keys of the page Start do.
+/// An action on the Start tab.
 enum StartAction: TabAction {
-  /// So many lines down, or up.
+  /// Moves the selection down by this many rows, or up if negative.
   case move(Int)
-  /// To the next section (1) or the previous one (-1).
+  /// Jumps to the next section (1) or the previous one (-1).
   case section(Int)
-  /// Opens the chosen demo, changes the chosen setting, or starts over.
+  /// Opens the selected demo, changes the selected setting, or starts the new cluster.
   case choose
-  /// A click on a row: chooses it, and does it where it is chosen already.
+  /// Selects the clicked row, or activates it if it is already selected.
   case point(Int)
   /// Replaces the settings for the new cluster.
   case configure(Configuration)
-  /// The palette, for the name of a demo.
+  /// Opens the prompt, so that the user can type a demo's name.
   case find
 
   func perform(on tab: inout StartTab, _ context: inout ActionContext) {
@@ -22,13 +22,13 @@ enum StartAction: TabAction {
   }
 }
 
-/// One row of the page Start that can be chosen.
+/// A selectable row of the Start tab.
 enum StartRow: Hashable {
-  /// The file that is open, where it is none of the demos.
+  /// The open file, if it is not one of the demos.
   case file(String)
-  /// A demo by its place in the list.
+  /// A demo, identified by its index in the library.
   case demo(Int)
-  /// What courses ask, and the lesson that answers it.
+  /// A common course question, with the index of the lesson that answers it.
   case topic(CourseTopic, Int)
   case setting(Setting)
   case pace
@@ -36,7 +36,7 @@ enum StartRow: Hashable {
 }
 
 extension StartTab {
-  /// The settings that the page offers; the rules have a page of their own.
+  /// The settings listed on the Start tab; protocol rules are changed on the Rules tab instead.
   private static let settings: [Setting] =
     [
       .replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clientTimeout, .clients,
@@ -48,14 +48,15 @@ extension StartTab {
   /// The sections of the tab, each with its rows; during a search, the rows that match.
   func chapters(in scene: Scene) -> [(title: String, rows: [StartRow])] {
     guard !filter.isEmpty else { return allChapters(in: scene) }
-    // A lesson is found by its questions, so they need no rows of their own.
+    // A lesson's search terms include its course questions, so omit the separate question rows.
     let rows: [StartRow] = allChapters(in: scene).flatMap(\.rows).uniqued().filter {
       if case .topic = $0 { false } else { true }
     }
     let matches: [StartRow] = filter.ranked(rows, name: { searchTerms($0, in: scene).name }) {
       searchTerms($0, in: scene).description
     }
-    // After a setting has been changed, the new cluster is one row away.
+    // If a setting matches, also list the row that starts the new cluster, which the user will want
+    // next.
     let hasSetting: Bool = matches.contains { if case .setting = $0 { true } else { false } }
     return [("Matches", (matches + (hasSetting ? [.begin] : [])).uniqued())]
   }
@@ -81,7 +82,7 @@ extension StartTab {
     let isKnown = demos.contains { $0.path == openFile }
     let file = openFile.flatMap { isKnown ? nil : [StartRow.file($0)] } ?? []
     let exercises: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
-    // Two settings mean something only with MACs.
+    // These two settings apply only when MACs are used.
     let hidden: [Setting] = draft(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
     let own = Self.settings.filter { !hidden.contains($0) }.map(StartRow.setting) + [.pace, .begin]
     let groups: [(title: String, rows: [StartRow])] = DemoGroup.sorting(demos).map {
@@ -115,7 +116,7 @@ extension StartTab {
     return starts[(current + direction + starts.count) % starts.count]
   }
 
-  /// Each question with the first lesson about it.
+  /// Returns a row for each course question, linked to the first lesson that covers it.
   private func topics(in scene: Scene) -> [StartRow] {
     CourseTopic.allCases.compactMap { topic in
       scene.library.demos.firstIndex { $0.kind == .lesson && $0.topics.contains(topic) }
@@ -123,15 +124,15 @@ extension StartTab {
     }
   }
 
-  /// Everything that can be chosen, in order.
+  /// Returns all selectable rows in display order.
   func rows(in scene: Scene) -> [StartRow] { chapters(in: scene).flatMap(\.rows) }
 
-  /// Nil if no row matches the search.
+  /// Returns the selected row; nil if no row matches the search.
   func selectedRow(in scene: Scene) -> StartRow? {
     rows(in: scene).prefix(max(choice, 0) + 1).last
   }
 
-  /// What the next world is made of.
+  /// Returns the configuration for the new cluster: the edited one, or otherwise the current one.
   func draft(in scene: Scene) -> Configuration { changedConfiguration ?? scene.world.configuration }
 
   fileprivate mutating func perform(_ action: StartAction, _ context: inout ActionContext) {

@@ -20,7 +20,7 @@ struct StartDrawing: ClickableDrawing {
     scene.drawSearch(&buffer, tab.filter, above: places.detail)
   }
 
-  /// What can be clicked there.
+  /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     for column in startLayout(region).columns {
       guard let line = column.list.index(at: position), case .row(let place, _) = column.lines[line]
@@ -34,15 +34,15 @@ struct StartDrawing: ClickableDrawing {
 /// A line of the Start tab.
 enum StartLine {
   case heading(String)
-  /// What can be chosen, with its place among all.
+  /// A selectable row, with its index among all selectable rows.
   case row(Int, StartRow)
   case empty
-  /// What is said where there is nothing to choose.
+  /// The message shown in a section that has no rows.
   case remark(String)
 }
 
 extension StartDrawing {
-  /// Lines below one another, scrolled so that the chosen one is seen.
+  /// A column of lines, scrolled so that the selected row is visible.
   struct StartColumn {
     let list: ListViewport
     let lines: [StartLine]
@@ -70,13 +70,13 @@ extension StartDrawing {
     let chosen = lines.firstIndex {
       if case .row(tab.choice, _) = $0 { true } else { false }
     }
-    // The heading above the first row is seen with it.
+    // When the first row is selected, keep its heading visible too.
     let row = chosen ?? 0
     let list: ListViewport = ListViewport(region, count: lines.count, centring: row <= 1 ? 0 : row)
     return StartColumn(list: list, lines: lines)
   }
 
-  /// The chapters, each with its heading.
+  /// The lines of each section, starting with its heading.
   private var startLines: [[StartLine]] {
     var place = 0
     return tab.chapters(in: scene).map { chapter in
@@ -111,7 +111,7 @@ extension StartDrawing {
   }
 }
 
-/// What the rows of the page Start say, and what is said below about the chosen one.
+/// Formats the Start tab's rows and the details of the selected row.
 extension StartDrawing {
   func spans(_ row: StartRow, _ width: Int) -> [Span] {
     switch row {
@@ -151,7 +151,7 @@ extension StartDrawing {
     return [name, Span(title.left(room + 2))] + end
   }
 
-  /// Whether an exercise is solved, and with how many commands at best.
+  /// Returns an exercise's status: "to do", or the fewest commands with which it was solved.
   private func solved(_ demo: DemoFile) -> Span {
     guard let count = scene.library.solved.fewest[demo.name] else { return Span("to do", .quiet) }
     return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)
@@ -179,7 +179,7 @@ extension StartDrawing {
     ]
   }
 
-  /// The row that starts over, with as many settings of the new world as it has room for.
+  /// Returns the text of the row that starts the new cluster, listing as many settings as fit.
   private func beginning(_ width: Int) -> String {
     let draft = tab.draft(in: scene)
     func beginRow(_ settings: [Setting]) -> String {
@@ -197,7 +197,7 @@ extension StartDrawing {
       width, rows + [beginRow([.replicas] + chosen), "Start the new cluster with these settings"])
   }
 
-  /// What Enter does there, and the line that does the same.
+  /// Returns the details of a row: what Enter does, and the equivalent command.
   func startDetail(_ row: StartRow) -> [[Span]] {
     func line(_ text: String) -> [Span] { [Span("Command: ", .label), Span(text, Style(.key))] }
     let kept = [

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// The Start tab: the list of demos, and the settings for a new cluster.
 struct StartTab: TabDefinition {
-  /// The selected row, among those that can be selected.
+  /// The index of the selected row among the selectable rows.
   var choice: Int = 0
   /// The settings for a new cluster, once the user has changed one.
   var changedConfiguration: Configuration?

@@ -1,20 +1,20 @@
 internal import Simulation
 
-/// The branches in the order in which they are listed: each below the one that it parted from.
+/// The history's branches in display order, each below the branch that it forked from.
 ///
-/// Of several that parted from the same branch the one that parted last comes first. So the line that leads
-/// down to a branch passes to the left of all that is listed between it and its parent, and crosses nothing.
+/// Among siblings, the latest fork comes first. The vertical line down to a branch therefore passes
+/// to the left of all the rows between the branch and its parent, and crosses none of them.
 struct BranchTree {
   struct Row: Hashable {
     let branch: Int
-    /// How many branches lie between it and the first.
+    /// The branch's depth in the tree; 0 for the root.
     let depth: Int
-    /// The row of the branch that it parted from; nil for the first.
+    /// The row of the parent branch; nil for the root.
     let parent: Int?
   }
 
   private(set) var rows: [Row] = []
-  /// The last step of all.
+  /// The highest step of any branch.
   let end: Int
 
   init(_ branches: [Branch]) {
@@ -25,7 +25,7 @@ struct BranchTree {
     while let row = waiting.popLast() {
       let place = rows.count
       rows.append(row)
-      // The last to be put there is the first to be taken.
+      // Push the latest fork last, so that it is popped and listed first.
       let sorted = children[row.branch].sorted {
         (branches[$0].fork, $1) < (branches[$1].fork, $0)
       }

@@ -2,19 +2,19 @@ internal import Simulation
 
 /// The summary of a branch, cached until the branch's end changes.
 struct CachedBranchSummary: Hashable, Sendable {
-  /// The branch's lasting number.
+  /// The branch's stable ID.
   let id: Int
   let end: Int
   let summary: BranchSummary
 }
 
-/// What the keys of the page Timeline do.
+/// An action on the Timeline tab.
 enum TimelineAction: TabAction {
-  /// So many branches further down, or up.
+  /// Moves the selection down by this many branches, or up if negative.
   case move(Int)
-  /// To the end of the chosen branch.
+  /// Goes to the end of the selected branch.
   case goThere
-  /// This branch, and this step of it where that was meant.
+  /// Selects the branch at this index and, if `step` is not nil, goes to that step of it.
   case choose(Int, step: Int?)
 
   func perform(on tab: inout TimelineTab, _ context: inout ActionContext) {
@@ -39,7 +39,7 @@ enum TimelineAction: TabAction {
 }
 
 extension TimelineTab {
-  /// The facts at the end of a branch.
+  /// Returns a summary of the state at the end of a branch, from the cache if possible.
   func summary(of branch: Int, in scene: Scene) -> BranchSummary {
     known(branch, in: scene) ?? scene.history.summary(of: branch)
   }
@@ -50,9 +50,10 @@ extension TimelineTab {
     return known.id == there.id && known.end == there.end ? known.summary : nil
   }
 
-  /// After every input: the choice is a branch that is there, and what is shown of branches is known.
+  /// Validates the selection and caches the summaries of the visible branches; called after every
+  /// input.
   ///
-  /// It follows the present moment to another branch.
+  /// When the history switches to another branch, the selection follows.
   mutating func refresh(_ context: inout ActionContext) {
     let history: History = context.history
     let present = history.branches[history.branch].id

@@ -8,7 +8,7 @@ internal import Simulation
 struct TimelineLayout {
   let heading, detail: Region
   let list: ListViewport
-  /// The columns of a row.
+  /// The three columns of the list: branch names, timeline bars and summaries.
   let names, bars, facts: Region
   let bar: TimelineBar
 }
@@ -23,7 +23,7 @@ struct TimelineDrawing: ClickableDrawing {
     let (heading, below) = inside.split(top: 1)
     let (list, rest) = below.split(top: min(tree.rows.count, max(below.rows - 5, 1)))
     let names = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
-    // The heading has room even where all names are short.
+    // Keep the column wide enough for its heading even if all names are short.
     let width = min(max(names.max() ?? 0, 9), max(inside.columns / 4, 12))
     let (left, others) = list.split(left: width)
     let (right, middle) = others.split(right: factsWidth)
@@ -62,7 +62,8 @@ struct TimelineDrawing: ClickableDrawing {
     scene.drawDetails(&buffer, branchDetail(tab.choice), in: places.detail, of: region)
   }
 
-  /// The branch whose row is at a place, and its moment if its bar is.
+  /// Returns the action that selects the clicked branch, and also the clicked step if the position
+  /// is on its bar.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let tree = BranchTree(history.branches)
     let places = timelineTabLayout(region, tree)
@@ -74,7 +75,8 @@ struct TimelineDrawing: ClickableDrawing {
     guard places.bars.contains(position), first...max(first + 1, last) ~= cell else {
       return .action(.onTab(TimelineAction.choose(index, step: nil)))
     }
-    // The last cell is the end, though the cell may have earlier steps too.
+    // A click on the last cell goes to the branch's end, even if that cell also covers earlier
+    // steps.
     let step = cell >= last ? branch.end : places.bar.step(at: cell)
     return .action(.onTab(TimelineAction.choose(index, step: max(step, branch.fork))))
   }
@@ -90,9 +92,9 @@ struct TimelineDrawing: ClickableDrawing {
     put("   end \(formatter.terms.view)  exec safe", places.facts.x)
   }
 
-  /// The lines that lead down to the branches, as far as they are seen.
+  /// Draws the visible parts of the vertical lines that connect branches to their parents.
   ///
-  /// Returns the visible rows whose own first cell one of them passes.
+  /// Returns the visible rows whose first cell lies on such a line, and so needs a T-junction.
   private func drawVerticals(
     _ buffer: inout CellBuffer, _ places: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {
@@ -116,7 +118,8 @@ struct TimelineDrawing: ClickableDrawing {
     let isChosen = row.branch == tab.choice
     let mark = Span((isPresent ? text(glyphs.here) : " ") + " ", Style(.focus))
     let name = history.branches[row.branch].name
-    // Deep in a tree names matter more than how far in they stand: lines tell what parted from what.
+    // Reduce the indent rather than truncate the name; the connecting lines still show the tree's
+    // structure.
     let room = max(region.columns - 3 - name.columns, 0)
     let indent = String(repeating: " ", count: min(row.depth, room))
     buffer.put(
@@ -129,7 +132,8 @@ struct TimelineDrawing: ClickableDrawing {
   private var viewWidth: Int { formatter.terms.view.columns + 1 }
   private var factsWidth: Int { 17 + viewWidth }
 
-  /// Where a branch ends, and how things are there.
+  /// Returns a branch's last step, with the view, the last executed sequence number and the safety
+  /// status at that step.
   private func facts(_ branch: Int) -> [Span] {
     let summary = tab.summary(of: branch, in: scene)
     let end = history.branches[branch].end
@@ -143,7 +147,7 @@ struct TimelineDrawing: ClickableDrawing {
     ]
   }
 
-  /// What is to be said of the chosen branch: where it comes from, and the notes on its line.
+  /// Returns the details of a branch: where it forked, how it ends, and the notes along it.
   private func branchDetail(_ index: Int) -> [[Span]] {
     let history = history
     let branch = history.branches[index]
