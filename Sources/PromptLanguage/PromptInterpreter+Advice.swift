@@ -2,9 +2,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Adds lines that work to an error.
+/// Suggestions of valid commands to add to a prompt error.
 extension PromptInterpreter {
-  /// The problem of a recognised line, at the place where the strict grammar stopped.
+  /// Returns the error of a recognised line, with suggestions, positioned where the strict parser
+  /// failed.
   func advising(_ problem: LanguageError, at rejection: LanguageError) -> LanguageError {
     var error: LanguageError = problem
     (error.line, error.column) = (rejection.line, rejection.column)
@@ -15,7 +16,8 @@ extension PromptInterpreter {
     return error
   }
 
-  /// The strict grammar's error with the corrected line, or else an example of the likely command.
+  /// Returns the strict parser's error with a corrected line, or else with examples of the likely
+  /// command.
   func advising(_ rejection: LanguageError) -> LanguageError {
     var error: LanguageError = rejection.namingSetting(in: line, context)
     guard error.suggestions.isEmpty else { return error }
@@ -25,7 +27,7 @@ extension PromptInterpreter {
     }
     error.expected = nil
     let first: Token = terms[0].token
-    // Meaning comes before spelling.
+    // Prefer a known synonym of a command to a spelling correction.
     if let guide = guide(at: 0) {
       if terms.count > 1 { error.problem = "\(first.shown) does not take these arguments" }
       error.nearest = guide.name == first.text.lowercased() ? nil : guide.name
@@ -52,7 +54,7 @@ extension PromptInterpreter {
     return error
   }
 
-  /// What is wrong with the line as a condition, if it begins like one.
+  /// The error from parsing the line as a condition, if the line starts like one.
   private var conditionError: LanguageError? {
     do throws(LanguageError) {
       _ = try Condition(parsing: line, in: context.vocabulary)
@@ -68,7 +70,8 @@ extension PromptInterpreter {
     }
   }
 
-  /// A line that is accepted in this cluster, in its canonical form if it is one command.
+  /// Returns the line if the prompt accepts it, in canonical form if it is a single command;
+  /// otherwise nil.
   private func working(_ line: String) -> String? {
     guard case .commands(let commands)? = PromptInterpreter(line, in: context)?.outcome else {
       return nil
@@ -76,7 +79,7 @@ extension PromptInterpreter {
     return commands.count == 1 ? commands[0].text : line
   }
 
-  /// The command that the line becomes with the error's nearest word in place.
+  /// Returns the line with the error's suggested word substituted, if that makes it valid.
   private func correction(_ error: LanguageError) -> [String]? {
     guard let nearest = error.nearest,
       let token = terms.first(where: { $0.token.column == error.column })?.token
@@ -97,7 +100,7 @@ extension PromptInterpreter {
     guard terms[start].startsToken else { return nil }
     for end in (start..<min(start + 3, terms.count)).reversed() {
       let word: String = terms[start...end].map(\.text).joined()
-      // The `r` of `R0` is no verb.
+      // Ignore a single letter unless it is the whole first word: the `r` of `R0` is not a verb.
       guard word.count > 1 || terms[start].token.text.count == 1 && start == 0 else { continue }
       if let guide = CommandGuide(meaning: word) { return guide }
     }

@@ -8,7 +8,7 @@ package import Simulation
 struct PromptInterpreter {
   enum Outcome {
     case commands([PromptCommand])
-    /// The line is recognised, but is ambiguous, incomplete or wrong in a value.
+    /// The line is recognised, but is ambiguous, is incomplete or has an invalid value.
     case problem(LanguageError)
     case unknown
   }
@@ -17,7 +17,7 @@ struct PromptInterpreter {
   let terms: [Term]
   let context: PromptContext
 
-  /// Nil for a line that is too long to interpret, or has no words.
+  /// Creates an interpreter; nil if the line is empty, too long, or cannot be split into tokens.
   init?(_ line: String, in context: PromptContext) {
     guard let terms = Term.all(in: line), !terms.isEmpty else { return nil }
     (self.line, self.terms, self.context) = (line, terms, context)
@@ -29,7 +29,7 @@ struct PromptInterpreter {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
-    // Plain mode answers a bare condition, so `R0 crashed` must never crash R0.
+    // Plain-text mode evaluates a bare condition, so `R0 crashed` must never crash R0.
     if let condition = try? Condition(parsing: line, in: context.vocabulary) {
       return .commands([.statement(.expect(condition))])
     }
@@ -60,12 +60,13 @@ struct PromptInterpreter {
     return .commands(commands)
   }
 
-  /// The most words of one line that are respelt.
+  /// The maximum number of words to respell in one line.
   private static let mostRepairs: Int = 12
 
-  /// Parses a line, respelling each name or time at which the parser stops: `watch primary view`.
+  /// Parses a line, rewriting each name or time that the parser rejects, such as `primary` in
+  /// `watch primary view`.
   ///
-  /// The parser never stops at a key, a value or a text, so these stay as they are.
+  /// The parser accepts any key, value or quoted text, so those are never rewritten.
   private func repaired(_ line: String) throws(LanguageError) -> PromptCommand {
     var line: String = line
     for _ in 0..<Self.mostRepairs {
@@ -104,9 +105,10 @@ struct PromptInterpreter {
 }
 
 extension PromptCommand {
-  /// The commands that a line stands for, which the strict grammar has rejected with `error`.
+  /// Interprets a line that the strict parser rejected with `error`, and returns the commands that
+  /// it means.
   ///
-  /// - Throws: An error with lines that would work, unless the line has exactly one meaning.
+  /// - Throws: An error with suggested lines, unless the line has exactly one meaning.
   package static func interpreting(
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
@@ -140,7 +142,7 @@ extension Scenario.Statement {
       commands = try PromptCommand.interpreting(text, rejectedWith: rejection, in: context)
     } catch {
       var error: LanguageError = error
-      // Nothing that only the prompt can do is offered.
+      // Drop the suggestions that work only at the prompt.
       error.suggestions.removeAll {
         switch try? Self(parsing: $0, in: context.vocabulary) {
         case .command, .time: false

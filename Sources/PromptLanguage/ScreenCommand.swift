@@ -1,7 +1,8 @@
 internal import Language
 package import PBFT
 
-/// A command for the program or its display; it does nothing to the cluster, and no file contains it.
+/// A command for the program or its display, which does not affect the cluster and cannot appear in
+/// a file.
 package enum ScreenCommand: Hashable, Sendable {
   /// A part of the display that is on or off.
   package enum Switch: String, Sendable, CaseIterable {
@@ -17,24 +18,24 @@ package enum ScreenCommand: Hashable, Sendable {
     case saveAndQuit = "wq"
   }
 
-  /// `help`, `help crash`.
+  /// `help` or `help crash`: shows general help or the help for a topic.
   case help(String)
-  /// `state R1`.
+  /// `state R1`: shows a replica's store, disk and last replies.
   case state(ReplicaID)
-  /// `log R1`.
+  /// `log R1`: shows a replica's log.
   case log(ReplicaID)
-  /// `theme light`.
+  /// `theme light`: selects the colour theme.
   case theme(String)
-  /// `pace x2`.
+  /// `pace x2`: sets the playback speed.
   case pace(String)
-  /// `ascii on`.
+  /// `ascii on`: turns a display option on or off.
   case turn(Switch, isOn: Bool)
   case word(Word)
 
   package static let themes: [String] = ["dark", "light", "high-contrast", "mono"]
   package static let paces: [String] = ["x1/5", "x1/2", "x1", "x2", "x6", "x75"]
 
-  /// Reads such a command; nil if the line begins with another word.
+  /// Parses a screen command; nil if the line does not start with the keyword of one.
   init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     var parser: Parser = try Parser(text, in: vocabulary)
     if parser.take("help") {
@@ -59,7 +60,7 @@ package enum ScreenCommand: Hashable, Sendable {
     try parser.end()
   }
 
-  /// The canonical line.
+  /// The command in its canonical spelling.
   package var text: String {
     switch self {
     case .help(let topic): topic.isEmpty ? "help" : "help \(topic)"

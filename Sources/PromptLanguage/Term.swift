@@ -5,12 +5,12 @@ internal import Language
 /// `Replica_0` is the terms `replica` and `0`, and `500ms` is `500` and `ms`, so spelling with
 /// spaces, hyphens or underscores makes no difference to a pattern.
 struct Term {
-  /// In lower case; empty for text in quotation marks, which never matches a word.
+  /// The term in lower case; empty for a quoted string, which never matches a word.
   let text: String
-  /// The token that it is part of, as it was typed.
+  /// The token that contains this term, as it was typed.
   let token: Token
   let startsToken: Bool
-  /// Whether it is punctuation that a pattern may skip.
+  /// Whether the term is punctuation that a pattern may skip.
   var isPunctuation: Bool
 
   /// The longest line that is interpreted, in bytes of UTF-8.

@@ -6,10 +6,10 @@ internal import PBFT
 package import Simulation
 
 extension AnswerExpression {
-  /// Its value at this moment.
+  /// Evaluates the expression in the simulation's current state.
   ///
-  /// - Throws: `CommandError` for what names a replica or a client that there is not, and where the cluster contradicts what
-  ///   is stated.
+  /// - Throws: `CommandError` if the expression names an unknown replica or client, or if a literal
+  ///   answer's condition is false.
   package func value(in world: World) throws(CommandError) -> AnswerValue {
     switch self {
     case .whether(let condition):
@@ -53,7 +53,8 @@ extension AnswerExpression {
 }
 
 extension World {
-  /// How many votes of a kind a replica holds that count, of how many that it takes.
+  /// Returns how many votes of a kind a replica has counted for sequence number `n`, and how many
+  /// it needs.
   fileprivate func tally(
     of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID
   ) throws(CommandError) -> (have: Int, need: Int) {
@@ -71,7 +72,7 @@ extension World {
     }
   }
 
-  /// The same in VR and Multi-Paxos, where only the leader counts votes.
+  /// Returns the vote count for VR and Multi-Paxos, where only the leader counts votes.
   private func leadersTally(of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID)
     throws(CommandError) -> (have: Int, need: Int)
   {

@@ -5,19 +5,19 @@ package import Simulation
 /// The part of a lesson in which the student takes control: free play, or a task with graded goals.
 package struct Assignment: Hashable, Sendable {
   package let text: String
-  /// Its goals give points.
+  /// Whether this is a task, whose goals earn points, rather than free play.
   package let isTask: Bool
-  /// What is said once something is so.
+  /// The messages to show when their conditions become true.
   package var remarks: [Remark] = []
   package var goals: [LessonLine.Goal] = []
-  /// The first words of the commands that may be given; without any, all but `rule`.
+  /// The keywords of the allowed commands; if empty, every command except `rule` is allowed.
   package var allowed: [String] = []
   package var mostCommands: Int?
   package var mostFaults: Int?
-  /// How long after the last command a goal may still come true.
+  /// The simulated time after the last command within which a goal must become true.
   package var patience = Duration.seconds(60)
   package var hints: [String] = []
-  /// The shortest known way.
+  /// The commands of the shortest known solution.
   package var solution: [Command] = []
 
   package struct Remark: Hashable, Sendable {
@@ -25,7 +25,8 @@ package struct Assignment: Hashable, Sendable {
     package let text: String
   }
 
-  /// Why one of its goals or remarks can never apply to this cluster; nil if all can.
+  /// Explains why the condition of a goal or remark can never hold in this cluster; nil if every
+  /// condition can.
   package func impossibleCondition(in world: World) -> String? {
     guard !world.settings.restores(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
@@ -38,7 +39,7 @@ package struct Assignment: Hashable, Sendable {
     return nil
   }
 
-  /// Why a command may not be given; nil where it may.
+  /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
   package func obstacle(to command: Command) -> String? {
     guard command.counts else { return nil }
     if mostCommands != nil, case .each = command.unwrapped {
@@ -57,7 +58,7 @@ extension Command {
   /// The name of the command itself, inside any `in PROTOCOL` or `if any`.
   package var word: String { String(unwrapped.text.prefix { $0 != " " }) }
 
-  /// Whether it counts towards a task's command limit; letting time pass does not.
+  /// Whether the command counts towards a task's command limit; `step` and `run` do not.
   package var counts: Bool {
     switch unwrapped {
     case .step, .run, .runUntil: false
@@ -74,7 +75,8 @@ extension Command {
 }
 
 extension Scenario {
-  /// What a line hands over, with the lines that belong to it.
+  /// Returns the assignment that a `free` or `task` line and its following lines define; nil for
+  /// any other line.
   package func assignment(at index: Int) -> Assignment? {
     var assignment: Assignment
     switch lines[index].statement {
@@ -102,7 +104,7 @@ extension Scenario {
     return assignment
   }
 
-  /// The task of an exercise; nil for a page that has none.
+  /// The scenario's first task and the index of its line; nil if the scenario is not an exercise.
   package var exercise: (line: Int, assignment: Assignment)? {
     for index in lines.indices {
       if let assignment = assignment(at: index), assignment.isTask { return (index, assignment) }

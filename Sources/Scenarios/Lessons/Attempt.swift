@@ -7,21 +7,22 @@ package import Simulation
 /// The same checks apply to interactive play, to a submission and to the scenario's own solution.
 package struct Attempt: Sendable {
   package let assignment: Assignment
-  /// The step at which it was handed over.
+  /// The step at which the student took control.
   package let start: Int
-  /// Where each goal came true; of one that is to be kept, where it was broken.
+  /// For each goal, the step at which it became true or, for a `keep` goal, false; nil if that has
+  /// not happened.
   package private(set) var decided: [Int?]
-  /// Where each remark came true.
+  /// For each remark, the step at which its condition became true; nil if it has not.
   package private(set) var remarked: [Int?]
-  /// The commands that count.
+  /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
-  /// The first thing that is against the rules of the task: no goal counts from there on.
+  /// The first violation of the task's rules, after which no further goal can be reached.
   package private(set) var breach: Breach?
   /// Whether every `goal` is reached, after which nothing changes the points.
   private var hasReachedGoals: Bool = false
   private var lastCommand: Instant
   private var trail = HistoryCursor()
-  /// How far it has looked.
+  /// The last step of the history that has been evaluated.
   private var seen: Int
 
   package struct Breach: Hashable, Sendable {
@@ -40,13 +41,15 @@ package struct Attempt: Sendable {
     look(at: history.world)
   }
 
-  /// Looks at all that has happened since; after a way back, at the whole way again.
+  /// Evaluates the steps taken since the last call.
+  ///
+  /// After a rewind or a change of branch, evaluates the attempt again from its start.
   package mutating func follow(_ history: History) {
     let common = trail.turn(to: history)
     guard history.step != seen || common < seen else { return }
     guard common >= start, history.step >= start else { return }
     if common < seen || history.step < seen {
-      // The line is another, or one is further back on it.
+      // The history has switched to another branch or gone back on this one, so start again.
       var beginning = history
       beginning.seek(start)
       var again = Attempt(assignment, from: beginning)
@@ -131,7 +134,9 @@ package struct Attempt: Sendable {
 }
 
 extension Attempt {
-  /// Whether a goal is reached; one that is to be kept only counts beside one that is reached.
+  /// Returns whether a goal is met.
+  ///
+  /// If the task also has ordinary goals, a `keep` goal counts only once one of those is reached.
   package func isReached(_ index: Int) -> Bool {
     guard assignment.goals[index].isKept else { return decided[index] != nil }
     let others = assignment.goals.indices.filter { !assignment.goals[$0].isKept }
@@ -144,9 +149,9 @@ extension Attempt {
     !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)
   }
 
-  /// Lets time go on until every goal is reached, or until none can be any more.
+  /// Runs the simulation until every goal is reached or no further goal can be.
   ///
-  /// The attempt must have seen the history up to its present step.
+  /// The attempt must already have evaluated the history up to its current step.
   package mutating func wait(in history: inout History, atMost steps: Int = .max) {
     let end = history.world.now + assignment.patience
     let last = history.step + Swift.min(steps, 1 << 40)

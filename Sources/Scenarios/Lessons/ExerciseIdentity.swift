@@ -6,7 +6,7 @@ package struct ExerciseIdentity: Hashable, Sendable {
   private let setup: [Command]
   private let goals: [Condition]
 
-  /// Nil for a scenario without a task.
+  /// Creates the identity of a scenario's exercise; nil if the scenario has no task.
   package init?(_ scenario: Scenario) {
     guard let (task, assignment) = scenario.exercise else { return nil }
     setup = scenario.lines[..<task].compactMap {

@@ -6,7 +6,7 @@ package struct LessonDisplay: Hashable, Sendable {
   package private(set) var tabSelection: TabSelection?
   package private(set) var replica: ReplicaID?
   package private(set) var isBig: Bool?
-  /// What is pointed at there, and not any more at the next stop.
+  /// The highlighted targets, which are cleared at the lesson's next stop.
   package private(set) var pointers: [HighlightTarget] = []
 
   fileprivate mutating func take(_ statement: Scenario.Statement) {
@@ -22,7 +22,7 @@ package struct LessonDisplay: Hashable, Sendable {
 }
 
 extension Scenario {
-  /// The places of the lines at which a lesson waits.
+  /// The indices of the lines at which the lesson pauses.
   package var stops: [Int] { lines.indices.filter { lines[$0].statement.isStop } }
 
   /// What the lesson shows when it stops at a line, or after the last line at the end of the

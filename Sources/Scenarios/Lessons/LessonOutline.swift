@@ -8,20 +8,20 @@ package struct LessonOutline: Sendable {
   package let stops: [Stop]
 
   package struct Stop: Sendable {
-    /// What is said there.
+    /// The narration and caption shown at this stop.
     package let text: String
-    /// What only the teacher sees: before it, and at it.
+    /// The presenter's notes since the previous stop.
     package let notes: [String]
     package let question: Question?
-    /// What is right, where the answer is told.
+    /// The correct answer, if this stop reveals one.
     package let solution: Solution?
-    /// What is handed over.
+    /// The free play or task that starts at this stop, if any.
     package let assignment: Assignment?
   }
 
-  /// Plays the lesson to find out every answer.
+  /// Plays the lesson to compute every answer.
   ///
-  /// - Throws: `LanguageError` for a command that makes no sense at its moment.
+  /// - Throws: `LanguageError` if the simulation rejects one of the lesson's commands.
   package init(_ scenario: Scenario) throws(LanguageError) {
     self.scenario = scenario
     var player = ScenarioPlayer(scenario)

@@ -1,11 +1,12 @@
 package import Language
 
-/// How a question is answered.
+/// Listing a question's choices and parsing a student's answer.
 extension Question {
   /// Whether choices are picked by the labels 1, 2, 3.
   ///
-  /// Where a choice is itself a number, such as `5` or `R2`, there are no labels and the value is typed.
-  /// Labels stay if two choices start with the same number, which then is the value of neither.
+  /// If a choice is itself numeric, such as `5` or `R2`, the student types its value and there are
+  /// no labels. Labels are still used if two choices have the same number, which would be
+  /// ambiguous.
   package var hasLabels: Bool {
     let values: [String] = numbers.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
@@ -16,7 +17,7 @@ extension Question {
     hasLabels ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
   }
 
-  /// For each choice, the number that it stands for.
+  /// The number in each choice, such as `2` for `R2`; nil for a choice that is not numeric.
   private var numbers: [String?] {
     choices.map { choice in
       let first: String = String(choice.prefix { $0 != " " && $0 != "," })
@@ -35,14 +36,16 @@ extension Question {
     return String(digits)
   }
 
-  /// The choice that one digit picks without Enter: by its label, or by its value if no other begins with it.
+  /// Returns the choice that a single digit selects without Enter: the choice with that label, or
+  /// with that value if no other value starts with the digit.
   package func choice(for digit: Character) -> Int? {
     if hasLabels { return choices.indices.first { "\($0 + 1)" == String(digit) } }
     let numbers: [String?] = numbers
     return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil
   }
 
-  /// Whether a typed answer may start with this character; `letters` are the requests that exist.
+  /// Returns whether a typed answer may start with this character, given how many request labels
+  /// (A, B and so on) exist.
   package func canBegin(with character: Character, letters: Int) -> Bool {
     switch kind {
     case nil where hasLabels:
@@ -60,11 +63,13 @@ extension Question {
     }
   }
 
-  /// Reads an answer: the label of a choice, or a value.
+  /// Parses a student's answer: the label of a choice, or a value.
   ///
-  /// With `acceptsPlace`, for scripts, a number that is the value of no choice counts as its place in the list.
+  /// With `acceptsPosition`, which scripts use, a number that is no choice's value selects the
+  /// choice at that position.
   ///
-  /// - Throws: `LanguageError` for an answer of another kind; it says what was expected.
+  /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
+  ///   kind.
   package func guess(parsing text: String, in vocabulary: Vocabulary, acceptsPlace: Bool = false)
     throws(LanguageError) -> StudentAnswer
   {

@@ -1,11 +1,11 @@
 package import Language
 
-/// What is asked, without what is right.
+/// A question as the student sees it, without its answer.
 package struct Question: Hashable, Sendable {
   package let text: String
-  /// What can be chosen; nothing where the answer is typed.
+  /// The options of a multiple-choice question; empty if the answer is typed.
   package let choices: [String]
-  /// What is to be typed, where something is.
+  /// The kind of value to type; nil for a multiple-choice question.
   package let kind: AnswerValue.Kind?
 
   package init(_ text: String, choices: [String] = [], kind: AnswerValue.Kind? = nil) {
@@ -13,13 +13,13 @@ package struct Question: Hashable, Sendable {
   }
 }
 
-/// What is right, and why.
+/// The correct answer to a question, with its explanation.
 package struct Solution: Hashable, Sendable {
-  /// The places of the right choices, counted from zero.
+  /// The zero-based indices of the correct choices.
   package let right: [Int]
-  /// What the cluster answers, where it was asked.
+  /// The value of the question's answer expression, if it has one.
   package let fact: AnswerValue?
-  /// What is to be said of each choice.
+  /// The feedback for each choice, if any.
   package let remarks: [String?]
   package let reasons: [String]
 
@@ -33,13 +33,13 @@ package struct Solution: Hashable, Sendable {
 
 /// A student's answer to a question: one of its choices, or a typed value.
 package enum StudentAnswer: Hashable, Sendable {
-  /// The place of a choice, counted from zero.
+  /// The zero-based index of the selected choice.
   case choice(Int)
   case fact(AnswerValue)
 }
 
 extension Question {
-  /// How an answer is told.
+  /// Returns a student's answer as text.
   package func text(of guess: StudentAnswer) -> String {
     switch guess {
     case .choice(let place): choices.indices.contains(place) ? choices[place] : "?"
@@ -58,12 +58,12 @@ extension Solution {
   package func isRight(_ guess: StudentAnswer) -> Bool {
     switch guess {
     case .choice(let place): right.contains(place)
-    // Words are right however they are written.
+    // Typed answers are compared without regard to case.
     case .fact(let given): given == fact || given.text.lowercased() == fact?.text.lowercased()
     }
   }
 
-  /// What is to be said of an answer alone.
+  /// Returns the feedback for the selected choice, if it has any.
   package func remark(on guess: StudentAnswer) -> String? {
     guard case .choice(let place) = guess, remarks.indices.contains(place) else { return nil }
     return remarks[place]

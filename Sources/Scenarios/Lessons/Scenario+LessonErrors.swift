@@ -1,6 +1,6 @@
 package import Language
 
-/// What is wrong with a lesson that can be seen without playing it.
+/// Static checks of a lesson's structure.
 extension Scenario {
   /// The errors that can be found without playing the lesson, in order: lines that have no meaning
   /// in their position.
@@ -10,7 +10,8 @@ extension Scenario {
       found.append(
         LanguageError(line: lines[index].number, column: 1, problem: problem, expected: expected))
     }
-    /// The place of the line that asks, and of the one that hands over, that later lines belong to.
+    /// The indices of the open `ask` line and of the open `free` or `task` line, to which later
+    /// lines belong.
     var (asked, handed): (Int?, Int?)
     var lastStop: Int?
     for (index, line) in lines.enumerated() {

@@ -2,13 +2,14 @@ internal import Explanations
 package import Language
 package import Simulation
 
-/// The questions of a page.
+/// The questions in a scenario.
 extension Scenario {
   /// The lines of one question, from the `ask` to the `reveal`.
   package struct QuestionBlock: Hashable, Sendable {
     package let question: Question
-    /// The places of both lines in the script; without the second nobody learns the answer.
+    /// The index of the `ask` line in the scenario.
     package let ask: Int
+    /// The index of the `reveal` line; nil if the answer is never revealed.
     package let reveal: Int?
     let choices: [LessonLine.Choice]
     let answer: AnswerExpression?
@@ -57,9 +58,10 @@ extension Scenario {
 }
 
 extension Scenario.QuestionBlock {
-  /// What is right at this moment.
+  /// Computes the correct answer from the simulation's current state.
   ///
-  /// - Throws: `CommandError` if the cluster contradicts the scenario, or if neither gives the answer.
+  /// - Throws: `CommandError` if the cluster contradicts the scenario, or if neither gives the
+  ///   answer.
   package func solution(in world: World) throws(CommandError) -> Solution {
     let fact = try answer?.value(in: world)
     var right: [Int] = []

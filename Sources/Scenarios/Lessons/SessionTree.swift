@@ -16,9 +16,9 @@ struct SessionTree {
     var end: Int { moves.last?.end ?? fork }
   }
 
-  /// Where the lines so far have led.
+  /// The branch and step reached after the lines applied so far.
   private(set) var position: Moment = Moment(branch: 0, step: 0)
-  /// Where each stop of the scenario was reached, by its number.
+  /// The branch and step at which each lesson stop was reached, keyed by stop number.
   private(set) var stops: [Int: Moment] = [:]
   private var branches: [Branch] = [Branch(parent: nil, fork: 0, name: "main")]
   private var indices: [String: Int] = ["main": 0]
@@ -44,7 +44,8 @@ struct SessionTree {
     }
   }
 
-  /// Returns false if the place that the command leads to is unknown.
+  /// Applies a timeline command; returns false if its destination is invalid or cannot be found
+  /// without simulating.
   private mutating func take(_ command: TimeCommand, line: Int) -> Bool {
     switch command {
     case .forward(let count):
@@ -85,7 +86,8 @@ struct SessionTree {
       SubmittedSession.Move(line: line, action: action, end: position.step))
   }
 
-  /// The moves from a moment to the end of the present branch; nil if it does not lead through that moment.
+  /// Returns the moves from `start` to the end of the current branch; nil if the branch does not
+  /// pass through `start`.
   func moves(after start: Moment) -> [SubmittedSession.Move]? {
     guard start.step <= branches[position.branch].end,
       owner(of: start) == owner(of: Moment(branch: position.branch, step: start.step))

@@ -4,11 +4,11 @@ package import Simulation
 
 /// What a student did in a saved session of an exercise, from the start of its task.
 package struct SubmittedSession: Sendable {
-  /// One line of the session that made steps.
+  /// A line of the session that advanced the simulation by one or more steps.
   package struct Move: Sendable {
     package let line: Int
     package let action: RecordedAction
-    /// The step that it leads to.
+    /// The simulation's step after this move.
     package let end: Int
 
     /// The part of the move between two steps; nil if there is none.
@@ -19,11 +19,11 @@ package struct SubmittedSession: Sendable {
     }
   }
 
-  /// The scenario as the file has it, which is never run because the student may have edited it.
+  /// The submitted copy of the scenario, which is never run because the student may have edited it.
   package let scenario: Scenario
   /// The moves to the end of the branch on which the session was saved.
   package private(set) var moves: [Move] = []
-  /// The step at which it was saved, which may be before the end of that branch.
+  /// The step at which the session was saved, which may be before the end of its branch.
   package private(set) var savedStep: Int = 0
   /// Why the session was not read to its end, or holds no attempt at the task.
   package private(set) var problem: LanguageError?
@@ -45,12 +45,13 @@ package struct SubmittedSession: Sendable {
     let vocabulary: Vocabulary = Vocabulary(configuration)
     do throws(LanguageError) {
       while let line = lines.next() {
-        // Checks and checksums are most of a journal, and a student could recompute them.
+        // Skip `check` and `checksum` lines: they make up most of a journal and prove nothing,
+        // since a student could recompute them.
         if line.utf8.starts(with: "check".utf8) || TextLines.isBlank(line) { continue }
         guard let entry = try format.entry(in: line, number: lines.number, vocabulary).entry else {
           continue
         }
-        // A last line `heal` may be the beginning of `heal R1>R2`.
+        // Ignore a last line that may be truncated: `heal` could be the start of `heal R1>R2`.
         guard lines.hadLineEnding || entry.isComplete(as: line, in: vocabulary) else { break }
         try tree.take(entry, line: lines.number)
       }
@@ -81,12 +82,13 @@ package struct SubmittedSession: Sendable {
 
   private static func isDigit(_ byte: UInt8) -> Bool { (0x30...0x39).contains(byte) }
 
-  /// Where the task was handed over.
+  /// Returns the branch and step at which the student's task began; nil if it never did.
   private func start(in tree: SessionTree) -> Moment? {
     guard let task = scenario.exercise?.line, let stop = scenario.stops.firstIndex(of: task) else {
       return nil
     }
-    // Without a setup, a student can begin before pressing Space.
+    // If the exercise has no setup commands, a student can begin before advancing to the task with
+    // Space.
     return tree.stops[stop + 1] ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }
 }

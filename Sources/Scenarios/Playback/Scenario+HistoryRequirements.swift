@@ -2,25 +2,27 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// What must be kept while a page is played.
+/// The past state that a simulation must keep in order to play a scenario.
 extension Scenario {
-  /// Whether something in it goes back in time, as a session does; worlds beside this one follow its history.
+  /// Whether playing needs earlier steps: for time travel, a saved session, an assignment, or
+  /// compared protocols that follow the history.
   package var needsHistory: Bool {
     session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
         case .time(let command): command.needsPast
-        // What is handed over is tried on a branch of its own.
+        // An assignment's solution is tried on a separate branch.
         case .lesson(.free), .lesson(.task): true
         default: false
         }
       }
   }
 
-  /// Whether a line asks for what may be long over, or lets something happen that is judged by it.
+  /// Whether records of old sequence numbers must be kept, because a line queries them or causes
+  /// faults that are checked against them.
   ///
-  /// Where all replicas are correct, and go by all rules, none acts on a number that lies below every h: what was
-  /// agreed on there may be forgotten.
+  /// If all replicas are correct and all rules are enabled, no replica acts on a sequence number
+  /// below every low watermark, so those records can be discarded.
   var needsMemory: Bool {
     let settings = configuration.settings
     return !settings.rulesOff.isEmpty || !settings.cluster.hasRightSize
@@ -37,7 +39,7 @@ extension Scenario {
 }
 
 extension LessonLine {
-  /// Whether what it asks may be long over.
+  /// Whether the line may refer to old sequence numbers or requests.
   fileprivate var needsMemory: Bool {
     switch self {
     case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .free, .task: true
@@ -63,7 +65,7 @@ extension Command {
 }
 
 extension Condition {
-  /// Whether it asks about a number, a digest or a request by name.
+  /// Whether the condition asks about a specific sequence number, digest, request or sent message.
   fileprivate var needsMemory: Bool {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true

@@ -3,18 +3,18 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What a lesson says is held against the cluster while it is played.
+/// Checks of a lesson's lines against the simulation during playback.
 extension ScenarioPlayer {
   /// Checks a lesson line: that what it highlights exists, that its answer is right, and that its
   /// task can be solved.
   mutating func checkLessonLine(_ index: Int) {
     guard case .lesson(let lesson) = scenario.lines[index].statement else { return }
     switch lesson {
-    // What it points at must be there when it waits.
+    // A highlighted target must exist at the next stop, so it is checked there.
     case .point(_?), .show(.message(_?)): pointed.append(index)
     case .point(nil): pointed = []
     case .reveal:
-      // That a question is missing, or never answered, is seen without playing: `lessonErrors`.
+      // A missing or unanswered question is reported by `lessonErrors` instead.
       guard let asked = scenario.question(revealedAt: index) else { return }
       do throws(CommandError) {
         solutions[index] = try asked.solution(in: history.world)
@@ -25,7 +25,7 @@ extension ScenarioPlayer {
     }
   }
 
-  /// At a stop: whether all is there that is pointed at.
+  /// Checks, at a lesson stop, that every highlighted target exists.
   mutating func checkPointers() {
     for index in pointed {
       switch scenario.lines[index].statement {
@@ -45,7 +45,8 @@ extension ScenarioPlayer {
         line: line.number, text: line.statement.text, failure: failure, because: reasons))
   }
 
-  /// Does what the page knows as the shortest way, on a history of its own; the lesson goes on from here.
+  /// Checks that the scenario's own solution meets the assignment's goals, on a copy of the history
+  /// so that the lesson is unaffected.
   private mutating func attempt(_ index: Int) {
     guard let assignment = scenario.assignment(at: index) else { return }
     if let problem = assignment.impossibleCondition(in: history.world) {

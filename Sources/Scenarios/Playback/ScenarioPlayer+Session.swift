@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Sessions, and whatever else goes through a history both ways.
+/// Playback of saved sessions and timeline commands.
 extension ScenarioPlayer {
   /// Replays a session; each of its checks counts as an expectation.
   mutating func play(
@@ -11,7 +11,8 @@ extension ScenarioPlayer {
     var played: Scenario = scenario
     played.configuration = history.world.configuration
     if withRules {
-      // In the control everything may come out differently.
+      // A control run keeps every rule enabled and may differ from the saved run, so drop `rule`
+      // commands and checks.
       played.session?.lines.removeAll {
         if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
       }
@@ -52,9 +53,9 @@ extension ScenarioPlayer {
     if case .refused(let refusal) = failure { try refuse(refusal, line) }
   }
 
-  /// Carries out a line, and tells what happened in it for the first time.
+  /// Runs a timeline command and reports the events of any new steps.
   ///
-  /// Steps that are played a second time have been reported before.
+  /// Replayed steps were already reported when they first ran.
   mutating func play(
     _ command: TimeCommand, _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
@@ -82,10 +83,10 @@ extension ScenarioPlayer {
     if history.stepCount > before || !history.keepsPast { tell(line, traceEvents) }
   }
 
-  /// What makes no sense is a mistake in the page; in the control it is left out.
+  /// Throws a rejected command as a scenario error, or records it as skipped in a control run.
   ///
-  /// Behind a `run until` that was not met nobody can know what still makes sense: there it is one thing more that
-  /// did not come true.
+  /// After an unmet `run until`, later commands cannot be expected to apply, so a rejection is only
+  /// recorded as another failure.
   mutating func refuse(_ refusal: CommandError, _ line: Scenario.Line) throws(LanguageError) {
     let text = line.statement.text
     guard withRules else {
@@ -101,7 +102,8 @@ extension ScenarioPlayer {
 }
 
 extension History {
-  /// Visits the steps added since all branches had `count`; they are the last of the present branch.
+  /// Visits the steps added since the total over all branches was `count`; they are at the end of
+  /// the current branch.
   fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
     let added: Int = stepCount - count
     if added > 0 { visit((end - added + 1)...end, body) }

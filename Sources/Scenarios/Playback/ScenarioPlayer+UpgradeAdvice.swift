@@ -3,10 +3,11 @@ internal import PBFT
 internal import Simulation
 
 extension ScenarioPlayer {
-  /// What to write in a scenario that failed only because it relies on an earlier release.
+  /// Suggests edits for a scenario that failed only because it relies on an earlier release.
   ///
-  /// Release 0.1 had no `reconnect` rule, had other timers, and put a client that a partition does not name into the
-  /// first group. Each edit is tried, and suggested only if the scenario then passes.
+  /// Release 0.1 had no `reconnect` rule, had different timers, and put a client that a partition
+  /// does not name into the first group. Each edit is tried, and suggested only if the scenario
+  /// then passes.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let original: Edit = Edit(scenario: scenario)
@@ -72,7 +73,7 @@ private struct Edit {
 }
 
 extension Command {
-  /// Whether it can bring a link back up, which triggers the `reconnect` rule.
+  /// Whether the command can bring a link back up, which triggers the `reconnect` rule.
   var canRestoreLink: Bool {
     switch self {
     case .heal, .lose: true

@@ -11,32 +11,32 @@ package struct ScenarioPlayer: Sendable {
   /// The simulations of other protocols that receive the same commands; they catch up when they are
   /// queried.
   package internal(set) var mirrors: [MirroredSimulation] = []
-  /// What has been expected, and whether it was so.
+  /// The result of each expectation checked so far.
   package internal(set) var outcomes: [Outcome] = []
-  /// What is right, by the place of the line that reveals it.
+  /// The correct answer to each question, keyed by the index of its `reveal` line.
   package internal(set) var solutions: [Int: Solution] = [:]
-  /// What the lesson points at and turns to, until its next stop.
+  /// The indices of the `point` and `show message` lines to check at the lesson's next stop.
   var pointed: [Int] = []
-  /// Whether this is the control: the same page with every rule on.
+  /// Whether this is a control run: the same scenario with every rule enabled.
   package let withRules: Bool
-  /// Only in the control: the commands that made no sense in it, and why.
+  /// The commands that a control run skipped because the simulation rejected them.
   package internal(set) var skipped: [Outcome] = []
-  /// Whether a `run until` was not met.
+  /// Whether the condition of an earlier `run until` never became true.
   var hasMissed = false
   /// How the session is replayed, if there is one.
   let plan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
-  /// An `expect`, a `control`, a `run until` or a `check`, and whether it came true; or a command that was skipped,
-  /// and why.
+  /// The result of an `expect`, `control`, `run until` or `check` line, or the reason why a command
+  /// was skipped.
   package struct Outcome: Hashable, Sendable {
-    /// Counted from one.
+    /// The line number, counted from one.
     package let line: Int
-    /// The line of the script.
+    /// The text of the scenario's line.
     package let text: String
-    /// Why it did not come true; nil when it did.
+    /// The reason why the line failed; nil if it passed.
     package let failure: String?
-    /// The chain of reasons, a cause further in than what it causes.
+    /// The explanation of a failure, one reason per line, with causes indented.
     package let reasons: [String]
 
     init(line: Int, text: String, failure: String?, because reasons: [String] = []) {
@@ -46,12 +46,13 @@ package struct ScenarioPlayer: Sendable {
     package var passed: Bool { failure == nil }
   }
 
-  /// A player of this script, or of its control.
+  /// Creates a player for a scenario, or for its control run.
   ///
-  /// In the control no rule is ever off, and n = 3 becomes n = 4. `control` lines are checked instead of
-  /// `expect` lines, and a command that makes no sense there is skipped.
+  /// In a control run every rule stays enabled, and n = 3 becomes n = 4. `control` lines are
+  /// checked instead of `expect` lines, and rejected commands are skipped.
   ///
-  /// Without the past, which a page that goes back in time needs, memory stays flat and no limit is set.
+  /// If `keepsPast` is false and the scenario needs no history, memory use stays flat and `limit`
+  /// does not apply.
   package init(
     _ scenario: Scenario, withRules: Bool = false, limit: Int = History.ordinaryLimit,
     keepingPast keepsPast: Bool = true
@@ -78,11 +79,11 @@ package struct ScenarioPlayer: Sendable {
   /// Whether every expectation so far was met.
   package var passed: Bool { outcomes.allSatisfy(\.passed) && report.matches }
 
-  /// Plays the whole script, and hands on what happens as it comes, step by step.
+  /// Plays the whole scenario, passing each line and the events of each step to `onEvents`.
   ///
-  /// Of a page with a session the session is played: what was done, from the start.
-  /// - Throws: `LanguageError`, with the line, for a command that makes no sense at its moment. An expectation
-  ///   that does not come true is no error but an outcome.
+  /// If the scenario has a saved session, the session is replayed from the start instead.
+  /// - Throws: `LanguageError`, with the line, if the simulation rejects a command. An unmet
+  ///   expectation is recorded as an outcome and is not thrown.
   package mutating func play(
     tell: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
   ) throws(LanguageError) {
@@ -128,7 +129,8 @@ package struct ScenarioPlayer: Sendable {
     history.world.formatter.whyNot(condition, in: history.world)
   }
 
-  /// A command of the control: what it would have waited for, or acted on, may never come.
+  /// Runs a command in a control run, skipping it if rejected: the event or message that it expects
+  /// may never occur there.
   private mutating func playControl(
     _ command: Command, _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
   ) {
@@ -140,7 +142,9 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// What is not checked must make sense all the same, except in the control.
+  /// Records whether an expectation holds.
+  ///
+  /// A skipped expectation is still validated, except in a control run.
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isIdle: Bool
   ) {
@@ -162,7 +166,8 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// The same of a world beside; what it does not have is not expected of it.
+  /// Checks an expectation in the cluster of a compared protocol, unless the condition does not
+  /// apply to that cluster.
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
     mirrors[index].follow(history)
     let world = mirrors[index].world

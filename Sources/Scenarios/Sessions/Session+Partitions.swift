@@ -1,10 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// What a partition means in a session.
+/// Conversion of `partition` commands to and from their form in a saved session.
 ///
-/// In the first sessions a client that was not named joined the first group. So in a session it still does, and one that
-/// reaches everybody is named in every group.
+/// For compatibility with the earliest sessions, a client that a saved partition omits belongs to
+/// the first group. A client that reaches all groups is therefore listed in each of them.
 extension Command {
   /// The command as a session stores it, in a cluster with this many clients.
   func encodedForSession(clients count: Int) -> Command {

@@ -1,24 +1,25 @@
 internal import Language
 internal import Simulation
 
-/// Why a session cannot be loaded to its end, where that is, and what could be loaded.
+/// An error that stops a session from loading completely, with its position and the part that did
+/// load.
 package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   /// The line of the file, counted from one.
   package let line: Int
-  /// Where in the line, counted from one; nil where the whole line is meant.
+  /// The column, counted from one; nil if the problem concerns the whole line.
   package let column: Int?
-  /// The step of the history there; nil for a mistake in the page.
+  /// The step that the replay had reached; nil for an error in the scenario before the session.
   package internal(set) var step: Int?
   /// What is wrong, in a few words.
   package let problem: String
-  /// What would help, or what could have stood there instead.
+  /// Advice on how to fix the problem, if there is any.
   package let help: String?
-  /// What comes before this line can be loaded.
+  /// The first line that cannot be loaded; all earlier lines can.
   package let upTo: Int
-  /// What was loaded of it; nil where there is not even a page.
+  /// The part of the file that was loaded; nil if even the scenario could not be parsed.
   package internal(set) var loaded: SessionReader.Loaded?
 
-  /// The problem in one sentence, with what can be loaded all the same.
+  /// The problem with its position, followed by how much of the file can still be loaded.
   package var description: String {
     var text = "line \(line)"
     if let column { text += ", column \(column)" }

@@ -13,15 +13,15 @@ package import Simulation
 /// open(reader.loaded)
 /// ```
 package struct SessionReader: Sendable {
-  /// A page, and what was done on it.
+  /// A scenario together with the history rebuilt from its saved session.
   package struct Loaded: Sendable {
-    /// The page, with those lines of its session that were played.
+    /// The scenario, including the lines of its session that were replayed.
     package internal(set) var scenario: Scenario
     package internal(set) var history: History
     package internal(set) var reached: [ReachedStop] = []
     /// How many lines of the session were played.
     package internal(set) var linesPlayed = 0
-    /// Whether the text had comments, which are not written down again.
+    /// Whether the text had comments, which are lost if the session is saved again.
     package internal(set) var hasComments = false
     package internal(set) var report: ReplayReport = ReplayReport()
   }
@@ -32,20 +32,21 @@ package struct SessionReader: Sendable {
   /// Whether parsing stopped before the end of the text.
   private var isCutShort: Bool = false
   private let limit: Int
-  /// The protocol that the session was played by, where that is not PBFT.
+  /// The custom protocol's node type that replays the session; nil for a built-in protocol.
   private let nodeType: (any Node.Type)?
-  /// The line before which it stops.
+  /// The line number before which reading of the session stops.
   private let end: Int
   private var page = ScenarioParser(advice: LanguageError.advice)
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
-  /// What is wrong; it is thrown when the lines before it have been replayed.
+  /// The error to throw once the lines before it have been replayed.
   private var problem: SessionProblem?
 
-  /// Reads a page and its session, if it has one, into a history that keeps so many steps at most; of the
-  /// session only what stands before a line, if one is named.
+  /// Parses a scenario and replays its session, if any, into a history of at most `limit` steps.
   ///
-  /// - Throws: `SessionProblem`, with what could be loaded.
+  /// If `line` is given, only the session's lines before it are replayed.
+  ///
+  /// - Throws: `SessionProblem`, which includes the part that could be loaded.
   package static func read(
     _ text: String, limit: Int = History.ordinaryLimit, upTo line: Int? = nil,
     playedBy guest: (any Node.Type)? = nil
@@ -67,7 +68,7 @@ package struct SessionReader: Sendable {
     lineCount = min(text.utf8.count { $0 == 0x0A } + 1, end - 1)
   }
 
-  /// What has been replayed so far.
+  /// The history rebuilt so far.
   package var history: History {
     loader?.replay.history ?? History(page.scenario.configuration, limit: limit, playedBy: nodeType)
   }
@@ -94,9 +95,10 @@ package struct SessionReader: Sendable {
     return loaded
   }
 
-  /// Reads on for about as long as this many steps take; returns whether all has been read.
+  /// Continues loading for about as long as `steps` simulation steps take, and returns whether
+  /// loading has finished.
   ///
-  /// - Throws: `SessionProblem`, with what could be loaded.
+  /// - Throws: `SessionProblem`, which includes the part that could be loaded.
   package mutating func proceed(for steps: Int) throws(SessionProblem) -> Bool {
     var steps: Int = steps
     if loader == nil {
@@ -107,7 +109,8 @@ package struct SessionReader: Sendable {
     do throws(SessionProblem) {
       if try loader?.proceed(for: &steps) == false { return false }
     } catch {
-      // The lines before it are replayed again, because the failed one may have run in part.
+      // Replay the loadable lines again from the start, because the failed line may have partly
+      // run.
       problem = error
       var scenario: Scenario = page.scenario
       scenario.session?.lines.removeAll { $0.number >= error.upTo }

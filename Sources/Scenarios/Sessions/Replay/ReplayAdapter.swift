@@ -8,10 +8,11 @@ internal import Simulation
 /// extra steps, and later step numbers shift by their count.
 struct ReplayAdapter: Sendable {
   private(set) var skipped: [ReplayReport.SkippedCommand] = []
-  /// The extra steps of each branch, by its id, in order.
+  /// The ranges of replayed steps that the saved run did not have, in order, keyed by branch id.
   private var extraSteps: [Int: [Range<Int>]] = [:]
-  /// Where the present line started, and how many steps all branches had then.
+  /// The branch and step at which the current line started.
   private var origin: Moment = Moment(branch: 0, step: 0)
+  /// The total number of steps in all branches when the current line started.
   private var stepsBefore: Int = 0
 
   func stepMap(of branch: Int, in history: History) -> StepMap {
@@ -29,7 +30,8 @@ struct ReplayAdapter: Sendable {
     guard case .run = command, history.endOfWait(command) == nil else {
       return ResumableOperation(again: command)
     }
-    // A wait that opened a branch would now follow the parent. It does nothing, and `finish` skips it.
+    // This `run` started a branch in the saved session, but here it would only follow the parent
+    // branch. Do nothing, so that `finish` reports it as skipped.
     if history.step < history.end { return ResumableOperation(.forward(0)) }
     return ResumableOperation(command, ignoring: history.breakpoints)
   }
@@ -48,7 +50,7 @@ struct ReplayAdapter: Sendable {
     stepsBefore = history.stepCount
   }
 
-  /// Accounts for a command that made another number of steps than the one it was saved as.
+  /// Records any extra steps that a command took in the replay, and throws if it took none.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
     let added: Int = history.stepCount - stepsBefore

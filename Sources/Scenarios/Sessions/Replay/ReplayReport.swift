@@ -2,13 +2,14 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// What a user should know about a session that has been replayed.
+/// The differences, skipped commands and file damage found while replaying a session.
 package struct ReplayReport: Sendable {
   /// Where a branch first differs from the saved run.
   package struct Difference: Sendable {
     let branchID: Int
     package internal(set) var branch: String
-    /// One step; in format 1, the steps between two `state` lines.
+    /// The first differing step or, in session format 1, the steps between two `state` lines that
+    /// contain it.
     package let steps: ClosedRange<Int>
 
     var text: String {
@@ -30,7 +31,7 @@ package struct ReplayReport: Sendable {
   /// The report as text; empty if an intact file replayed as it was saved.
   package internal(set) var lines: [String] = []
 
-  /// Whether the replay is the run that was saved.
+  /// Whether the replay matches the saved run.
   package var matches: Bool { differences.isEmpty && skipped.isEmpty }
 
   package init() {}
@@ -67,7 +68,8 @@ package struct ReplayReport: Sendable {
 }
 
 extension Session {
-  /// What the checksums say is wrong with the file; nil if nothing is, or in format 1.
+  /// Describes the edit or truncation that the checksums reveal; nil for an intact file or format
+  /// 1, which has no checksums.
   func damage(isPartial: Bool) -> String? {
     if let lines = checksum.mismatch {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"
@@ -76,7 +78,8 @@ extension Session {
     return "the file was edited or truncated: no checksum follows line \(checksum.lastLine + 1)"
   }
 
-  /// Why a replay is not the saved run, as far as the file can show.
+  /// Explains why a replay differs from the saved run, based on the file's checksums and engine
+  /// revision.
   func causeOfDifference(isPartial: Bool) -> String {
     guard let engine = lastHeading.engine else {
       return

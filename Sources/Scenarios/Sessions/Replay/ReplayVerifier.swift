@@ -9,8 +9,9 @@ struct ReplayVerifier: Sendable {
   private(set) var lastMatch: Session.Line?
   /// Whether a `state` line had a hash that only release 0.1 computed.
   private(set) var sawFirstRelease: Bool = false
-  /// By the id of a branch: its last step that matched, and the place of its difference.
+  /// The last step that matched the saved run, keyed by branch id.
   private var matchedSteps: [Int: Int] = [:]
+  /// The index in `differences` of each branch's difference, keyed by branch id.
   private var differenceIndices: [Int: Int] = [:]
 
   /// Where the present branch first differs from the saved run; nil if the line matches.

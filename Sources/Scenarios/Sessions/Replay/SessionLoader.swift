@@ -8,7 +8,7 @@ internal import Simulation
 /// 2. With the rules of each earlier release that may have written it. Only the hashes tell them apart.
 /// 3. Tolerating differences, if a changed engine can explain them.
 struct SessionLoader: Sendable {
-  /// A pass that stopped, and what it had found.
+  /// A replay pass that failed, with its verification results up to the failure.
   private struct FailedPass {
     let plan: SessionReplay.Plan
     let verifier: ReplayVerifier
@@ -30,7 +30,7 @@ struct SessionLoader: Sendable {
   /// The pass that came closest to the saved run.
   @CopyOnWrite private var best: FailedPass?
 
-  /// Nil for a scenario without a session.
+  /// Creates a loader; nil if the scenario has no saved session.
   init?(
     _ scenario: Scenario, limit: Int, isPartial: Bool = false, playedBy node: (any Node.Type)? = nil
   ) {
@@ -39,10 +39,10 @@ struct SessionLoader: Sendable {
     replay = SessionReplay(scenario, plan: SessionReplay.Plan(), limit: limit, playedBy: node)
   }
 
-  /// The plan by which a script's session replays best.
+  /// Returns the replay plan that best reproduces a scenario's saved session.
   static func plan(for scenario: Scenario, limit: Int) -> SessionReplay.Plan {
     var scenario: Scenario = scenario
-    // Real signatures change no event, and take most of the time.
+    // Use simulated signatures: real ones produce the same events and take most of the time.
     scenario.configuration.scheme = .ideal
     var loader: SessionLoader? = SessionLoader(scenario, limit: limit)
     var steps: Int = .max
@@ -93,36 +93,43 @@ struct SessionLoader: Sendable {
     )
   }
 
-  /// Whether the rules of an earlier release explain the file better than those tried before, though neither matches it.
+  /// Returns whether a failed pass with an earlier release's rules fits the file better than the
+  /// best failed pass so far.
   private func fitsBetter(earlier old: FailedPass, than current: FailedPass) -> Bool {
     if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
     // Unlike format 1, format 2 says which engine wrote it.
     if old.plan.release == .third { return session.heading.engine == Self.thirdReleaseEngine }
     if old.plan.release == .second {
-      // Only that release wrote format 1 with spare machines.
+      // Only release 0.2 wrote format 1 sessions with spare replicas.
       return scenario.configuration.settings.spare > 0
         || (old.failedOnHashOnly && !current.failedOnHashOnly)
     }
     if old.verifier.sawFirstRelease { return true }
     if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
-    // Nothing tells the releases apart. 0.1 is likelier, since it hashed invariants that were
-    // corrected later; it is assumed where `reconnect` can matter.
+    // The file does not distinguish the releases. Release 0.1 is the likelier source of a mismatch,
+    // since it hashed invariants that were corrected later, so assume it if `reconnect` can matter.
     return restoresLinks
   }
 
-  /// Whether a check covers a line; one without was written by hand, and its mistake is the user's.
+  /// Returns whether a `check` or `state` line covers this line.
+  ///
+  /// An unchecked line was written by hand, so an engine change cannot explain its error.
   private func isChecked(_ line: Int) -> Bool {
     session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
   }
 
-  /// Breakpoints are saved after the last check, and earlier releases accepted some that can never hold.
+  /// Returns whether the line sets a breakpoint.
+  ///
+  /// Breakpoints are saved after the last check, and earlier releases accepted some that can never
+  /// hold.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
       if case .time(.breakAt) = $0.entry { $0.number == line } else { false }
     }
   }
 
-  /// The releases that had this format and these settings, oldest first.
+  /// The earlier releases that could have written this session, given its format and settings,
+  /// oldest first.
   private var releases: [Release] {
     let settings: Settings = scenario.configuration.settings
     return Release.allCases.filter {
@@ -132,7 +139,7 @@ struct SessionLoader: Sendable {
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.heading.version == 1
       case .third:
-        // That release may also have continued a journal of format 1.
+        // Release 0.3 may also have appended to a journal that began in format 1.
         settings.compatibility == nil
           && (session.heading.engine == Self.thirdReleaseEngine
             || session.heading.version < session.lastHeading.version)

@@ -4,11 +4,12 @@ internal import Simulation
 
 /// One pass over the lines of a session, which rebuilds its history and compares it with the saved run.
 struct SessionReplay: Sendable {
-  /// How the lines are replayed; ``SessionLoader`` chooses.
+  /// The options for one replay pass, chosen by ``SessionLoader``.
   struct Plan: Sendable {
-    /// Replays as this earlier release did.
+    /// The earlier release whose behaviour to reproduce; nil for the current behaviour.
     var release: Release?
-    /// After this line a difference from the saved run is reported, and does not stop the replay.
+    /// The line number after which a difference from the saved run is reported but does not stop
+    /// the replay.
     var toleratesAfter: Int = .max
 
     func apply(to settings: inout Settings) {
@@ -21,7 +22,7 @@ struct SessionReplay: Sendable {
   /// Why a line could not be replayed.
   enum Failure: Error {
     case refused(CommandError)
-    /// A check is for this step, and the replay is at another.
+    /// A check was saved at step `saved`, but the replay is at a different step.
     case wrongStep(saved: Int)
     case differs(ReplayReport.Difference)
     case missingStop(Int)
@@ -53,7 +54,7 @@ struct SessionReplay: Sendable {
 
   var isFinished: Bool { position == lines.count && operation == nil }
 
-  /// The line that was started last; there must be one.
+  /// The most recently started line; valid only once the replay has begun.
   var line: Session.Line { lines[position - 1] }
 
   /// The stops of the scenario that were reached on a branch that still exists.
