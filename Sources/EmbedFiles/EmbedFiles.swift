@@ -28,10 +28,11 @@ struct EmbedFiles: BuildToolPlugin {
     ]
   }
 
-  /// What changes with every commit and checkout; nil where the project came without its history.
+  /// Returns Git's reflog for HEAD, which changes with every commit and checkout, or nil if the
+  /// project has no Git history.
   private static func journal(of project: URL) -> URL? {
     var folder = project.appending(path: ".git")
-    // Of a worktree this is a file that says where its own part of the history is: `gitdir: /…`.
+    // In a worktree, `.git` is a file that names the real Git directory: `gitdir: /…`.
     if let link = try? String(contentsOf: folder, encoding: .utf8), link.hasPrefix("gitdir: ") {
       let path = link.dropFirst(8).trimmingCharacters(in: .newlines)
       folder = URL(fileURLWithPath: path, relativeTo: project)
@@ -40,7 +41,9 @@ struct EmbedFiles: BuildToolPlugin {
     return FileManager.default.fileExists(atPath: journal.path) ? journal : nil
   }
 
-  /// Writes the Swift file `$1` from the files in the folder `$2`, with the commit of `$3` if that is given.
+  /// The shell script that generates the Swift file `$1` from the files in folder `$2`.
+  ///
+  /// If `$3` names a repository, its current commit is embedded too.
   private static let script = """
     set -eu
     output=$1; folder=$2; project=$3; shift 3

@@ -1,7 +1,8 @@
-// The system as the executable sees it: files, the environment, the C library.
+// Re-exports the system APIs that the executable needs: files, the environment and the C library.
 //
-// On Linux these are the parts of Foundation without its tables of languages, which would make a binary that stands
-// alone four times as large. Apple's systems have all of Foundation and need no copy.
+// On Linux it uses FoundationEssentials, because full Foundation's locale data would make a
+// standalone binary four times as large. Apple platforms ship all of Foundation, so the binary
+// needs no copy.
 
 #if canImport(FoundationEssentials)
   @_exported public import FoundationEssentials

@@ -1,8 +1,8 @@
 import Cells
 import Testing
 
-@Suite struct `Pictures` {
-  @Test func `a box is a frame with a title and returns its inside`() {
+@Suite struct `Drawing in a cell buffer` {
+  @Test func `drawing a box draws a titled frame and returns the region inside it`() {
     var buffer = CellBuffer(size: Size(columns: 20, rows: 8))
 
     let inside = buffer.box(
@@ -38,7 +38,7 @@ import Testing
     #expect(buffer[0, 0] == .blank)
   }
 
-  @Test func `restyling a row leaves its text`() {
+  @Test func `restyling a row does not change its text`() {
     var buffer = CellBuffer(size: Size(columns: 4, rows: 2))
     buffer.put("abcd", at: .zero, style: Style(Role(2)))
 
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: [0, 1, 3, 200], [0, 1, 2, 60])
-  func `nothing traps at any size, wherever it is drawn`(columns: Int, rows: Int) {
+  func `drawing never traps, at any buffer size or position`(columns: Int, rows: Int) {
     var buffer = CellBuffer(size: Size(columns: columns, rows: rows), filledWith: Cell("x"))
     let everywhere = [Int.min, -3, 0, 1, 59, Int.max]
     for x in everywhere {

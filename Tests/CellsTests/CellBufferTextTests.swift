@@ -2,7 +2,7 @@ import Cells
 import Testing
 
 @Suite struct `Text in a buffer` {
-  @Test func `text goes where it is put, and says how far it went`() {
+  @Test func `put draws text at the given position and returns the columns used`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 3))
 
     let used = buffer.put("R0 primary", at: Position(x: 1, y: 1))
@@ -11,7 +11,7 @@ import Testing
     #expect(buffer.text == "\n R0 primary\n")
   }
 
-  @Test func `what does not fit is cut at every edge`() {
+  @Test func `text is clipped at the edges of the buffer`() {
     var buffer = CellBuffer(size: Size(columns: 4, rows: 1))
 
     #expect(buffer.put("abcdef", at: Position(x: -1, y: 0)) == 5)
@@ -25,7 +25,7 @@ import Testing
     (10, "primary   |"), (7, "primary   |"), (6, "prima~    |"), (1, "~         |"),
     (0, "          |"), (-3, "          |"),
   ])
-  func `an ellipsis stands for what was cut`(width: Int, picture: String) {
+  func `truncated text ends in an ellipsis`(width: Int, picture: String) {
     var buffer = CellBuffer(size: Size(columns: 11, rows: 1))
     buffer[10, 0] = Cell("|")
 
@@ -34,7 +34,7 @@ import Testing
     #expect(buffer.text == picture)
   }
 
-  @Test func `runs keep their styles`() {
+  @Test func `spans keep their styles when drawn`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
     let vote = Style(Role(3))
 
@@ -47,7 +47,7 @@ import Testing
       ])
   }
 
-  @Test func `runs can be pushed to the right`() {
+  @Test func `spans can be right-aligned`() {
     var buffer = CellBuffer(size: Size(columns: 16, rows: 1))
 
     let used = buffer.put(["? help", "  q quit"], endingAt: 16, y: 0)
@@ -56,7 +56,7 @@ import Testing
     #expect(buffer.text == "  ? help  q quit")
   }
 
-  @Test func `text is wrapped between words, and styles go along`() {
+  @Test func `text wraps between words and keeps its styles`() {
     let loud = Style(Role(1))
     let spans: [Span] = ["R1 has 2 of ", Span("2f = 2 matching", loud), " PREPAREs"]
 
@@ -76,12 +76,12 @@ import Testing
     #expect(text.wrapped(width: 7).map(\.text) == ["it has", "2f + 1", "= 3", "votes"])
   }
 
-  @Test func `Chinese is wrapped between characters, but not before what closes a phrase`() {
+  @Test func `Chinese text wraps between characters, but not before closing punctuation`() {
     #expect(
       [Span("主节点崩溃，然后 R1 领导。")].wrapped(width: 10).map(\.text) == ["主节点崩", "溃，然后", "R1 领导。"])
   }
 
-  @Test func `an ellipsis stands for the whole of a wide character`() {
+  @Test func `an ellipsis replaces a whole wide character, never half of one`() {
     var buffer = CellBuffer(size: Size(columns: 9, rows: 1))
 
     #expect(buffer.put("主节点", at: .zero, maxWidth: 4, ellipsis: "~") == 4)

@@ -9,7 +9,8 @@ struct GraphemeSample: CustomTestStringConvertible {
   let text: String
   let columns: Int
   let agreed: String
-  /// What stands in a picture, where that is not all of it.
+  /// The text that the buffer stores, which differs from `text` if the character is shortened or
+  /// replaced.
   let drawn: String
 
   init(_ name: String, _ text: String, _ columns: Int, agreed: String? = nil, drawn: String? = nil)
@@ -67,7 +68,8 @@ struct GraphemeSample: CustomTestStringConvertible {
 }
 
 extension CellBuffer {
-  /// What is wrong with a picture in which no character is cut, and which is as wide as it says; nil if nothing is.
+  /// A description of the first split wide character or wrong row width, or nil if the buffer has
+  /// neither.
   fileprivate var fault: String? {
     for y in 0..<size.rows {
       let row = Array(self.row(y))
@@ -77,7 +79,7 @@ extension CellBuffer {
         if row[x].isLeftHalf, row[x].style != next.style { return "half a style at \(x),\(y)" }
       }
       if row.first?.isRightHalf == true { return "half a character at 0,\(y)" }
-      // Whoever counts the columns of the row as a text comes to the same number.
+      // The row, converted to text, must be exactly as wide as the buffer.
       var text = String.UnicodeScalarView()
       for cell in portable.row(y) { cell.write(to: &text) }
       if String(text).columns != size.columns {
@@ -90,7 +92,7 @@ extension CellBuffer {
 
 @Suite struct `Characters of every kind` {
   @Test(arguments: GraphemeSample.all)
-  func `take their columns, alone and among others`(kind: GraphemeSample) {
+  func `each character takes its expected columns, alone and between others`(kind: GraphemeSample) {
     #expect(kind.text.columns == kind.columns)
     for (before, after) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {
       var buffer = CellBuffer(size: Size(columns: 10, rows: 1))
@@ -105,7 +107,7 @@ extension CellBuffer {
   }
 
   @Test(arguments: GraphemeSample.all)
-  func `are whole or not there at every edge, and under whatever is drawn over them`(
+  func `clipping or drawing over a wide character never leaves half of it`(
     kind: GraphemeSample
   ) {
     let text = "x" + kind.text + "主" + kind.text + "y"
@@ -137,7 +139,7 @@ extension CellBuffer {
   }
 
   @Test(arguments: GraphemeSample.all)
-  func `are cut and wrapped as a whole`(kind: GraphemeSample) {
+  func `truncating and wrapping never split a character`(kind: GraphemeSample) {
     let text = String(repeating: kind.text, count: 5)
     for width in 0...12 {
       #expect(text.prefix(columns: width).columns <= width)
@@ -152,7 +154,7 @@ extension CellBuffer {
     #expect(text.prefix(columns: 99) == text && text.suffix(columns: 99) == text)
   }
 
-  @Test func `become question marks in ASCII, one for each column`() {
+  @Test func `ASCII mode replaces other characters with one question mark per column`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
     buffer.put("a主é👩‍💻b", at: .zero)
 
@@ -161,7 +163,7 @@ extension CellBuffer {
     #expect(buffer.text == "a?????b")
   }
 
-  @Test func `are never cut, whatever is drawn in whatever order`() {
+  @Test func `random drawing operations never split a character`() {
     for seed in Seeds.part(0, of: 1, outOf: 200) {
       var chance = SeededRandom(seed)
       var buffer = CellBuffer(

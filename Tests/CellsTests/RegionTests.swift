@@ -4,7 +4,7 @@ import Testing
 @Suite struct `Regions` {
   let screen = Region(size: Size(columns: 80, rows: 24))
 
-  @Test func `splitting gives two parts that make the whole`() {
+  @Test func `splitting a region gives two parts that cover it exactly`() {
     let (footer, page) = screen.split(bottom: 1)
     let (side, main) = page.split(right: 20)
 
@@ -13,7 +13,7 @@ import Testing
     #expect(main == Region(x: 0, y: 0, columns: 60, rows: 23))
   }
 
-  @Test func `more than there is cannot be cut off`() {
+  @Test func `splits and insets are clamped to the size of the region`() {
     #expect(screen.split(top: 100).top == screen)
     #expect(screen.split(top: 100).rest.isEmpty)
     #expect(screen.split(left: -5).rest == screen)
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: 0...100, 1...7)
-  func `columns share the width fairly and leave the gaps`(width: Int, count: Int) {
+  func `columns share the width evenly, with gaps between them`(width: Int, count: Int) {
     let region = Region(x: 3, y: 0, columns: width, rows: 1)
 
     let parts = region.columns(count, gap: 1)
@@ -39,13 +39,13 @@ import Testing
     #expect(screen.rows(5).map(\.rows) == [5, 5, 5, 5, 4])
   }
 
-  @Test func `a dialogue is centred and never larger than the screen`() {
+  @Test func `a centred region is never larger than the screen`() {
     #expect(
       screen.centred(Size(columns: 40, rows: 10)) == Region(x: 20, y: 7, columns: 40, rows: 10))
     #expect(screen.centred(Size(columns: 100, rows: 100)) == screen)
   }
 
-  @Test func `a region contains its corner but not its end`() {
+  @Test func `a region contains its first and last cell, but not the cell past its edge`() {
     #expect(screen.contains(.zero) && screen.contains(Position(x: 79, y: 23)))
     #expect(!screen.contains(Position(x: 80, y: 0)))
   }

@@ -9,7 +9,7 @@ import Testing
     ],
     sixteen: [.standard, TextAttributes(.index(4))], monochrome: [[], .reverse])
 
-  @Test func `a role looks as its entry says, at each depth`() {
+  @Test func `a theme gives each role its attributes for the colour depth`() {
     let proposal = Style(Role(1))
 
     #expect(
@@ -19,12 +19,12 @@ import Testing
     #expect(theme.attributes(for: proposal, depth: .none) == TextAttributes(emphasis: .reverse))
   }
 
-  @Test func `a role without an entry looks plain`() {
+  @Test func `a role that the theme does not define is drawn plain`() {
     #expect(theme.attributes(for: Style(Role(200)), depth: .indexed256).foreground == .index(255))
     #expect(Theme(name: "none").attributes(for: Style(Role(200)), depth: .sixteen) == .standard)
   }
 
-  @Test func `what is selected stands out even from what is reversed`() {
+  @Test func `reversing an already reversed role cancels out, so a selection stays visible`() {
     let alarm = Style(Role(1))
 
     #expect(theme.attributes(for: alarm.reverse, depth: .none).emphasis == [])
@@ -32,19 +32,19 @@ import Testing
     #expect(theme.attributes(for: alarm.bold, depth: .none).emphasis == [.bold, .reverse])
   }
 
-  @Test func `a cell takes sixteen bytes, and nothing in it is counted`() {
+  @Test func `a cell takes sixteen bytes and needs no reference counting`() {
     #expect(MemoryLayout<Cell>.stride == 16)
     #expect(_isPOD(Cell.self))
   }
 
-  @Test func `the palette's cube and greys are where xterm has them`() {
+  @Test func `the 256-colour palette matches xterm's colour cube and greys`() {
     #expect(RGB(paletteIndex: 75).packed == 0x5F_AFFF)
     #expect(RGB(paletteIndex: 16).packed == 0)
     #expect(RGB(paletteIndex: 231).packed == 0xFF_FFFF)
     #expect(RGB(paletteIndex: 234).packed == 0x1C_1C1C)
   }
 
-  @Test func `the ASCII set is ASCII, and both sets are one column wide`() {
+  @Test func `ASCII glyphs are all ASCII, and Unicode glyphs are one column wide`() {
     func all(_ glyphs: Glyphs) -> [Unicode.Scalar] {
       ([glyphs, glyphs.light, glyphs.heavy] as [Any]).flatMap { Mirror(reflecting: $0).children }
         .compactMap { $0.value as? Unicode.Scalar }
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [Glyphs.unicode, .ascii])
-  func `marks that may stand in one place differ`(glyphs: Glyphs) {
+  func `glyphs that can appear in the same position are distinct`(glyphs: Glyphs) {
     let votes = [glyphs.received, glyphs.kept, glyphs.empty, glyphs.refused, glyphs.done]
     #expect(Set(votes).count == votes.count)
     let replicas = [glyphs.primary, glyphs.crashed, glyphs.faulty]
@@ -65,7 +65,7 @@ import Testing
     #expect(glyphs.running != glyphs.paused && glyphs.here != glyphs.mark)
   }
 
-  @Test func `ASCII boxes make ASCII pictures`() {
+  @Test func `a box drawn with the ASCII glyphs contains only ASCII`() {
     var buffer = CellBuffer(size: Size(columns: 6, rows: 3))
     buffer.box(buffer.region, lines: Glyphs.ascii.heavy)
     #expect(buffer.text.allSatisfy { $0.isASCII })

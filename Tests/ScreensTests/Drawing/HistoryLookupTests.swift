@@ -22,7 +22,7 @@ struct
     return driver
   }
 
-  /// Everything, looked up in one go.
+  /// Returns all trace events of the given subject, collected from the history in a single pass.
   private func all(_ subject: EventArchive.Subject, _ history: History) -> [TraceEvent] {
     var memory = EventArchive(of: subject)
     memory.follow(history)
@@ -42,7 +42,7 @@ struct
       #expect(now - known <= Lookups.partsAtOnce * History.stride && now > known)
       #expect(driver.shows("step \(now) of \(driver.model.history.step)"), "\(driver.text)")
       #expect(driver.model.tickInterval != nil)
-      // A key that is pressed meanwhile acts.
+      // A key pressed during the search still takes effect.
       if ticks == 1 {
         driver.press(.character("2"))
         #expect(driver.model.replica == ReplicaID(2))
@@ -61,7 +61,7 @@ struct
   }
 
   @Test
-  func `to the past and to another branch, and back: what is known stays known, the rest is found`()
+  func `cached lookups match fresh ones after going back in time and branching`()
     throws
   {
     var driver = try driver()

@@ -6,11 +6,12 @@ import Testing
 
 @testable import Screens
 
-/// Pictures of large screens: too large to be read as sheets, they are held by what is true of all of them.
+/// Large screens are too big to review as golden files, so these tests check properties that every
+/// screen must have.
 @Suite struct `Large screens` {
   static let sizes = [Size(columns: 160, rows: 45), Size(columns: 300, rows: 100)]
 
-  /// Worlds in which there is something to see on some page.
+  /// Simulation states that each give at least one tab something to show.
   enum World: String, CaseIterable {
     case start, request, changing, changed, equivocation, refused, left, seven, thirteen, earlier
     case troubled, stories, newView, forged, demos, crash, believed, sevenInViewOne
@@ -47,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: World.allCases)
-  func `every page is sound, whole and in the legend`(_ world: World) throws {
+  func `every tab has a valid layout, omits nothing and uses only symbols in the legend`(_ world: World) throws {
     let start = try world.driver()
     let known = LegendTests.known(start.model)
     for page in Tab.allCases {
@@ -55,7 +56,7 @@ import Testing
         var driver = start
         if driver.model.tab != page { driver.press(.character(page.letter)) }
         if let look { driver.press(look) }
-        // Takes away what was answered.
+        // F12 clears the notice left by the previous key.
         driver.press(.function(12))
         for size in Self.sizes {
           driver.resize(size.columns, size.rows)
@@ -72,7 +73,7 @@ import Testing
           where String(row).columns > size.columns {
             Issue.record("\(name): a row is too wide: \(row)")
           }
-          // On the page Start two columns share the rows, and 160 columns are not enough for both.
+          // The Start tab has two panes side by side, and 160 columns are not enough for both.
           let cut = page == .start && size.columns < 300 ? [] : cutShort(picture)
           #expect(cut.isEmpty, "\(name): there is room for more")
           guard look == nil else { continue }
@@ -83,14 +84,14 @@ import Testing
     }
   }
 
-  /// Rows with an ellipsis though there is room behind it.
+  /// Returns the rows that are truncated with an ellipsis although free space follows.
   private func cutShort(_ picture: CellBuffer) -> [String] {
     let cut = "…" + String(repeating: " ", count: 9)
     // The search for one character is faster, and rules out most rows.
     return picture.lines(of: picture.region).filter { $0.contains("…") && $0.contains(cut) }
   }
 
-  /// What the world has and the page does not show, though a large screen has room for it.
+  /// Returns the items that the current tab should show on a large screen but does not.
   private func missing(_ model: Model, _ size: Size, _ picture: CellBuffer) -> [String] {
     let (world, text) = (model.world, picture.text)
     let rows = picture.lines(of: picture.region)
@@ -99,7 +100,7 @@ import Testing
     switch model.tab {
     case .cluster: return world.replicas.flatMap { missing($0, model, size, picture) }
     case .ladder, .quorums:
-      // Their columns stand under one heading.
+      // One heading row must name all replicas.
       let headings = rows.map { row in Set(row.matches(of: #/R\d+/#).map { String($0.output) }) }
       return headings.contains { $0.isSuperset(of: replicas) } ? [] : replicas
     case .viewChange:
@@ -107,7 +108,7 @@ import Testing
       return replicas.filter { !first.contains($0) }
     case .message: return absent(model.messageTab.sending?.copies.map { "#\($0.id) " } ?? [])
     case .rules:
-      // The lower screen scrolls.
+      // On the shorter screen the list scrolls, so some rules may be hidden.
       let hidden = absent(Rule.allCases.map { " \($0.name) " })
       return hidden.count <= max(Rule.allCases.count - (size.rows - 22), 0) ? [] : hidden
     case .timeline: return absent(model.history.branches.map(\.name))
@@ -119,7 +120,7 @@ import Testing
     }
   }
 
-  /// The marks of a replica, and each number in its log.
+  /// Returns the status symbols and log sequence numbers that are missing from the replica's pane.
   private func missing(
     _ replica: Replica, _ model: Model, _ size: Size, _ picture: CellBuffer
   ) -> [String] {
@@ -136,7 +137,7 @@ import Testing
       wanted.append(model.world.leads(id) ? "★" : "◆")
     }
     let marks = wanted.filter { !lines[0].contains($0) }
-    // The first word of a row of the grid, behind the frame.
+    // The first word of each row, after the pane's border.
     let shown = lines.map { line in String(line.dropFirst().split { $0 == " " }.first ?? "") }
     let numbers = model.world.slotsInUse(at: replica).filter {
       model.world.progress(of: $0.sequence, at: id).remark != .withheld

@@ -7,12 +7,13 @@ import Testing
 
 @testable import Screens
 
-/// Every fault of a link, and every timeout of a replica's own, is on the screen for as long as it is in force.
-@Suite struct `Faults of links and timeouts are on the screen` {
-  /// Sizes from the smallest projector up.
+/// Every link fault and every per-replica timeout must be visible for as long as it applies.
+@Suite struct `Display of link faults and per-replica timeouts` {
+  /// The terminal sizes to test, as (columns, rows).
   static let sizes = [(80, 24), (100, 28), (120, 36), (160, 45)]
 
-  /// A line that puts some links out of order, or in order again; some concern one of R1's two copies.
+  /// Returns a random command that breaks or heals links, sets a timeout, or adds or removes R1's
+  /// twin (a second copy of R1).
   private static func line(_ randomSource: inout SeededRandom, _ replicas: Int) -> String {
     func end() -> String {
       let place = randomSource.below(replicas + 4)
@@ -51,7 +52,7 @@ import Testing
     var seen: Set<[Bool]> = []
     for round in 0..<60 {
       driver.command(Self.line(&randomSource, count))
-      // What cannot be done now is not done.
+      // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
       let faults = driver.model.world.networkFaults.flatMap(\.links)
       let patient = driver.model.world.replicas.filter {
@@ -62,7 +63,7 @@ import Testing
         var shown = driver
         shown.press(.character(page.letter))
         if round % 2 == 1 { shown.press(.character("i")) }
-        // Each page has every size in turn, with and without symbols.
+        // Each tab is drawn at every size in turn, in both Unicode and ASCII.
         let (columns, rows) = Self.sizes[(round / 2 + place) % Self.sizes.count]
         let picture = shown.picture(columns, rows)
         let header = picture.lines(of: Region(x: 0, y: 0, columns: columns, rows: 1))[0]
@@ -90,13 +91,13 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `what is said of the links names every faulty one and no other`(_ count: Int) throws {
+  func `the network summary names every faulty link and no other`(_ count: Int) throws {
     var randomSource = SeededRandom(seed: UInt64(90 + count))
     var driver = try ScreenDriver(replicas: count)
     var partitions = 0
     for round in 0..<400 {
       driver.command(Self.line(&randomSource, count))
-      // What cannot be done now is not done.
+      // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
       let net = NetworkSummary(driver.model.world)
       if !net.groups.isEmpty { partitions += 1 }
@@ -137,7 +138,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the replicas are parted and the links healed with keys alone, whichever has the focus`(
+  func `keys alone partition and heal the cluster, whichever replica has the focus`(
     _ count: Int
   ) throws {
     var splits: Set<String> = []
@@ -162,7 +163,7 @@ import Testing
         #expect(driver.model.world.linkFaults.isEmpty)
       }
     }
-    // Each way to part four in two pairs can be reached.
+    // Every split of four replicas into two pairs can be reached.
     guard count == 4 else { return }
     for pair in ["R0 R1", "R0 R2", "R0 R3"] {
       #expect(splits.contains { $0.contains(pair) }, "\(pair): \(splits)")
@@ -170,7 +171,7 @@ import Testing
   }
 
   @Test(arguments: ["] ]", "] ] +"])
-  func `the rows of 16 replicas keep their side of a partition`(_ keys: String) throws {
+  func `with 16 replicas, each row shows the replica's side of the partition`(_ keys: String) throws {
     var driver = try ScreenDriver(
       "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
     driver.keys(keys)
@@ -180,7 +181,7 @@ import Testing
     }
   }
 
-  @Test func `a partition stands in the header as it was typed`() throws {
+  @Test func `the header shows a partition as it was typed`() throws {
     var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")
     #expect(driver.picture(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))

@@ -6,8 +6,9 @@ import Testing
 
 @testable import Screens
 
-/// Whatever the page, the size and the world: nothing traps, nothing overlaps, and what must be there is.
-@Suite struct `Whatever the page, the size and the world` {
+/// For any tab, size and simulation state, drawing must not trap, panes must not overlap, and
+/// required text must be visible.
+@Suite struct `Screen layout for every tab, size and simulation state` {
   @Test(arguments: [4, 6, 13, 16])
   func
     `every page at every size over random worlds: no trap, no overlap, nothing cut that must be seen`(
@@ -32,9 +33,9 @@ import Testing
     }
   }
 
-  /// Before a change of the members, while it is pending, and after it; whichever machine is looked at.
+  /// Covers states before, during and after a reconfiguration, with a random replica selected.
   @Test(arguments: [(4, 1), (4, 4), (5, 2), (12, 4)])
-  func `the same while members change`(_ count: Int, _ spare: Int) throws {
+  func `every tab has a valid layout during reconfiguration`(_ count: Int, _ spare: Int) throws {
     for round in 0..<3 {
       var randomSource = SeededRandom(seed: UInt64(count * 100 + spare * 10 + round))
       var driver = try RandomScreens.make(replicas: count, spare: spare, &randomSource)
@@ -52,8 +53,8 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `a page at every single size from 1x1 to 120x50`(_ page: Tab) throws {
-    // Six worlds in turn, each after other faults.
+  func `tabs draw without overlap at sizes from 1x1 to 120x50`(_ page: Tab) throws {
+    // Six simulations with different faults are used in turn.
     let models = try (0..<6).map { round in
       var randomSource = SeededRandom(seed: UInt64(700 + round))
       let driver = try RandomScreens.make(replicas: [4, 7, 13][round % 3], &randomSource)
@@ -61,12 +62,13 @@ import Testing
     }
     let place = Tab.allCases.firstIndex(of: page) ?? 0
     for columns in 1...120 {
-      // Every fifth row, others with the next column and on the next page: all pages together meet every size.
+      // Each tab takes every fifth height, offset by width and tab, so that all tabs together cover
+      // every size.
       for rows in 1...50 where (columns + 2 * rows + place) % 5 == 0 {
         let round = (columns + rows) % models.count
         let (model, size) = (models[round], Size(columns: columns, rows: rows))
         let name = "seed \(700 + round) \(page) \(columns)x\(rows)"
-        // Each piece alone, and what must be seen, at every fourth of them.
+        // The full layout check runs for only a quarter of the sizes.
         if (columns / 5 + rows) % 4 == 0 {
           expectValidLayout(model, size, name)
         } else {
@@ -80,7 +82,7 @@ import Testing
   }
 
   @Test(arguments: [(200, 60), (300, 100), (60, 18), (60, 100), (300, 18)])
-  func `large screens`(_ columns: Int, _ rows: Int) throws {
+  func `every tab has a valid layout at extreme screen sizes`(_ columns: Int, _ rows: Int) throws {
     for count in [4, 10, 13] {
       var randomSource = SeededRandom(seed: UInt64(count))
       let driver = try RandomScreens.make(replicas: count, &randomSource)
@@ -106,7 +108,7 @@ struct SeededRandom {
 /// Builds drivers whose simulations have had random faults, crashes, view changes and several
 /// clients.
 enum RandomScreens {
-  /// The keys that open what can lie over a page.
+  /// The key sequences that open overlay windows; the empty one opens none.
   static let windows: [[Key]] = [
     [], [.character("?")], [.character(":"), .character("a")], [.character("k")],
     [.character("b"), .pageDown], [.character("y")], [.character("p")], [.character("v")],
@@ -139,7 +141,8 @@ enum RandomScreens {
     return driver
   }
 
-  /// The same, looking at a page, with a window over it, large or zoomed or neither.
+  /// Returns the model with the given tab and window open, and with random focus, zoom and
+  /// big-display settings.
   static func opened(
     _ model: Model, _ page: Tab, _ window: [Key], _ randomSource: inout SeededRandom
   ) -> Model {

@@ -9,12 +9,13 @@ import Testing
 @testable import Screens
 
 /// Properties of random runs, checked against the replicas and the trace.
-@Suite struct `What the screen shows is what happened` {
+@Suite struct `The screen agrees with the replicas and the trace` {
   static let clusters = [
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
   ]
 
-  /// Visits moments of a run with random faults, also on branches and in the past, each at a random size.
+  /// Calls `check` at 80 points of a run with random faults, including past steps and branches,
+  /// each at a random screen size.
   private func walk(
     _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
   )
@@ -48,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `phase words agree with the replicas`(_ cluster: String) throws {
+  func `the phase shown for each replica matches its state`(_ cluster: String) throws {
     var seen: Set<String> = []
     try walk(cluster, on: "") { driver, context in
       let (world, n) = (driver.model.world, driver.scene.discussedSequence)
@@ -117,7 +118,7 @@ import Testing
           world.now.microseconds - first.sent.microseconds,
           due.microseconds - first.sent.microseconds
         )
-        // A label that finds its place taken moves along its link.
+        // A label whose position is occupied is moved along its link.
         if (label.region.x - 1...label.region.endX).contains(
           start.x + (end.x - start.x) * gone / whole),
           abs(label.region.y - start.y - (end.y - start.y) * gone / whole) <= 2
@@ -131,7 +132,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every arrow is a message of the trace, whichever way led to the moment`(_ cluster: String)
+  func `every diagram arrow matches a traced message, however the step was reached`(_ cluster: String)
     throws
   {
     var arrows = 0

@@ -4,7 +4,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The row that is always there, and what can be done with its bar` {
+@Suite struct `The timeline row and its bar` {
   @Test
   func
     `with details, step, branch, state hash and seed are on screen at every size, on every page, under every window`()
@@ -45,13 +45,14 @@ import Testing
     #expect(row.contains("├━━━━") && row.contains(" a-name-th… "), "\(row)")
   }
 
-  @Test func `the bar paints what happened where it happened, and the present over it`()
+  @Test func `the timeline bar marks events at their steps and draws the current step on top`()
     throws
   {
     var driver = try GoldenState.changed.driver()
     driver.press(.end)
     let row = driver.timeline(160, 45)
-    // The crash, two view changes begun, view 1 entered, the end.
+    // The bar marks the crash, the start of two view changes, the entry into view 1 and the current
+    // step.
     #expect(row.firstMatch(of: #/├[━V]*✗[━V]*V[━V]*1[━V]*●/#) != nil, "\(row)")
     driver.press(.home, .home)
     #expect(driver.timeline(160, 45).firstMatch(of: #/●─*✗[─V]*V[─V]*1[─V]*┤/#) != nil)
@@ -60,7 +61,7 @@ import Testing
     #expect(ascii.firstMatch(of: #/@-*x[-V]*V[-V]*1[-V]*\+/#) != nil, "\(ascii)")
   }
 
-  @Test func `where several things fall into one cell the gravest is seen`() throws {
+  @Test func `a timeline cell that covers several events shows the most important one`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -77,7 +78,7 @@ import Testing
   }
 
   @Test(arguments: PictureTests.sizes + [(60, 18)])
-  func `a click goes to the moment, and dragging scrubs`(_ columns: Int, _ rows: Int) throws {
+  func `clicking the timeline bar jumps to that step, and dragging scrubs`(_ columns: Int, _ rows: Int) throws {
     var driver = try GoldenState.changed.driver()
     driver.resize(columns, rows)
     let end = driver.model.history.end
@@ -101,7 +102,7 @@ import Testing
   }
 
   @Test
-  func `only what began on the bar drags along it, also when the release was never told`() throws {
+  func `only a drag that starts on the bar scrubs, even if a mouse release was missed`() throws {
     var driver = try GoldenState.changed.driver()
     driver.resize(80, 24)
     driver.press(.end)
@@ -111,7 +112,7 @@ import Testing
     driver.mouse(.drag, left, 22)
     #expect(driver.model.history.step == end)
     driver.mouse(.press, right, 22)
-    // Behind the palette the release is not lost.
+    // The release is registered even while the command prompt is open.
     driver.press(.character(":"))
     driver.mouse(.release, right, 22)
     driver.press(.escape)
@@ -121,7 +122,7 @@ import Testing
     driver.mouse(.press, 10, 5)
     driver.mouse(.drag, left, 22)
     #expect(driver.model.history.step == end)
-    // Over a window the bar is still a bar.
+    // The bar can still be dragged while a window is open.
     driver.press(.character("?"))
     driver.mouse(.press, right, 22)
     driver.mouse(.drag, left, 3)
@@ -129,7 +130,7 @@ import Testing
   }
 
   @Test(arguments: [(60, 18), (160, 45)])
-  func `< and > go cell by cell, at least one step, and over the whole line`(
+  func `< and > move by one timeline cell, at least one step, and reach both ends`(
     _ columns: Int, _ rows: Int
   ) throws {
     for long in [false, true] {
@@ -167,7 +168,9 @@ extension ScreenDriver {
     _ = model.update(.mouse(Mouse(.left, action, at: Position(x: x, y: y))))
   }
 
-  /// The first and the last column of the bar, when the present moment is the end.
+  /// Returns the first and last column of the timeline bar.
+  ///
+  /// The current step must be the last one.
   fileprivate func barEnds(_ columns: Int, _ rows: Int) throws -> (Int, Int) {
     let row = Array(timeline(columns, rows))
     return (

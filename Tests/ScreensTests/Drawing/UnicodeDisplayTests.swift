@@ -7,7 +7,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Texts in every script` {
+@Suite struct `Display of text in any writing system` {
   private func driver() throws -> ScreenDriver {
     let scenario = try Scenario(parsing: Checkout.text(of: "Tests/ScreensTests/Golden/texts.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `are whole on every page`(page: Tab) throws {
+  func `Unicode text is drawn intact on every tab`(page: Tab) throws {
     var driver = try driver()
     if driver.model.tab != page { driver.press(.character(page.letter)) }
     try expectGolden(driver.picture(80, 24), "texts-\(page.word)-80x24")
@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `are typed and taken back character by character`() throws {
+  @Test func `the prompt inserts and deletes whole Unicode characters`() throws {
     var driver = try driver()
     driver.type(":note \"主é👨‍👩‍👧‍👦")
     driver.press(.character("e"), .character("\u{301}"))
@@ -48,7 +48,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `are no longer in the prompt than a line has room for`() throws {
+  @Test func `the prompt limits the length of pasted combining characters`() throws {
     var driver = try driver()
     driver.type(":")
     driver.press(.character("e"))

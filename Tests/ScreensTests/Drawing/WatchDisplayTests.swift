@@ -4,8 +4,8 @@ import Screens
 import Simulation
 import Testing
 
-@Suite struct `Watched values, the window of values, the invariants, and Home` {
-  @Test func `a watched value tells what it was and since when, on every page`() throws {
+@Suite struct `Watched values, the values and invariants windows, and the Home key` {
+  @Test func `each tab shows a watched value and the time of its last change`() throws {
     var driver = try GoldenState.changed.driver()
     driver.command("watch R1 view")
     let time = try #require(
@@ -25,7 +25,7 @@ import Testing
     #expect(!driver.shows("0 since 0.00"))
   }
 
-  @Test func `there is room for four; in few rows the others are counted`() throws {
+  @Test func `at most four values can be watched, and a short screen counts the hidden ones`() throws {
     var driver = try ScreenDriver()
     for index in 0..<4 { driver.command("watch R\(index) executed") }
     #expect(driver.shows("+2 more"))
@@ -34,7 +34,7 @@ import Testing
     #expect(driver.shows("you cannot watch more than 4 values"))
   }
 
-  @Test func `' lists the values of a replica, goes to where one changed, and watches it`()
+  @Test func `the values window jumps to a value's last change and adds a watch`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -51,7 +51,7 @@ import Testing
     #expect(driver.model.history.watched == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `in the window of reasons ' asks about the chosen number`() throws {
+  @Test func `the ' key in the Why window shows the phase of the selected sequence number`() throws {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
     driver.command("request alice append x b")
@@ -64,13 +64,14 @@ import Testing
   }
 
   @Test
-  func `! tells of every invariant whether it holds, and leads to where it was violated`() throws {
+  func `the ! key lists the invariants and jumps to the step of a violation`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("!"))
     let text = driver.picture(100, 40).text
     for invariant in driver.model.world.invariants { #expect(text.contains("\(invariant.name) ")) }
     #expect(!text.contains("violated at"))
-    // What is prepared is executed at once, and another view orders something else there.
+    // In this demo a request executes as soon as it is prepared, and a later view assigns its
+    // sequence number differently.
     var forked = try ScreenDriver(lesson: Demo.lesson("rules/committed"))
     forked.press(.character(" "), times: 9)
     let violated = try #require(
@@ -89,7 +90,7 @@ import Testing
     #expect(!forked.model.world.holds(.violated(.agreement)))
   }
 
-  @Test func `Home leads to where the world opened, and then to its start`() throws {
+  @Test func `the Home key goes to the step where the session opened, then to step 0`() throws {
     var driver = try ScreenDriver()
     let opened = driver.model.history.step
     try #require(opened > 0)
@@ -100,7 +101,7 @@ import Testing
     #expect(driver.model.history.step == 0)
     driver.press(.home)
     #expect(driver.shows("already at the first step"))
-    // On a line that parts before, there is only the start.
+    // On a branch that forks before the opening step, Home goes straight to step 0.
     driver.command("crash R2")
     driver.press(.step, times: 3)
     driver.press(.home)

@@ -6,7 +6,7 @@ import Testing
 @testable import Screens
 
 /// Each question is answered from a fresh start at 80x24, by keys alone.
-@Suite struct `Questions from a class` {
+@Suite struct `Questions that students ask in a lecture` {
   struct Question: CustomTestStringConvertible {
     let testDescription: String
     let budget: Int
@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test(arguments: [(0, 2), (2, 0), (0, 3), (3, 0), (2, 3), (3, 2)])
-  func `which VIEW-CHANGEs does the new primary use, if they arrive in this order`(
+  func `the new primary uses the VIEW-CHANGEs that arrive first`(
     first: Int, second: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -69,7 +69,6 @@ import Testing
     Question(
       "What if the primary skips ahead of the high watermark?", within: 12, "b b e y enter }",
       "seq 11 is above the high watermark (H = 10)"),
-    // Further questions.
     Question(
       "What if a backup crashes?", "3 c ] ] ] ]", "view 0 primary R0", "alice got the result"),
     Question(
@@ -96,7 +95,7 @@ import Testing
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
-  func `is answered within its budget`(_ question: Question) throws {
+  func `each student question is answered within its limit of key presses`(_ question: Question) throws {
     var driver = try ScreenDriver("")
     #expect(driver.keys(question.keys) <= question.budget && !question.keys.contains(":"))
     let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
@@ -114,7 +113,7 @@ import Testing
     )
   }
 
-  @Test func `what if I had not crashed it`() throws {
+  @Test func `a crash can be undone with two key presses`() throws {
     var driver = try ScreenDriver("")
     driver.keys("c )")
     #expect(driver.keys("del enter") <= 2)

@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `What is pressed is either done or answered` {
-  /// Moments of all kinds: at the start, amid a run, in the past, crashed, with nothing on its way.
+@Suite struct `Every key has an effect or shows a notice` {
+  /// Varied simulation states, each with the commands that produce it.
   private static let scenes: [(name: String, lines: [String])] = [
     ("the start", []),
     ("amid a request", ["step 9"]),
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `every key on every page does something or says why not`(_ index: Int) throws {
+  func `every key on every tab has an effect or explains why not`(_ index: Int) throws {
     let scene = Self.scenes[index]
     let start = try driver(scene.lines)
     for page in Tab.allCases {
@@ -43,11 +43,11 @@ import Testing
       shown.model.pending.runsWorkInSlices = page != .cluster
       let before = shown.picture(120, 40)
       for entry in KeyTable.table {
-        // Escape leads out of things; where one is in nothing, it is harmless.
+        // Escape is exempt, because it does nothing when there is nothing to close.
         for key in entry.keys where key != .escape {
           var driver = shown
           let response = driver.press(key)
-          // The notice of what was done before goes with any key; that alone is no answer.
+          // Any key clears the previous notice; that alone does not count as a response.
           let isSame = driver.picture(120, 40) == before
           #expect(
             response != .none || driver.model.notice != nil || !isSame
@@ -59,21 +59,21 @@ import Testing
   }
 
   @Test(arguments: 0..<7)
-  func `the keys of a presenter's remote lose nothing`(_ index: Int) throws {
+  func `the keys of a presentation remote never quit or discard history`(_ index: Int) throws {
     let scene = Self.scenes[index]
     var driver = try driver(scene.lines)
     let known = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
     for page in Tab.allCases {
       driver.press(.escape, .escape, .character(page.letter))
-      // Every pair of them, one after the other.
+      // Press the remote's keys in varying order.
       for pair in 0..<keys.count * keys.count {
         let key = keys[pair.isMultiple(of: 2) ? pair / keys.count : pair % keys.count]
         #expect(driver.press(key) != .quit)
         _ = driver.model.update(.tick)
       }
     }
-    // What was known is known still, and nothing was done but to let time go on.
+    // No branch was added, removed or shortened.
     let now = driver.model.history.branches.map(\.end)
     #expect(now.count == known.count && zip(known, now).allSatisfy { $0 <= $1 })
   }

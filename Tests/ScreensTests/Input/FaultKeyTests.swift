@@ -6,8 +6,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The three fault keys` {
-  @Test func `e and five steps show two requests at one sequence number`() throws {
+@Suite struct `The keys that crash, delay and equivocate` {
+  @Test func `five steps after the equivocate key, two requests share a sequence number`() throws {
     var driver = try ScreenDriver("")
     driver.type("e")
     #expect(driver.shows("equivocate R0; request bob append x 2"))
@@ -20,7 +20,7 @@ import Testing
     #expect(
       driver.words(of: "R2").contains("1 A pre-prepared")
         && driver.words(of: "R3").contains("1 B pre-prepared"))
-    // A vote in flight for the other request is no help.
+    // An in-flight vote for the other request does not count towards the quorum.
     driver.type("1Q")
     #expect(
       driver.words(of: "page").contains("for A. Missing: R2 (in flight")
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `e leads to an equivocation at any moment`(_ cluster: String, _ steps: Int) throws {
+  func `the e key leads to an equivocation, whenever it is pressed`(_ cluster: String, _ steps: Int) throws {
     var driver = try ScreenDriver(cluster)
     driver.press(.step, times: steps)
     driver.type("e")
@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test
-  func `c and at most twenty steps reach the NEW-VIEW, by every VIEW-CHANGE that is not a repeat`()
+  func `stepping from a primary crash to the NEW-VIEW stops at each new VIEW-CHANGE`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -64,13 +64,13 @@ import Testing
     }
   }
 
-  @Test func `c and Space reach it in about eight seconds`() throws {
+  @Test func `after a primary crash, playback reaches the new view in about eight seconds`() throws {
     var driver = try ScreenDriver("")
     driver.type("c ")
     #expect((7...9).contains(driver.seconds { $0.model.world.hasChangedView }))
   }
 
-  @Test func `d makes a message take several times as long to cross its link`() throws {
+  @Test func `the d key makes a message take several times as long to cross its link`() throws {
     let times = try ["Nl ", "Ndl "].map { keys in
       var driver = try ScreenDriver("")
       driver.type(keys)
@@ -89,7 +89,7 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `a COMMIT with nothing new is not skipped if a Paxos leader steps down for it`() throws
+  @Test func `stepping stops at a redundant COMMIT that makes a Paxos leader step down`() throws
   {
     var driver = try ScreenDriver(
       "protocol=paxos", "run 1s", "cut R1>R0", "cut R0>*", "fire R1 view-change", "run 300ms",
@@ -98,7 +98,7 @@ import Testing
     #expect(driver.shows("R0 receives COMMIT") && driver.shows("from R1 and steps down."))
   }
 
-  @Test func `a note, a breakpoint and endless housekeeping end a step`() throws {
+  @Test func `skipping routine events stops at a note, at a breakpoint and at a limit`() throws {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
     driver.press(.right)
     #expect(driver.model.history.step == 15)
@@ -119,14 +119,14 @@ import Testing
     ("crash R0;crash R1;run 6s", "1 more VIEW-CHANGE at R2; type :restart R1"),
     ("delay R0>R3 500ms;run 500ms", "R3 to execute seq 1; PRE-PREPARE from R0 reaches R3"),
   ])
-  func `the line below names what is really awaited`(_ commands: String, _ words: String) throws {
+  func `the status line names what the cluster is waiting for`(_ commands: String, _ words: String) throws {
     var driver = try ScreenDriver("")
     for line in commands.split(separator: ";") { driver.command(String(line)) }
     let awaited = driver.model.commentary.awaited[0]
     #expect(awaited.hasPrefix("Waiting for " + words))
   }
 
-  @Test func `older settings keep their keys and their single steps, without a warning`() throws {
+  @Test func `key bindings from older settings files still work, without a warning`() throws {
     let wishes = DisplayPreferences(
       parsing: "key N step\nkey D back\nkey l request\nkey \"#\" crash\n")
     #expect(
@@ -152,7 +152,7 @@ import Testing
     ("misbehave R1 forge-sender R2", "in the name of R2"),
     ("misbehave R1 lie-to-clients", "sends REPLY \"LIE\" to alice"),
   ])
-  func `a misbehaviour is narrated as what was sent`(_ command: String, _ words: String) throws {
+  func `the commentary describes what a Byzantine replica actually sent`(_ command: String, _ words: String) throws {
     var driver = try ScreenDriver("", command)
     for _ in 0..<30 where !driver.words(of: "commentary").contains(words) { driver.press(.right) }
     #expect(driver.words(of: "commentary").contains(words) && !driver.shows("proposes"))

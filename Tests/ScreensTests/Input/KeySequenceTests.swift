@@ -6,8 +6,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `What people do, key by key, and what they see` {
-  @Test func `a step forward and a step back`() throws {
+@Suite struct `Key sequences and the screens they produce` {
+  @Test func `stepping back and forward again restores the same screen`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     #expect(driver.shows("step 2/2 "))
@@ -27,7 +27,7 @@ import Testing
       try #require(pictures.count < 12)
     }
     #expect((4...6).contains(pictures.count), "\(pictures.count) presses")
-    // The request itself is no phase: the way back ends at the first.
+    // Sending the request is not a phase, so going back stops at the first phase.
     for picture in pictures.dropFirst().reversed() {
       driver.press(.character("["))
       #expect(driver.page == picture)
@@ -36,7 +36,7 @@ import Testing
     #expect(driver.shows("no matching event occurred before step"))
   }
 
-  @Test func `crash and restart with one key`() throws {
+  @Test func `the c key crashes and restarts the selected replica`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("2"), .character("c"))
     #expect(driver.shows("R2 ✗ CRASHED") && driver.shows("faulty 1/1"))
@@ -48,7 +48,7 @@ import Testing
     #expect(driver.shows("R3 is running; run `crash R3` first"))
   }
 
-  @Test func `acting in the past keeps the old future`() throws {
+  @Test func `a command at a past step starts a new branch and keeps the old one`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test
-  func `what was done here before is not called new, and a run says where it stopped`() throws {
+  func `repeating a past command reuses its branch, and a run reports its breakpoint`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -92,7 +92,7 @@ import Testing
     #expect(driver.shows("deliver #"))
   }
 
-  @Test func `the palette completes, explains and tells what was wrong`() throws {
+  @Test func `the command prompt completes a command and lets a mistake be corrected`() throws {
     var driver = try ScreenDriver()
     driver.type(":cra")
     #expect(driver.shows("crash"))
@@ -118,7 +118,7 @@ import Testing
     #expect(driver.press(.control("c")) == .quit)
   }
 
-  @Test func `nothing is burnt while nothing moves`() throws {
+  @Test func `the model requests ticks only while playback is running`() throws {
     var driver = try ScreenDriver()
     #expect(driver.model.tickInterval == nil)
     driver.press(.character("."))
@@ -130,7 +130,7 @@ import Testing
     #expect(driver.model.tickInterval == nil)
   }
 
-  @Test func `a key that does nothing says so, and a paste is not keys`() throws {
+  @Test func `an unbound key shows a notice, and pasted text is not treated as keys`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("%"))
     #expect(driver.shows("\"%\" does nothing"))
@@ -142,7 +142,7 @@ import Testing
     #expect(driver.shows("there is no R9"))
   }
 
-  @Test func `space leads through a lesson, and Backspace back`() throws {
+  @Test func `the Space key advances a lesson, and Backspace goes back`() throws {
     let scenario = try Scenario(
       parsing: """
         title "The normal case"
@@ -171,7 +171,8 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("3/3 Done."))
 
-    // Another story has passed only the stops before it parted; the lesson goes on where it was told.
+    // A new branch has passed only the stops before its fork; the lesson continues on its original
+    // branch.
     driver.press(.backspace)
     driver.press(.left)
     driver.press(.character("c"))
@@ -182,7 +183,7 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
-  @Test func `a lesson goes on beside what was done at its stop, and says so`() throws {
+  @Test func `a lesson continues on a new branch if the user stepped past its stop`() throws {
     let scenario = try Scenario(
       parsing: """
         say "One."
@@ -200,7 +201,7 @@ import Testing
       driver.text.told(
         "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
-    // Stops that share a moment are told apart by which was gone to.
+    // If two stops are at the same step, the lesson shows the one that was navigated to.
     driver.press(.backspace)
     #expect(driver.shows("1/2 One.") && driver.model.history.step == 1)
     driver.press(.character(" "))
@@ -208,7 +209,7 @@ import Testing
   }
 
   @Test
-  func `Esc leads back to the page Cluster, and the help keeps keys from acting behind it`() throws
+  func `the help window blocks other keys, and Esc returns to the Cluster tab`() throws
   {
     var driver = try ScreenDriver()
     driver.press(.character("T"))
@@ -225,7 +226,7 @@ import Testing
     #expect(driver.model.tab == .cluster)
   }
 
-  @Test func `a note need not be closed, and says what it takes the place of`() throws {
+  @Test func `a note needs no closing quote, and replacing a note is reported`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     for text in ["first", "second"] {
@@ -237,7 +238,7 @@ import Testing
     #expect(driver.shows("replaced the note \"first\""))
   }
 
-  @Test func `every key at every moment does no harm`() throws {
+  @Test func `pressing every key repeatedly leaves the screen usable`() throws {
     var driver = try ScreenDriver()
     for round in 0..<6 {
       for entry in KeyTable.table where entry.action != .quit {
@@ -254,6 +255,6 @@ import Testing
 }
 
 extension Key {
-  /// Some key that nobody uses.
+  /// A key with no binding.
   fileprivate static var insertLike: Key { .function(24) }
 }

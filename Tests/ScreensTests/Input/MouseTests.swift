@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `The mouse` {
   @Test(arguments: PictureTests.sizes)
-  func `a click focuses the replica whose pane is there`(_ columns: Int, _ rows: Int) throws {
+  func `clicking a replica's pane focuses that replica`(_ columns: Int, _ rows: Int) throws {
     var driver = try GoldenState.changing.driver()
     driver.resize(columns, rows)
     for index in [2, 0, 3, 1] {
@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: PictureTests.sizes)
-  func `a click selects a message on its way`(_ columns: Int, _ rows: Int) throws {
+  func `a click selects a message in flight`(_ columns: Int, _ rows: Int) throws {
     var driver = try GoldenState.request.driver()
     driver.resize(columns, rows)
     if rows < 44 { driver.type("#") }
@@ -29,7 +29,7 @@ import Testing
     #expect(driver.model.cursor.focus == .messages)
   }
 
-  @Test func `a click presses what the footer offers`() throws {
+  @Test func `clicking a hint in the footer acts as its key`() throws {
     var driver = try ScreenDriver()
     driver.resize(100, 24)
     let step = driver.model.history.step
@@ -45,7 +45,7 @@ import Testing
     #expect(driver.click(quit) == .quit)
   }
 
-  @Test func `a click anywhere else does nothing`() throws {
+  @Test func `clicks above the timeline neither change the step nor quit`() throws {
     for (columns, rows) in PictureTests.sizes + [(10, 5), (59, 30), (60, 18)] {
       for keys: [Key] in [
         [], [.character("L")], [.character("?")], [.character(":")], [.character("k")],
@@ -75,7 +75,8 @@ extension ScreenDriver {
     model.update(.mouse(Mouse(.left, at: position)))
   }
 
-  /// Where a text is on the screen for the first time, below the header.
+  /// Returns the position of the first occurrence of `text` below the header, optionally within one
+  /// row.
   fileprivate func place(of text: String, row: Int? = nil) -> Position? {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
     for (y, line) in rows.enumerated() where y > 0 && (row ?? y) == y {

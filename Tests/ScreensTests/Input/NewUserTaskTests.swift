@@ -5,14 +5,14 @@ import PBFT
 import Simulation
 import Testing
 
-/// Somebody who knows the paper and nothing of this program: what is asked for is done with the keys that the
-/// screen names, and the screen says at the end what the replicas hold.
-@Suite struct `Somebody who knows the paper and not the program` {
+/// Each task is done with only the keys that the screen mentions, and the final screen must match
+/// the replicas' state.
+@Suite struct `Tasks of a new user who knows the PBFT paper` {
   private func replica(_ driver: ScreenDriver, _ number: Int) -> Replica {
     driver.model.world.replicas[number]
   }
 
-  /// `2.19`: the hundredths of a second in which the screen tells time.
+  /// Formats an instant as the screen does: in seconds with two decimals, such as `2.19`.
   private func time(_ instant: Instant) -> String {
     let hundredths = (instant.microseconds + 5_000) / 10_000
     return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
@@ -24,7 +24,7 @@ import Testing
     }
   }
 
-  @Test func `a request is stepped to execution: ] until it is executed everywhere`()
+  @Test func `pressing ] repeatedly takes a request to execution on every replica`()
     throws
   {
     var driver = try ScreenDriver()
@@ -34,7 +34,7 @@ import Testing
       driver.press(.character("]"))
       presses += 1
     }
-    // Pre-prepared, then prepared, committed and executed for the first time, and accepted: what is new each.
+    // Each press of ] stops at the next new phase, and finally where the client accepts the result.
     #expect(driver.shows("alice got the result \"a\""), "\(presses) times ]:\n\(driver.text)")
     for number in 0..<4 { #expect(replica(driver, number).lastExecuted == SequenceNumber(1)) }
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
@@ -44,14 +44,14 @@ import Testing
         && driver.words(of: "commentary").contains("send a request to continue"))
   }
 
-  @Test func `why R3 has not prepared number 2: 3 y, and the arrows to its cell`() throws {
+  @Test func `the Why window explains why R3 has not prepared sequence number 2`() throws {
     var driver = try ScreenDriver()
     #expect(driver.shows("y why"))
     driver.press(.character("n"))
     driver.press(.character("]"), times: 2)
     #expect(replica(driver, 0).log[SequenceNumber(2)]?.prePrepare != nil)
     #expect(replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil)
-    // Before R3 has heard of it at all, it can be asked about.
+    // The user can ask about seq 2 even before R3 has received its PRE-PREPARE.
     driver.press(.character("3"), .character("y"), .down, .right)
     #expect(driver.shows("Why: progress at R3") && driver.shows("Why R3 has not prepared seq 2"))
     let copy = try #require(
@@ -60,7 +60,7 @@ import Testing
         return proposal.sequence == SequenceNumber(2) && $0.to == .replica(ReplicaID(3))
       })
     #expect(driver.shows("PRE-PREPARE from R0 to R3 (#\(copy.id)) arrives"), "\(driver.text)")
-    // And when it has, the votes are counted.
+    // Once R3 has the PRE-PREPARE, the explanation counts its PREPAREs.
     driver.press(.escape)
     while replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil { driver.press(.right) }
     driver.press(.character("y"), .down)
@@ -70,7 +70,7 @@ import Testing
     #expect(driver.shows("R3 has \(have) of 2 required PREPAREs for seq 2"), "\(driver.text)")
   }
 
-  @Test func `the primary crashes, and the timer that will notice is told: c V`() throws {
+  @Test func `after a primary crash, the View change tab shows the backups' timers`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 4)
     driver.press(.character("c"))
@@ -91,10 +91,10 @@ import Testing
   }
 
   @Test
-  func `whose timer ends the wait is said whole below every page, never what helps alone`() throws {
+  func `after a primary crash, the status line names the first timeout in full`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("c"))
-    // alice asks everybody, and the backups begin to wait.
+    // Step until alice has multicast the request and every backup has started its timer.
     while !(1...3).allSatisfy({ timer(driver, of: $0) != nil }) { driver.press(.right) }
     let first = try #require(
       (1...3).compactMap { timer(driver, of: $0) }.min { $0.due < $1.due })
@@ -103,14 +103,14 @@ import Testing
     #expect(line.contains("primary R0 has crashed"), "\(line)")
     #expect(line.contains("times out") && line.contains("\(time(first.due)) s"), "\(line)")
     #expect(!line.contains("…") && !line.contains("restart"), "\(line)")
-    // With two requests, too.
+    // The status line also fits when two requests are pending.
     driver.press(.character("n"), .right)
     let both = try #require(
       driver.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
     #expect(driver.words(of: "clients").contains("bob") && !both.contains("…"), "\(both)")
   }
 
-  @Test func `what the new primary proposes again and why: c n V )`() throws {
+  @Test func `the View change tab shows what the new primary re-proposes and why`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("]"), times: 2)
     driver.press(.character("c"), .character("n"), .character("V"), .character(")"))
@@ -126,7 +126,7 @@ import Testing
     #expect(driver.shows("view 1  primary R1"))
   }
 
-  @Test func `R0 tells R3 alone something else: b, down to it, Enter, n`() throws {
+  @Test func `the fault menu can make R0 send a conflicting PRE-PREPARE to R3 alone`() throws {
     var driver = try ScreenDriver()
     #expect(driver.picture(120, 36).text.contains("b faults"))
     driver.press(.character("b"))
@@ -147,7 +147,7 @@ import Testing
     }
     #expect(told[0] != nil && told[0] == told[1])
     #expect(told[2] != nil && told[2] != told[0])
-    // The panes show it: a at R1 and R2, b at R3, under the same number.
+    // For the same sequence number, the panes show request A at R1 and R2, and B at R3.
     let row = try #require(driver.text.split(separator: "\n").first { $0.contains("1  B  pre") })
     #expect(
       row.split(separator: "1  A  pre").count - 1 == 2
@@ -160,7 +160,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the last backup is the one that is deceived, of any number`(_ replicas: Int) throws {
+  func `the menu's equivocation deceives the last backup, at any cluster size`(_ replicas: Int) throws {
     var driver = try ScreenDriver(replicas: replicas)
     driver.press(.character("b"))
     for _ in 0..<20 where !driver.shows(": equivocate R0 alice/1>") { driver.press(.down) }
@@ -175,7 +175,7 @@ import Testing
     #expect(plan.shares.map(\.replicas) == [backups.dropLast(), [backups[replicas - 2]]])
   }
 
-  @Test func `ten steps back, and something else is tried: ← ↓ x, and o shows both futures`()
+  @Test func `dropping a message ten steps back starts a branch, and the o key switches back`()
     throws
   {
     var driver = try ScreenDriver()
@@ -194,7 +194,7 @@ import Testing
     #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
   }
 
-  @Test func `a view that is asked for is not one that anybody leads`() throws {
+  @Test func `the header says "next primary" until a replica has entered the new view`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     driver.press(.character("c"), .character("n"))
@@ -213,7 +213,7 @@ import Testing
     #expect(seen == ["view 0  primary R0 crashed", "1  next primary R1", "view 1  primary R1"])
   }
 
-  @Test func `a presenter's remote leads through a lesson and back`() throws {
+  @Test func `a presentation remote moves forward and back through a lesson`() throws {
     let scenario = try Scenario(
       parsing: """
         title "A page"
@@ -240,7 +240,7 @@ import Testing
     #expect(driver.model.history.end == end && driver.model.history.branches.count == 1)
   }
 
-  @Test func `the words after alice/1> are taken without a blank before them`() throws {
+  @Test func `completion inserts a replica directly after "alice/1>", without a space`() throws {
     var driver = try ScreenDriver()
     driver.type(":equivocate R0 al")
     driver.press(.tab)

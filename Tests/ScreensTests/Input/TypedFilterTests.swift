@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: ["b", "?", "R", "S"])
-  func `no letter acts on the simulation, and an empty result is explained`(_ key: String) throws {
+  func `letters typed in a list only search, and an empty result is explained`(_ key: String) throws {
     var driver = try ScreenDriver("")
     driver.keys(key)
     for letter in "abcdefghijklmnopqrstuvwxyz" {
@@ -49,7 +49,7 @@ import Testing
       driver.model.faultItems(try #require(driver.model.activeFilter)).first?.word == "partition 2")
   }
 
-  @Test func `the common faults come first`() throws {
+  @Test func `the fault menu lists the common faults first`() throws {
     #expect(
       try ScreenDriver("").model.faultItems().prefix(6).map(\.word) == [
         "crash", "restart", "slow-links", "equivocate", "silence", "lie-to-clients",
@@ -118,7 +118,7 @@ import Testing
   }
 
   @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
-  func `a burst ends exactly at the next checkpoint`(_ settings: String, _ steps: Int) throws {
+  func `a burst of requests ends exactly at the next checkpoint`(_ settings: String, _ steps: Int) throws {
     var driver = try ScreenDriver(settings)
     driver.press(.step, times: steps)
     driver.keys("b b u enter")
@@ -131,7 +131,7 @@ import Testing
   }
 
   @Test(arguments: ["", "T=500ms", "T=10s", "protocol=vr", "protocol=paxos"])
-  func `slow links replace the primary under any timeout`(_ settings: String) throws {
+  func `slowing the primary's links causes a view change, whatever the timeout`(_ settings: String) throws {
     var driver = try ScreenDriver(settings)
     driver.keys("b s l enter )")
     #expect(
@@ -141,7 +141,7 @@ import Testing
 }
 
 @Suite struct `The Rules tab in a lesson` {
-  @Test func `leaves letters their meaning until it is opened by its key`() throws {
+  @Test func `letters search a lesson's Rules tab only after the user presses R`() throws {
     let scenario = try Scenario(parsing: "world n=4\nshow rules join\nstop \"The rule.\"")
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.keys("space")

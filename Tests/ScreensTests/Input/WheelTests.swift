@@ -12,7 +12,7 @@ import Testing
     return driver
   }
 
-  /// What the pane of a replica shows of its log.
+  /// Returns the region and the visible lines of the log in a replica's pane.
   private func log(_ driver: ScreenDriver, _ replica: Int) throws -> (
     region: Region, lines: [String]
   ) {
@@ -25,7 +25,7 @@ import Testing
   }
 
   @Test
-  func `over a pane it scrolls the log of that replica alone, to its end and back`() throws {
+  func `the wheel over a pane scrolls only that replica's log, to its end and back`() throws {
     var driver = try driver(100, 28)
     driver.press(.character("1"))
     for replica in [2, 3] {
@@ -39,7 +39,7 @@ import Testing
       let picture = draw(driver.model, driver.model.display.size)
       #expect(picture[region.endX, region.y].glyph == "▲")
       #expect(picture[region.endX, region.endY - 1].glyph == "▼")
-      // Every line that is at hand passes by.
+      // Scrolling up passes through every available log line.
       var turns = 1
       while driver.model.notice == nil, turns < 1_000 {
         driver.wheel(.wheelUp, region.origin)
@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test
-  func `the next step shows the newest lines again, and a click hits the line that is seen`() throws
+  func `a click in a scrolled log opens the visible line, and stepping resets the scroll`() throws
   {
     var driver = try driver(100, 28)
     let (region, _) = try log(driver, 2)
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test
-  func `a zoomed pane scrolls its log, and the messages that are zoomed are chosen`() throws {
+  func `the wheel scrolls a zoomed log and moves the selection in a zoomed message list`() throws {
     for (columns, rows) in [(80, 24), (160, 45)] {
       var driver = try driver(columns, rows)
       driver.press(.character("1"), .character("z"))
@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test
-  func `over the list of messages it chooses, over the pictures it tells where to scroll`() throws {
+  func `the wheel selects in the message list, and shows a hint over the diagrams`() throws {
     var driver = try GoldenState.request.driver()
     driver.resize(160, 45)
     let scene = Scene(driver.model)
@@ -112,7 +112,7 @@ import Testing
     driver.wheel(.wheelDown, ladder.origin)
     #expect(
       driver.model.cursor.message == chosen && driver.model.notice?.text.contains("Ladder") == true)
-    // What is next and what is waited for do not scroll.
+    // The lines about the next and the awaited event do not scroll.
     driver.wheel(.wheelDown, bodyLayout.next.origin)
     #expect(driver.model.cursor.message == chosen && driver.model.notice == nil)
     let step = driver.model.history.step
@@ -121,7 +121,7 @@ import Testing
   }
 
   @Test
-  func `on the page Message it scrolls the text where that stands, and chooses copies above it`()
+  func `on the Message tab, the wheel scrolls the details or selects in the list`()
     throws
   {
     var driver = try driver(80, 24)
@@ -140,7 +140,7 @@ import Testing
   }
 
   @Test
-  func `the ends of what the page Message tells are answered, and so is what it cannot do`() throws
+  func `the Message tab shows a notice when it cannot scroll or has no message`() throws
   {
     var driver = try driver(64, 20)
     driver.press(.character("M"), .tab, .up)
@@ -162,7 +162,7 @@ import Testing
   }
 
   @Test
-  func `from a message that is sent later, up leads to the last that has been sent`() throws {
+  func `if the selected message is not sent yet, Up selects the last sent message`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("goto 6")
     let next = driver.model.world.copiesSent + 1

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: ["", "run 1s"])
-  func `a digit is the value, not a label, and every answer is revealed at once`(_ between: String)
+  func `a typed digit picks the choice with that value, and the answer is revealed at once`(_ between: String)
     throws
   {
     var driver = try driver(
@@ -32,7 +32,7 @@ import Testing
     (["ab", "abb"], "abb\n", 1), (["1 PREPARE", "1 COMMIT"], "2", 1), (["2", "none"], "no\n", 1),
     (["Yes", "No, R1 waits"], "2", 1), (["n = 2", "n = 1"], "1", 1),
   ])
-  func `a choice is picked by what it shows`(_ choices: [String], _ keys: String, _ place: Int)
+  func `typing a choice's visible text or label picks that choice`(_ choices: [String], _ keys: String, _ place: Int)
     throws
   {
     var driver = try driver(
@@ -41,7 +41,7 @@ import Testing
     #expect(driver.model.activeQuestion?.answered.guess == .choice(place))
   }
 
-  @Test func `an answer is typed without opening a line first`() throws {
+  @Test func `an answer can be typed without opening the prompt first`() throws {
     var driver = try driver(#"ask "Who?";answer primary 1;reveal"#)
     driver.type("R1")
     driver.press(.enter)
@@ -52,7 +52,7 @@ import Testing
   @Test(arguments: [
     "O = {1: A, 2: null}", "{n1 A, n2 null}", "1:A 2:null", "n = 1: a, n = 2: null", "1A 2 null",
   ])
-  func `the notation of the lessons is understood`(_ text: String) throws {
+  func `answers about the set O are parsed in several notations`(_ text: String) throws {
     let question = Question("O?", kind: .proposals)
     #expect(question.text(of: try question.guess(parsing: text, in: Vocabulary())) == "1:A 2:null")
     #expect(try question.guess(parsing: "{}", in: Vocabulary()) == .fact(.proposals([])))

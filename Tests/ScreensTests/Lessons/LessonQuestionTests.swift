@@ -6,7 +6,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `A lesson that asks` {
+@Suite struct `Questions in a lesson` {
   private static let page = """
     title "Asking"
     world n=4 seed=1
@@ -41,23 +41,23 @@ import Testing
     try ScreenDriver(lesson: Lesson(Scenario(parsing: page)))
   }
 
-  @Test func `turns the page, and takes a digit for an answer`() throws {
+  @Test func `a lesson question switches to its tab and accepts a digit as the answer`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     #expect(driver.model.tab.word == "quorums" && driver.model.replica == ReplicaID(1))
     #expect(driver.shows("[1]   [2]   [3]"))
-    // What happens next would tell the answer.
+    // The next event is hidden, because it would give the answer away.
     #expect(!driver.text.contains("\n next"))
     driver.press(.character("2"))
     #expect(
       driver.shows("✓ Answer: 1  ✗ 2: its own counts")
         && driver.shows("2f = 2, and its own is there."))
-    // Digits choose replicas again.
+    // After the answer, digits select replicas again.
     driver.press(.character("3"))
     #expect(driver.model.replica == ReplicaID(3))
   }
 
-  @Test func `goes its way by the great key alone, and back`() throws {
+  @Test func `the Space key alone completes a lesson with questions, and Backspace retraces it`() throws {
     var driver = try driver()
     var seen: [String] = []
     for _ in 0..<6 {
@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test func `takes a typed answer, and tells it when it has come true`() throws {
+  @Test func `a malformed typed answer gets a hint, and a correct one is confirmed`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 3)
     driver.press(.character("A"))
@@ -87,7 +87,7 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `counts hands`() throws {
+  @Test func `the hands command shows a show of hands as one bar per choice`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command("hands 12 3 5")
@@ -98,7 +98,7 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `hands over, gives hints, and goes on beside what was done`() throws {
+  @Test func `free play offers hints, and the lesson then continues on a separate branch`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("Crash somebody.") && driver.shows("· Goal: R2 crashed or R3 crashed"))
@@ -116,11 +116,11 @@ import Testing
   }
 
   @Test(arguments: 0...4)
-  func `goes its own way, whatever is done at a stop`(stop: Int) throws {
+  func `a lesson reaches the same end state whatever the user does at a stop`(stop: Int) throws {
     var (plain, busy) = (try driver(), try driver())
     for number in 0..<6 {
       if number == stop { for key in "c3cn" { busy.press(.character(key)) } }
-      // At a question the keys have begun an answer.
+      // At a question, these keys start typing an answer, so close the prompt.
       if busy.model.overlay != nil { busy.press(.escape) }
       plain.press(.character(" "))
       busy.press(.character(" "))
@@ -130,7 +130,7 @@ import Testing
     #expect(!busy.model.world.isCrashed(ReplicaID(3)))
   }
 
-  @Test func `is seen again as soon as it leads on from a question about the moment`() throws {
+  @Test func `the Space key returns from a quiz question to the lesson`() throws {
     var driver = try driver()
     driver.press(.character(" "), .character("1"), .character("A"))
     #expect(driver.shows("0/0"))
@@ -138,7 +138,7 @@ import Testing
     #expect(driver.shows("3/6 Who will have sent a PREPARE?"))
   }
 
-  @Test func `runs to its next stop, and pauses there`() throws {
+  @Test func `playback runs to the lesson's next stop and pauses there`() throws {
     var driver = try driver()
     driver.press(.character("."))
     #expect(driver.model.isRunning && driver.model.history.step == 0)
@@ -148,7 +148,7 @@ import Testing
       ticks += 1
     }
     #expect(driver.shows("1/6") && driver.model.history.step == 5 && ticks > 4)
-    // From the reveal on events happen again; a second press pauses them.
+    // After the answer is revealed, "." starts playback again, and another press pauses it.
     driver.press(.character("."), .character("."), .character("."))
     #expect(driver.model.isRunning)
     _ = driver.model.update(.tick)
@@ -156,7 +156,7 @@ import Testing
     #expect(!driver.model.isRunning)
   }
 
-  @Test func `begins with F5, and asks before it restarts`() throws {
+  @Test func `F5 starts a lesson, and asks for confirmation before restarting it`() throws {
     var driver = try driver()
     driver.press(.function(5))
     #expect(driver.shows("1/6"))
@@ -168,7 +168,7 @@ import Testing
     #expect(driver.shows("1/6"))
   }
 
-  @Test func `lists its stops to jump to`() throws {
+  @Test func `the p key lists the lesson's stops and jumps to the selected one`() throws {
     var driver = try driver()
     driver.press(.character("p"))
     #expect(driver.shows("How many PREPAREs does R1 still need?"))
@@ -181,7 +181,7 @@ import Testing
   @Test(arguments: [
     "R1", "R1 prepared 1", "PREPARE R2>R3", "R1 timer view-change", "rule prepared",
   ])
-  func `marks what it points at, and says it where no mark is seen`(thing: String) throws {
+  func `a lesson's point command highlights its target, or names it in ASCII mode`(thing: String) throws {
     let page = """
       world n=4 seed=1
       request alice "append x a"
@@ -205,7 +205,7 @@ import Testing
   }
 
   @Test(arguments: ["ladder", "view-change"])
-  func `marks a message on each page that tells of it`(page: String) throws {
+  func `the point command highlights a message on the Ladder and View change tabs`(page: String) throws {
     var driver = try driver(
       """
       world n=4 seed=1
@@ -223,7 +223,7 @@ import Testing
     #expect(try #require(first) < 14, "the list of messages in flight stands below")
   }
 
-  @Test func `leaves time to whoever plays freely`() throws {
+  @Test func `playback can be started and paused during free play`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("5/6 Crash somebody."))
@@ -236,7 +236,7 @@ import Testing
   @Test(arguments: [
     (#""Take a backup down" R2 crashed"#, "Take a backup down"), ("R2 crashed", "R2 crashed"),
   ])
-  func `shows the text of a goal, or its condition if it has no text`(
+  func `a goal is shown by its text, or by its condition if it has no text`(
     until: String, goal: String
   ) throws {
     var driver: ScreenDriver = try driver("free \"Try it.\"\nuntil \(until)\nstop \"The end.\"")
@@ -247,7 +247,7 @@ import Testing
     #expect(driver.shows("✓ Goal: \(goal)"), "\(driver.text)")
   }
 
-  @Test func `says why something can no longer come true`() throws {
+  @Test func `a lesson explains why a goal can no longer be reached`() throws {
     var driver = try driver(
       """
       world n=4 seed=1
@@ -264,8 +264,8 @@ import Testing
   }
 }
 
-@Suite struct `Questions about any moment` {
-  @Test func `come with a key, and keep the score`() throws {
+@Suite struct `Quiz questions about the current step` {
+  @Test func `the A key asks a quiz question and keeps the score`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("A"))
     let activeQuestion = try #require(driver.model.activeQuestion)
@@ -284,7 +284,7 @@ import Testing
         && driver.shows("\(isRight ? 1 : 0) of 1 answers were correct"))
   }
 
-  @Test func `say why there are none wbut a rule is disabled`() throws {
+  @Test func `the quiz explains that it has no questions while a rule is disabled`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule join off")
     driver.press(.character("A"))
@@ -312,7 +312,7 @@ import Testing
     return driver
   }
 
-  @Test func `are praised with the shortest way, kept, and lead on`() throws {
+  @Test func `solving an exercise shows the shortest solution, is recorded and offers the next`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     #expect(driver.shows("1/1 Crash a backup.") && driver.shows("· A backup is down (2)"))
@@ -329,7 +329,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `forbid a command in a wrapper or an alias too`(line: String) throws {
+  func `an exercise rejects a forbidden command even when wrapped or aliased`(line: String) throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command(line)
@@ -338,7 +338,7 @@ import Testing
     #expect(driver.model.library.solved.fewest.isEmpty)
   }
 
-  @Test func `count how many are solved, and claim nothing before the list is read`() throws {
+  @Test func `the count of solved exercises appears only once the exercise list is loaded`() throws {
     var listed = try driver()
     var unlisted = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.page)))
     listed.press(.character(" "), .character("1"), .character("c"))
@@ -348,7 +348,7 @@ import Testing
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `suggest no command in the status line`(handover: String, suggests: Bool) throws {
+  func `the status line suggests a command in free play, but not in an exercise`(handover: String, suggests: Bool) throws {
     let page = """
       partition R0 R1 | R2 R3 alice
       request alice append x a
@@ -361,7 +361,7 @@ import Testing
     #expect(driver.tells("blocked by the partition") && driver.tells("type :heal") == suggests)
   }
 
-  @Test func `say what is against their rules, and lead back`() throws {
+  @Test func `an exercise reports an exceeded command limit, and Backspace resets it`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     for _ in 0..<3 { driver.press(.character("0"), .character("c")) }
@@ -372,6 +372,6 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Whether a wide screen shows these words, which a narrow one may break.
+  /// Returns whether the words appear on a screen that is wide enough not to wrap them.
   fileprivate func tells(_ words: String) -> Bool { picture(220, 40).text.contains(words) }
 }

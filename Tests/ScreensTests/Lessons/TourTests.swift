@@ -5,14 +5,14 @@ import Screens
 import Simulation
 import Testing
 
-@Suite struct `Whoever is here for the first time` {
+@Suite struct `The guided tour for new users` {
   private func toured() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     return driver
   }
 
-  @Test func `each of the five steps is passed by doing what it says`() throws {
+  @Test func `each of the tour's five steps is completed by following its instruction`() throws {
     var driver = try toured()
     #expect(driver.shows("1/5 Press → (the right arrow)"))
     driver.press(.right)
@@ -36,7 +36,7 @@ import Testing
     #expect(driver.shows("end of the tour"))
   }
 
-  @Test func `space goes on without doing it, Backspace goes back`() throws {
+  @Test func `the Space key skips a tour step, and Backspace goes back`() throws {
     var driver = try toured()
     driver.press(.character(" "), times: 2)
     #expect(driver.shows("3/5") && driver.model.history.step == 1)
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: 0..<5)
-  func `it can be left at any time, and begun again`(_ step: Int) throws {
+  func `the tour can be left at any step and restarted`(_ step: Int) throws {
     var driver = try toured()
     driver.press(.character(" "), times: step)
     #expect(driver.shows("\(step + 1)/5"))
@@ -62,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: [(64, 20), (80, 24), (100, 28)])
-  func `its sentences are whole at the sizes of projectors`(_ columns: Int, _ rows: Int) throws {
+  func `the tour's text is not truncated on projector-sized screens`(_ columns: Int, _ rows: Int) throws {
     var driver = try toured()
     for step in 0..<5 {
       let text = driver.picture(columns, rows).text

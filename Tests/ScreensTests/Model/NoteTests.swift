@@ -5,8 +5,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Sentences attached to moments, and stops of lessons that survive` {
-  @Test func `a note is seen at its moment and nowhere else, at every size`() throws {
+@Suite struct `Notes on steps, and lesson stops after history changes` {
+  @Test func `a note is shown only at its own step, at every screen size`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     try driver.note("R2 votes first")
@@ -22,7 +22,7 @@ import Testing
   }
 
   @Test
-  func `what a run passes stays to be read, in either direction and at every speed`() throws {
+  func `a note passed during playback stays visible, in both directions and at any speed`() throws {
     for key: Key in [.character("."), .character(",")] {
       for speed in 0...3 {
         var driver = try GoldenState.changed.driver()
@@ -45,7 +45,7 @@ import Testing
     }
   }
 
-  @Test func `an answer does not hide the note of the moment that it led to`() throws {
+  @Test func `a breakpoint notice does not hide the note at that step`() throws {
     var driver = try GoldenState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.backUntil(condition))
@@ -61,7 +61,7 @@ import Testing
     }
   }
 
-  @Test func `what is violated is said before a note`() throws {
+  @Test func `a violation is shown before a note`() throws {
     var driver = try ScreenDriver()
     driver.command("rule committed off")
     driver.command("rule prepared off")
@@ -76,14 +76,14 @@ import Testing
     #expect(sentence.upperBound < note.lowerBound)
   }
 
-  @Test func `the quote key opens the palette with the beginning of a note`() throws {
+  @Test func `the quote key opens the command prompt with a note command started`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("\""))
     #expect(driver.model.isPromptOpen && driver.model.prompt.text == "note \"")
   }
 
   @Test
-  func `a sentence of two rows is seen whole; one of a thousand bytes leaves the rest its room`()
+  func `a two-row note is shown in full, and a very long note is truncated`()
     throws
   {
     let sentence =
@@ -112,7 +112,7 @@ import Testing
     }
   }
 
-  @Test func `the longest note can be typed, and time stands still meanwhile`() throws {
+  @Test func `a note of maximum length can be typed, and typing pauses playback`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("."))
     driver.tickToNextEvent()
@@ -126,7 +126,7 @@ import Testing
     #expect(driver.model.history.step == step && driver.model.history.note(at: step) == note)
   }
 
-  @Test func `a notice that is longer than its rows is told to its end at every size`()
+  @Test func `a long notice is shown in full at every screen size`()
     throws
   {
     var driver = try ScreenDriver()
@@ -154,7 +154,7 @@ import Testing
     """
 
   @Test(arguments: 0...3)
-  func `a lesson goes on from the stops that were reached before`(_ count: Int) throws {
+  func `a lesson restored with its reached stops continues like the original`(_ count: Int) throws {
     let scenario = try Scenario(parsing: Self.page)
     var first = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<count { first.press(.character(" ")) }
@@ -176,7 +176,7 @@ import Testing
   }
 
   @Test
-  func `stops are found again when another branch is forgotten, and reported when their own is`()
+  func `a lesson stop survives deleting another branch; deleting its own is reported`()
     throws
   {
     var history = History(Configuration(scheme: .ideal))
@@ -205,7 +205,7 @@ import Testing
   }
 
   @Test
-  func `what is done with the history by a line is told, and so is why it cannot be`() throws {
+  func `history commands report their result, or why they failed`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
     driver.command("note \"look\"")
@@ -224,7 +224,7 @@ import Testing
   }
 
   @Test
-  func `a breakpoint of one's own does not break a lesson: one is led to it, then to the stop`()
+  func `a lesson pauses at the user's breakpoint, then continues to its stop`()
     throws
   {
     var plain = try ScreenDriver(lesson: Lesson(try Scenario(parsing: Self.page)))
@@ -245,12 +245,12 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `a stop on a forgotten branch is reported, and does no harm`() throws {
+  @Test func `a lesson stop on a deleted branch is reported without trapping`() throws {
     let scenario = try Scenario(parsing: Self.page)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "), .character(" "))
     let history = driver.model.history
-    // The stops are said to be on a branch that nobody knows.
+    // The reached stops refer to a branch that does not exist.
     let moments = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
     driver.model = Model(history: history, lesson: Lesson(scenario, reached: moments))
     driver.press(.home, .character(" "))

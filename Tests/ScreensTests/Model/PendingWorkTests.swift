@@ -6,8 +6,8 @@ import Testing
 
 @testable import Screens
 
-/// What takes long goes on piece by piece, tells how far it is, and can be stopped.
-@Suite struct `While it computes` {
+/// A long operation runs in slices, reports its progress and can be cancelled.
+@Suite struct `Long-running operations` {
   private func driver(lesson: Lesson? = nil) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
     driver.resize(80, 24)
@@ -15,7 +15,7 @@ import Testing
     return driver
   }
 
-  @Test func `it tells how far it is, and nothing lies over the picture`() throws {
+  @Test func `a long run shows its progress without covering the screen`() throws {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 99999s")
@@ -26,9 +26,9 @@ import Testing
     let step = driver.model.history.step.grouped
     #expect(driver.text.told("running: step \(step), "))
     #expect(driver.text.told("of 99,999 s") && driver.text.told("Esc stops"))
-    // What is drawn is where it is.
+    // The screen shows the step that the run has reached.
     #expect(driver.text.told("step \(driver.model.history.step)/"))
-    // That is the work of half a second.
+    // The displayed rate is the work done divided by the elapsed time.
     let rate = driver.model.pending.effort * 1_000 / 51
     #expect(driver.text.told("\(rate.grouped) steps/s; Esc stops") && rate > 1_000)
     for (columns, rows) in [(60, 18), (200, 60)] {
@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: [Input.key(.escape), .key(.control("c")), .quit(.interrupt)])
-  func `it is stopped where it is, and is then a shorter run`(input: Input) throws {
+  func `an interrupted run ends in the same state as a shorter run`(input: Input) throws {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 99999s")
@@ -58,14 +58,14 @@ import Testing
     shorter.command("step \(steps - 2)")
     #expect(shorter.model.world == driver.model.world)
     #expect(shorter.model.history.branches.map(\.end) == driver.model.history.branches.map(\.end))
-    // What is offered ends where the run was to end.
+    // The suggested command runs to the original end time.
     let left = 99_999_000_000 - driver.model.world.now.microseconds
     #expect(String(rest) == Command.run(Duration(microseconds: left)).text)
-    // Where nothing is under way it quits as ever.
+    // With no run in progress, Ctrl-C and the interrupt signal quit as usual.
     #expect(driver.model.update(input) == (input == .key(.escape) ? .none : .quit))
   }
 
-  @Test func `keys, clicks and pastes do nothing, now or afterwards; a new size does`() throws {
+  @Test func `a long run discards keys, clicks and pastes, but handles a resize`() throws {
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 20s")
@@ -86,14 +86,14 @@ import Testing
     #expect(driver.text.told("run 20s"))
   }
 
-  /// Lines that take long, or are wrong only at their end.
+  /// Commands that take long to run, or fail only at the end.
   private static let lines = [
     "run 15s", "run until executed 90 at all correct", "run until executed 999 at R0 within 12s",
     "step 1500", "back until executed 2 at R1", "back 1s", "next violation",
     "break executed 70 at R2", "run 40s", "back 9s", "crash R0", "run 25s", "goto 0",
   ]
 
-  @Test func `in pieces everything comes out as at once`() throws {
+  @Test func `commands give the same result whether run in slices or all at once`() throws {
     var sliced = try driver()
     var whole = sliced
     whole.model.pending.runsWorkInSlices = false
@@ -107,7 +107,7 @@ import Testing
       sliced.press(.escape)
     }
     #expect(whole.model.history.branches.count == 2)
-    // Keys that look for something, and a run backwards.
+    // Also compare the keys that search for an event, and Home.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
       whole.press(key)
       sliced.press(key)
@@ -116,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `a lesson's way to its next stop can be stopped, and is set out on again`() throws {
+  @Test func `a lesson's run to its next stop can be interrupted and started again`() throws {
     let page = """
       load 200ms
       run 5s
@@ -150,7 +150,7 @@ import Testing
     #expect(driver.model.lesson?.reached.count == 2 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `who turns back on the way to a stop has the breakpoints that there were`() throws {
+  @Test func `interrupting a lesson's run to its next stop restores the breakpoints`() throws {
     let page =
       "load 200ms\nbreak R1 crashed\nstop \"one\"\nbreak off\nbreak R2 crashed\nrun 90s\nstop \"two\""
     var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
@@ -170,7 +170,7 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson that forgets a branch leads back to its stops on the others`() throws {
+  @Test func `a lesson that deletes a branch keeps its stops on the other branches`() throws {
     let page = """
       request alice append x a
       step 3
@@ -198,7 +198,7 @@ import Testing
       ])
   }
 
-  @Test func `what is short leaves no trace of having been under way`() throws {
+  @Test func `a short run finishes at once and leaves no pending work`() throws {
     var driver = try driver()
     driver.command("run 100ms")
     #expect(!driver.model.isWorking && driver.text.told("run 100ms"))

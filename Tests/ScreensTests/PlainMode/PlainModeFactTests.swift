@@ -4,8 +4,8 @@ import Screens
 import Simulation
 import Testing
 
-/// What the linear mode answers is what the replicas hold.
-@Suite struct `The answers of the linear mode` {
+/// The output of plain (line-by-line) mode must agree with the replicas' state.
+@Suite struct `Queries in plain mode` {
   private func talk(_ demo: String, stops: Int) throws -> `The linear mode`.Conversation {
     var talk = `The linear mode`.Conversation(
       try ScreenDriver(lesson: `The linear mode`.lesson(demo)))
@@ -13,7 +13,7 @@ import Testing
     return talk
   }
 
-  @Test func `quorums tells what each replica counts, and what it keeps without counting it`()
+  @Test func `the quorums command lists each replica's counted and uncounted votes`()
     throws
   {
     var talk = try talk("4-equivocation.pbft", stops: 3)
@@ -44,7 +44,7 @@ import Testing
       ])
   }
 
-  @Test func `quorums tells who refused or lost a vote`() throws {
+  @Test func `the quorums command reports lost messages`() throws {
     var talk = try talk("2-primary-crash.pbft", stops: 5)
     let told = talk.hear("quorums 3").told
     #expect(told.contains { $0.hasPrefix("R3's PREPARE v0 seq 3 C to R0 was lost") })
@@ -54,7 +54,7 @@ import Testing
       })
   }
 
-  @Test func `view-change tells each VIEW-CHANGE with its proofs, and each number of O`() throws {
+  @Test func `the view-change command lists each VIEW-CHANGE's proofs and each entry of O`() throws {
     var talk = try talk("2-primary-crash.pbft", stops: 6)
     let told = talk.hear("view-change").told
     let world = talk.driver.model.world
@@ -81,7 +81,7 @@ import Testing
     #expect(talk.hear("view-change 1").told == told)
   }
 
-  @Test func `before any view change it tells what one would be`() throws {
+  @Test func `before any view change, the view-change command explains the procedure`() throws {
     var talk = try talk("2-primary-crash.pbft", stops: 4)
     let told = talk.hear("view-change").told
     #expect(told[1].hasPrefix("No view change yet."))
@@ -90,7 +90,7 @@ import Testing
       told.contains { $0.hasPrefix("R3 is a backup in view 0; its timer for alice/2 expires") })
   }
 
-  @Test func `a request that waits for the one before is told as one to come`() throws {
+  @Test func `a request queued behind the client's previous one is reported as upcoming`() throws {
     var talk = `The linear mode`.Conversation(try ScreenDriver())
     let told = talk.hear("request alice append x b").told
     #expect(talk.driver.model.world.clients[0].queue.count == 1)
@@ -100,7 +100,7 @@ import Testing
       ])
   }
 
-  @Test func `a page of a long history is told whole`() throws {
+  @Test func `plain mode prints an up-to-date View change tab after a long history`() throws {
     var talk = try talk("rules/back-off.pbft", stops: 2)
     let view = try #require(talk.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)
@@ -111,7 +111,7 @@ import Testing
     #expect(page.contains { $0.contains("NEW-VIEW (O)") })
   }
 
-  @Test func `state tells what the last requests have cost`() throws {
+  @Test func `the state command reports the message cost of recent requests`() throws {
     var talk = try talk("1-normal-case.pbft", stops: 20)
     let told = talk.hear("state R1").told
     #expect(

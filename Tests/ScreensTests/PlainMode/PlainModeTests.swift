@@ -8,9 +8,9 @@ import Screens
 import Simulation
 import Testing
 
-/// The linear mode: a line in, lines out.
+/// Tests plain (linear) mode, which reads one command per line and prints lines of text.
 @Suite struct `The linear mode` {
-  /// A conversation: what was typed behind `> `, and what was told.
+  /// A plain-mode session that records a transcript: each input line after `> `, then its output.
   struct Conversation {
     var driver: ScreenDriver
     private(set) var lines: [String] = []
@@ -40,7 +40,7 @@ import Testing
 
   // MARK: Transcripts
 
-  @Test func `a request is stepped, asked about and taken back`() throws {
+  @Test func `the transcript of stepping, querying and rewinding matches its golden file`() throws {
     var talk = Conversation(try ScreenDriver())
     for line in [
       "", "step", "run until R3 prepared 1", "R3 prepared 1", "executed 1", "why R3 executed 1",
@@ -49,7 +49,7 @@ import Testing
     try expectTranscript(talk.lines, "linear-request")
   }
 
-  @Test func `a lesson leads from stop to stop`() throws {
+  @Test func `the transcript of a lesson matches its golden file`() throws {
     var talk = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     for line in ["", "", "", "next", "previous", "", "", "view-change", "log R1 5", "state R1"] {
       talk.hear(line)
@@ -57,7 +57,7 @@ import Testing
     try expectTranscript(talk.lines, "linear-lesson")
   }
 
-  @Test func `what cannot be done is told with its place and what helps`() throws {
+  @Test func `invalid commands change nothing, and their errors match the golden file`() throws {
     var talk = Conversation(try ScreenDriver())
     for line in [
       "crsh R0", "R9 prepared 1", "R3 preprared 1", "crash R9", "restart R0", "run until",
@@ -73,7 +73,7 @@ import Testing
     try expectTranscript(talk.lines, "linear-mistakes")
   }
 
-  @Test func `the help tells all words, and each of them answers`() throws {
+  @Test func `every command listed in the plain-mode help is accepted`() throws {
     var talk = Conversation(try ScreenDriver())
     try expectTranscript(talk.hear("help").told, "linear-help")
     let words = talk.hear("help").told.dropFirst().prefix { $0.hasPrefix("  ") }
@@ -87,9 +87,9 @@ import Testing
     }
   }
 
-  // MARK: The same as on the screen
+  // MARK: Agreement with the full-screen interface
 
-  @Test func `every happening of every step passed is told once, in order`() throws {
+  @Test func `full output prints every event of every step once, in order`() throws {
     var talk = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     var told: [String] = []
     talk.hear("full")
@@ -100,12 +100,13 @@ import Testing
     let formatter = EventFormatter(digests: history.world.letters)
     var known: [String] = []
     history.visit(1...history.step) { known += $0.map(formatter.plain) }
-    // Digests get their letters on the way; the columns before them are the same.
+    // Digests receive their request labels during the run, so only the columns before them are
+    // compared.
     #expect(told.map { $0.prefix(40) } == known.map { $0.prefix(40) })
     #expect(told.count > 100)
   }
 
-  @Test func `every step is one line with its sentence, unless all is asked for`() throws {
+  @Test func `plain mode prints one line per step unless full output is on`() throws {
     var talk = Conversation(try ScreenDriver())
     let told = talk.hear("step 12").told
     #expect(told.count == 12)
@@ -118,7 +119,7 @@ import Testing
   }
 
   @Test(arguments: ["2-primary-crash.pbft", "4-equivocation.pbft", "5-what-if.pbft"])
-  func `the lines of a page lead where they lead in the palette`(demo: String) throws {
+  func `scenario commands reach the same state in plain mode as at the prompt`(demo: String) throws {
     let lesson = try Self.lesson(demo)
     var driver = try ScreenDriver(lesson: lesson)
     var talk = Conversation(try ScreenDriver(lesson: lesson))
@@ -139,7 +140,7 @@ import Testing
       talk.driver.model.history.branches.map(\.name) == driver.model.history.branches.map(\.name))
   }
 
-  @Test func `who goes back is told where that is, in one line`() throws {
+  @Test func `going back prints the new position in one line`() throws {
     var talk = Conversation(try ScreenDriver())
     talk.hear("step 12")
     let back = talk.hear("back 2").told
@@ -150,7 +151,7 @@ import Testing
     #expect(talk.hear("goto 4").told.count == 1)
   }
 
-  @Test func `conditions are answered as the world has them`() throws {
+  @Test func `a typed condition is answered yes or no from the simulation's state`() throws {
     var talk = Conversation(try ScreenDriver())
     for _ in 0..<30 {
       talk.hear("")
@@ -163,7 +164,7 @@ import Testing
     }
   }
 
-  @Test func `files, pictures and the end are left to the program`() throws {
+  @Test func `file, picture and quit commands are returned to the caller as effects`() throws {
     var talk = Conversation(try ScreenDriver())
     #expect(talk.hear("save \"x y.pbft\"").response == .save("x y.pbft"))
     #expect(talk.hear("load \"a.pbft\" to line 7").response == .load("a.pbft", toLine: 7))
@@ -173,9 +174,9 @@ import Testing
     for word in ["quit", "exit", "q", "QUIT"] { #expect(talk.hear(word).response == .quit) }
   }
 
-  // MARK: What is advised can be typed
+  // MARK: Advice suits plain mode
 
-  @Test func `no command is explained by pressing a key`() throws {
+  @Test func `plain-mode help never tells the user to press a key`() throws {
     var talk = Conversation(try ScreenDriver())
     for command in KeyTable.table.compactMap(\.command) {
       let word = String(command.prefix { $0 != " " })
@@ -184,10 +185,11 @@ import Testing
     }
   }
 
-  @Test func `a stop on a forgotten branch is reached again as the answer says`() throws {
+  @Test func `a lesson stop on a deleted branch suggests "open again", which reopens the lesson`() throws {
     var talk = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     talk.driver.model.openFile = "2-primary-crash"
-    // By hand past the first stop: the lesson goes on beside that, on a branch that can be forgotten.
+    // After manual commands past the first stop, the lesson continues on a new branch, which can be
+    // deleted.
     for line in ["", "crash R2", "step", ""] { talk.hear(line) }
     let branch = try #require(talk.driver.model.history.branches.last?.name)
     for line in ["goto 0 of main", "forget \(branch)", ""] { talk.hear(line) }
@@ -196,16 +198,16 @@ import Testing
     #expect(talk.hear("open again").response == .open("2-primary-crash"))
   }
 
-  @Test func `who listens goes on listening when another page is opened`() throws {
+  @Test func `plain mode stays on when another scenario is opened`() throws {
     var talk = Conversation(try ScreenDriver())
     talk.hear("where")
     talk.driver.model.open(History(Configuration(scheme: .ideal)), nil)
     #expect(talk.driver.model.hint(.nextStop).hasPrefix("press Enter"))
   }
 
-  // MARK: Nothing but text
+  // MARK: Output is plain text
 
-  @Test func `no escape code and no control character is ever told`() throws {
+  @Test func `plain mode never prints an escape code or a control character`() throws {
     var talk = Conversation(try ScreenDriver())
     let hostile = "\u{1b}[31m\u{7}\u{9b}2J\r\t\u{0}\u{7f}"
     for line in [
@@ -220,7 +222,7 @@ import Testing
   }
 
   @Test(arguments: ["cluster", "ladder", "quorums", "view-change", "rules", "timeline", "start"])
-  func `a page is told as it is drawn, in ASCII`(name: String) throws {
+  func `the page command prints a tab as it is drawn, in ASCII`(name: String) throws {
     var talk = Conversation(try GoldenState.changed.driver())
     let rows = talk.hear("page \(name) 100x28").told
     #expect(rows.count == 28)
@@ -229,11 +231,11 @@ import Testing
     model.preferences.glyphs = .ascii
     model.show(try #require(Tab(word: name)), at: Size(columns: 100, rows: 28))
     #expect(draw(model, Size(columns: 100, rows: 28)).text == rows.joined(separator: "\n"))
-    // It is looked at, not gone to.
+    // Printing a tab does not switch to it.
     #expect(talk.driver.model.tab == .cluster)
   }
 
-  @Test func `a page has a name that is typed, or its beginning`() {
+  @Test func `a tab can be selected by its name or a prefix of it`() {
     for page in Tab.allCases { #expect(Tab(word: page.word) == page) }
     #expect(Tab(word: "lad") == .ladder)
     #expect(Tab(word: "V") == .viewChange)

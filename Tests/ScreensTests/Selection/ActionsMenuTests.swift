@@ -6,7 +6,8 @@ import Testing
 @testable import Screens
 
 @Suite struct `The selection and its actions` {
-  /// Three copies of the NEW-VIEW are in flight, and the one to R2 is selected.
+  /// Returns a driver in which three copies of the NEW-VIEW are in flight, with the one to R2
+  /// selected.
   private func newView(_ settings: String = "") throws -> ScreenDriver {
     var driver = try ScreenDriver(settings)
     driver.keys("c V ) down")
@@ -22,7 +23,7 @@ import Testing
     ("T c", "a branch is selected, not a replica"),
     ("Q / x", "the PRE-PREPARE from R0 to R0 is not in flight"),
   ])
-  func `a key without a target says so, and changes nothing`(keys: String, answer: String) throws {
+  func `a key that does not apply to the selection explains why and changes nothing`(keys: String, answer: String) throws {
     var driver = try ScreenDriver("")
     driver.keys(keys)
     driver.expect(answer)
@@ -30,7 +31,7 @@ import Testing
   }
 
   @Test(arguments: [("V 2 f 3 f 0 down down", 3), ("2 down", 0), ("3 N /", 0), ("c V ) down", 1)])
-  func `the fault menu opens for the replica behind the selection, and selects it`(
+  func `the fault menu opens for the selected item's replica, and selects that replica`(
     keys: String, replica: Int
   ) throws {
     var driver = try ScreenDriver("")
@@ -40,7 +41,7 @@ import Testing
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
-  @Test func `a message that the protocol does not have is named as such`() throws {
+  @Test func `a command naming a message kind that the protocol lacks is rejected with a hint`() throws {
     var driver = try ScreenDriver("protocol=vr")
     driver.command("deliver each VIEW-CHANGE")
     #expect(
@@ -74,7 +75,7 @@ import Testing
     driver.expect("[entered ✓]", "R3 enters view 1")
   }
 
-  @Test func `the menu is searched after a slash`() throws {
+  @Test func `the / key searches the actions menu`() throws {
     var driver = try newView()
     driver.keys("enter / r e s e n t enter")
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
@@ -89,7 +90,7 @@ import Testing
     }
   }
 
-  @Test func `W holds all copies back and releases them, and G delivers them`() throws {
+  @Test func `the W key holds or releases all copies of a message, and G delivers them`() throws {
     var driver = try newView()
     driver.keys("W")
     #expect(
@@ -102,7 +103,7 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a command for one copy says that it took one of several`() throws {
+  @Test func `a command that affects only one of several copies of a message reports that`() throws {
     var driver = try newView()
     driver.command("drop NEW-VIEW")
     driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")
@@ -113,7 +114,7 @@ import Testing
     #expect(driver.model.notice?.text == "drop NEW-VIEW R1>R3")
   }
 
-  @Test func `Esc and a digit return to a replica, on a tab that shows it`() throws {
+  @Test func `Esc or a digit selects a replica, switching tabs only if necessary`() throws {
     var driver = try newView()
     driver.keys("esc")
     #expect(driver.model.tab == .viewChange && driver.model.selection == .replica(ReplicaID(0)))
@@ -123,7 +124,7 @@ import Testing
     #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
   }
 
-  @Test func `a selected copy is visible in big mode too`() throws {
+  @Test func `a selected message is visible in big mode too`() throws {
     var driver = try ScreenDriver("")
     driver.keys("+ down")
     driver.expect("#1 alice►R0 REQUEST")

@@ -11,7 +11,7 @@ import Testing
   private static let actionKeys: [Key] = "crdeuf&gxwGXW".map(Key.character) + [.control("x")]
 
   @Test(arguments: ["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"])
-  func `on every tab, for everything that can be selected`(_ settings: String) throws {
+  func `action keys act on the highlighted item, for every selectable item on every tab`(_ settings: String) throws {
     var seen: Set<String> = []
     for seed in Seeds.part(0, of: 1, outOf: 3) {
       let run = try randomRun(settings, seed)
@@ -81,7 +81,8 @@ import Testing
     return order.compactMap { found[$0] }
   }
 
-  /// The screen marks the selection, and a click on the mark opens the actions for the same item.
+  /// Checks that the selection is highlighted, and that clicking the highlight opens the actions
+  /// for the same item.
   private func expectHighlight(_ driver: ScreenDriver, _ place: Comment) {
     let (selection, picture) = (driver.model.selection, driver.picture(80, 24))
     let marked = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }.filter {
@@ -120,9 +121,10 @@ import Testing
       String(rows[cell.y]).hasPrefix(isResult ? " \(copy.kind.rawValue)" : " \(copy.from) "), place)
   }
 
-  /// Presses a key: either its commands name the selection, or it says why it cannot act.
+  /// Presses a key and checks that it either issues a command for the selected item or is rejected
+  /// with a notice.
   ///
-  /// Returns whether it acted.
+  /// Returns whether a command was issued.
   private func expectCommands(for key: Key, _ before: ScreenDriver, _ place: Comment) -> Bool {
     var driver = before
     driver.press(key)

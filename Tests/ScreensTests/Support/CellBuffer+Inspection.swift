@@ -30,7 +30,7 @@ extension CellBuffer {
 }
 
 extension Role {
-  /// Every meaning with its name, in order.
+  /// Every style role with its name.
   static let named: [(name: String, role: Role)] = [
     ("plain", .plain), ("quiet", .quiet), ("header", .header), ("alarm", .alarm),
     ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),

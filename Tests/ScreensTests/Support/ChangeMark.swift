@@ -14,10 +14,10 @@ struct ChangeMark: Hashable, CustomStringConvertible {
 }
 
 extension CellBuffer {
-  /// What is marked as changed, row by row.
+  /// The runs of cells that are marked as changed, row by row.
   var marks: [ChangeMark] { marks(in: region) }
 
-  /// What is marked as changed within a region, row by row.
+  /// Returns the runs of cells in a region that are marked as changed, row by row.
   func marks(in region: Region) -> [ChangeMark] {
     var marks: [ChangeMark] = []
     for y in region.y..<region.endY {
@@ -36,14 +36,17 @@ extension CellBuffer {
     return marks
   }
 
-  /// The panes of so many replicas that stand side by side, from the row below the header to their lower edges.
+  /// Returns the regions of `count` side-by-side replica panes, from below the header to their
+  /// bottom border.
   func panes(_ count: Int) -> [Region] {
     let corners: [Unicode.Scalar] = ["└", "┗", "+", "#"]
     let end = (2..<size.rows).first { corners.contains(self[0, $0].glyph) } ?? size.rows - 1
     return Region(x: 0, y: 1, columns: size.columns, rows: end).columns(count)
   }
 
-  /// The lines of a card's log that are marked as new; a rejection always has a colour.
+  /// Returns the log lines of a replica's card that are marked as new.
+  ///
+  /// Rejections are left out, because they are always highlighted.
   func newLogLines(in card: Region) -> [String] {
     let inside = card.inset(by: 1)
     return lines(of: inside).enumerated().drop { !$0.element.hasPrefix(" log ") }.filter {
@@ -53,7 +56,7 @@ extension CellBuffer {
     }.map { $0.element.split(separator: " ").joined(separator: " ") }
   }
 
-  /// The lines of a region.
+  /// Returns the text of each row of a region.
   func lines(of region: Region) -> [String] {
     (region.y..<region.endY).map { y in
       var line = ""
@@ -65,7 +68,7 @@ extension CellBuffer {
   }
 }
 
-/// A demo that is there to be opened.
+/// A bundled demo that tests can open.
 enum Demo: String, CaseIterable {
   case normal = "1-normal-case"
   case crash = "2-primary-crash"
@@ -74,7 +77,8 @@ enum Demo: String, CaseIterable {
 
   var lesson: Lesson { get throws { try Self.lesson(rawValue) } }
 
-  /// A script among the demos, by its name without the ending, up to its first question.
+  /// Loads the named demo (without its file extension) as a lesson, cut off before its first
+  /// question.
   static func lesson(_ name: String) throws -> Lesson {
     var scenario = try Scenario(parsing: Checkout.text(of: "demos/\(name).pbft"))
     let ask = scenario.statements.firstIndex { if case .lesson(.ask) = $0 { true } else { false } }
@@ -82,7 +86,7 @@ enum Demo: String, CaseIterable {
     return Lesson(scenario)
   }
 
-  /// The demo, played to its end.
+  /// Returns a driver that has played the demo to its end.
   func played() throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: lesson)
     for _ in 0..<30 { driver.press(.character(" ")) }

@@ -5,8 +5,8 @@ import Foundation
 enum ColourVision: CaseIterable {
   case normal, protanope, deuteranope, tritanope
 
-  /// What of red, green and blue light is seen as red, green and blue: Machado, Oliveira and Fernandes
-  /// (2009), severity 1.0.
+  /// The matrix that maps linear RGB to the RGB perceived with this kind of vision, from Machado,
+  /// Oliveira and Fernandes (2009) at severity 1.0.
   fileprivate var matrix: [[Double]] {
     switch self {
     case .normal: [[1, 0, 0], [0, 1, 0], [0, 0, 1]]
@@ -30,7 +30,7 @@ enum ColourVision: CaseIterable {
 }
 
 extension RGB {
-  /// The three parts as amounts of light.
+  /// The red, green and blue components, converted from sRGB to linear values between 0 and 1.
   fileprivate var light: [Double] {
     [red, green, blue].map { part in
       let value = Double(part) / 255
@@ -38,7 +38,7 @@ extension RGB {
     }
   }
 
-  /// How bright it is, as contrast is reckoned from.
+  /// The relative luminance, from which contrast ratios are computed.
   var luminance: Double { zip([0.2126, 0.7152, 0.0722], light).map(*).reduce(0, +) }
 }
 
@@ -50,7 +50,7 @@ struct Lab {
     (self.lightness, self.a, self.b) = (lightness, a, b)
   }
 
-  /// As somebody sees it.
+  /// Converts a colour to CIELAB as it is perceived with the given kind of colour vision.
   init(_ colour: RGB, as sight: ColourVision) {
     let seen = sight.matrix.map { row in min(max(zip(row, colour.light).map(*).reduce(0, +), 0), 1)
     }
@@ -66,7 +66,7 @@ struct Lab {
     self.init(116 * f[1] - 16, 500 * (f[0] - f[1]), 200 * (f[1] - f[2]))
   }
 
-  /// How different two colours look: CIEDE2000.
+  /// Returns the perceived difference between two colours, by the CIEDE2000 formula.
   func distance(to other: Lab) -> Double {
     func radians(_ degrees: Double) -> Double { degrees * .pi / 180 }
     let chroma = (hypot(a, b) + hypot(other.a, other.b)) / 2

@@ -2,14 +2,14 @@ import Cells
 import GoldenSupport
 import Testing
 
-/// Compares a picture with the file that holds it.
+/// Checks that a screen's text matches the named golden file.
 func expectGolden(
   _ picture: CellBuffer, _ name: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
   try expectGolden(picture.text, name, sourceLocation: sourceLocation)
 }
 
-/// The same for the text about a picture.
+/// Checks that a text matches the named golden file.
 func expectGolden(
   _ text: String, _ name: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {

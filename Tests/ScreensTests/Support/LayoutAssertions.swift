@@ -5,7 +5,8 @@ import Testing
 
 @testable import Screens
 
-/// What holds for every picture: no two pieces of it overlap, none draws outside its place, and what must be seen is.
+/// Checks that no two parts of the screen overlap, that none draws outside its region, and that the
+/// essential header, footer and replica information is visible.
 func expectValidLayout(
   _ model: Model, _ size: Size, _ context: String, sourceLocation: SourceLocation = #_sourceLocation
 ) {
@@ -17,7 +18,7 @@ func expectValidLayout(
   expectDisjoint(all, size, name, sourceLocation: sourceLocation)
   for part in all { expectInside(part, size, name, sourceLocation: sourceLocation) }
   let footer = picture.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
-  // Where letters search, no letter is offered as a key.
+  // While letters go to a search filter, the footer offers no letter as a key.
   let isSearching = model.activeFilter != nil
   #expect(
     footer.contains("? help") && footer.contains(isSearching ? " quit" : "q quit"), "\(name)",
@@ -46,7 +47,8 @@ func expectValidLayout(
   }
 }
 
-/// The regions of the pieces lie inside the screen, and no two share a cell but where one is a window.
+/// Checks that every part lies inside the screen, and that no two parts overlap unless one is a
+/// window.
 func expectDisjoint(
   _ all: [ScreenPart], _ size: Size, _ name: String,
   sourceLocation: SourceLocation = #_sourceLocation
@@ -64,7 +66,7 @@ func expectDisjoint(
   }
 }
 
-/// A piece drawn alone leaves every cell outside its region as it was.
+/// Checks that drawing a part changes no cell outside its region.
 private func expectInside(
   _ part: ScreenPart, _ size: Size, _ name: String, sourceLocation: SourceLocation
 ) {

@@ -32,6 +32,6 @@ extension Model {
     return tab.viewChangeLines(for: words, in: Scene(plain))
   }
 
-  /// The selected copies that are in flight.
+  /// The selected message copies that are still in flight.
   var selectedEnvelopes: [Envelope] { envelopes(of: selection) }
 }

@@ -21,7 +21,7 @@ struct ParsedQuorumsTab {
     }
     var kind = "PRE-PREPARE"
     for row in rows[(heading + 1)...] {
-      // The mark of a change stands before the label.
+      // A label may be preceded by the change marker "›".
       let label = String(row.prefix(places.first ?? 0)).split { $0 == " " || $0 == "›" }
         .map(String.init)
       guard let first = label.first else { continue }

@@ -6,7 +6,8 @@ import Testing
 @testable import Screens
 
 extension ScreenDriver {
-  /// Presses keys that are separated by spaces, such as `c V ) down ^x enter`, and returns how many they were.
+  /// Presses a space-separated list of keys, such as `c V ) down ^x enter`, and returns the number
+  /// of presses.
   @discardableResult
   mutating func keys(_ line: String) -> Int {
     let named: [Substring: Key] = [
@@ -19,9 +20,9 @@ extension ScreenDriver {
     return words.count
   }
 
-  /// The same screen in ASCII.
+  /// A copy of the driver that draws in ASCII.
   ///
-  /// On some tabs `i` would search, so it is pressed on the Cluster tab.
+  /// On some tabs the `i` key would start a search, so it is pressed on the Cluster tab.
   var inASCII: ScreenDriver {
     var driver = self
     driver.model.cursor.tab = .cluster
@@ -38,7 +39,7 @@ extension ScreenDriver {
     mouse(.press, rows[y].distance(from: rows[y].startIndex, to: start), y)
   }
 
-  /// Expects each of some texts on the screen, however it is spaced or wrapped.
+  /// Checks that each text is on the screen, ignoring spacing and line wrapping.
   func expect(_ texts: String..., sourceLocation: SourceLocation = #_sourceLocation) {
     let screen = draw(model, size).text
     for words in texts {

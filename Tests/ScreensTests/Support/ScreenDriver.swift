@@ -48,13 +48,13 @@ struct ScreenDriver {
 
   var text: String { picture(80, 24).text }
 
-  /// All but the row that tells how far the history goes.
+  /// The screen's text without the timeline row, which shows the length of the history.
   var page: String {
     let rows = text.split(separator: "\n", omittingEmptySubsequences: false)
     return (rows.prefix(22) + rows.suffix(1)).joined(separator: "\n")
   }
 
-  /// The row of the timeline.
+  /// Returns the text of the timeline row at the given screen size.
   func timeline(_ columns: Int = 80, _ rows: Int = 24) -> String {
     let lines = picture(columns, rows).text.split(
       separator: "\n", omittingEmptySubsequences: false)
@@ -66,6 +66,8 @@ struct ScreenDriver {
 
 /// The states of the simulation that the golden screenshots show.
 enum GoldenState: String, CaseIterable {
+  /// The initial state, a request in progress, a view change in progress, and a completed view
+  /// change.
   case start, request, changing, changed
 
   func driver() throws -> ScreenDriver {
@@ -74,7 +76,7 @@ enum GoldenState: String, CaseIterable {
     case .start: break
     case .request: driver.press(.step, times: 12)
     case .changing, .changed:
-      // The primary crashes; the next request brings view 1.
+      // The primary crashes, so the next request causes a change to view 1.
       driver.press(.step, times: 12)
       driver.command("crash R0")
       driver.command("request bob append x b")
@@ -86,13 +88,14 @@ enum GoldenState: String, CaseIterable {
 }
 
 extension Key {
-  /// Single events.
+  /// The key that advances by a single event.
   static let step = Key.character("l")
   static let stepBack = Key.character("h")
 }
 
 extension ScreenDriver {
-  /// The program as it starts, with these settings, after some commands.
+  /// Creates a driver in the program's initial state with the given settings, then runs the
+  /// commands.
   init(_ settings: String, _ commands: String...) throws {
     try self.init()
     var history = History(
@@ -108,18 +111,18 @@ extension ScreenDriver {
     press(.function(12))
   }
 
-  /// The rows of one part of the screen at its present size.
+  /// Returns the rows of the named part of the screen, at the current size.
   func lines(of name: String) -> [String] {
     parts(of: model, size).first { $0.name == name }.map { draw(model, size).lines(of: $0.region) }
       ?? []
   }
 
-  /// The words of a part, a single blank between them.
+  /// Returns the words in the named part of the screen, separated by single spaces.
   func words(of name: String) -> String {
     lines(of: name).joined(separator: " ").split(separator: " ").joined(separator: " ")
   }
 
-  /// Whether the answer to the last key is on the screen.
+  /// Whether the notice caused by the last key is on the screen.
   var showsNotice: Bool { model.notice.map { shows(String($0.text.prefix(40))) } ?? false }
 
   var scene: Scene { Scene(model) }
@@ -128,13 +131,13 @@ extension ScreenDriver {
     NetworkDrawing(scene: scene).networkPicture(BodyLayout(scene).rest)
   }
 
-  /// Lets time run through the frames that lead to the next event.
+  /// Sends ticks until playback reaches the next event.
   mutating func tickToNextEvent() {
     let step = model.history.step
     _ = seconds { $0.model.history.step != step }
   }
 
-  /// Lets time run until a condition holds; returns the real time that the ticks asked for.
+  /// Sends ticks until `isDone` holds, and returns how many seconds they would take in real time.
   mutating func seconds(until isDone: (ScreenDriver) -> Bool) -> Double {
     var total = 0
     while !isDone(self), let interval = model.tickInterval, total < 60_000_000 {
@@ -146,7 +149,7 @@ extension ScreenDriver {
 }
 
 extension LadderDrawing {
-  /// The ladder of the whole run, built in one piece.
+  /// The sequence diagram of the whole run, built as a single chunk.
   var wholeLadder: SequenceDiagram {
     var piece = SequenceDiagramChunk(from: 1)
     history.visit(1...world.step) { piece.append($0) }
@@ -158,14 +161,16 @@ extension LadderDrawing {
 }
 
 extension String {
-  /// Whether a picture has these words, be it on two rows.
+  /// Returns whether this screen text contains the words, ignoring line breaks, extra spaces and
+  /// vertical borders.
   func told(_ words: String) -> Bool {
     replacing(#/[\s┃│]+/#, with: " ").contains(words)
   }
 }
 
 extension ScreenDriver {
-  /// Goes on by a clock that shows a millisecond more at every look.
+  /// Runs pending work for the given time, on a fake clock that advances by one millisecond each
+  /// time it is read.
   @discardableResult
   mutating func goOn(milliseconds: Int) -> UpdateEffect {
     var time = 0
@@ -175,7 +180,7 @@ extension ScreenDriver {
     }
   }
 
-  /// Goes on to the end, in pieces.
+  /// Runs all pending work to completion, in time slices of the given length.
   mutating func finish(by milliseconds: Int = 70) {
     while model.isWorking { goOn(milliseconds: milliseconds) }
   }

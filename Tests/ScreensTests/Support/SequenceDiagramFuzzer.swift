@@ -26,7 +26,7 @@ struct SequenceDiagramFuzzer {
 
   private mutating func replica() -> ReplicaID { ReplicaID(below(history.world.replicas.count)) }
 
-  /// One thing that goes wrong or right again; what cannot be done is not.
+  /// Injects or repairs one random fault, ignoring a command that fails.
   mutating func injectRandomFault() {
     let link = LinkPattern(from: .replica(replica()), to: .replica(replica()))
     let inFlight = history.world.inFlight
@@ -51,7 +51,7 @@ struct SequenceDiagramFuzzer {
     if let command { _ = try? history.perform(command) }
   }
 
-  /// What the long way finds out of one copy.
+  /// The outcome of one message copy, found by scanning the whole trace.
   struct Fact: Equatable, CustomStringConvertible {
     let from: Principal
     let to: Principal
@@ -59,14 +59,15 @@ struct SequenceDiagramFuzzer {
     var fate: DeliveryStatus.Category
     var time: Instant?
     var isOvertaken = false
+    /// The ID of the copy that this one duplicates, if any.
     var repeats: Int?
-    /// Kept for a view that is not entered yet.
+    /// Whether the recipient has stored the message for a view that it has not entered yet.
     var isForLater = false
 
     var description: String { "\(from)>\(to) \(message.kind.rawValue) \(fate) \(isOvertaken)" }
   }
 
-  /// Goes through everything that happened up to the present moment.
+  /// Scans the trace up to the current step and returns the outcome of every message copy, by ID.
   static func facts(of history: History) -> [Int: Fact] {
     var facts: [Int: Fact] = [:]
     var arrivals: [(id: Int, from: Principal, to: Principal)] = []
@@ -89,7 +90,7 @@ struct SequenceDiagramFuzzer {
         facts[id]?.fate = loss == .withheld ? .withheld : .lost
         facts[id]?.time = traceEvent.time
       case .observed(.replica(let replica), .judgedLater(let message, let finding)):
-        // Which of several copies of it is judged makes no difference.
+        // The deferred verdict applies to every stored copy of the message.
         for id in facts.keys.sorted() {
           guard let fact = facts[id], fact.isForLater, fact.to == .replica(replica),
             fact.message == message
@@ -108,7 +109,8 @@ struct SequenceDiagramFuzzer {
 }
 
 extension Model {
-  /// The rungs on the page with what has become of their copies.
+  /// Returns the visible rows of the Ladder tab, each with the delivery outcomes of its message
+  /// copies.
   func seenOnLadder(_ rows: Int) -> [(diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome])]
   {
     let sheet = self.ladderDrawing.visibleSequenceDiagram(rows)

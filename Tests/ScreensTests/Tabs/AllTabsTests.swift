@@ -4,13 +4,13 @@ import GoldenSupport
 import Screens
 import Testing
 
-/// Every page at every size that people read, in one file each: what it says, what each cell means, and what is left of that
-/// without colour and without line drawing.
-@Suite struct `Every page at every size` {
+/// Each tab has one golden file per common size, which holds its text, its cell styles, and its
+/// monochrome and ASCII forms.
+@Suite struct `Every tab at common screen sizes` {
   static let sizes = [(64, 20), (80, 24), (100, 28)]
 
   @Test(arguments: Tab.allCases)
-  func `every page as text, as meanings, without colour and in plain ASCII`(_ page: Tab) throws {
+  func `each tab's text, styles, monochrome and ASCII forms match its golden file`(_ page: Tab) throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character(page.letter), .function(12))
     #expect(driver.model.tab == page)
@@ -18,7 +18,7 @@ import Testing
       let picture = driver.picture(columns, rows)
       let ascii = driver.inASCII.picture(columns, rows)
       #expect(ascii.isASCII)
-      // The two differ in their characters alone.
+      // The Unicode and ASCII screens have the same size.
       #expect(picture.size == ascii.size)
       let sheet = [
         picture.text, "=== what each cell means", picture.styleMap,
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `a theme changes no character and no meaning`(_ page: Tab) throws {
+  func `switching the theme changes no cell's character or style role`(_ page: Tab) throws {
     var driver = try GoldenState.changing.driver()
     let first = driver.picture(100, 28)
     for _ in Themes.all {
@@ -56,7 +56,7 @@ import Testing
 }
 
 extension CellBuffer {
-  /// How the picture looks without colour: a letter for each cell that is emphasised.
+  /// The screen in the monochrome theme, with a letter for each emphasised cell.
   fileprivate var emphasisMap: String {
     (0..<size.rows).map { y in
       var line = String(row(y).map { cell in Self.letter(Themes.mono, cell.style) })
@@ -66,7 +66,9 @@ extension CellBuffer {
     .joined(separator: "\n")
   }
 
-  /// Several at once are one capital: B bold and reverse, U underlined and more.
+  /// Returns the letter for a style's emphasis.
+  ///
+  /// Combinations are capitals: B for bold and reverse, U for any other.
   private static func letter(_ theme: Theme, _ style: Style) -> Character {
     let emphasis = theme.attributes(for: style, depth: .none).emphasis
     switch emphasis {

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Screens
 
-/// The tabs under MACs, tentative execution, fast reads and digest replies.
+/// Tests of the tabs with MACs, tentative execution, fast reads and digest replies.
 @Suite struct OptimisationScreenTests {
   private func tab(_ keys: String, _ driver: ScreenDriver, _ columns: Int = 80, _ rows: Int = 24)
     -> String
@@ -102,7 +102,7 @@ import Testing
     }
   }
 
-  @Test func `a NEW-VIEW with MACs claims no signature`() throws {
+  @Test func `the description of a NEW-VIEW with MACs mentions no signature`() throws {
     let driver = try ScreenDriver(
       "auth=macs", "cut COMMIT *>*", "misbehave R3 bad-mac to R2", "cut VIEW-CHANGE R0>R1",
       "run until sent NEW-VIEW")
@@ -114,7 +114,7 @@ import Testing
     #expect(valid.told("has a valid MAC for R0") && !valid.contains("signature"), "\(valid)")
   }
 
-  @Test func `tentative replies of two views are not added`() throws {
+  @Test func `tentative replies from different views are not counted together`() throws {
     let driver = try ScreenDriver(
       "tentative=on", "cut COMMIT *>*", "cut REPLY R2>alice", "cut REPLY R3>alice",
       "run until R1 changing 1", "heal REPLY R2>alice", "heal REPLY R3>alice", "cut REPLY R0>alice",
@@ -123,7 +123,7 @@ import Testing
     #expect(text.told("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
   }
 
-  @Test func `the diagram shows the shorter paths`() throws {
+  @Test func `the diagram shows the shorter paths of tentative execution and fast reads`() throws {
     var driver = try ScreenDriver("tentative=on digest-replies=on reads=fast", "run 1s")
     driver.type("D")
     try expectGolden(driver.picture(80, 24), "diagram-tentative-80x24")
@@ -146,7 +146,7 @@ import Testing
     ("tentative=on", "3 of 3 replies needed (2f + 1 in one view)"),
     ("digest-replies=on", "2 of 2 replies needed (f + 1), but only digests"),
   ])
-  func `replies count by the rule that applies`(_ settings: String, _ words: String) throws {
+  func `the Quorums tab shows the reply quorum that the settings require`(_ settings: String, _ words: String) throws {
     let driver = try ScreenDriver(settings, "cut R1>alice", "run 900ms")
     #expect(tab("Q", driver, 120, 36).told("alice/1 has " + words))
     #expect(tab("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
@@ -173,19 +173,19 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `digests alone do not look like a result`(_ n: Int) throws {
+  func `replies that carry only digests are not shown as a result`(_ n: Int) throws {
     let driver = try ScreenDriver("n=\(n) " + Self.all, "crash R1", "run 450ms")
     #expect(driver.shows("● digests only") && tab("N", driver).contains("alice dig"))
     let text = tab("Q", driver)
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the ladder names all replies alike`() throws {
+  @Test func `the ladder does not abbreviate REPLY for tentative digest replies`() throws {
     let text = tab("L", try ScreenDriver(Self.all, "run until alice/1 accepted"))
     #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
   }
 
-  @Test func `a cut of one kind of message names that kind`() throws {
+  @Test func `a link cut for one kind of message is labelled with that kind`() throws {
     var driver = try ScreenDriver("", "cut COMMIT *>* v0", "rule join-weak off")
     #expect(driver.text.ranges(of: "COMMITs cut").count == 5, "\(driver.text)")
     driver.command("cut R0>R1")
@@ -204,13 +204,14 @@ import Testing
       #expect(driver.model.tab == page)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(page)")
     }
-    // bob's finished read is not in the caption, and bob still counts by the members of epoch 0.
+    // The caption omits bob's finished read, and bob's reply quorum is still that of epoch 0,
+    // before the reconfiguration.
     #expect(!tab("Q", driver).told("bob/1 has") && !tab("Q", driver).told("alice/2 has"))
     #expect(
       driver.told("quorums 5").contains { $0.told("bob/1 has 3 of 3 replies needed (2f + 1)") })
   }
 
-  @Test func `only the messages that can occur are listed`() throws {
+  @Test func `the legend and ladder filter list only the message kinds that the settings allow`() throws {
     func listed(_ settings: String) throws -> [Bool] {
       let driver = try ScreenDriver(settings)
       let meanings = LegendDrawing(scene: driver.scene).legend.flatMap(\.lines).map(\.meaning)
@@ -226,7 +227,7 @@ import Testing
   }
 
   @Test(arguments: [4, 16])
-  func `every tab keeps its layout`(_ n: Int) throws {
+  func `every tab has a valid layout with all optimisations on`(_ n: Int) throws {
     var driver = try ScreenDriver(
       "n=\(n) auth=macs tentative=on reads=fast digest-replies=on", "cut COMMIT *>*", "run 400ms",
       "request bob get x", "run 100ms")

@@ -11,7 +11,9 @@ import Testing
 @Suite struct `The wording of every tab in every protocol` {
   private static let sizes: [Size] = [Size(columns: 80, rows: 24), Size(columns: 120, rows: 36)]
 
-  /// A fault, two requests and a change of primary; the seed chooses the fault and the timing.
+  /// Returns commands that inject a fault, send a second request and change the primary.
+  ///
+  /// The seed chooses the fault and the timing.
   private static func commands(_ settings: Settings, _ seed: UInt64) -> [String] {
     let invention: String = settings.usesMACs ? "invent-prepared" : "invent-proofs"
     let faults: [String] =
@@ -27,7 +29,7 @@ import Testing
     ]
   }
 
-  /// What is wrong with the text of a screen.
+  /// Returns the raw digests, clipped rule names and empty descriptions found in a screen's text.
   private static func complaints(about screen: String, in world: World) -> [String] {
     let digests: [Digest] = Array(world.letters) + [world.digest(of: .bogus)].compactMap { $0 }
     let words: Set<Substring> = Set(screen.split { !$0.isLetter && !$0.isNumber && $0 != "~" })
@@ -59,7 +61,7 @@ import Testing
   @Test(
     arguments: ["protocol=pbft", "auth=macs tentative=on", "protocol=vr", "protocol=paxos"],
     Seeds.part(0, of: 1, outOf: 3))
-  func `has no empty description, clipped rule name or raw digest`(
+  func `no tab shows an empty description, a clipped rule name or a raw digest`(
     _ settings: String, _ seed: UInt64
   ) throws {
     var driver: ScreenDriver = try ScreenDriver("\(settings) seed=\(seed)")
@@ -81,7 +83,7 @@ import Testing
     }
   }
 
-  @Test func `the checks find each kind of fault`() throws {
+  @Test func `the wording check detects each kind of problem`() throws {
     let world: World = try ScreenDriver("", "run 1s").model.world
     let digits: Substring = world.letters[0].description.prefix(4)
     #expect(

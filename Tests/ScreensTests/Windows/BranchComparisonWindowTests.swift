@@ -4,9 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// The window of two branches side by side.
-@Suite struct `The window of two branches side by side` {
-  @Test func `what differs is marked, in both forms and at every size`() throws {
+@Suite struct `The branch comparison window` {
+  @Test func `differences between branches are marked at every size, in Unicode and ASCII`() throws {
     var driver = try ScreenDriver.tree()
     driver.press(.character("v"))
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
@@ -26,7 +25,7 @@ import Testing
   }
 
   @Test
-  func `at the parting nothing differs; arrows go the same number of steps on both sides`() throws {
+  func `compared branches are equal at their fork, and the arrows step both together`() throws {
     var driver = try ScreenDriver.tree()
     let history = driver.model.history
     let parting = history.branches[history.branch].fork
@@ -44,7 +43,7 @@ import Testing
     #expect(driver.model.history.step == history.step, "the present moment has not moved")
   }
 
-  @Test func `up and down take every other branch; Enter goes where the right side is`()
+  @Test func `the Up and Down keys cycle through the other branches, and Enter switches to one`()
     throws
   {
     var driver = try ScreenDriver.tree()
@@ -69,7 +68,7 @@ import Testing
     #expect(driver.model.history.step == parting + 2)
   }
 
-  @Test func `v on the page of the tree compares with the chosen branch, and again closes`()
+  @Test func `on the Timeline tab, the v key toggles a comparison with the selected branch`()
     throws
   {
     var driver = try ScreenDriver.tree()
@@ -85,7 +84,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `one branch alone is not compared, and the reason is told`() throws {
+  @Test func `comparing with only one branch shows a notice instead of the window`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("v"))
     #expect(
@@ -93,7 +92,7 @@ import Testing
         && driver.shows("there is only one branch; go back, do something different"))
   }
 
-  @Test func `everything can be scrolled to at the smallest size`() throws {
+  @Test func `the comparison scrolls to every replica and client at the smallest size`() throws {
     var driver = try ScreenDriver.tree()
     driver.resize(60, 18)
     driver.press(.character("v"))
@@ -102,7 +101,7 @@ import Testing
       seen += driver.picture(60, 18).text
       driver.press(.pageDown)
     }
-    // From the end one comes back at once.
+    // After scrolling past the end, a single Page Up scrolls back.
     let last = driver.picture(60, 18)
     driver.press(.pageDown, times: 9)
     #expect(driver.picture(60, 18) == last)

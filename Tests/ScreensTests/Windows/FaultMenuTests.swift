@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The menu of everything bad that can be done to the focused replica` {
-  @Test func `b opens the menu, Enter does what is chosen, and the menu is gone`() throws {
+@Suite struct `The fault menu` {
+  @Test func `the b key opens the fault menu, and Enter applies the selected fault and closes it`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("2"), .character("b"))
     #expect(driver.shows("Faults for R2") && driver.shows(": crash R2"))
@@ -14,7 +14,7 @@ import Testing
     #expect(driver.model.overlay == nil && driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `what cannot be done now says why, and Enter on it changes nothing`() throws {
+  @Test func `an unavailable fault shows the reason, and Enter on it changes nothing`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("b"), .down)
     #expect(driver.shows("✗ restart") && driver.shows("unavailable: R0 is running"))
@@ -24,7 +24,7 @@ import Testing
     #expect(driver.showsNotice && driver.shows("run `crash R0` first"))
   }
 
-  @Test func `a digit turns the menu to another replica`() throws {
+  @Test func `a digit switches the fault menu to another replica`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("b"), .character("3"))
     #expect(driver.shows("Faults for R3") && driver.shows(": crash R3"))
@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test(arguments: [Key.character(":"), .tab])
-  func `a colon or Tab takes the command into the palette`(_ key: Key) throws {
+  func `a colon or Tab copies the selected fault's command to the prompt`(_ key: Key) throws {
     var driver = try ScreenDriver()
     driver.press(.character("1"), .character("b"), key)
     #expect(driver.shows(": crash R1█"))
@@ -43,7 +43,7 @@ import Testing
     #expect(driver.model.world.isCrashed(ReplicaID(2)))
   }
 
-  @Test func `what is being done is marked, and honest ends it`() throws {
+  @Test func `an active fault is marked in the menu, and the honest command ends it`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("u"), .character("b"))
     #expect(driver.picture(120, 50).text.contains("● silence"))
@@ -54,7 +54,7 @@ import Testing
   }
 
   @Test
-  func `every line can be reached at every size, with its command and the end of the list`() throws
+  func `every fault menu item can be selected and shows its command, at every size`() throws
   {
     for (columns, rows) in PictureTests.sizes {
       var driver = try ScreenDriver()
@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `every line either acts or says why not, at every moment`(_ moment: GoldenState) throws {
+  func `every fault menu item either acts or explains why it cannot`(_ moment: GoldenState) throws {
     for replica in 0..<4 {
       var driver = try moment.driver()
       driver.press(.character(Character(String(replica))), .character("b"))
@@ -99,7 +99,7 @@ import Testing
     }
   }
 
-  @Test func `a click chooses a line`() throws {
+  @Test func `a click selects a fault menu item`() throws {
     var driver = try ScreenDriver()
     driver.size = Size(columns: 80, rows: 24)
     _ = driver.model.update(.resize(driver.size))
@@ -114,7 +114,7 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Down in the fault menu to the line with this command.
+  /// Selects the fault menu item that has the given command.
   mutating func choose(_ command: String) {
     press(.home)
     for _ in 0..<80 where !picture(120, 50).text.contains(": \(command) ") { press(.down) }

@@ -4,9 +4,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Forward verbs with their twins, the window of places, and runs in both directions` {
+@Suite struct `Jump keys, the jump window and playback in both directions` {
   @Test(arguments: [("]", "["), ("}", "{"), (")", "(")] as [(Character, Character)])
-  func `every landmark key has a twin that leads back the same way`(
+  func `each backward jump key visits the same steps as its forward key, in reverse`(
     _ forward: Character, _ twin: Character
   ) throws {
     var driver = try GoldenState.changed.driver()
@@ -30,7 +30,7 @@ import Testing
     #expect(back.filter { $0 <= end }.reversed() == steps.filter { $0 < driver.model.history.end })
   }
 
-  @Test func `p lists every landmark with how many lie behind and ahead`() throws {
+  @Test func `the jump window counts each target's occurrences before and after the current step`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("3"), .home, .character("p"))
     let text = driver.picture(120, 50).text
@@ -43,7 +43,7 @@ import Testing
     #expect(after.firstMatch(of: #/view +1 +· /#) != nil, "\(after)")
   }
 
-  @Test func `arrows choose and go, and the window stays`() throws {
+  @Test func `the arrow keys select a target and jump to it, leaving the jump window open`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.home, .character("p"), .down, .down)
     driver.press(.right)
@@ -56,7 +56,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the numbers of the window are those of a count by hand`() throws {
+  @Test func `the jump window's counts equal the number of jumps that are possible`() throws {
     let driver = try GoldenState.changed.driver()
     let end = driver.model.history.end
     for step in [0, 1, end / 2, end] {
@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `breakpoints are places, and stop a run in either direction`() throws {
+  @Test func `breakpoints are jump targets, and stop playback in either direction`() throws {
     var driver = try GoldenState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.breakAt(condition))
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test
-  func `a run backwards goes to the start, pauses on its key, and turns round on the other`() throws
+  func `backward playback can be paused or reversed, and stops at the first step`() throws
   {
     var driver = try GoldenState.request.driver()
     let step = driver.model.history.step
@@ -124,7 +124,7 @@ import Testing
   }
 
   @Test
-  func `runs pause where something is violated, in both directions at the same moments`() throws {
+  func `playback pauses at the same violations in both directions`() throws {
     var driver = try ScreenDriver()
     for line in ["rule committed off", "rule prepared off", "equivocate R0"] {
       driver.command(line)
@@ -144,7 +144,7 @@ import Testing
     let forwards = run(".", stops: 3)
     try #require(forwards.count > 1)
     driver.press(.end)
-    // From the last of them on; where it stands is no stop of a way back.
+    // Backward playback does not pause at the step from which it starts.
     let backwards = run(",", stops: 4)
     let passed = forwards.filter { $0 < driver.model.history.end }
     #expect(backwards == passed.reversed())
@@ -153,7 +153,7 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// What the palette will do with a line about time.
+  /// Applies a history command, as the prompt would, and rebuilds the model from the result.
   mutating func perform(_ command: TimeCommand) throws {
     var history = model.history
     try history.perform(command)

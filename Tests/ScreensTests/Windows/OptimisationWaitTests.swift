@@ -10,7 +10,8 @@ import Testing
 @testable import Screens
 
 extension ScreenDriver {
-  /// The program at the end of one of the scenarios in which something waits.
+  /// Creates a driver at the end of the scenario `wait-<name>.pbft`, in which a replica or client
+  /// is blocked.
   init(waitScenario name: String) throws {
     let file = "Tests/IntegrationTests/ScenarioFiles/wait-\(name).pbft"
     var scenario = try Scenario(parsing: Checkout.text(of: file))
@@ -24,7 +25,7 @@ extension ScreenDriver {
   }
 }
 
-@Suite struct `Why something waits with MACs and the optimisations` {
+@Suite struct `Reasons for waiting with MACs and the optimisations` {
   @Test(arguments: [
     (
       "tentative-replies", "alice has 2 of 3 required replies",
@@ -81,14 +82,15 @@ extension ScreenDriver {
       "R0's VIEW-CHANGE-ACK is lost"
     ),
   ])
-  func `is explained with its cause`(_ name: String, _ fact: String, _ cause: String) throws {
+  func `each kind of wait is explained with its cause and a remedy`(_ name: String, _ fact: String, _ cause: String) throws {
     let world = try ScreenDriver(waitScenario: name).model.world
     let text = world.formatter.answer(.progress, in: world).joined(separator: "\n")
     #expect(text.contains(fact) && text.contains(cause), "\(text)")
     #expect(world.progress().allSatisfy { !$0.reason.remedies.isEmpty })
   }
 
-  /// The Why window after some commands, with every optimisation enabled.
+  /// Returns the screen text with the Why window open, after running the commands with every
+  /// optimisation enabled.
   private func window(_ commands: String..., replicas: Int = 4) throws -> String {
     var driver = try ScreenDriver(
       "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
@@ -101,7 +103,7 @@ extension ScreenDriver {
     ("invent-prepared", false), ("invent-pre-prepared", false), ("private-view-change", false),
     ("invent-view-changes", false), ("bad-mac to R1", false), ("bad-mac to R0", true),
   ])
-  func `blames only a fault that can affect the message`(_ fault: String, _ isBlamed: Bool) throws {
+  func `the Why window blames only a fault that can affect the awaited message`(_ fault: String, _ isBlamed: Bool) throws {
     let text = try window(
       "cut COMMIT *>* v0", "run until alice/1 accepted", "misbehave R3 \(fault)",
       "request bob get x", "run 200ms")
@@ -110,7 +112,7 @@ extension ScreenDriver {
     #expect(text.told("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
-  @Test func `is about the waiting client if the replica is up to date`() throws {
+  @Test func `the Why window explains the waiting client if the replica is up to date`() throws {
     let write = try window("crash R1", "run 500ms")
     #expect(write.told("R0 is up to date. Why alice/1 is waiting"), "\(write)")
     #expect(write.told("but not the full result from R1"), "\(write)")
@@ -123,7 +125,7 @@ extension ScreenDriver {
     ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
-  func `counts PREPAREs for an unverified request`(_ victims: String, _ words: String) throws {
+  func `the explanation of an unverified request counts the PREPAREs still needed`(_ victims: String, _ words: String) throws {
     let world = try ScreenDriver(
       "n=7 auth=macs", "run 500ms", "misbehave bob bad-mac to \(victims)", "request bob put x b",
       "run 300ms"
@@ -132,7 +134,7 @@ extension ScreenDriver {
     #expect(world.formatter.sentence(reason).contains(words), "\(world.formatter.sentence(reason))")
   }
 
-  @Test func `includes a message that comes from somebody other than its author`() throws {
+  @Test func `a forwarded message is explained as unusable, as a MAC counts only from its author`() throws {
     let world = try ScreenDriver(waitScenario: "old-key").model.world
     let copy = try #require(world.inFlight.first { $0.to == .replica(ReplicaID(2)) })
     let analyser = WaitAnalyser(world)
@@ -144,7 +146,7 @@ extension ScreenDriver {
         "R1 forwards it, and a MAC counts only from its author"))
   }
 
-  @Test func `is narrated from the tentative execution to its rollback`() throws {
+  @Test func `the commentary covers tentative execution, fast reads, rollback and key refresh`() throws {
     let configuration = try Configuration(
       parsing: "auth=macs tentative=on reads=fast latency=60ms scheme=ideal", base: Configuration())
     var world = World(configuration)
@@ -154,7 +156,7 @@ extension ScreenDriver {
       "",
       "fire R1 view-change", "fire R2 key-refresh",
     ] {
-      // An empty line stands for every delivery that is due.
+      // An empty string means: step until no message is in flight.
       repeat {
         let command = try Command(
           parsing: line.isEmpty ? "step" : line, in: Vocabulary(configuration))

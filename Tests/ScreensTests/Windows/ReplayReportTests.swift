@@ -4,7 +4,7 @@ import Simulation
 import Testing
 
 @Suite struct `The report on a replayed session` {
-  @Test func `a skipped step says so, before and after it`() throws {
+  @Test func `the screen reports a skipped command both before and after its step`() throws {
     var history = History(Configuration())
     try history.skip(.heal(nil))
     try history.skip(.step)
@@ -13,7 +13,7 @@ import Testing
     #expect(text.contains("`heal` was skipped") && text.contains("`step` will be skipped"))
   }
 
-  @Test func `scrolls to its last line and closes with Esc`() {
+  @Test func `the replay report scrolls to its last line and closes with Esc`() {
     let size = Size(columns: 80, rows: 24)
     var model = Model(history: History(Configuration()))
     _ = model.update(.resize(size))

@@ -6,8 +6,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Taking a fault back` {
-  @Test func `stepping stops before an earlier command, announces it, and Del goes on without it`()
+@Suite struct `Undoing a fault` {
+  @Test func `stepping stops before a recorded command, and Del continues without it`()
     throws
   {
     var driver = try ScreenDriver(
@@ -29,7 +29,7 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16", "spare=1"])
-  func `any fault can be chosen, and the other commands are replayed`(_ settings: String) throws {
+  func `any fault can be undone, and the other commands are replayed`(_ settings: String) throws {
     var driver = try ScreenDriver(
       settings, "crash R2", "run 300ms", "delay R1>* 20ms", "run 300ms", "restart R2", "run 300ms")
     driver.keys("U")
@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: ["l l down ^x", "l l l down ^x", "l l 1 b p r e enter enter"])
-  func `the commands that stop one kind of message are taken back together`(_ keys: String) throws {
+  func `the commands that block one kind of message are undone together`(_ keys: String) throws {
     var driver = try ScreenDriver("")
     driver.keys("3 d 0 " + keys)
     let commands = driver.commands
@@ -57,14 +57,14 @@ import Testing
     #expect(driver.commands == ["delay R3>* 500ms"])
   }
 
-  @Test func `other faults in a row are taken back one by one`() throws {
+  @Test func `unrelated consecutive faults are undone one at a time`() throws {
     var driver = try ScreenDriver("", "cut COMMIT R1>*", "cut PREPARE R1>*", "crash R2", "crash R3")
     #expect(driver.model.history.faults.map(\.step) == [2, 3, 4, 5])
     driver.command("retract 2")
     #expect(driver.commands == ["cut PREPARE R1>*", "crash R2", "crash R3"])
   }
 
-  @Test func `a fault that was the last step leaves a branch too`() throws {
+  @Test func `undoing a fault at the last step also creates a branch`() throws {
     for start in ["step 3", "run 10s"] {
       var driver = try ScreenDriver("", start, "crash R1")
       driver.keys("del enter")
@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test func `a later command on a message is not applied to another message with its number`()
+  @Test func `after an undo, a replayed command does not hit another message with the same ID`()
     throws
   {
     var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
@@ -86,7 +86,7 @@ import Testing
     #expect(!driver.commands.contains { $0.contains("#") })
   }
 
-  @Test func `from the middle of a branch it keeps the time`() throws {
+  @Test func `undoing a fault from the middle of a branch keeps the simulated time`() throws {
     var driver = try ScreenDriver("", "crash R3", "run 250ms")
     let (step, now) = (driver.model.history.step, driver.model.world.now)
     driver.command("run 1s")
@@ -95,7 +95,7 @@ import Testing
     #expect(driver.model.world.now == now && driver.model.history.step < driver.model.history.end)
   }
 
-  @Test func `without a fault, or with a wrong step, it says what is possible`() throws {
+  @Test func `undoing with no fault, or at a wrong step, explains what can be undone`() throws {
     var driver = try ScreenDriver("", "step 3")
     driver.keys("del")
     driver.expect("there is no fault to take back on this branch")
@@ -104,7 +104,7 @@ import Testing
     driver.expect("no command was given at step 3; steps with a fault: 5")
   }
 
-  @Test func `plain mode announces the command and takes it back`() throws {
+  @Test func `plain mode announces the next recorded command and can undo it`() throws {
     var model = try ScreenDriver("").model
     var said: [String] = []
     for line in ["crash R0", "faults", "back", "retract"] {

@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The window that tells why, and why not` {
-  @Test func `y asks about the first stage that the first number lacks`() throws {
+@Suite struct `The Why window` {
+  @Test func `the y key explains the first unreached phase of the first sequence number`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"))
     #expect(driver.shows("Why: progress at R1"))
@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test
-  func `arrows choose a stage and a number; a reached one tells what brought it there`() throws {
+  func `the arrows select a phase and a sequence number; reached phases are explained too`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     #expect(driver.shows("Why R1 has prepared seq 1"))
@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test
-  func `time goes on behind the window, and a digit turns it to another replica`() throws {
+  func `stepping works while the Why window is open, and a digit switches the replica`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     let step = driver.model.history.step
@@ -43,7 +43,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the rules of the last event are told with what they protect`() throws {
+  @Test func `the Why window shows the last event's rules and what they protect`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("y"))
     let text = driver.picture(120, 36).text
@@ -51,13 +51,13 @@ import Testing
     #expect(text.contains("This rule protects safety."))
   }
 
-  @Test func `what would help is told as a command, and Enter carries it out`() throws {
+  @Test func `the Why window suggests a command, and Enter runs it`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("crash R0")
     driver.command("request bob append x b")
     driver.press(.character("2"), .character("y"), .left, .left, .left, .down)
     #expect(driver.shows("Why R2 has not pre-prepared seq 2"))
-    // The others go on without R0: time is enough.
+    // The other replicas make progress without R0, so the suggestion is just to keep running.
     #expect(driver.shows("R0 has crashed") && driver.shows("Enter : run until R2 pre-prepared 2"))
     driver.press(.enter)
     #expect(driver.model.world.replicas[2].phase(of: SequenceNumber(2)) >= .prePrepared)
@@ -65,7 +65,7 @@ import Testing
   }
 
   @Test
-  func `after a crash the window begins with a living replica, and a digit leads back`() throws {
+  func `the Why window opens on a running replica, and a digit selects a crashed one`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("0"), .character("c"), .character("y"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)) && driver.shows("Why: progress at R1"))
@@ -73,7 +73,7 @@ import Testing
     #expect(driver.shows("Why: progress at R0"))
   }
 
-  @Test func `a question of the palette is answered in the same window`() throws {
+  @Test func `a why command typed at the prompt is answered in the Why window`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("why R3 committed 1")
     #expect(driver.shows("Why: progress at R3") && driver.shows("R3 has not committed seq 1"))
@@ -86,7 +86,7 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `there is a reason for every cell at every moment`(_ moment: GoldenState) throws {
+  func `the Why window has an explanation for every cell in every state`(_ moment: GoldenState) throws {
     var driver = try moment.driver()
     for replica in 0..<4 {
       driver.press(.character(Character(String(replica))), .character("y"))
@@ -111,8 +111,8 @@ import Testing
   }
 }
 
-@Suite struct `What the windows on a replica tell of faults` {
-  @Test func `a second copy is told in the pane and in the window of the state`() throws {
+@Suite struct `Twins and disk contents in the replica state window` {
+  @Test func `a replica's twin is shown in its pane and in the state window`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("twin R2 R1 alice | R0 R3")
     driver.press(.character("2"))
@@ -122,7 +122,7 @@ import Testing
     #expect(text.contains("second copy") && text.contains("executed up to seq 0, view 0"))
   }
 
-  @Test func `what is on the disk of a replica is told`() throws {
+  @Test func `the state window shows the contents of a replica's disk`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("k"))
     let text = driver.picture(120, 50).text

@@ -6,14 +6,15 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Checkpoints are seen to come about: CHECKPOINT by CHECKPOINT, then the window moves`
+@Suite struct `Display of checkpoints and watermarks`
 {
   private static func driver(_ lines: [String]) throws -> ScreenDriver {
     let scenario = try Scenario(parsing: "title \"Checkpoints\"\n" + lines.joined(separator: "\n"))
     return try ScreenDriver(lesson: Lesson(scenario))
   }
 
-  /// Worlds in which checkpoints become stable, are lied about, or pass somebody by.
+  /// Scenarios in which checkpoints become stable, a replica sends wrong CHECKPOINTs, or a replica
+  /// misses checkpoints.
   static let stories = [
     ["world K=2 L=4 W=4 clients=2", "load 200ms", "run 2s"],
     ["world n=7 K=3 L=9 W=4", "load 200ms", "run 2s"],
@@ -45,7 +46,7 @@ import Testing
         if cells == window { #expect(ticks == executed, "step \(step): \(status)") }
         #expect((ticks == cells) == (executed == window), "step \(step): \(status)")
         #expect(status.hasPrefix("watermarks \(replica.low.number)-\(replica.high.number) "))
-        // Counted plainly: who has said what of the next checkpoint.
+        // Independently count the matching CHECKPOINTs for the next checkpoint.
         let above = replica.checkpoints.filter { $0.sequence > replica.low }
         let next = above.map(\.sequence).min()
         let own = replica.ownCheckpoints.first { $0.sequence == next }?.digest
@@ -73,7 +74,7 @@ import Testing
   }
 
   @Test
-  func `the page Quorums shows the CHECKPOINTs of the next checkpoint with their digests`() throws {
+  func `the Quorums tab shows the next checkpoint's CHECKPOINTs with their digests`() throws {
     var driver = try Self.driver([
       "world latency=60ms", "load 100ms", "run until R0 executed 5", "run 61ms",
     ])

@@ -5,8 +5,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The last event and the waiting line` {
-  /// The sentence for each of the next presses of the right arrow.
+@Suite struct `The commentary on the last event and the awaited one` {
+  /// Presses the right arrow `count` times and returns the commentary after each press.
   private func stops(_ driver: inout ScreenDriver, _ count: Int) -> [String] {
     (0..<count).map { _ in
       driver.press(.right)
@@ -14,7 +14,7 @@ import Testing
     }
   }
 
-  @Test func `say that two replies do not match`() throws {
+  @Test func `the commentary reports that two replies do not match`() throws {
     var driver = try ScreenDriver()
     driver.command("misbehave R3 lie-to-clients")
     let replies = stops(&driver, 28).filter { $0.hasPrefix("alice receives") }
@@ -25,13 +25,13 @@ import Testing
         == true, "\(replies)")
   }
 
-  @Test func `say that two checkpoints do not match`() throws {
+  @Test func `the commentary reports that two checkpoints do not match`() throws {
     var driver = try ScreenDriver(
       "K=1 L=2 W=1 latency=50ms", "forge R3>R1 CHECKPOINT n1 bogus", "request alice put x 1")
     #expect(stops(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
-  @Test func `do not wait for a vote for another request`() throws {
+  @Test func `the commentary does not name a vote for another request as awaited`() throws {
     var driver = try ScreenDriver()
     driver.keys("e right right right right")
     #expect(
@@ -39,7 +39,7 @@ import Testing
         "at R1; PREPARE from R2 reaches R1"))
   }
 
-  @Test func `wait for the view change after a partition, and not for the client`() throws {
+  @Test func `after a healed partition, the commentary awaits the view change, not the client`() throws {
     var driver = try ScreenDriver()
     for line in ["partition R0 R1 | R2 R3", "run 20s", "heal"] { driver.command(line) }
     #expect(
@@ -48,7 +48,7 @@ import Testing
     #expect(!driver.model.commentary.awaited[0].contains("alice"))
   }
 
-  @Test func `say that a restarted replica will fetch the state`() throws {
+  @Test func `the commentary says that a restarted replica will fetch the state`() throws {
     var driver = try ScreenDriver()
     driver.keys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
@@ -56,7 +56,7 @@ import Testing
     driver.expect("Waiting for R3 to fetch the state at seq 10; DATA")
   }
 
-  @Test func `stop at the resend of a lost NEW-VIEW, and say why it is resent`() throws {
+  @Test func `stepping stops at the resend of a lost NEW-VIEW and explains it`() throws {
     var driver = try ScreenDriver()
     for line in ["crash R0", "run until R1 view 1", "drop each NEW-VIEW R1>*"] {
       driver.command(line)
@@ -69,14 +69,14 @@ import Testing
   }
 
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
-  func `skip repeated view-change messages`(settings: String) throws {
+  func `stepping skips repeated view-change messages`(settings: String) throws {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")
     let sentences = stops(&driver, 22)
     #expect(sentences.contains { $0.contains("enters view 1") })
     #expect(!sentences.contains { $0.contains("ignores") }, "\(sentences)")
   }
 
-  @Test func `say why a backup leaves a view whose NEW-VIEW is wrong`() throws {
+  @Test func `the commentary explains why a backup leaves a view whose NEW-VIEW is wrong`() throws {
     var driver = try ScreenDriver(
       "auth=macs latency=50ms", "request alice put x 1", "run 1s", "misbehave R1 omit-in-new-view",
       "fire R2 view-change", "fire R3 view-change", "run until R2 refused new-view-computed")

@@ -13,7 +13,7 @@ import Testing
     return driver
   }
 
-  @Test func `names that view on its card`() throws {
+  @Test func `a replica's card names the earlier view in which a phase was reached`() throws {
     let driver = try driver()
     #expect(driver.words(of: "R1").contains(#/pre-prepared\W+in view 1/#), "\(driver.text)")
     #expect(driver.words(of: "R2").contains(#/pre-prepared\W+in view 2/#), "\(driver.text)")
@@ -21,19 +21,19 @@ import Testing
   }
 
   @Test(arguments: [("+", "A pre-prep. v1"), ("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
-  func `names that view where it has one line`(_ keys: String, _ label: String) throws {
+  func `one-line phase labels name the earlier view in which the phase was reached`(_ keys: String, _ label: String) throws {
     var driver = try driver()
     driver.keys(keys)
     driver.expect(label)
   }
 
-  @Test func `names that view in plain mode`() throws {
+  @Test func `plain mode names the earlier view in which a phase was reached`() throws {
     var conversation = `The linear mode`.Conversation(try driver())
     #expect(conversation.hear("replicas").told.contains("at R1: seq 1 A pre-prepared in view 1"))
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `is marked in VR and Multi-Paxos`(_ name: String, _ phase: String, _ mark: String) throws {
+  func `a phase from an earlier view or ballot is marked in VR and Multi-Paxos`(_ name: String, _ phase: String, _ mark: String) throws {
     let driver = try ScreenDriver(
       "protocol=\(name)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change")
     #expect(

@@ -5,13 +5,15 @@ import Testing
 
 @testable import Screens
 
-/// What a replica has executed is told as it was, also where another proposal has taken the number since.
-@Suite struct `What a replica has executed stays as it was` {
+/// The screen must show the request that a replica executed, even if it later accepts another
+/// request at that sequence number.
+@Suite struct `An executed request that a later proposal replaces` {
   @Test
-  func `a number has ✓ exactly where what is shown there is what the replica has executed`() throws
+  func `a replica that executed a request other than the one in its log is flagged`() throws
   {
     var driver = try ScreenDriver()
-    // Without the quorum R1 and R2 execute different requests, and view 1 takes one of them over.
+    // With the quorum rule off, R1 and R2 execute different requests, and view 1 re-proposes one of
+    // them.
     for line in [
       "rule quorum off", "silence R0", "request bob append x b", "run 200ms",
       "forge R0>R1 PRE-PREPARE v0 n1 alice/1", "forge R0>R2 PRE-PREPARE v0 n1 bob/1",

@@ -5,9 +5,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Clicks on the grid of a pane, on the window of reasons, and on lamps` {
+@Suite struct `Clicks on replica cards, the Why window and the Quorums tab` {
   @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-  func `a lamp, a name and a tally of the page Quorums`(_ columns: Int, _ rows: Int) throws {
+  func `on the Quorums tab, clicks select a replica or a vote, or explain a tally`(_ columns: Int, _ rows: Int) throws {
     var driver = try QuorumsTabTests.Fixture.equivocation.driver()
     driver.resize(columns, rows)
     for index in [3, 1, 2] {
@@ -15,7 +15,7 @@ import Testing
       driver.click(try #require(driver.place(of: " R\(index)", below: "▲▼")))
       #expect(driver.model.replica == ReplicaID(index))
     }
-    // While R3 has the focus, what it lacks is open: the PREPAREs.
+    // With R3 focused, the section for the votes that it lacks, the PREPAREs, is expanded.
     driver.press(.character("3"))
     let x = try #require(driver.place(of: " R1", below: "▲▼")).x
     let y = try #require(driver.place(of: "  R3", below: "PREPARE 2f")).y
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: PictureTests.sizes)
-  func `a sequence number and its phase in a card`(_ columns: Int, _ rows: Int) throws {
+  func `in a card, clicking a phase opens the Why window and clicking a seq selects it`(_ columns: Int, _ rows: Int) throws {
     var driver = try GoldenState.request.driver()
     driver.resize(columns, rows)
     for id in driver.model.world.machines {
@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  @Test func `every cell of the window of reasons`() throws {
+  @Test func `every cell of the Why window can be selected with a click`() throws {
     var driver = try GoldenState.request.driver()
     driver.resize(100, 28)
     driver.press(.character("1"), .character("y"))
@@ -76,7 +76,7 @@ import Testing
     #expect(driver.model.history.step == step)
   }
 
-  @Test func `a line of a log gives its replica the focus, then opens its message`() throws {
+  @Test func `a click on a log line focuses its replica, and a second click opens the message`() throws {
     var driver = try GoldenState.request.driver()
     driver.resize(100, 28)
     driver.press(.character("0"))
@@ -103,7 +103,8 @@ extension ScreenDriver {
     _ = model.update(.mouse(Mouse(.left, at: position)))
   }
 
-  /// Where a text is on the screen for the first time, from the row on that holds another.
+  /// Returns the first position of `text` on the screen, searching from the first row that contains
+  /// `below`.
   fileprivate func place(of text: String, below: String = "") -> Position? {
     let buffer = draw(model, model.display.size)
     let rows = buffer.lines(of: buffer.region)

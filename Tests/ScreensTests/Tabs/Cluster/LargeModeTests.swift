@@ -6,11 +6,11 @@ import Testing
 
 /// Tests of large mode, which shows fewer things at a size that the back row can read.
 @Suite struct LargeModeTests {
-  /// What projectors give at 28 points, and larger screens.
+  /// The terminal sizes of projectors with a 28-point font, followed by larger screens.
   static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
 
   @Test(arguments: GoldenState.allCases)
-  func `the page at every size of a projector`(_ moment: GoldenState) throws {
+  func `large mode matches its golden files at projector sizes`(_ moment: GoldenState) throws {
     var driver = try moment.driver()
     driver.press(.character("+"), .f12)
     for (columns, rows) in Self.sizes.dropLast(2) {
@@ -23,7 +23,7 @@ import Testing
     try expectGolden(ascii, "big-\(moment.rawValue)-83x22-ascii")
   }
 
-  @Test func `the line of time is dragged and turned where only large panes fit`() throws {
+  @Test func `the timeline responds to drag and wheel on a screen that only fits large mode`() throws {
     var driver = try GoldenState.changed.driver()
     let end = driver.model.history.step
     _ = driver.model.update(.resize(Size(columns: 55, rows: 17)))
@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test
-  func `each replica shows how far it is, in blocks and in words, as the world has it`() throws {
+  func `large mode shows each replica's actual phase as blocks and in words`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("+"))
     var seen: Set<String> = []
@@ -76,7 +76,7 @@ import Testing
     #expect(seen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
   }
 
-  @Test func `a crash and a view change are as large`() throws {
+  @Test func `large mode shows a crash and a view change`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"))
     let crashed = driver.picture(83, 22).lines(
@@ -89,7 +89,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the focused replica is whole at every size and number of replicas`(_ count: Int) throws {
+  func `large mode shows the focused replica at every screen and cluster size`(_ count: Int) throws {
     var driver = try ScreenDriver(replicas: count)
     driver.press(.step, times: 20)
     driver.press(.character("+"))
@@ -105,7 +105,7 @@ import Testing
   }
 
   @Test
-  func `+ and - say why they cannot go on, and what is too small for all may be large enough`()
+  func `+ and - switch large mode on and off, with a notice if nothing changes`()
     throws
   {
     var driver = try ScreenDriver()
@@ -120,7 +120,7 @@ import Testing
     #expect(!driver.model.display.isBig && driver.model.notice?.isRefusal == false)
   }
 
-  @Test func `the last event and what is awaited are said`() throws {
+  @Test func `large mode shows the last event and what the cluster is waiting for`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"), .left, .right)
     for (columns, rows) in Self.sizes {
@@ -130,7 +130,7 @@ import Testing
     }
   }
 
-  @Test func `a click chooses a pane`() throws {
+  @Test func `a click selects a replica's pane in large mode`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("+"))
     _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
@@ -142,12 +142,12 @@ import Testing
 }
 
 extension Key {
-  /// A key that means nothing: what was answered before is gone.
+  /// An unbound key, pressed only to clear the previous notice.
   fileprivate static let f12 = Key.function(12)
 }
 
 extension ScreenDriver {
-  /// Where a replica's pane is.
+  /// Returns the region of a replica's pane at the given screen size.
   func pane(of replica: ReplicaID, _ columns: Int, _ rows: Int) -> Region? {
     parts(of: model, Size(columns: columns, rows: rows)).first { $0.name == "\(replica)" }?.region
   }

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Cards and rows` {
+@Suite struct `Replica cards and rows on the Cluster tab` {
   @Test(arguments: 4...16)
   func `every replica is visible with its phase`(_ count: Int) throws {
     var driver = try ScreenDriver("n=\(count)", "run until pre-prepared 1 at all correct")
@@ -20,12 +20,12 @@ import Testing
     }
   }
 
-  @Test func `a new member has a card`() throws {
+  @Test func `a replica added by reconfiguration gets a card`() throws {
     let driver = try ScreenDriver("spare=1 K=4 L=8", "request admin members 0: +R4", "run 3s")
     #expect(driver.words(of: "R4").contains("R4 backup"))
   }
 
-  @Test func `tallies are whole, and never exceed the quorum`() throws {
+  @Test func `vote tallies are not truncated and never exceed the quorum`() throws {
     var driver = try ScreenDriver("n=16", "run until R12 prepared 1")
     for key in "CQCzy" {
       driver.press(.character(key))
@@ -80,7 +80,7 @@ import Testing
     }
   }
 
-  @Test func `larger screens add pictures and longer logs, and # adds details`() throws {
+  @Test func `larger screens add diagrams and longer logs, and the # key adds details`() throws {
     var driver = try ScreenDriver("", "run 400ms", "request bob append x b", "step 9")
     #expect(
       !driver.shows("seed 1") && driver.lines(of: "next").isEmpty
@@ -102,7 +102,7 @@ import Testing
         && driver.lines(of: "R1").count > height)
   }
 
-  @Test func `the comparison shows every replica and a diagram, and is not safe above a violation`()
+  @Test func `the Compare tab shows each protocol's replicas and diagram, and any violation`()
     throws
   {
     var driver = try ScreenDriver("", "crash R0", "run 3290ms")

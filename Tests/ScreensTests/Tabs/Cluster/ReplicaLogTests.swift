@@ -6,7 +6,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `A replica's log` {
-  @Test func `has one line with a count for a repeated message`() throws {
+  @Test func `a replica's log shows a repeated message as one line with a count`() throws {
     var driver = try ScreenDriver("", "fire R2 view-change", "run 10s")
     #expect(driver.text.ranges(of: #/VIEW-CHANGE (R2|v1) x\d/#).count == 4, "\(driver.text)")
     #expect(driver.text.ranges(of: "VIEW-CHANGE").count == 4, "\(driver.text)")
@@ -16,14 +16,14 @@ import Testing
     #expect(!driver.shows("view 1 x"))
   }
 
-  @Test func `folds repeats that alternate, and counts every one once`() throws {
+  @Test func `a replica's log merges interleaved repeats and counts each once`() throws {
     let driver = try ScreenDriver("", "crash R0", "crash R1", "run 20s")
     let counts = ClusterDrawing(scene: driver.scene).logLines(
       of: .replica(ReplicaID(2)), width: 28, atMost: .max
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
-    // Each multicast has a copy for R0, and no answer to a STATUS does.
+    // Every multicast includes a copy for R0, whereas a resend in response to a STATUS does not.
     let multicasts = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))
@@ -31,7 +31,7 @@ import Testing
     #expect(counts.reduce(0, +) == multicasts && 2 * counts.count < multicasts, "\(counts)")
   }
 
-  @Test func `ends in the same lines, however many are asked for`() throws {
+  @Test func `the newest log lines are the same however many lines are requested`() throws {
     let scene: Scene = try ScreenDriver("", "crash R0", "crash R1", "run 20s").scene
     func lines(_ count: Int) -> [String] {
       ClusterDrawing(scene: scene).logLines(of: .replica(ReplicaID(2)), width: 18, atMost: count)
@@ -41,7 +41,7 @@ import Testing
     for count in 1...all.count { #expect(lines(count) == Array(all.prefix(count))) }
   }
 
-  @Test func `marks a vote for another request on a wide screen`() throws {
+  @Test func `on a wide screen, the log marks a vote for a different request`() throws {
     var driver = try ScreenDriver("")
     driver.resize(120, 36)
     driver.keys("e")
@@ -51,7 +51,7 @@ import Testing
     #expect(!driver.words(of: "R1").contains("got PREPARE B"))
   }
 
-  @Test func `says in words why a message was rejected`() throws {
+  @Test func `the log gives the reason for a rejected message in words`() throws {
     var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
     driver.keys(") ) )")
     #expect(driver.words(of: "R1").contains("old view"), "\(driver.text)")

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `STATUS messages and what answers them, folded to one line` {
+@Suite struct `Collapsing STATUS messages and their responses into one line` {
   /// R3 was cut off while a request was executed, and has caught up; then the primary crashes.
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver()
@@ -24,7 +24,9 @@ import Testing
     return driver
   }
 
-  /// How many STATUS messages and answers to them left somebody, each broadcast once.
+  /// Counts the STATUS messages sent and the responses to them.
+  ///
+  /// A broadcast counts once.
   private func sent(_ history: History) -> (statuses: Int, answers: Int) {
     var (statuses, answers) = (0, 0)
     for step in 1...history.step {
@@ -42,18 +44,18 @@ import Testing
     return (statuses, answers)
   }
 
-  @Test func `the ladder has a line for those that follow one another, and ; opens it`()
+  @Test func `the ladder collapses consecutive STATUS rows, and the ; key expands them`()
     throws
   {
     var driver = try driver()
     driver.press(.character("L"))
-    // Of the strip below only the ladder's rungs matter.
+    // Keep only the ladder's rows, without the timeline below it.
     func rows() -> [String] {
       driver.picture(120, 150).text.split(separator: "\n").map(String.init).filter {
         $0.contains("│") && !$0.contains("├")
       }
     }
-    /// All that the lines tell together.
+    /// Returns the sum of the counts that `pattern` captures in the ladder's rows.
     func count(_ pattern: Regex<(Substring, Substring)>) -> Int {
       rows().reduce(0) { sum, row in
         sum + (row.firstMatch(of: pattern).flatMap { Int($0.output.1) } ?? 0)
@@ -62,7 +64,7 @@ import Testing
     let (statuses, answers) = sent(driver.model.history)
     try #require(statuses > 3 && answers > 1)
     let folded = rows()
-    // What stands alone is told as ever.
+    // A single STATUS message is not collapsed.
     let alone = folded.count { $0.contains(" STATUS v") }
     #expect(count(#/ (\d+) STATUS(?: |,)/#) + alone == statuses, "\(folded)")
     #expect(folded.contains { $0.contains("response") })
@@ -74,7 +76,7 @@ import Testing
     #expect(rows() == folded)
   }
 
-  @Test func `Enter opens what is folded, at the same place`() throws {
+  @Test func `the Enter key expands a collapsed ladder row and keeps it selected`() throws {
     var driver = try driver()
     driver.press(.character("L"))
     for _ in 0..<100 {
@@ -91,13 +93,13 @@ import Testing
     Issue.record("no line was folded")
   }
 
-  @Test func `a log tells them in one line, and what an answer has changed alone`() throws {
+  @Test func `a log collapses STATUS traffic, but lists responses that changed the state`() throws {
     var driver = try driver()
     driver.press(.character("3"), .character("z"))
     let text = driver.picture(120, 120).text
     #expect(text.contains(#/\d+ STATUS/#), "\(text)")
     #expect(!text.contains("resend timer\n"))
-    // R3 has taken the answers in: they stand for themselves.
+    // R3 accepted the resent messages, so they get lines of their own.
     #expect(text.contains("PRE-PREPARE"), "\(text)")
     driver.press(.character(";"))
     let open = driver.picture(120, 120).text

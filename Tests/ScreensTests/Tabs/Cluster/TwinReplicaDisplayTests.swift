@@ -7,7 +7,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `A replica that runs as two copies shows both` {
+@Suite struct `Display of a twin (a replica that runs as two copies)` {
   private static let stories: [[String]] = [
     ["twin R3 R1 alice | R0 R2 bob", "request bob append x b", "run 3s"],
     ["twin R0 R1 alice | R2 R3 bob", "request bob append x b", "run 5s"],
@@ -15,7 +15,7 @@ import Testing
   ]
 
   @Test(arguments: 0..<3)
-  func `the page Quorums has a column for the second copy, as its own log has it`(_ index: Int)
+  func `the Quorums tab has a column for a twin that matches the twin's own log`(_ index: Int)
     throws
   {
     var driver = try ScreenDriver()
@@ -46,7 +46,7 @@ import Testing
   }
 
   @Test
-  func `what a request waits for is not told as if the second copy had not come farther with it`()
+  func `the reason for waiting mentions a twin that has the request when the original lacks it`()
     throws
   {
     var told = 0
@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test
-  func `a copy lacks what was never meant for it because its sender talks to the other`() throws {
+  func `a twin's missing vote is explained by its sender being connected to the other copy`() throws {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
     var seen: Set<String> = []
@@ -109,11 +109,11 @@ import Testing
     #expect(seen.count == 2)
   }
 
-  /// Not `R3's`.
+  /// Matches the twin's name `R3'`, but not the possessive `R3's`.
   private static var name: Regex<Substring> { #/R3'[ :]/# }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `cards, Quorums and View change name it, at every size`(_ columns: Int, _ rows: Int) throws {
+  func `the Cluster, Quorums and View change tabs name a twin only while it exists`(_ columns: Int, _ rows: Int) throws {
     var driver = try ScreenDriver()
     driver.command("twin R3 R1 alice | R0 R2 bob")
     driver.command("run 200ms")

@@ -5,9 +5,9 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `One pane alone` {
+@Suite struct `Zooming in on one pane` {
   @Test
-  func `z shows the focused replica alone with all that it holds, and Esc leads back`() throws {
+  func `the z key shows only the focused replica with its full state, and Esc returns`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("z"), .function(12))
     #expect(driver.model.display.isZoomed)
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test
-  func `with the focus on the messages all of them are listed as they are on their way`() throws {
+  func `zooming on the message list shows every message in flight`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.down, .character("w"), .character("z"), .function(12))
     let inFlight = driver.model.world.inFlight
@@ -64,7 +64,7 @@ import Testing
     #expect(driver.model.cursor.message == first.id && driver.model.display.isZoomed)
   }
 
-  @Test func `where a zoom makes no sense it says so`() throws {
+  @Test func `the z key does not zoom in a window or in a searchable list`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"), .escape, .character("p"), .character("z"))
     #expect(!driver.model.display.isZoomed && driver.shows("press Esc to close it"))
@@ -72,7 +72,7 @@ import Testing
     #expect(!driver.model.display.isZoomed && driver.model.activeFilter?.text == "z")
   }
 
-  @Test func `other pages get the rows below them, and answers are still seen`() throws {
+  @Test func `zooming gives the Timeline and Ladder tabs more rows and still shows notices`() throws {
     for page: Key in [.character("T"), .character("L")] {
       var driver = try GoldenState.changing.driver()
       driver.press(page)

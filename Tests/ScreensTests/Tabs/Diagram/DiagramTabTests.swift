@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The Diagram tab` {
-  @Test func `the normal case grows into the figure of the paper`() throws {
+  @Test func `the normal-case diagram builds up step by step to the paper's figure`() throws {
     var driver = try ScreenDriver("")
     driver.type("D")
     for _ in 0..<29 {
@@ -26,7 +26,7 @@ import Testing
     ("", "view-change new-view"), ("protocol=vr", "start-view-change do-view-change start-view"),
     ("protocol=paxos", "prepare promise"),
   ])
-  func `a view change has its own diagram, to which the arrows lead back`(
+  func `a view change has its own diagram, which the Up key returns to`(
     _ cluster: String, _ headings: String
   ) throws {
     var driver = try ScreenDriver(cluster, "crash R0", "run 3200ms")
@@ -40,14 +40,14 @@ import Testing
     #expect(driver.shows("Seq 1 in"))
   }
 
-  @Test func `a checkpoint is one more column`() throws {
+  @Test func `a checkpoint adds a column to the diagram`() throws {
     var driver = try ScreenDriver("K=1 L=2", "run 1s")
     driver.type("D")
     #expect(
       driver.words(of: "page").hasPrefix("request pre-prepare prepare commit reply checkpoint"))
   }
 
-  @Test func `in real time a slow link is a flat arrow`() throws {
+  @Test func `on the time axis, a message on a slow link is drawn as a wider arrow`() throws {
     var driver = try ScreenDriver("", "delay R0>R3 500ms", "run 1s")
     driver.type("D/")
     let diagram = driver.model.shownDiagram
@@ -58,7 +58,7 @@ import Testing
     try expectGolden(driver.picture(80, 24), "diagram-time-80x24")
   }
 
-  @Test func `lost, rejected and conflicting messages differ`() throws {
+  @Test func `the diagram distinguishes lost, rejected and conflicting messages`() throws {
     var driver = try ScreenDriver(
       "", "equivocate R0", "request bob append x b", "cut R1>R2", "run 200ms",
       "forge R0>R3 PREPARE v0 n1 A", "run 200ms")

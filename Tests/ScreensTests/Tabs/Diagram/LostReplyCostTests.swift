@@ -3,13 +3,13 @@ import Testing
 @testable import Screens
 
 @Suite struct `The message delays of a request whose replies are lost` {
-  @Test func `include the first replies and the retransmission`() throws {
+  @Test func `the count of message delays includes lost replies and the retransmission`() throws {
     var driver: ScreenDriver = try ScreenDriver("", "cut *>alice", "run 700ms", "heal", "run 1s")
     driver.keys("D")
     driver.expect("7 message delays")
   }
 
-  @Test func `include the execution when an early retransmission arrives after it`() throws {
+  @Test func `the delay count includes the execution if an early retransmission arrives after it`() throws {
     var driver: ScreenDriver = try ScreenDriver(
       "", "step 1", "delay alice>* 800ms", "fire alice retry", "cut *>alice", "run 700ms",
       "heal *>alice", "run until alice/1 accepted")

@@ -7,7 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct RequestCostTests {
-  /// Delays (0 for none), messages, signatures made and checked, and MACs made and checked.
+  /// Returns a request's costs: message delays (0 if unknown), messages, signatures made and
+  /// checked, and MACs made and checked.
   private func counts(_ driver: ScreenDriver, _ timestamp: Int = 1) -> [Int] {
     var tracker = MessageCostTracker()
     tracker.follow(driver.model.history)
@@ -19,8 +20,11 @@ import Testing
     ]
   }
 
-  // Messages: 1 + (n - 1) + (n - 1)² + n(n - 1) + n. Checks: n - 1 more, for the embedded request.
-  // Signatures made: 1 + 1 + (n - 1) + n + n. MACs made: one for each copy, but n for the request.
+  // The expected counts for n replicas are:
+  // - messages: 1 + (n - 1) + (n - 1)² + n(n - 1) + n;
+  // - checks: one per message, plus n - 1 for the request embedded in the PRE-PREPARE;
+  // - signatures made: 1 + 1 + (n - 1) + n + n;
+  // - MACs made: one per message copy, but n for the request.
   @Test(arguments: [
     ("", [5, 29, 13, 32, 0, 0]), ("auth=macs", [5, 29, 0, 0, 32, 32]),
     ("auth=macs requests=signed", [5, 29, 1, 4, 28, 28]), ("tentative=on", [4, 29, 13, 32, 0, 0]),
@@ -32,7 +36,7 @@ import Testing
   }
 
   @Test(arguments: [("", [2, 8, 5, 8, 0, 0]), ("auth=macs", [2, 8, 0, 0, 8, 8])])
-  func `a read takes two delays`(_ settings: String, _ expected: [Int]) throws {
+  func `a fast read takes two message delays`(_ settings: String, _ expected: [Int]) throws {
     let driver = try ScreenDriver(
       "reads=fast " + settings, "run 1s", "request alice get x", "run 1s")
     #expect(counts(driver, 2) == expected)
@@ -46,7 +50,7 @@ import Testing
     #expect(Set(votes.map(\.macCount)) == [n - 1])
   }
 
-  @Test func `the order of arrival changes no delay, but a detour does`() throws {
+  @Test func `reordering adds no message delays, but relaying and retrying do`() throws {
     // R3 gets COMMITs before its PRE-PREPARE, and the client needs R3's reply.
     let late = try ScreenDriver("replies=quorum", "cut R1>alice", "delay R0>R3 300ms", "run 900ms")
     #expect(counts(late)[0] == 5)
@@ -58,7 +62,7 @@ import Testing
     #expect(changed.told("cost").first == "alice/1: delayed by a view change")
   }
 
-  @Test func `requests in a batch share its votes, and a duplicate is only checked`() throws {
+  @Test func `batched requests share their votes, and a duplicate costs only one more check`() throws {
     let batch = try ScreenDriver(
       "auth=macs batch=2 W=1 clients=3", "step 1", "request bob put y b", "request carol put z c",
       "run 2s")
@@ -67,7 +71,7 @@ import Testing
     #expect(counts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
-  @Test func `the cost is on the screen and in plain mode, also after going back`() throws {
+  @Test func `a request's cost is shown on screen and in plain mode, also after going back`() throws {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
     #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))
@@ -87,7 +91,7 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// What plain mode prints for a line; the model stays as it is.
+  /// Returns the lines that plain mode prints for a command, without changing the model.
   func told(_ line: String) -> [String] {
     var (copy, lines) = (model, [String]())
     _ = copy.handleLine(line) { lines.append($0) }

@@ -6,8 +6,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `What has become of a message has one mark, wherever it is told` {
-  /// Everything that can become of votes.
+@Suite struct `A message's delivery status has the same mark on every tab` {
+  /// Scenarios that produce the different delivery outcomes of a vote.
   static let stories: [[String]] = [
     ["run 400ms"],
     ["misbehave R3 wrong-votes", "run 400ms"],
@@ -26,7 +26,7 @@ import Testing
   {
     var driver = try ScreenDriver()
     for line in Self.stories[index] { driver.command(line) }
-    // Each by itself.
+    // Turn off collapsing, so that each message has its own line.
     driver.press(.character(";"), .character("z"))
     var seen: Set<String> = []
     for step in 1...driver.model.history.end {
@@ -41,7 +41,7 @@ import Testing
           }
         let logged = try #require(line?.end?.text)
         seen.insert(logged)
-        // On the ladder, at the end of its path.
+        // The ladder shows the mark at the head of the message's arrow.
         let sheet = driver.model.ladderDrawing.wholeLadder
         let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { one, _ in one }
         for diagramRow in sheet.diagramRows {
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test
-  func `no two marks of messages are alike: of one shape there is one, or one for each direction`()
+  func `no two delivery marks look alike`()
   {
     let shapes = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
     for glyphs in [Glyphs.unicode, .ascii] {
@@ -94,9 +94,9 @@ import Testing
   }
 
   @Test
-  func `what was kept for a later view has on the ladder the mark of its verdict there`() throws {
+  func `a message stored for a later view gets its final ladder mark once it is processed`() throws {
     var driver = try ScreenDriver()
-    // R3 hears of view 1 last, and of the votes in it before.
+    // R3 receives votes for view 1 before its delayed NEW-VIEW.
     for line in [
       "run 400ms", "crash R0", "request bob append x b", "delay R1>R3 90ms", "run 5s",
     ] { driver.command(line) }

@@ -7,7 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite("Pictures of the ladder") struct LadderPictureTests {
-  /// A request on bad links: messages are lost, held, doubled, delayed, refused, and overtake each other.
+  /// Returns a driver in which messages are lost, held, duplicated, delayed, rejected and
+  /// reordered.
   static func troubled() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
@@ -22,7 +23,7 @@ import Testing
     return driver
   }
 
-  @Test func `messages in every kind of trouble`() throws {
+  @Test func `the ladder with many kinds of message fault matches its golden files`() throws {
     var driver = try Self.troubled()
     driver.press(.character("L"))
     try expectGolden(driver.picture(80, 24), "ladder-troubled-80x24")
@@ -33,7 +34,7 @@ import Testing
   }
 
   @Test(arguments: [12, 120])
-  func `the time of the selected rung is seen whole, however late it is`(_ seconds: Int) throws {
+  func `the selected ladder row shows its full timestamp, even late in a run`(_ seconds: Int) throws {
     var driver = try ScreenDriver()
     driver.command("load 300ms")
     driver.command("run \(seconds)s")
@@ -46,7 +47,7 @@ import Testing
       time.columns >= 5 && driver.text.split(separator: "\n").contains { $0.contains("\(time)►") })
   }
 
-  @Test func `what is shown is chosen from a list`() throws {
+  @Test func `the ladder's filter window and filtered rows match their golden files`() throws {
     var driver = try Self.troubled()
     driver.press(.character("L"), .character("/"))
     driver.press(.down, .right, .down, .down, .down, .down, .down, .enter)
@@ -55,7 +56,7 @@ import Testing
     try expectGolden(driver.picture(80, 24), "ladder-only-80x24")
   }
 
-  @Test func `thirteen replicas, on a small screens`() throws {
+  @Test func `the ladder with 13 replicas on small screens matches its golden files`() throws {
     var driver = try ScreenDriver(replicas: 13)
     driver.press(.step, times: 40)
     driver.press(.character("L"))

@@ -6,8 +6,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The page Ladder` {
-  /// Selects every rung from the newest to the first; returns them in that order.
+@Suite struct `The Ladder tab` {
+  /// Selects every ladder row from the newest to the oldest, and returns the rows in that order.
   private func climb(_ driver: inout ScreenDriver) -> [SequenceDiagramRow] {
     var climbed: [SequenceDiagramRow] = []
     while true {
@@ -27,7 +27,7 @@ import Testing
     return driver
   }
 
-  /// Fails where the rungs that are seen say anything else than the long way has found out.
+  /// Checks the visible ladder rows against the outcomes found by scanning the whole trace.
   private func compare(
     _ model: Model, _ facts: [Int: SequenceDiagramFuzzer.Fact], rows: Int = 40, _ seed: UInt64
   ) {
@@ -51,7 +51,7 @@ import Testing
       seed: UInt64
     ) throws
   {
-    // More than one piece of the history.
+    // Seed 1 runs long enough to span more than one chunk of the history.
     let fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: seed == 1 ? 1_100 : 250)
     var driver = try driver(fuzzer.history)
     let facts = SequenceDiagramFuzzer.facts(of: fuzzer.history)
@@ -59,7 +59,7 @@ import Testing
     let copies = diagramRows.flatMap { $0.copies.map(\.id) }
     #expect(copies.count == facts.count && Set(copies) == Set(facts.keys), "seed \(seed)")
     #expect(zip(diagramRows, diagramRows.dropFirst()).allSatisfy { $0.place > $1.place })
-    // Screen by screen from the top.
+    // Check the rows one screenful at a time, from the top.
     var seen: Set<Int> = []
     while driver.model.ladder.selected != nil {
       compare(driver.model, facts, seed)
@@ -68,14 +68,14 @@ import Testing
     }
     #expect(seen == Set(facts.keys), "seed \(seed)")
     guard seed == 1 else { return }
-    // Everything that can become of a message has.
+    // The run must include counted, lost, late, overtaken and duplicated messages.
     let fates = Set(facts.values.map(\.fate))
     #expect(fates.isSuperset(of: [.counts, .lost, .late]), "seed \(seed): \(fates)")
     #expect(facts.values.contains { $0.isOvertaken } && facts.values.contains { $0.repeats != nil })
   }
 
   @Test
-  func `whatever one does in time, the rungs that are seen are those of that moment`() throws {
+  func `the ladder's rows match the current step after any move through the history`() throws {
     for seed in 4...5 as ClosedRange<UInt64> {
       var fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: 250)
       var driver = try driver(fuzzer.history)
@@ -98,7 +98,7 @@ import Testing
   }
 
   @Test
-  func `a jump in a long history looks up little, and what a filter finds is looked up bit by bit`()
+  func `the ladder loads only a few chunks of a long history per jump or tick`()
     throws
   {
     let fuzzer = try SequenceDiagramFuzzer(seed: 9, steps: 8_000)
@@ -121,7 +121,7 @@ import Testing
       (known, ticks) = (now, ticks + 1)
       if ticks > 10 { break }
     }
-    // Nothing is burnt when everything is known.
+    // No more ticks are requested once the lookup is complete.
     #expect(!driver.model.ladder.isLookingUp && driver.model.tickInterval == nil)
     var whole = SequenceDiagramChunk(from: 1)
     driver.model.history.visit(1...7_000) { whole.append($0) }
@@ -131,7 +131,7 @@ import Testing
   }
 
   @Test
-  func `a filter shows the rungs that a plain search finds, and counts them`() throws {
+  func `a ladder filter shows and counts the same rows as a linear search`() throws {
     let fuzzer = try SequenceDiagramFuzzer(seed: 7, steps: 1_050)
     var driver = try driver(fuzzer.history)
     let all = climb(&driver)
@@ -168,14 +168,14 @@ import Testing
     try choose(.view, .right)
     try choose(.kind(.message(.prepare)), .right)
     expectOnly { $0.message?.kind == .prepare && $0.message?.view == View(0) }
-    // Esc shows all again, and only then leads away.
+    // Esc clears the filter first, without leaving the tab.
     driver.press(.escape)
     #expect(driver.model.tab == .ladder && !driver.model.ladder.filter.isActive)
     try choose(.kind(.events))
     expectOnly { $0.message == nil }
   }
 
-  @Test func `a number that nobody has proposed is refused, with the reason`() throws {
+  @Test func `the ladder filter rejects an unassigned sequence number and gives the reason`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("L"), .character("/"), .down)
     driver.press(.left)
@@ -185,14 +185,14 @@ import Testing
     #expect(driver.model.notice?.text == "no sequence number has been assigned above seq 2")
     driver.press(.enter)
     #expect(driver.model.ladder.filter.sequence == nil)
-    // What the window does not know it keeps from the page.
+    // Keys that the filter window does not handle do not reach the tab behind it.
     let replica = driver.model.replica
     driver.press(.character("2"))
     #expect(driver.model.replica == replica)
   }
 
   @Test
-  func `a selected rung stays selected while time moves, and the newest is followed at the foot`()
+  func `a ladder row stays selected while stepping; with none, the newest row is followed`()
     throws
   {
     var driver = try GoldenState.request.driver()
@@ -214,7 +214,7 @@ import Testing
   }
 
   @Test
-  func `M opens the copy in flight, and a click selects the copy under it`() throws {
+  func `on the ladder, M opens the message in flight and a click selects a message`() throws {
     var driver = try GoldenState.request.driver()
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))
@@ -230,7 +230,7 @@ import Testing
       driver.model.messageTab.id == inFlight.first(where: diagramRow.copies.map(\.id).contains))
     driver.press(.escape)
     #expect(driver.model.tab == .ladder)
-    // Every head and every row, wherever they are.
+    // Click every "►" and "○" on the screen.
     let picture = driver.picture(100, 28)
     var clicked = 0
     for y in 0..<28 {
@@ -249,7 +249,7 @@ import Testing
   }
 
   @Test
-  func `what becomes of a message has a shape of its own, in both sets of characters`() throws {
+  func `each delivery status has a distinct glyph, in Unicode and in ASCII`() throws {
     for glyphs in [Glyphs.unicode, .ascii] {
       var model = try ScreenDriver().model
       model.preferences.glyphs = glyphs
@@ -269,7 +269,7 @@ import Testing
     }
   }
 
-  @Test func `lanes never overlap, whatever the size and however many replicas`() throws {
+  @Test func `ladder lanes never overlap, at any screen width or cluster size`() throws {
     for count in [4, 7, 13] {
       let fuzzer = try SequenceDiagramFuzzer(seed: 8, replicas: count, steps: 120)
       var driver = try driver(fuzzer.history)
@@ -282,7 +282,7 @@ import Testing
         #expect(zip(columnsOfLanes, columnsOfLanes.dropFirst()).allSatisfy { $1 - $0 >= 2 })
         #expect(columnsOfLanes[0] >= 7 && (columnsOfLanes.last ?? 0) < lanes.labels.x)
         #expect(lanes.labels.columns >= 8, "\(count) at \(columns)")
-        // Every replica's name is there.
+        // The heading row names every replica.
         let picture = driver.picture(columns, 24)
         let heads = picture.lines(of: picture.region)[2]
         for replica in 0..<count { #expect(heads.contains("\(replica)"), "\(heads)") }

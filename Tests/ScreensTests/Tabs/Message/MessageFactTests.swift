@@ -4,10 +4,10 @@ import PBFT
 import Simulation
 import Testing
 
-/// What the page Message says is what has happened.
+/// Tests that the Message tab agrees with the trace.
 extension MessageTabTests {
   @Test(arguments: [("", "valid under R1's key"), ("as R3", "invalid under R3's key")])
-  func `shows the signature, the public key and the result`(claim: String, result: String) throws {
+  func `the Message tab shows the signature, the public key and the verification result`(claim: String, result: String) throws {
     var driver = try ScreenDriver()
     driver.model = Model(history: History(Configuration(scheme: .ed25519)))
     driver.command("forge R1>R2 \(claim) COMMIT v0 n1 null")
@@ -22,7 +22,7 @@ extension MessageTabTests {
     }
   }
 
-  @Test(arguments: 1...6) func `what the rows say is what happened`(_ seed: UInt64) throws {
+  @Test(arguments: 1...6) func `the Message tab's rows match the trace in random runs`(_ seed: UInt64) throws {
     var random = SplitMix64(seed)
     var driver = try ScreenDriver()
     let commands = [
@@ -66,7 +66,7 @@ extension MessageTabTests {
   }
 
   @Test(arguments: [4, 7, 13])
-  func `every kind of message is told in words, at every size`(_ count: Int) throws {
+  func `the Message tab names each kind of message at every screen size`(_ count: Int) throws {
     var driver = try ScreenDriver(replicas: count)
     for line in ["load 200ms", "run 3s", "crash R1", "run 2s", "restart R1", "fire R2 view-change"]
     {

@@ -14,7 +14,7 @@ import Testing
     }
   }
 
-  /// The PRE-PREPARE of an equivocating primary.
+  /// Returns a driver that shows an equivocating primary's PRE-PREPARE on the Message tab.
   static func twoStories() throws -> ScreenDriver {
     var driver = try ScreenDriver(request: false)
     driver.command("equivocate R0")
@@ -25,7 +25,7 @@ import Testing
     return driver
   }
 
-  /// The message that begins view 1.
+  /// Returns a driver that shows the NEW-VIEW for view 1 on the Message tab.
   static func newView() throws -> ScreenDriver {
     var driver = try GoldenState.changing.driver()
     try driver.step { $0.inFlight.contains { $0.message.kind == .newView } }
@@ -33,7 +33,7 @@ import Testing
     return driver
   }
 
-  /// A COMMIT in another's name, on its way.
+  /// Returns a driver that shows an in-flight COMMIT that R3 forged in R2's name.
   static func forged() throws -> ScreenDriver {
     var driver = try GoldenState.request.driver()
     driver.command("forge R3>R1 as R2 COMMIT v0 n1 a")
@@ -41,7 +41,7 @@ import Testing
     return driver
   }
 
-  @Test func `the PRE-PREPARE of an equivocating primary with its two stories`() throws {
+  @Test func `the Message tab shows both versions of an equivocating primary's PRE-PREPARE`() throws {
     var driver = try Self.twoStories()
     #expect(driver.shows("2 versions") && driver.shows("digest A") && driver.shows("digest B"))
     try expectGoldens(driver, "message-two-stories")
@@ -49,13 +49,13 @@ import Testing
     let ascii = driver.picture(80, 24)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "message-two-stories-80x24-ascii")
-    // To the one that is told otherwise: what differs is said field by field.
+    // Select the conflicting copy; the tab lists each field in which it differs.
     driver.press(.character("i"), .down, .down)
     let text = driver.picture(160, 45).text
     #expect(text.contains("≠ d digest: B here, but A for R1, R2"), "\(text)")
   }
 
-  @Test func `a NEW-VIEW with V and O opened`() throws {
+  @Test func `the Message tab expands a NEW-VIEW's sets V and O, and scrolls through them`() throws {
     var driver = try Self.newView()
     let text = driver.picture(160, 60).text
     #expect(text.contains("NEW-VIEW v1") && text.contains(#/V (R\d) +\1's VIEW-CHANGE/#))
@@ -73,7 +73,7 @@ import Testing
     #expect(driver.text != end, "one up from the end is seen")
   }
 
-  @Test func `a forged COMMIT is refused, and it is said why`() throws {
+  @Test func `the Message tab explains why a forged COMMIT is rejected`() throws {
     var driver = try Self.forged()
     #expect(driver.shows("would reject the message if it arrived now"))
     #expect(driver.shows("posing as R2"))
@@ -87,7 +87,7 @@ import Testing
     try expectGoldens(driver, "message-forged")
   }
 
-  @Test func `what is altered by hand is seen at once`() throws {
+  @Test func `the Message tab shows a manual alteration of a message at once`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     try driver.openFirst(.prePrepare)
@@ -96,7 +96,7 @@ import Testing
     #expect(
       driver.shows("Alter #\(id), in flight to R")
         && driver.shows("R0 is correct, so its messages cannot be altered"))
-    // Of a correct sender's message only the bytes can be destroyed: that line is chosen.
+    // A correct sender's message can only be corrupted, so that option is preselected.
     #expect(driver.shows(": alter #\(id) corrupt"))
     driver.press(.escape)
     driver.command("misbehave R0 by-hand")
@@ -112,7 +112,7 @@ import Testing
       driver.model.world.inFlight.first { $0.id == id }?.message.sequence == SequenceNumber(2))
     #expect(driver.shows("seq 2") && driver.shows("altered") && driver.shows("2 versions"))
     #expect(driver.shows("This copy was altered by hand (n 2)"))
-    // Another value is typed.
+    // Edit the suggested command to use another value.
     driver.press(.enter, .enter, .character(":"))
     #expect(driver.shows(": alter #\(id) view 1█"))
     driver.press(.backspace)
@@ -123,7 +123,7 @@ import Testing
   }
 
   @Test
-  func `the keys that act on a message act on the one that is shown, or say why not`() throws {
+  func `message keys act on the message shown, or explain why they cannot`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     try driver.openFirst(.prePrepare)
@@ -146,7 +146,7 @@ import Testing
   }
 
   @Test
-  func `down leads through the copies and on to the next message, up the same way back`() throws {
+  func `the Up and Down keys move through all message copies in sending order`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     driver.press(.up, times: 200)
@@ -161,7 +161,7 @@ import Testing
   }
 
   @Test
-  func `before it is sent, the page says when it will be, and Enter goes there`() throws {
+  func `for an unsent message the tab shows the sending step, and Enter jumps there`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     let id = try #require(driver.model.messageTab.id)
@@ -175,7 +175,7 @@ import Testing
   }
 
   @Test
-  func `M opens it on what is selected, or else on the next or last message, and Esc leads back`()
+  func `the M key opens the selected, next or last message, and Esc returns`()
     throws
   {
     var driver = try GoldenState.request.driver()
@@ -203,7 +203,7 @@ import Testing
   }
 
   @Test
-  func `a click on a row chooses the copy, one on the way to alter it opens the window`() throws {
+  func `clicks select a message copy, open the Alter window and apply an alteration`() throws {
     for (columns, rows) in Self.sizes {
       var driver = try ScreenDriver()
       driver.resize(columns, rows)
@@ -227,7 +227,7 @@ import Testing
 }
 
 fileprivate extension ScreenDriver {
-  /// To the page, with this copy.
+  /// Opens the Message tab on the message copy with the given ID.
   mutating func open(_ id: Int) throws {
     press(.character("M"))
     for _ in 0..<600 {
@@ -237,13 +237,13 @@ fileprivate extension ScreenDriver {
     try #require(model.messageTab.id == id)
   }
 
-  /// To the page, with the first copy of a kind that is on its way.
+  /// Opens the Message tab on the first in-flight message of the given kind.
   mutating func openFirst(_ kind: Message.Kind) throws {
     let ids = model.world.inFlight.filter { $0.message.kind == kind }.map(\.id)
     try open(try #require(ids.min()))
   }
 
-  /// Event after event until something holds.
+  /// Steps forward until the condition holds.
   mutating func step(until holds: (World) -> Bool) throws {
     for _ in 0..<400 where !holds(model.world) { press(.right) }
     try #require(holds(model.world))
@@ -254,7 +254,7 @@ fileprivate extension ScreenDriver {
     model.update(.mouse(Mouse(.left, at: position)))
   }
 
-  /// Where a text is for the first time below a row.
+  /// Returns the position of the first occurrence of `text` below the given row.
   func place(of text: String, below: Int) -> Position? {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
     for (y, line) in rows.enumerated() where y > below {

@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: ["N", "Ni"])
-  func `each kind of fault has its own line and its word`(_ keys: String) throws {
+  func `each kind of link fault has its own line style and label`(_ keys: String) throws {
     let faults = [
       ("run 1ms", ""), ("delay R0<>R1 1s", "slow"), ("lose R0<>R1 30%", "loses 30%"),
       ("cut R0<>R1", "cut"),
@@ -67,7 +67,7 @@ import Testing
     #expect(Set(lines).count == faults.count)
   }
 
-  @Test func `with many replicas it shows the traffic of the selected one`() throws {
+  @Test func `with many replicas, the Network tab shows only the selected replica's traffic`() throws {
     var driver = try ScreenDriver("n=16", "step 40")
     driver.type("N5")
     let shown = driver.network.labels.flatMap(\.messages)
@@ -75,7 +75,7 @@ import Testing
     #expect(shown.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
 
-  @Test func `plain mode has words for the network, the diagram, phases and skipping`() throws {
+  @Test func `plain mode describes the network, the diagram, phases and skipped events`() throws {
     var model = try ScreenDriver("", "cut R0>R3", "crash R2", "step 1").model
     var said = ""
     for line in ["network", "forward", "diagram", "replicas", "backward"] {
@@ -93,7 +93,7 @@ import Testing
 
 @Suite struct `Labels on the Network tab` {
   @Test(arguments: ["", "n=5", "n=7", "protocol=vr"], [(80, 24), (120, 36)])
-  func `lie on their own link, name its ends in a ring, and keep their distance`(
+  func `message labels sit on their link, name its ends in a ring layout, and stay apart`(
     _ settings: String, _ size: (Int, Int)
   ) throws {
     var driver = try ScreenDriver(settings, "request bob append x b", "delay R1>R2 100ms")

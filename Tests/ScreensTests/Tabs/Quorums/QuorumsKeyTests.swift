@@ -5,9 +5,9 @@ import PBFT
 import Simulation
 import Testing
 
-/// The keys of the page Quorums.
+/// Tests of the Quorums tab's keys.
 extension QuorumsTabTests {
-  @Test func `up and down choose a number, which stays while time moves`() throws {
+  @Test func `the Up and Down keys select a sequence number, which persists while stepping`() throws {
     var driver = try ScreenDriver()
     for letter in "bc" { driver.command("request bob append x \(letter)") }
     driver.command("run 2s")
@@ -32,7 +32,7 @@ extension QuorumsTabTests {
   }
 
   @Test
-  func `a slash goes through every lamp of the focused replica, and tells of it`() throws {
+  func `the / key cycles through the focused replica's votes and explains each`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .character("/"))
     #expect(driver.shows("R3 counts R0's PRE-PREPARE v0 seq 1 B"))
@@ -48,11 +48,12 @@ extension QuorumsTabTests {
       }
       driver.press(.character("/"))
     }
-    // After its first two: two PREPAREs, four COMMITs, and the replies to two requests.
+    // The loop visits the current PREPARE, two more PREPAREs, four COMMITs and the replies to two
+    // requests.
     #expect(rows.count == 1 + 2 + 4 + 2 && driver.lacks("R3 needs 1 more"))
   }
 
-  @Test func `a refused vote tells the rule`() throws {
+  @Test func `a rejected vote records the rule that rejected it`() throws {
     var driver = try Fixture.refused.driver()
     driver.press(.character("1"))
     #expect(driver.picture(160, 45).text.contains("✗"))
@@ -63,7 +64,7 @@ extension QuorumsTabTests {
     #expect(refusals.contains(.oneVote), "\(refusals)")
   }
 
-  @Test func `Enter asks why, of this number and this replica`() throws {
+  @Test func `the Enter key opens the Why window for the selected replica and sequence number`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .enter, .enter)
     #expect(driver.shows("Why R3 has not prepared seq 1"))
@@ -71,7 +72,7 @@ extension QuorumsTabTests {
     #expect(driver.shows("R3 has not prepared seq 1"))
   }
 
-  @Test func `every key of the page acts, and those of time go on as ever`() throws {
+  @Test func `the Quorums tab has three key bindings, and stepping and Esc still work`() throws {
     var driver = try Fixture.equivocation.driver()
     let entries = KeyTable.table.filter { $0.group == .tab(.quorums) }
     #expect(entries.count == 3)

@@ -10,6 +10,9 @@ import Testing
 @Suite struct QuorumsTabTests {
   /// Simulations in which the Quorums tab has something to show.
   enum Fixture: String, CaseIterable {
+    /// The names appear in golden files.
+    ///
+    /// In `left`, R1 has left view 0; in `entered`, the cluster has entered view 1.
     case fresh, equivocation, lost, refused, left, entered
 
     func driver() throws -> ScreenDriver {
@@ -44,7 +47,7 @@ import Testing
   }
 
   @Test(arguments: Fixture.allCases)
-  func `every lamp and tally on the screen is that of the table`(_ sight: Fixture) throws {
+  func `every vote and tally on the screen matches the quorum table`(_ sight: Fixture) throws {
     for (columns, rows) in [(160, 45), (160, 60), (300, 100)] {
       try expectLamps(try sight.driver(), columns, rows)
     }
@@ -102,7 +105,7 @@ import Testing
   }
 
   @Test(arguments: [Fixture.equivocation, .refused, .left])
-  func `the pictures`(_ sight: Fixture) throws {
+  func `the Quorums tab matches its golden files`(_ sight: Fixture) throws {
     var driver = try sight.driver()
     for (columns, rows) in [(64, 20), (80, 24), (100, 28)] {
       try expectGolden(
@@ -115,7 +118,7 @@ import Testing
   }
 
   @Test(arguments: [7, 13])
-  func `seven and thirteen replicas, the focused one always seen`(_ count: Int) throws {
+  func `the Quorums tab always shows the focused replica, with 7 or 13 replicas`(_ count: Int) throws {
     var driver = try ScreenDriver(replicas: count)
     driver.command("run 120ms")
     driver.press(.character("Q"))
@@ -135,7 +138,7 @@ import Testing
     try expectGolden(driver.picture(64, 20), "quorums-\(count)-64x20")
   }
 
-  @Test(arguments: [4, 7, 13]) func `right at every size`(_ count: Int) throws {
+  @Test(arguments: [4, 7, 13]) func `the Quorums tab draws at any screen size without trapping`(_ count: Int) throws {
     var driver = try ScreenDriver(replicas: count)
     driver.press(.character("Q"))
     var drivers = [driver]
@@ -150,7 +153,7 @@ import Testing
     drivers.append(driver)
     driver.press(.up, times: 6)
     drivers.append(driver)
-    // At fewer sizes where there are more lamps.
+    // Larger clusters have more votes to draw, so fewer sizes are tried.
     let (right, down) = count > 7 ? (19, 9) : (11, 5)
     for columns in stride(from: 0, through: 130, by: right) {
       for rows in stride(from: 0, through: 50, by: down) {
@@ -162,9 +165,9 @@ import Testing
     _ = driver.picture(300, 100)
   }
 
-  // MARK: What is lacked
+  // MARK: Missing votes
 
-  @Test func `what is missing is told with its reason`() throws {
+  @Test func `the Quorums tab lists each missing vote with its reason`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"))
     #expect(driver.lacks("R3 needs 1 more PREPARE for B. Missing: R1 R2 (voted for A)"))
@@ -190,7 +193,7 @@ import Testing
     #expect(driver.lacks("R2 (crashed)") || driver.lacks("R1 has executed seq 1"))
   }
 
-  @Test func `below h the proof of the checkpoint is what is left`() throws {
+  @Test func `at the low watermark, the Quorums tab shows only the checkpoint's proof`() throws {
     var driver = try ScreenDriver()
     for letter in "bcdef" {
       driver.command("run 1s")
@@ -207,9 +210,9 @@ import Testing
     try expectGolden(driver.picture(80, 24), "quorums-discarded-80x24")
   }
 
-  // MARK: What it costs
+  // MARK: Message cost
 
-  @Test func `the messages of a request are a plain count of what was sent`() throws {
+  @Test func `a request's displayed cost equals the number of messages in the trace`() throws {
     var driver = try ScreenDriver()
     driver.command("run 1s")
     driver.press(.character("Q"))
@@ -233,7 +236,7 @@ import Testing
 
   // MARK: Changes
 
-  @Test func `what the last step has changed is marked`() throws {
+  @Test func `the Quorums tab marks the cells that the last step changed`() throws {
     var driver = try ScreenDriver()
     driver.command("run 60ms")
     driver.press(.character("Q"))
@@ -258,18 +261,19 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// All that has happened on this line.
+  /// All trace events on the current branch, up to the current step.
   var traceEvents: [TraceEvent] {
     Array(model.history.traceEvents(in: 1...max(model.history.step, 1)).joined())
       .filter { $0.step <= model.history.step }
   }
 
-  /// The table of the chosen number, from all that has happened.
+  /// The quorum table for the selected sequence number, built from the whole trace.
   var table: QuorumTable {
     QuorumTable(model.shownNumber, in: model.world, strays: traceEvents)
   }
 
-  /// Whether the page says this of what the focused replica lacks, at a size where it is said whole.
+  /// Returns whether the Quorums tab's status line for the focused replica contains the words, on a
+  /// screen wide enough not to truncate it.
   func lacks(_ words: String) -> Bool {
     let rows = picture(200, 60).text.split(separator: "\n").map(String.init)
     let line = rows.first { $0.hasPrefix(" now   ") } ?? ""

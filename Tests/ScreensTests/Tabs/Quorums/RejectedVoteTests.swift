@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Rejected and made-up votes on the Quorums tab` {
-  @Test func `a vote that arrives during a view change says so`() throws {
+  @Test func `a vote that arrives during a view change is shown as rejected for that reason`() throws {
     var driver: ScreenDriver = try ScreenDriver("")
     driver.press(.right, times: 8)
     driver.keys("1 f")
@@ -19,7 +19,7 @@ import Testing
     driver.expect("✗ A changing view")
   }
 
-  @Test func `a vote above the high watermark says so`() throws {
+  @Test func `a vote above the high watermark is shown as out of range`() throws {
     var driver: ScreenDriver = try ScreenDriver(
       "K=2 L=2 W=2", "cut CHECKPOINT *>R3", "run 1s", "request alice append x b", "run 1s",
       "request alice append x c", "run 400ms")
@@ -28,7 +28,7 @@ import Testing
     #expect(!driver.shows("within-"))
   }
 
-  @Test func `a made-up digest is named in words`() throws {
+  @Test func `a digest of no real request is shown as "made-up", not in hexadecimal`() throws {
     var driver: ScreenDriver = try ScreenDriver("")
     driver.keys("2 e right right")
     driver.expect("→ PREPARE made-up")

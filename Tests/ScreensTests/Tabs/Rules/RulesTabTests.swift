@@ -4,16 +4,16 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The catalogue on the screen, and how a world looks that lacks a rule` {
+@Suite struct `The Rules tab and the display of disabled rules` {
   @Test
-  func `R shows the catalogue; arrows and pages go through all of it, at every size`() throws {
+  func `the arrow and page keys reach every rule on the Rules tab, at every size`() throws {
     for (columns, rows) in PictureTests.sizes + [(60, 18), (300, 100)] {
       var driver = try GoldenState.request.driver()
       driver.press(.character("R"))
       let rules = Rule.allCases.filter { $0.isOf(.pbft) }
       for (place, rule) in rules.enumerated() {
         defer { driver.press(.down) }
-        // All of them where the list is shortest; elsewhere every fifth, the first and the last.
+        // Check every rule on short screens; on taller ones, check every fifth rule and the last.
         let isLast = place + 1 == rules.count
         guard rows <= 20 || place % 5 == 0 || isLast else { continue }
         let text = driver.picture(columns, rows).text
@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test func `time goes on with left and right, and C leads back`() throws {
+  @Test func `stepping works on the Rules tab, and C returns to the Cluster tab`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("R"))
     let step = driver.model.history.step
@@ -42,7 +42,7 @@ import Testing
     #expect(driver.model.history.step == step && driver.shows("R0 ★ primary"))
   }
 
-  @Test func `Enter takes a rule away at this moment, and gives it back`() throws {
+  @Test func `the Enter key disables the selected rule and enables it again`() throws {
     var driver = try GoldenState.request.driver()
     driver.select(.oneVote)
     #expect(driver.shows("Enter disables this rule (:rule one-vote off)"))
@@ -55,14 +55,14 @@ import Testing
     #expect(driver.shows("on     one-vote"))
   }
 
-  @Test func `a world that lacks a rule opens the page at that rule`() throws {
+  @Test func `the Rules tab opens with a disabled rule selected`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule prepared off")
     driver.press(.character("R"))
     #expect(driver.selectedLine?.contains("OFF    prepared ") == true)
   }
 
-  @Test func `in the past it opens a branch`() throws {
+  @Test func `disabling a rule at a past step starts a new branch`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.stepBack, times: 3)
     driver.select(.oneVote)
@@ -74,14 +74,14 @@ import Testing
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `taking back a fault names a key that works while letters search`() throws {
+  @Test func `undoing a fault on the Rules tab suggests a key that the search does not capture`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("crash R1")
     driver.press(.stepBack, .character("R"), .character("U"))
     #expect(driver.model.notice?.text.hasSuffix("(press T to list both)") == true)
   }
 
-  @Test func `a rule that cannot be off says why`() throws {
+  @Test func `the Rules tab explains why a mandatory rule cannot be disabled`() throws {
     let fixed = try #require(Rule.allCases.first { $0.cannotBeOff != nil })
     var driver = try GoldenState.request.driver()
     driver.select(fixed)
@@ -92,7 +92,7 @@ import Testing
   }
 
   @Test
-  func `each rule tells how often it has accepted and refused up to this moment`() throws {
+  func `the Rules tab shows how many messages a rule has accepted up to the current step`() throws {
     var driver = try GoldenState.request.driver()
     driver.select(.prepareCounts)
     let accepted = driver.model.world.coverage[.prepareCounts].accepted
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test
-  func `a world without a rule says so on every page and window, at every size`() throws {
+  func `the header warns of a disabled rule on every tab and window, at every width`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule one-vote off")
     let places: [[Key]] = [
@@ -147,7 +147,7 @@ import Testing
   }
 
   @Test
-  func `the script that shows what a rule was for is named where it is there`() throws {
+  func `the Rules tab names a rule's demo scenario if one exists`() throws {
     var driver = try ScreenDriver()
     driver.model.library.demos = ["one-vote", "prepared", "prepared-proofs"].map {
       DemoFile(name: $0, path: "demos/rules/\($0).pbft", title: "", stops: 1, kind: .rule)
@@ -165,7 +165,7 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Goes to a rule on its page.
+  /// Opens the Rules tab and selects the given rule.
   mutating func select(_ rule: Rule) {
     press(.character("R"))
     while Rule.allCases[model.tabs[RulesTab.self].choice] != rule {
@@ -180,6 +180,8 @@ extension ScreenDriver {
 }
 
 extension Substring {
-  /// Before the arrow may stand the mark of what the last step has changed.
+  /// Whether this row has the selection arrow.
+  ///
+  /// The first column is skipped, because it may hold a change marker.
   fileprivate var isSelected: Bool { dropFirst().hasPrefix("►") }
 }

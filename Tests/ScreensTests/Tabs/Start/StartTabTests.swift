@@ -4,11 +4,11 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The page that starts everything over without leaving` {
+@Suite struct `The Start tab` {
   static let sizes = [(64, 20), (80, 24), (100, 28), (160, 45)]
 
   @Test(arguments: sizes.dropLast())
-  func `S shows the demos, a world of one's own and the pages of the rules`(
+  func `the Start tab, with its demos and settings, matches its golden files`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try ScreenDriver.starting()
@@ -21,7 +21,7 @@ import Testing
     try expectGolden(driver.picture(columns, rows), "start-ascii-80x24")
   }
 
-  @Test func `every row can be reached at every size, and each is seen with what it is`()
+  @Test func `every row of the Start tab can be selected and seen at every size`()
     throws
   {
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
@@ -70,14 +70,14 @@ import Testing
     #expect(driver.shows("►n "), "\(driver.text)")
   }
 
-  @Test func `a file that is no demo stands first, and is opened again`() throws {
+  @Test func `an open file that is not a demo is listed first and can be reopened`() throws {
     var driver = try ScreenDriver.starting()
     driver.model.openFile = "/lectures/monday.pbft"
     #expect(driver.shows("The open file") && driver.shows("►/lectures/monday.pbft  open now"))
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
   }
 
-  @Test func `without any demo the page says how a file is opened`() throws {
+  @Test func `with no demos, the Start tab says so and the / key starts an open command`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("S"))
     #expect(driver.shows("No scenarios were found") && driver.shows("►n "))
@@ -85,7 +85,7 @@ import Testing
     #expect(driver.shows(": open █"))
   }
 
-  @Test func `settings are changed one by one, and Start over asks for that world`() throws {
+  @Test func `edited settings are used to start the new cluster`() throws {
     var driver = try ScreenDriver.starting()
     for (setting, downs) in [("n", 3), ("K", 0), ("seed", 1)] {
       driver.goToRow(setting)
@@ -121,7 +121,7 @@ import Testing
     ("latency", "9ms..3ms", "the smaller one first", "try latency="),
     ("seed", "7x", "is not a valid seed", "try seed=7"),
   ])
-  func `what makes no sense is refused with its reason and a value that would do`(
+  func `an invalid setting is rejected with a reason and a suggested value`(
     _ setting: String, _ value: String, _ reason: String, _ help: String
   ) throws {
     var driver = try ScreenDriver.starting()
@@ -154,14 +154,14 @@ import Testing
     #expect(driver.press(.enter) == .begin(wanted))
   }
 
-  @Test func `the pace is changed at once`() throws {
+  @Test func `a change of playback speed takes effect at once`() throws {
     var driver = try ScreenDriver.starting()
     driver.goToRow("pace")
     driver.press(.enter, .down, .enter)
     #expect(driver.model.preferences.speed == .fast && driver.shows("pace           x2"))
   }
 
-  @Test func `time goes on behind the page, and Esc leads back to the cluster`() throws {
+  @Test func `stepping works on the Start tab, and Esc returns to the Cluster tab`() throws {
     var driver = try ScreenDriver.starting()
     driver.press(.right, .right)
     #expect(driver.model.history.step == 3 && driver.model.tab == .start)
@@ -169,7 +169,7 @@ import Testing
     #expect(driver.model.history.step == 2 && driver.model.tab == .cluster)
   }
 
-  @Test func `in the palette: open a demo, a file or again, and a world`() throws {
+  @Test func `the open and world commands load a demo or file, or start a new cluster`() throws {
     var driver = try ScreenDriver.starting()
     driver.type(":open cra")
     #expect(driver.shows("crash") && driver.shows("The primary crashes"))
@@ -192,14 +192,14 @@ import Testing
     wanted.settings.cluster = try #require(Cluster(replicaCount: 7))
     wanted.settings.checkpointInterval = 2
     #expect(driver.press(.enter) == .begin(wanted))
-    // Where no file is open, the same world begins again.
+    // With no file open, `open again` restarts the simulation with the same configuration.
     driver.model.openFile = nil
     driver.press(.control("u"))
     driver.type("open again")
     #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
   }
 
-  @Test func `a click chooses a row, and a second one does it; in the window too`() throws {
+  @Test func `a click selects a Start tab row or a value, and a second click activates it`() throws {
     for (columns, rows) in Self.sizes {
       var driver = try ScreenDriver.starting()
       driver.size = Size(columns: columns, rows: rows)
@@ -219,7 +219,7 @@ import Testing
     }
   }
 
-  @Test func `another story keeps how it is looked at, and the demos`() throws {
+  @Test func `opening another scenario keeps the display preferences and the demo list`() throws {
     var driver = try ScreenDriver.starting()
     driver.keys("C t i + m * S")
     let was = driver.model
@@ -234,7 +234,7 @@ import Testing
     #expect(now.tab == .cluster && now.history.step == 0)
   }
 
-  @Test func `where nothing is journalled, the page does not say that it is`() throws {
+  @Test func `the Start tab says whether the session is autosaved`() throws {
     var driver = try ScreenDriver.starting()
     #expect(driver.shows("is autosaved (pbftscope resume --list)"))
     driver.model.library.isAutosaved = false
@@ -243,7 +243,7 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// The page with a few demos, the second of which is open.
+  /// Returns a driver on the Start tab with a few demos, the second of which is open.
   static func starting() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.model.library.demos =
@@ -261,16 +261,16 @@ extension ScreenDriver {
     return driver
   }
 
-  /// Goes to the row that begins with a word.
+  /// Selects the Start tab's row that begins with `word`.
   fileprivate mutating func goToRow(_ word: String) {
     press(.character("S"))
     press(.pageUp, times: 3)
     for _ in 0..<40 where !picture(160, 45).text.contains("►\(word) ") { press(.down) }
   }
 
-  /// The screen without frames and line breaks.
+  /// Returns the screen's text without window borders and line breaks.
   fileprivate func flat(_ columns: Int, _ rows: Int) -> String {
-    // Where a window lies over the page, what is in the window.
+    // In rows that a window covers, keep only the window's text.
     picture(columns, rows).text.split(separator: "\n").flatMap { row in
       let parts = row.split(separator: "┃", omittingEmptySubsequences: false)
       return (parts.count > 2 ? parts[1] : row).split(whereSeparator: \.isWhitespace)
@@ -282,7 +282,7 @@ extension ScreenDriver {
     model.update(.mouse(Mouse(.left, at: position)))
   }
 
-  /// Where a text is on the screen for the first time, below the names of the pages.
+  /// Returns the position of the first occurrence of `text` below the tab bar.
   fileprivate func place(of text: String) -> Position? {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
     for (y, line) in rows.enumerated() where y > 1 {

@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The page of the tree` {
-  @Test func `every branch is a bar under the one it parted from, aligned by step`() throws {
+@Suite struct `The Timeline tab` {
+  @Test func `each branch is drawn as a bar under its parent, aligned by step`() throws {
     let driver = try ScreenDriver.tree()
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       try expectGolden(driver.picture(columns, rows), "timeline-\(columns)x\(rows)")
@@ -31,7 +31,7 @@ import Testing
     try expectGolden(picture, "timeline-80x24-ascii")
   }
 
-  @Test func `the facts of each row are those of the world at its end`() throws {
+  @Test func `each branch's row shows its final step, view, last executed seq and safety`() throws {
     let driver = try ScreenDriver.tree()
     let rows = driver.picture(100, 36).text.split(separator: "\n")
     for (index, branch) in driver.model.history.branches.enumerated() {
@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test func `arrows choose, Enter goes to the end of the chosen branch, o to the next`()
+  @Test func `the arrows select a branch, Enter goes to its end, and o goes to the next branch`()
     throws
   {
     var driver = try ScreenDriver.tree()
@@ -77,7 +77,7 @@ import Testing
   }
 
   @Test
-  func `a click on a bar goes to that moment of that branch, one on a name chooses it`() throws {
+  func `clicking a branch's bar jumps to that step, and clicking its name selects it`() throws {
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
       let driver = try ScreenDriver.tree()
       for bar in driver.bars(columns, rows) {
@@ -103,7 +103,7 @@ import Testing
     }
   }
 
-  @Test func `more branches than rows: the chosen one is always seen`() throws {
+  @Test func `the selected branch stays visible when there are more branches than rows`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 12)
     for number in 0..<30 {
@@ -128,7 +128,7 @@ import Testing
   }
 
   @Test
-  func `deep in a tree every name can be read, and a short one leaves the heading its room`() throws
+  func `deeply nested branch names stay readable, and short names do not clip the heading`() throws
   {
     var driver = try ScreenDriver()
     driver.press(.step, times: 12)
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func `the choice stays on its branch when another is forgotten`() throws {
+  @Test func `the selected branch stays selected when another branch is deleted`() throws {
     var driver = try ScreenDriver.tree()
     driver.command("goto main")
     driver.press(.character("T"))
@@ -175,7 +175,8 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Three branches, one from another: a crash, no crash, and another crash; on the page of the tree.
+  /// Returns a driver on the Timeline tab with the main branch and three others, one of them
+  /// nested.
   static func tree() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.command("crash R2")
@@ -196,7 +197,7 @@ extension ScreenDriver {
     return driver
   }
 
-  /// The page of the tree.
+  /// Returns the text of the Timeline tab at the given size.
   func onTree(_ columns: Int, _ rows: Int) -> String {
     var driver = self
     driver.press(.character("T"))
@@ -207,12 +208,12 @@ extension ScreenDriver {
     let name: String
     let x: Int
     let y: Int
-    /// In cells of the bar.
+    /// The bar's first cell, as an offset from column `x`.
     let start: Int
     let end: Int
   }
 
-  /// The bars of the page of the tree, as they are drawn.
+  /// Returns the branch bars of the Timeline tab, parsed from the screen.
   func bars(_ columns: Int, _ rows: Int) -> [Bar] {
     let lines = picture(columns, rows).text.split(separator: "\n", omittingEmptySubsequences: false)
     let names = Set(model.history.branches.map(\.name))
@@ -222,7 +223,7 @@ extension ScreenDriver {
     return lines.enumerated().compactMap { y, line in
       let cells = Array(line)
       let words = line.split(whereSeparator: { " ►●".contains($0) }).map(String.init)
-      // A long name may have been cut.
+      // A long branch name may be truncated.
       let name = words.compactMap { word in
         names.first { $0 == word || word.hasSuffix("…") && $0.hasPrefix(word.dropLast()) }
       }.first

@@ -15,12 +15,12 @@ import Testing
     return driver
   }
 
-  @Test func `the true one stays beside the forgery after the view has started`() throws {
+  @Test func `a genuine VIEW-CHANGE stays listed beside the forged one after the view starts`() throws {
     try lesson(at: 4).expect(
       "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0) own")
   }
 
-  @Test func `one that only omits a certificate is marked as altered`() throws {
+  @Test func `a VIEW-CHANGE that only omits a certificate is marked as altered`() throws {
     try lesson(at: 9).expect("R0 ◆ (1) forged 5", "R0 ◆ (2) altered 0", "R0 ◆ (3) not in V 0 A (1)")
   }
 }

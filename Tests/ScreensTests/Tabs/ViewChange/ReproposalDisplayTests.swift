@@ -7,10 +7,11 @@ import Testing
 
 @testable import Screens
 
-/// Why O carries a number over stays on the page View change, whatever happens after the view has been entered.
-@Suite struct `Why O carries a number over stays on the page View change` {
+/// The View change tab must keep explaining why O re-proposes a sequence number, whatever happens
+/// after the view has started.
+@Suite struct `Reasons for re-proposals on the View change tab` {
   @Test
-  func `whose P proves a number, of which view, and that the new primary had to fetch it`() throws {
+  func `a re-proposal names its certificate's senders and view, and the missing request`() throws {
     var driver = try ScreenDriver()
     // R1, the next primary, never sees what R2 and R3 have prepared.
     for line in [
@@ -38,7 +39,7 @@ import Testing
     #expect(told > 40)
   }
 
-  @Test func `O is judged by the rules of the moment at which it was sent`() throws {
+  @Test func `a NEW-VIEW's set O is judged by the rules in force when it was sent`() throws {
     var driver = try ScreenDriver()
     for line in ["request bob append x b", "run until R0 pre-prepared 2"]
       + (1...3).map({ "drop PRE-PREPARE R0>R\($0) v0 n1" })

@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `shows the claims and the counts of an undecided sequence number`(
+  func `the tab shows the claims and counts for an undecided sequence number`(
     _ columns: Int, _ rows: Int
   )
     throws
@@ -33,12 +33,12 @@ import Testing
     ("unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW"),
     ("rolled-back", "R0, R1, R2 and R3 rolled back the tentative execution of A at seq 1"),
   ])
-  func `says what a replica waits for`(_ name: String, _ words: String) throws {
+  func `the View change tab says what a replica is waiting for`(_ name: String, _ words: String) throws {
     let text = try driver(name).picture(80, name == "rolled-back" ? 30 : 24).text
     #expect(text.told(words), "\(text)")
   }
 
-  @Test func `follows a NEW-VIEW that is accepted after it was held back`() throws {
+  @Test func `a NEW-VIEW that is accepted after being held back is shown as verified`() throws {
     var driver = try driver("unconfirmed")
     driver.command("heal")
     driver.command("run until R2 view 1")
@@ -54,12 +54,12 @@ import Testing
     ("checkpoint-choice", "Starts from checkpoint 5, as checkpoint-choice is disabled"),
     ("vouched-prepared", "seq 1 gets d6c3: vouched-prepared is disabled"),
   ])
-  func `shows what a disabled rule lets through`(_ rule: String, _ words: String) throws {
+  func `the View change tab shows the effect of a disabled rule`(_ rule: String, _ words: String) throws {
     let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).picture(120, 36).text
     #expect(text.told(words), "\(text)")
   }
 
-  @Test func `shows only the VIEW-CHANGE that was sent, and its false claim`() throws {
+  @Test func `a faulty replica's VIEW-CHANGE is listed only as sent, with its false claim`() throws {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/35-why-macs.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     let problem = driver.model.playLesson(to: 11)
@@ -69,7 +69,7 @@ import Testing
     #expect(text.told("NEW-VIEW (O) 0 A B null D"), "\(text)")
   }
 
-  @Test func `says why one claim is chosen and the other fails`() throws {
+  @Test func `the View change tab explains why one claim is chosen and another fails`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "run 500ms", "misbehave R2 invent-prepared", "crash R0",
       "request bob append x b", "run until R3 view 1")
@@ -80,7 +80,7 @@ import Testing
         && text.told("R2's claim of B fails: only R2"), "\(text)")
   }
 
-  @Test func `fills a gap with null among seven replicas`() throws {
+  @Test func `a gap in the NEW-VIEW is shown as a null request, with seven replicas`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "cut PREPARE *>* n1 v0", "request bob append x b", "run 500ms",
       "crash R0", "run until R3 view 1")
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `agrees with the new primary and never mentions proofs, in random runs`(_ replicas: Int)
+  func `with MACs, the tab agrees with the new primary and never mentions proofs`(_ replicas: Int)
     throws
   {
     var compared = 0

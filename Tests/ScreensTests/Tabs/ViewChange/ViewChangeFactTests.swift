@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `What the page View change says is what the world holds` {
+@Suite struct `The View change tab agrees with the simulation` {
   @Test(arguments: [4, 7])
   func
     `who has received, kept, lost and refused which VIEW-CHANGE is as the replicas and links have it`(
@@ -38,7 +38,7 @@ import Testing
               case .held:
                 #expect(world.inFlight.first { $0.id == arrival.id }?.isHeld == true, place)
               case .judged(let finding) where finding.verdict == .refused:
-                // It stays refused, however often it comes again.
+                // A rejected VIEW-CHANGE stays rejected, however often it is resent.
                 let findings = fuzzer.findings(on: sent.content, at: replica.id)
                 #expect(finding.verdict == .refused && findings.contains(finding), place)
                 compared.refused += 1
@@ -63,7 +63,10 @@ import Testing
     #expect(compared.refused > 0 && compared.late > 20 && compared.lost > 20, "\(compared)")
   }
 
-  /// What a replica holds is what counts in the story, but for those whose sender has gone on.
+  /// Checks that the record counts exactly the VIEW-CHANGEs that the replica stores, apart from
+  /// those that their sender has since replaced.
+  ///
+  /// Returns how many are stored.
   private func checkHeld(_ story: ViewChangeRecord, _ replica: Replica, _ comment: Comment) -> Int {
     guard replica.view == story.view, !replica.isActive else { return 0 }
     var count = 0
@@ -84,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `O is that of the NEW-VIEW that was sent, and what led to it was told before`(
+  func `the derived set O matches a reference computation, and its preview matches V`(
     _ replicas: Int
   ) throws {
     var (sent, wrong, previews) = (0, 0, 0)
@@ -99,7 +102,8 @@ import Testing
           let derivation = NewViewDerivation(
             from: newView.content.viewChanges, newView, rulesOff: world.rulesOff,
             under: world.settings)
-          // Recomputed plainly: for each number the digest proved in the highest view of V.
+          // Recompute O independently: each sequence number gets the digest prepared in the highest
+          // view in V.
           let plain = plainO(newView.content.viewChanges)
           let told = derivation.selection.rows.map { "\($0.sequence) \($0.digest)" }
           #expect(told == plain, place)
@@ -107,7 +111,7 @@ import Testing
           #expect(derivation.isRight == (proposed == plain), place)
           #expect(derivation.rows.contains(where: \.isWrong) == (proposed != plain), place)
           if derivation.isRight { sent += 1 } else { wrong += 1 }
-          // Whoever entered did so with this O.
+          // Every replica that entered the view used this O.
           for entry in story.entered.compactMap({ $0?.selection }) where story.newViews.count == 1 {
             #expect(entry == derivation.selection, place)
           }
@@ -118,7 +122,10 @@ import Testing
     #expect(sent > 20 && previews > 10, "\(sent) right, \(wrong) wrong, \(previews) previews")
   }
 
-  /// One step before, the page told what the new primary held already, and it is in V.
+  /// Checks that, one step before the NEW-VIEW, the record lists the VIEW-CHANGEs that the new
+  /// primary had collected, and that all are in V.
+  ///
+  /// Returns 1 if the check applied, and 0 otherwise.
   private func checkPreview(
     _ fuzzer: ViewChangeFuzzer, _ story: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
     _ comment: Comment
@@ -149,7 +156,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `when each replica asked, joined and entered is as it happened`(_ replicas: Int) throws {
+  func `the record of when each replica requested and entered a view matches the trace`(_ replicas: Int) throws {
     var (joins, timeouts) = (0, 0)
     for seed in 201...215 {
       var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
@@ -163,7 +170,8 @@ import Testing
           #expect(story.asked[id.index]?.time == asked?.time, place)
           #expect(story.entered[id.index]?.time == entered?.time, place)
           guard let asked else { continue }
-          // It joined where the rule of f + 1 came to hold at the same step; else its timer ran out.
+          // The replica joined if the f + 1 rule was satisfied in the same step; otherwise its
+          // timer expired.
           let joined = fuzzer.traceEvents.contains {
             guard case .observed(.replica(id), .held(let finding)) = $0.kind else { return false }
             return $0.step == asked.step && finding.rule == .join && finding.verdict == .accepted
@@ -177,7 +185,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `where each replica stands, and what it lacks, is what it holds`(_ replicas: Int) throws {
+  func `each replica's view-change progress and missing messages match its state`(_ replicas: Int) throws {
     var seen: Set<String> = []
     for seed in 301...320 {
       var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)

@@ -54,7 +54,7 @@ struct ViewChangeFuzzer {
           FaultSpecification([.hideProofs, .twoFaced, .omitInNewView, .byHand][below(4)]))
       default: .run(.milliseconds(20 + below(400)))
       }
-    // What cannot be done now is not done.
+    // Skip a command that is not possible in the current state.
     guard world.obstacle(to: command) == nil else { return }
     let events = try history.perform(command)
     traceEvents += events
@@ -68,7 +68,7 @@ struct ViewChangeFuzzer {
     }
   }
 
-  /// The story of a view as the page has it.
+  /// Returns the record of the change to `view` that the View change tab displays.
   func story(of view: View) -> ViewChangeRecord { ViewChangeRecord(of: view, past, in: world) }
 
   var past: ArraySlice<TraceEvent> {
@@ -79,7 +79,7 @@ struct ViewChangeFuzzer {
 }
 
 extension ViewChangeFuzzer {
-  /// What a replica has made of a VIEW-CHANGE, each time that it came.
+  /// Returns the result of each delivery of a VIEW-CHANGE to a replica.
   func findings(on content: ViewChange, at replica: ReplicaID) -> [RuleResult] {
     traceEvents.compactMap {
       if case .receive(_, .viewChange(content), _, .replica(replica), let finding) = $0.kind {
@@ -90,13 +90,15 @@ extension ViewChangeFuzzer {
     }
   }
 
-  /// What happened last to a copy of a VIEW-CHANGE for a replica.
+  /// Returns the latest delivery or loss of a VIEW-CHANGE addressed to a replica.
   func last(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
     lastEvents[.replica(replica)]?[content]
   }
 }
 
 extension TraceEvent.Kind {
+  /// Returns whether this event is the replica entering `view` (if `active`) or starting the change
+  /// to it.
   func begins(_ view: View, at replica: ReplicaID, active: Bool) -> Bool {
     if case .observed(.replica(replica), .view(view, active, _)) = self { true } else { false }
   }

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Screens
 
-/// What keys and the mouse do on the View change tab.
+/// Tests of keys and mouse input on the View change tab.
 extension ViewChangeTabTests {
   @Test func `the arrows visit every delivery and sequence number, and Tab moves along a row`()
     throws
@@ -49,7 +49,7 @@ extension ViewChangeTabTests {
   }
 
   @Test
-  func `/ goes through the views that were asked for, and a click on one shows it`() throws {
+  func `the / key cycles through the requested views, and a click selects one`() throws {
     var driver = try Self.demo("rules/highest-view", stop: 3)
     #expect(driver.shows("Change to view 2") && driver.shows("1 [2]"), "\(driver.text)")
     driver.press(.character("/"))
@@ -63,7 +63,7 @@ extension ViewChangeTabTests {
     driver.resize(80, 24)
     driver.mouse(.press, x, row)
     #expect(driver.shows("Change to view 1"), "\(driver.text)")
-    // One view alone is no choice, and the key says so.
+    // With only one view change, the key shows a notice instead.
     var other = try Self.crash(stop: 6)
     other.press(.character("/"))
     #expect(other.shows("the change to view 1 is the only view change so far"))
@@ -89,7 +89,7 @@ extension ViewChangeTabTests {
   }
 
   @Test
-  func `the keys of a presenter's remote step and lead back; nothing traps at any size`() throws {
+  func `the View change tab draws at every size and responds to a presentation remote`() throws {
     for replicas in [4, 7, 13] {
       var driver = try ScreenDriver(replicas: replicas)
       driver.press(.step, times: 15)
@@ -119,7 +119,7 @@ extension ViewChangeTabTests {
     }
   }
 
-  @Test func `going back in time the page shows what was known then`() throws {
+  @Test func `the View change tab shows only what had happened by the current step`() throws {
     var driver = try Self.crash(stop: 9)
     #expect(driver.shows("R1, R2 and R3 entered view 1"))
     driver.press(.home)

@@ -9,7 +9,7 @@ import Testing
 
 /// Tests of the View change tab as a user sees and operates it.
 @Suite struct ViewChangeTabTests {
-  /// The demo of the crashed primary at its so-many-th stop, with the page open.
+  /// Returns a driver on the View change tab, at the given stop of the primary-crash demo.
   static func crash(stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: stop)
@@ -24,7 +24,8 @@ import Testing
     return driver
   }
 
-  /// A cluster of seven whose first primary crashes.
+  /// Returns a driver on the View change tab for seven replicas whose primary crashes, run until
+  /// the condition holds.
   static func seven(until condition: String) throws -> ScreenDriver {
     var driver = try ScreenDriver(replicas: 7)
     driver.press(.step, times: 20)
@@ -35,16 +36,16 @@ import Testing
     return driver
   }
 
-  // MARK: Pictures
+  // MARK: Golden files
 
   @Test(arguments: [3, 5, 6, 8])
-  func `the crash of the primary, moment by moment`(_ stop: Int) throws {
+  func `each stage of a primary crash matches its golden file`(_ stop: Int) throws {
     let driver = try Self.crash(stop: stop)
     try expectGolden(driver.picture(80, 24), "viewchange-crash-\(stop)-80x24")
   }
 
   @Test(arguments: [(64, 20), (100, 28)])
-  func `the moment of the NEW-VIEW at other sizes`(_ columns: Int, _ rows: Int) throws {
+  func `the screen at the NEW-VIEW matches its golden files at other sizes`(_ columns: Int, _ rows: Int) throws {
     var driver = try Self.crash(stop: 6)
     try expectGolden(driver.picture(columns, rows), "viewchange-new-view-\(columns)x\(rows)")
     guard columns == 100 else { return }
@@ -55,7 +56,7 @@ import Testing
     try expectGolden(picture, "viewchange-new-view-100x28-ascii")
   }
 
-  @Test func `a new primary that lies is refused, with the rule and its values`() throws {
+  @Test func `a wrong NEW-VIEW is shown as rejected, with the rule and its values`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 30)
     driver.command("misbehave R1 omit-in-new-view")
@@ -74,11 +75,12 @@ import Testing
     #expect(picture.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
 
-  @Test func `where the rule is off a wrong O is believed, and the page says so`() throws {
+  @Test func `with the NEW-VIEW check disabled, a wrong O is shown as accepted unchecked`() throws {
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let picture = driver.picture(160, 45)
     #expect(picture.text.contains("accepted a wrong NEW-VIEW unchecked"))
-    // The one that was sent comes before the one that the liar kept back, and counts alone.
+    // The NEW-VIEW that was sent is listed before the withheld one, and the two are not reported as
+    // conflicting.
     for text in [picture.text, driver.picture(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
@@ -117,7 +119,7 @@ import Testing
   @Test(arguments: [
     "conflict", "null", "lost", "false", "twice", "macs", "vr", "paxos", "waiting", "asking",
   ])
-  func `the moments of a view change at 80x24`(_ name: String) throws {
+  func `typical view-change states match their golden files at 80x24`(_ name: String) throws {
     try expectGolden(try Self.moment(name).picture(80, 24), "viewchange-moment-\(name)")
   }
 
@@ -180,7 +182,7 @@ import Testing
   }
 
   @Test
-  func `the different VIEW-CHANGEs of one liar are rows of their own, each where it went`() throws {
+  func `a Byzantine replica's conflicting VIEW-CHANGEs get separate rows`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 30)
     driver.command("misbehave R3 two-faced to R0")
@@ -212,7 +214,7 @@ import Testing
     #expect(said.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(said)")
   }
 
-  @Test func `the VIEW-CHANGE of a second copy is not listed as forged`() throws {
+  @Test func `a VIEW-CHANGE from a replica's twin is not listed as forged`() throws {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
     driver.command("request bob append x b")
     driver.command("run 6s")
@@ -231,17 +233,17 @@ import Testing
   }
 
   @Test
-  func `seven replicas, while they ask and when the view has begun`() throws {
+  func `the tab shows a view change among seven replicas, in progress and completed`() throws {
     let asking = try Self.seven(until: "R2 changing 1")
     try expectGolden(asking.picture(80, 24), "viewchange-seven-asking-80x24")
     let begun = try Self.seven(until: "R1 view 1")
     #expect(begun.picture(160, 45).text.contains("2f + 1 = 5"))
   }
 
-  // MARK: What it says
+  // MARK: Explanations
 
   @Test
-  func `where nobody has asked the page tells what would make somebody ask, and when`() throws {
+  func `before any view change, the tab shows the timers that would start one`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.character("V"))
@@ -250,7 +252,7 @@ import Testing
       #expect(
         text.contains("Next change to view 1") && text.contains(#/R1 ★ not yet .*■/#), "\(text)")
     }
-    // Every timer that runs is told with the moment at which it runs out.
+    // Every running timer is shown with its expiry time.
     let text = driver.picture(160, 45).text
     let alarms = driver.model.world.pendingTimers.filter { $0.name == .viewChange }
     #expect(!alarms.isEmpty)
@@ -260,7 +262,7 @@ import Testing
       let due = "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest) s"
       #expect(text.contains("\(alarm.owner)") && text.contains(due), "\(alarm): \(text)")
     }
-    // f makes the focused one ask.
+    // The f key expires the focused replica's timer, so it requests a view change.
     driver.press(.character("2"), .character("f"))
     let asked = driver.picture(160, 45).text
     #expect(asked.contains("R2 has requested view 1."), "\(asked)")
@@ -269,7 +271,7 @@ import Testing
   }
 
   @Test
-  func `each column shows as many arrived and in flight as its replica holds and awaits`() throws {
+  func `each replica's column has the right number of arrived and in-flight VIEW-CHANGEs`() throws {
     var driver = try Self.crash(stop: 5)
     var seen = (received: 0, coming: 0)
     for _ in 0..<12 {
@@ -297,7 +299,7 @@ import Testing
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr"])
-  func `a view is given up only when it can no longer start`(_ settings: String) throws {
+  func `a view is shown as abandoned only when it can no longer start`(_ settings: String) throws {
     var driver = try ScreenDriver(settings)
     driver.keys("V 2 f 2 f 3 f 1 f /")
     #expect(driver.shows("Change to view 1") && driver.shows("│ not sent yet"), "\(driver.text)")
@@ -317,7 +319,7 @@ import Testing
     driver.expect("Change to view 2", "R3 not yet changing to view 1")
   }
 
-  @Test func `with MACs, a VIEW-CHANGE that is held still needs its acknowledgement`() throws {
+  @Test func `with MACs, a received VIEW-CHANGE is shown as still needing its acknowledgement`() throws {
     var driver = try ScreenDriver("auth=macs")
     driver.keys("V 2 f down g")
     driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
@@ -332,7 +334,7 @@ import Testing
       "\(text)")
   }
 
-  @Test func `a message too few, and who is missing`() throws {
+  @Test func `when the quorum is one VIEW-CHANGE short, the tab names the missing senders`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 10)
     driver.command("crash R0")
