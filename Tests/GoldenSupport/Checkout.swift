@@ -1,18 +1,18 @@
 private import Foundation
 
-/// The checkout that these tests were built from, read as text.
+/// Gives access to the files of the repository checkout that these tests were built from.
 public enum Checkout {
-  /// Where it is.
+  /// The absolute path of the checkout's root directory.
   public static let root: String = {
     var folder = URL(fileURLWithPath: #filePath)
     for _ in 0..<3 { folder.deleteLastPathComponent() }
     return folder.path
   }()
 
-  /// The place of a file that is named from the root.
+  /// Returns the absolute path for a path relative to the root.
   public static func path(_ name: String) -> String { "\(root)/\(name)" }
 
-  /// What is in it.
+  /// Returns the contents of a file, given its path relative to the root.
   public static func text(of name: String) throws -> String {
     try String(contentsOfFile: path(name), encoding: .utf8)
   }

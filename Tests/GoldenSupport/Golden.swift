@@ -1,10 +1,12 @@
 private import Foundation
 public import Testing
 
-/// Whether files are to be written instead of compared.
+/// Whether golden files are overwritten instead of compared.
 public let isUpdatingGoldens = ProcessInfo.processInfo.environment["UPDATE_GOLDEN"] == "1"
 
-/// Compares a text with the file of the checkout that holds it; `UPDATE_GOLDEN=1` writes the file.
+/// Checks that a text matches a golden file in the checkout.
+///
+/// With `UPDATE_GOLDEN=1`, overwrites the file instead.
 public func expectGolden(
   _ actual: String, at name: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
@@ -22,7 +24,7 @@ public func expectGolden(
     sourceLocation: sourceLocation)
 }
 
-/// The lines that differ, each as it was and as it is.
+/// Returns a line-by-line diff of two texts, limited to 60 changes.
 private func difference(_ expected: String, _ actual: String) -> String {
   let old = expected.split(separator: "\n", omittingEmptySubsequences: false)
   let new = actual.split(separator: "\n", omittingEmptySubsequences: false)

@@ -1,7 +1,8 @@
 import Testing
 
 @Suite struct `Reproducible output` {
-  /// Each process has its own clock, random numbers and order of hashed collections.
+  /// Separate processes reveal any dependence on the clock, on random numbers or on the order of
+  /// hashed collections.
   @Test(arguments: [
     "run 4-equivocation --plain", "shot 2-primary-crash --tab view-change --format svg",
     "export 2-primary-crash --format html", "export 1-normal-case --format cast",

@@ -2,17 +2,19 @@ import Foundation
 import Screens
 import Testing
 
-/// The benchmarks measure what they say: here only that they do, not how fast this machine is.
+/// Checks that the benchmarks measure the right work.
+///
+/// Speed itself is not tested.
 @Suite struct `The benchmarks` {
   #if os(Linux)
-    @Test func `the program is started in a terminal of its own, up to its first frame`() throws {
+    @Test func `the start-up benchmark measures the time to the first frame`() throws {
       let result = try Program.run("bench --only start-up")
       #expect(result.status == 0)
       let figure = try #require(
         result.output.firstMatch(of: #/"figure":"start-up","value":([0-9.]+),"unit":"ms"/#))
       let milliseconds = try #require(Double(figure.output.1))
       #expect(milliseconds > 1 && milliseconds < 10_000)
-      // It has ended again, and nothing of it is left on the screen.
+      // The measured program has exited without leaving any output of its own.
       #expect(result.output.split(separator: "\n").count == 1)
     }
   #endif

@@ -3,14 +3,14 @@ import GoldenSupport
 import Testing
 import TmuxSupport
 
-/// The program as a user calls it, in processes of their own.
+/// Runs the executable in separate processes, as a user would.
 @Suite struct `The command line` {
-  @Test func `a shell that a test starts hears of the end of its children`() throws {
+  @Test func `a shell started by a test can wait for its child processes`() throws {
     #expect(try Program.shell("( sleep 0.2 & wait $!; echo heard )").output == "heard\n")
   }
 
-  @Test func `nor does it ignore what the tests ignore`() throws {
-    // No other test sends this one.
+  @Test func `a shell started by a test does not inherit ignored signals`() throws {
+    // SIGTRAP is safe to ignore here, because no other test sends it.
     var before = sigaction()
     sigaction(SIGTRAP, nil, &before)
     defer { sigaction(SIGTRAP, &before, nil) }
@@ -19,13 +19,13 @@ import TmuxSupport
     #expect(!output.contains("ignored"), "\(output)")
   }
 
-  @Test func `plays a demo and exits 0`() throws {
+  @Test func `the run command plays a demo and exits 0`() throws {
     let result = try Program.run("run demos/1-normal-case.pbft")
     #expect(result.status == 0)
     #expect(result.output.contains("18 of 18 expectations held"))
   }
 
-  @Test func `exits 1 when an expectation does not come true, and says which`() throws {
+  @Test func `the run command exits 1 and names the expectation that failed`() throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("world seed=1\nrequest alice get x\nexpect executed 1\n")
     let result = try Program.run("run \(file)")
@@ -41,7 +41,7 @@ import TmuxSupport
     ("run until R1 preprared 1\n", "line 1"), ("restart R0\n", "R0 is running"),
     ("\u{0}\u{1}\u{2}", "its first line contains U+0000"),
   ])
-  func `exits 2 for a mistake in the file, in one line that says where`(
+  func `an invalid scenario exits 2 with a one-line error`(
     text: String, part: String
   ) throws {
     let scratch = try ScratchDirectory()
@@ -52,7 +52,7 @@ import TmuxSupport
   }
 
   @Test(arguments: ["run no-such-file.pbft", "run demos", "demos/no-such-file.pbft"])
-  func `exits 2 for a file that is not there`(arguments: String) throws {
+  func `a missing scenario file exits 2 with a one-line error`(arguments: String) throws {
     let result = try Program.run(arguments)
     #expect(result.status == 2)
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
@@ -62,7 +62,7 @@ import TmuxSupport
     #expect(try Program.run("run --no-such-option x").status == 64)
   }
 
-  @Test func `lists the rules, and tells everything about one`() throws {
+  @Test func `the rules command lists all rules or describes one`() throws {
     let list = try Program.run("rules")
     #expect(list.status == 0)
     #expect(list.output.contains("within-watermarks"))
@@ -75,7 +75,7 @@ import TmuxSupport
     #expect(wrong.output.contains("did you mean \"prepared\"?"))
   }
 
-  @Test func `without a terminal it says how to use run`() throws {
+  @Test func `without a terminal, the program suggests the run command`() throws {
     let result = try Program.run("demos/1-normal-case.pbft")
     #expect(result.status == 2)
     #expect(result.output.contains("pbftscope run demos/1-normal-case.pbft --plain"))
@@ -94,19 +94,22 @@ import TmuxSupport
 }
 
 enum Program {
-  /// The program that was built with these tests.
+  /// The path of the executable that was built with these tests.
   static var path: String { builtProgram("pbftscope") }
 
-  /// Runs it at the root of the checkout.
+  /// Runs the executable in the checkout's root directory.
   ///
-  /// The output is both streams.
+  /// The output combines stdout and stderr.
   static func run(_ arguments: String) throws -> (status: Int32, output: String) {
     try shell("'\(path)' \(arguments)")
   }
 
-  /// Runs a command line at the root of the checkout; the output is both streams.
+  /// Runs a shell command in the checkout's root directory.
   ///
-  /// Whoever runs the tests has sessions and settings: they are neither added to nor read.
+  /// The output combines stdout and stderr.
+  ///
+  /// Temporary state and configuration directories keep the developer's own sessions and settings
+  /// from being read or changed.
   static func shell(_ line: String) throws -> (status: Int32, output: String) {
     let own = try ScratchDirectory()
     return try withExtendedLifetime(own) {
@@ -130,13 +133,13 @@ final class ScratchDirectory {
 
   deinit { try? FileManager.default.removeItem(atPath: path) }
 
-  /// The path of a new file with this text.
+  /// Writes the text to a file in this directory and returns its path.
   func file(_ text: String, _ name: String = "page.pbft") throws -> String {
     try text.write(toFile: "\(path)/\(name)", atomically: true, encoding: .utf8)
     return "\(path)/\(name)"
   }
 
-  /// What is in a file now.
+  /// Returns the current contents of a file in this directory.
   func text(of name: String) throws -> String {
     try String(contentsOfFile: "\(path)/\(name)", encoding: .utf8)
   }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `pbftscope diff`: where two runs part.
+/// Tests `pbftscope diff`, which finds where two runs diverge.
 @Suite struct `The comparison of two runs` {
   private let scratch: ScratchDirectory
 
@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test(arguments: ["demos/1-normal-case.pbft", "demos/2-primary-crash.pbft"])
-  func `a page is the same as itself, and as its trace`(demo: String) throws {
+  func `diff finds no difference between a scenario, itself and its trace`(demo: String) throws {
     let trace = try trace(of: demo, "a.jsonl")
     var lengths: Set<String> = []
     for (one, other) in [(demo, demo), (demo, trace), (trace, demo), (trace, trace)] {
@@ -32,7 +32,7 @@ import Testing
     #expect(lengths.count == 1, "\(lengths)")
   }
 
-  @Test func `the first difference of two pages, with what was just before`() throws {
+  @Test func `diff shows the first difference between two scenarios and the events before it`() throws {
     let one = try scratch.file(page + "\ncrash R1\nstep\n", "one.pbft")
     let other = try scratch.file(page + "\ncrash R2\nstep\n", "other.pbft")
 
@@ -49,7 +49,7 @@ import Testing
     #expect(lines[4] == "just before, in both:")
   }
 
-  @Test func `the first difference of two traces, with their lines`() throws {
+  @Test func `diff shows the first difference between two traces with its line numbers`() throws {
     let path = try trace(of: try scratch.file(page, "one.pbft"), "one.jsonl")
     var lines = try scratch.text(of: "one.jsonl").split(separator: "\n").map(String.init)
     let place = try #require(
@@ -65,7 +65,7 @@ import Testing
     #expect(result.output.contains(#/\ndifferent: arrives \d+ in A, 1 in B\n/#), "\(result.output)")
   }
 
-  @Test func `a trace is the same whatever its blanks and the order of its fields`() throws {
+  @Test func `diff ignores whitespace and field order in a trace`() throws {
     let path = try trace(of: try scratch.file(page, "one.pbft"), "one.jsonl")
     let spread = try scratch.text(of: "one.jsonl")
       .replacing(#/\{"step":(\d+),"t":(\d+),/#) {
@@ -77,7 +77,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `where one ends, the other goes on`() throws {
+  @Test func `diff reports when one run ends and the other continues`() throws {
     let one = try scratch.file(page, "one.pbft")
     let more = try scratch.file(page + "\ncrash R0\n", "more.pbft")
     let later = try scratch.file(page + "\nrun 1us\n", "later.pbft")
@@ -97,7 +97,7 @@ import Testing
       "\(silent.output)")
   }
 
-  @Test func `first of all, what the worlds do not have in common`() throws {
+  @Test func `diff reports differing cluster settings first`() throws {
     let one = try scratch.file(page, "one.pbft")
     let other = try scratch.file(page.replacing("seed=1 K=2", with: "seed=2 K=1"), "other.pbft")
     let result = try Program.run("diff \(one) \(other)")
@@ -115,7 +115,7 @@ import Testing
     #expect(apart.output.hasPrefix("the cluster settings differ: idle none in A, 1000000 in B\n"))
   }
 
-  @Test func `what cannot be compared: one line, exit code 2`() throws {
+  @Test func `diff exits 2 with a one-line error for input that it cannot compare`() throws {
     let page = try scratch.file(page, "page.pbft")
     let whole = try trace(of: page, "whole.jsonl")
     let text = try scratch.text(of: "whole.jsonl")
@@ -140,7 +140,7 @@ import Testing
     }
   }
 
-  @Test func `traces may come through pipes`() throws {
+  @Test func `diff reads a trace from a pipe`() throws {
     let one = try trace(of: try scratch.file(page, "one.pbft"), "one.jsonl")
     let result = try Program.shell(
       "(cat \(one) | '\(Program.path)' diff /dev/stdin \(one))")

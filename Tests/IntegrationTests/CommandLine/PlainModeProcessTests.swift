@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// The linear mode in a process of its own, through pipes.
-@Suite struct `The linear mode of the program` {
+/// Runs plain mode in a separate process, connected through pipes.
+@Suite struct `Plain mode in a separate process` {
   private func talk(
     _ lines: [String], _ arguments: String = "", in scratch: ScratchDirectory
   ) throws -> (status: Int32, output: String) {
@@ -12,7 +12,7 @@ import Testing
     )
   }
 
-  @Test func `answers lines from a pipe, without a prompt and without escape codes`() throws {
+  @Test func `plain mode answers piped input without a prompt or escape codes`() throws {
     let scratch = try ScratchDirectory()
     let result = try talk(
       ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
@@ -25,7 +25,7 @@ import Testing
     #expect(result.output.utf8.allSatisfy { ($0 >= 32 && $0 != 127) || $0 == 10 })
   }
 
-  @Test func `goes through a demo, and journals what is done`() throws {
+  @Test func `plain mode plays a demo and autosaves the user's commands`() throws {
     let scratch = try ScratchDirectory()
     let session = "\(scratch.path)/saved.pbft"
     let result = try talk(
@@ -40,12 +40,12 @@ import Testing
     #expect(journals.count == 1)
     let journal = try scratch.text(of: "pbftscope/\(journals[0])")
     #expect(journal.contains("crash R3"))
-    // Nothing is heard after quit.
+    // Input after `quit` is not processed.
     #expect(!journal.contains("crash R2"))
     #expect(try Program.run("run \(session)").status == 0)
   }
 
-  @Test func `a session is saved over itself, unless that would lose somebody's comments`() throws {
+  @Test func `saving overwrites a session's own file, unless the user has added comments to it`() throws {
     let scratch = try ScratchDirectory()
     let path = "\(scratch.path)/lecture.pbft"
     #expect(try talk(["step 3", "save \"\(path)\""], in: scratch).output.contains("saved: "))
@@ -60,7 +60,7 @@ import Testing
     }
   }
 
-  @Test func `a pipe that is called like a page holds nobody up`() throws {
+  @Test func `a named pipe ending in .pbft beside the scenario does not block start-up`() throws {
     let scratch = try ScratchDirectory()
     let page = try scratch.file("request alice append x a\n")
     try #require(mkfifo("\(scratch.path)/pipe.pbft", 0o600) == 0)
@@ -68,7 +68,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `a session that ended goes on in lines`() throws {
+  @Test func `the last session can be resumed in plain mode`() throws {
     let scratch = try ScratchDirectory()
     _ = try talk(["step 4", "crash R3"], in: scratch)
     let input = try scratch.file("where\nback 1\n", "more")
@@ -80,7 +80,7 @@ import Testing
     #expect(result.output.contains("\nstep 5 of 6 on branch main"))
   }
 
-  @Test func `saves pictures beside each other and never over another`() throws {
+  @Test func `a screenshot gets a new name instead of overwriting an existing file`() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.file("of somebody else", "pbftscope-main-1-cluster.txt")
     let line =
@@ -95,7 +95,7 @@ import Testing
     #expect(try scratch.text(of: "pbftscope-main-1-cluster.txt") == "of somebody else")
   }
 
-  @Test func `where no picture can be written it says why`() throws {
+  @Test func `a screenshot that cannot be written is reported with the reason`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( cd /proc && printf 'picture\\n' | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain )"
@@ -106,7 +106,7 @@ import Testing
         "the screenshot was not saved: pbftscope-main-1-cluster.svg: cannot be written: "))
   }
 
-  @Test func `every answer comes at once, before the next line is read`() throws {
+  @Test func `plain mode flushes each answer before reading the next line`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( ( printf 'R0 crashed\\n'; sleep 8 ) | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain"
@@ -114,7 +114,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `what has been answered is kept, even if the program is killed at once`() throws {
+  @Test func `an answered command is already autosaved if the program is killed right after`() throws {
     for steps in 1...8 {
       let scratch = try ScratchDirectory()
       let program = Process()
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func `without a terminal the screen names the linear mode`() throws {
+  @Test func `without a terminal, the program suggests plain mode`() throws {
     let result = try Program.run("demos/1-normal-case.pbft")
     #expect(result.status == 2)
     #expect(result.output.contains("`pbftscope --plain demos/1-normal-case.pbft`"))

@@ -14,7 +14,7 @@ import Testing
       })
   }
 
-  @Test func `writes a scenario that reaches the goal, but not with the rule`() throws {
+  @Test func `search writes an attack scenario that succeeds only while the rule is disabled`() throws {
     let scratch = try ScratchDirectory()
     let (file, found) = (
       try scratch.file("world n=4 without=highest-view\n"), "\(scratch.path)/found.pbft"
@@ -37,7 +37,7 @@ import Testing
     "1-normal-case --without committed", "5-what-if --without committed", "30-alike --byzantine 2",
     "demos/pictures/tutorial.session --goal 'view 2'", "--world protocol=paxos --byzantine 1",
   ])
-  func `starts from the end of a lesson, a session or a new cluster`(arguments: String) throws {
+  func `search can start from the end of a lesson, a session or a new cluster`(arguments: String) throws {
     let scratch = try ScratchDirectory()
     let result = try Program.run("search \(arguments) --plans 9000 -o '\(scratch.path)/found.pbft'")
     #expect(result.status == 0, "\(result.output)")
@@ -48,7 +48,7 @@ import Testing
     ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
     ("9-checkpoints", "highest-view"),
   ])
-  func `finds a fork from the middle of a lesson`(lesson: String, rule: String) throws {
+  func `search finds an agreement violation from the middle of a lesson`(lesson: String, rule: String) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/\(lesson).pbft"))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
@@ -64,7 +64,7 @@ import Testing
     #expect(world.holds(.violated(.agreement)) && world.faultCount <= 1)
   }
 
-  @Test func `a miss exits 1 and leaves the output file alone`() throws {
+  @Test func `an unsuccessful search exits 1 and does not touch the output file`() throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("# mine\n")
     let result = try Program.run("search --plans 200 -o '\(file)'")
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `shards add up to the whole run`(command: String, unit: String) throws {
+  func `the counts of all shards add up to those of an unsharded run`(command: String, unit: String) throws {
     let whole = try Program.run("\(command) --json").output
     let parts = try (1...4).map { try Program.run("\(command) --json --shard \($0)/4").output }
     for name in [unit, "steps"] {
@@ -86,13 +86,13 @@ import Testing
     ("search --without committed", 0, "\"attack\":{\"plan\":"),
     ("soak --without committed --print", 1, "\"failure\":{\"seed\":"),
   ])
-  func `a find is one line of JSON`(command: String, status: Int32, part: String) throws {
+  func `with --json, an attack or failure is printed as one line of JSON`(command: String, status: Int32, part: String) throws {
     let result = try Program.run("\(command) --json")
     #expect(result.status == status && result.output.contains(part))
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
-  @Test func `plain mode prints the explanation and continues on the branch`() throws {
+  @Test func `in plain mode, search explains the attack and switches to its branch`() throws {
     let result = try Program.shell(
       "printf 'search --byzantine 2\\nviolated agreement\\nneeded\\n' | '\(Program.path)' --plain --no-journal"
     )
@@ -113,7 +113,7 @@ import Testing
     ("-o /nowhere/found.pbft", "/nowhere"),
     ("demos/1-normal-case.pbft -o demos/1-normal-case.pbft", "the input file"),
   ])
-  func `bad input exits 2, in one line`(arguments: String, part: String) throws {
+  func `invalid search arguments exit 2 with a one-line error`(arguments: String, part: String) throws {
     let result = try Program.run("search \(arguments)")
     #expect(result.status == 2 && result.output.contains(part), "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1)

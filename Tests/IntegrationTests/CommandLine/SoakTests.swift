@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite struct `pbftscope soak` {
-  @Test func `reports what it has searched, and exits 0 when nothing went wrong`() throws {
+  @Test func `soak prints its statistics and exits 0 when it finds no failure`() throws {
     let result = try Program.run("soak --seconds 1 --seed 5")
     #expect(result.status == 0, "\(result.output)")
     for word in ["simulations", "steps", "deliveries", "views entered", "rejections", "same-view"] {
@@ -12,7 +12,7 @@ import Testing
       result.output.contains(/violations +0\n/) && result.output.contains(/liveness failures +0\n/))
   }
 
-  @Test func `prints the page of a failing world, and exits 1`() throws {
+  @Test func `soak prints a scenario that reproduces a failure, and exits 1`() throws {
     let result = try Program.run("soak --seconds 60 --without committed --print")
     #expect(result.status == 1, "\(result.output)")
     #expect(result.output.contains("commands reproduce the failure"))
@@ -20,25 +20,25 @@ import Testing
     #expect(result.output.hasSuffix("expect not violated\n"))
   }
 
-  @Test func `finds a missing rule of reconfiguration with --mixed`() throws {
+  @Test func `soak --mixed detects a disabled reconfiguration rule`() throws {
     let result = try Program.run("soak --mixed --seconds 60 --without old-votes-void --print")
     #expect(
       result.status == 1 && result.output.contains("request admin members"), "\(result.output)")
   }
 
-  @Test func `finds the same, whatever the number of jobs`() throws {
+  @Test func `soak finds the same failure with any number of jobs`() throws {
     let outputs = try [1, 3].map { jobs in
       try Program.run("soak --seconds 60 --without committed --print --jobs \(jobs)").output
     }
-    // All but the first line, which says how long it took.
+    // Drop the first line, which contains the elapsed time.
     let pages = outputs.map { $0.split(separator: "\n").dropFirst().joined(separator: "\n") }
     #expect(pages[0] == pages[1] && pages[0].contains("Random walk"))
   }
 
-  @Test func `ends when its time is over, even within a world that would take hours`() throws {
+  @Test func `soak stops at its time limit, even during a simulation that would take hours`() throws {
     let result = try Program.run(
       "soak --seconds 1 --seed 16000 --without timeout,resend,reconnect --print")
-    // A fast machine may find something before its time is over.
+    // A fast machine may find a failure before the time limit.
     #expect(result.status <= 1, "\(result.output)")
     #expect(result.output.contains(/abandoned +\d+\n/), "\(result.output)")
   }
@@ -49,7 +49,7 @@ import Testing
     ("--mixed --protocol vr", "only PBFT"), ("--mixed --members", "leave --members out"),
     ("--without comited", "unknown rule"),
   ])
-  func `a mistake in the arguments exits 2, in one line`(arguments: String, part: String) throws {
+  func `invalid soak arguments exit 2 with a one-line error`(arguments: String, part: String) throws {
     let result = try Program.run("soak \(arguments)")
     #expect(result.status == 2 && result.output.contains(part), "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1)

@@ -5,14 +5,14 @@ import Testing
 
 @Suite struct `Names from earlier releases` {
   @Test(arguments: ["beside", "compare", "b", "co"])
-  func `select the Compare tab`(name: String) throws {
+  func `the Compare tab is selected by its old name, its new name and their prefixes`(name: String) throws {
     let shot = try Program.run("shot 30-alike --stop 1 --tab \(name)")
     #expect(shot.status == 0 && shot.output.contains("Multi-Paxos,"), "\(shot.output)")
     #expect(try Program.run("shot 30-alike --stop 1 --page \(name)").output == shot.output)
     #expect(Tab(word: name) == .compare)
   }
 
-  @Test func `keep their abbreviations and keys`() throws {
+  @Test func `old tab abbreviations, keys and the --page flag still work`() throws {
     #expect(Tab(word: "c") == .cluster)
     #expect(Tab.compare.title == "Compare" && Tab.compare.letter == "B")
     for flag in ["--tab", "--page"] {
@@ -22,14 +22,14 @@ import Testing
   }
 
   @Test(arguments: [("beside", "compare"), ("page ladder", "tab ladder")])
-  func `work in plain mode`(old: String, new: String) throws {
+  func `old command names give the same output as new ones in plain mode`(old: String, new: String) throws {
     let outputs = try [old, new].map {
       try Program.shell("echo '\($0)' | '\(Program.path)' --plain --no-journal").output
     }
     #expect(outputs[0] == outputs[1] && !outputs[0].contains("expected"), "\(outputs)")
   }
 
-  @Test func `work in scenarios, and are what a session stores`() throws {
+  @Test func `scenarios accept both "beside" and "compare", and are saved with "beside"`() throws {
     let old = try Scenario(parsing: "beside pbft vr paxos\nworld f=1\nshow beside\n")
     let new = try Scenario(parsing: "compare pbft vr paxos\nworld f=1\nshow compare\n")
     #expect(new.otherProtocols.count == 2 && new.text == old.text)
@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test(arguments: ["07f9d94", "93a83adb"])
-  func `name the same key actions in the settings file`(release: String) throws {
+  func `the settings file accepts every key action name of earlier releases`(release: String) throws {
     let released = try RepositoryFiles.text(of: "Tests/Released/\(release)/key-actions.txt")
       .split(separator: "\n").map(String.init)
     #expect(released.count > 70)

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `The engine revision` {
   /// The pinned hashes may be rewritten for an edited demo; for a changed engine, raise the revision first.
-  @Test func `stands for the events of every lesson`() throws {
+  @Test func `every lesson's event hash matches the one pinned for this engine revision`() throws {
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"
     for demo in try RepositoryFiles.demos() {

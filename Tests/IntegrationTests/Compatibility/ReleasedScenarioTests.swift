@@ -1,7 +1,7 @@
 import PBFT
 import Testing
 
-@Suite struct `Scenarios written for a release` {
+@Suite struct `Scenarios written for an earlier release` {
   private let folder = "Tests/Released/4009fe6/scenarios"
 
   private func run(_ text: String, _ command: String = "run") throws -> (
@@ -12,14 +12,14 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "late-new-view", "old-request", "made-up", "twice"])
-  func `may expect a repeated message to be refused`(name: String) throws {
+  func `old scenarios that expect a repeated message to be refused still pass`(name: String) throws {
     for option in ["", "--with-rules"] {
       let result = try Program.run("run \(folder)/\(name).pbft \(option)")
       #expect(result.status == 0, "\(result.output)")
     }
   }
 
-  @Test func `are told to switch reconnect off, which works`() throws {
+  @Test func `an old scenario gets working advice to disable the reconnect rule`() throws {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
     for command in ["run", "check"] {
       let result = try run(text, command)
@@ -29,7 +29,7 @@ import Testing
     #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
-  @Test func `are told to use the old timers, which works`() throws {
+  @Test func `a scenario that relies on the old timers gets working advice to add compat=0.1`() throws {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
     #expect(try run(text).output.contains("add `compat=0.1`"))
     #expect(try run("world compat=0.1\n" + text).status == 0)
@@ -42,12 +42,12 @@ import Testing
     "joiner-doubles-in-the-new-view", "transfer-asks-another-replica",
     "transfer-past-silent-sources", "macs-new-key-voids-new-view",
   ])
-  func `get the behaviour of the third release back`(name: String) throws {
+  func `the compat setting for release 0.3 restores that release's behaviour`(name: String) throws {
     let text = try RepositoryFiles.text(of: "Tests/IntegrationTests/ScenarioFiles/\(name).pbft")
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `are told to fetch held requests as before, which works`() throws {
+  @Test func `a scenario that expects a stored request to be fetched is advised to add compat=0.3`() throws {
     let text = try RepositoryFiles.text(
       of: "Tests/IntegrationTests/ScenarioFiles/held-request-not-fetched.pbft"
     ).replacing("expect not R1 sent", with: "expect R1 sent")
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb")])
-  func `name a release by number or commit, and trace the commit`(number: String, commit: String)
+  func `compat accepts a version or a commit, and the trace records the commit`(number: String, commit: String)
     throws
   {
     let scratch = try ScratchDirectory()
@@ -72,13 +72,13 @@ import Testing
     ("compat=0.4", "0.1, 0.2, 0.3 or off"), ("compat=0.10", "0.1, 0.2, 0.3 or off"),
     ("protocol=vr compat=0.1", "0.2, 0.3 or off"),
   ])
-  func `cannot name another release`(settings: String, expected: String) throws {
+  func `compat rejects an unsupported release and lists the valid ones`(settings: String, expected: String) throws {
     let result = try run("world \(settings)\n")
     #expect(
       result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
   }
 
-  @Test func `are told to name the clients of a partition`() throws {
+  @Test func `an old scenario is advised to name the clients in its partition`() throws {
     let result = try run(
       "partition R3 | R0 R1 R2\nrequest alice get x\nrun 1s\nexpect not alice/1 accepted\n")
     #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
@@ -94,18 +94,18 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `tell the verdicts apart`(line: String, passes: Bool) throws {
+  func `expectations distinguish the verdicts "refused", "nothing new" and "not yet"`(line: String, passes: Bool) throws {
     let result = try run(duplicate + "run 1s\n\(line)\n")
     #expect(result.status == (passes ? 0 : 1), "\(result.output)")
   }
 
-  @Test func `are told which verdict to wait for`() throws {
+  @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new"`() throws {
     let result = try run(duplicate + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 
   @Test(arguments: ["07f9d94", "93a83adb"])
-  func `find every rule by its name`(release: String) throws {
+  func `every rule name of earlier releases is still valid`(release: String) throws {
     let names = try RepositoryFiles.text(of: "Tests/Released/\(release)/rules.txt").split(
       separator: "\n")
     #expect(names.count > 100 && names.filter { Rule(name: String($0)) == nil } == [])
@@ -114,7 +114,7 @@ import Testing
 
   private let duplicate = "request alice get x\nstep\nduplicate PRE-PREPARE R0>R1\n"
 
-  @Test func `open with a saved breakpoint that can never hold`() throws {
+  @Test func `an old session opens even if its saved breakpoint can never trigger`() throws {
     let result = try run(
       """
       world n=4 K=5 L=10 W=5 batch=1 T=2s client-timeout=1s seed=1 clients=2 latency=50ms..100ms scheme=ed25519

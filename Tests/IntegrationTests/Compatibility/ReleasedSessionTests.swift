@@ -5,7 +5,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Sessions saved by a release` {
+@Suite struct `Sessions saved by an earlier release` {
   private static let releases = ((try? RepositoryFiles.folders(in: "Tests/Released")) ?? []).filter
   {
     $0.allSatisfy(\.isHexDigit)
@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test(arguments: releases)
-  func `have the messages and executions that the release recorded`(release: String) throws {
+  func `old sessions replay with the messages and executions that their release recorded`(release: String) throws {
     let folder = "Tests/Released/\(release)"
     let replayed = try Program.shell(
       "Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: files("sessions") + files("corrected"))
-  func `open whole and migrate to the current format`(file: String) throws {
+  func `old sessions load completely and migrate to the current format`(file: String) throws {
     let text = try RepositoryFiles.text(of: file)
     let old = try SessionReader.read(text)
     #expect(old.report.matches == file.contains("/sessions/"), "\(old.report.lines)")
@@ -42,7 +42,7 @@ import Testing
     #expect(new.history.branches.map(\.notes) == old.history.branches.map(\.notes))
   }
 
-  @Test func `keep branches and notes that follow a heal`() throws {
+  @Test func `an old session keeps the branches and notes that follow a heal command`() throws {
     let history = try read("4009fe6/sessions/heal-then-branch").history
     #expect(
       history.branches.map { "\($0.name) \($0.fork) \($0.end)" } == ["main 0 64", "no-heal 5 51"])
@@ -55,11 +55,11 @@ import Testing
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `lose the reconnect rule only where they need to`(name: String, isOff: Bool) throws {
+  func `the reconnect rule is disabled only for old sessions that require it`(name: String, isOff: Bool) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
   }
 
-  @Test func `report a corrected result wherever they are opened`() throws {
+  @Test func `every way of opening an old session reports that its replay differs`() throws {
     let scratch = try ScratchDirectory()
     let text = try RepositoryFiles.text(
       of: "Tests/Released/4009fe6/corrected/demo-stable-checkpoint.pbft")
@@ -79,7 +79,7 @@ import Testing
   @Test(arguments: [
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
   ])
-  func `are resumed by appending, and only after a command`(name: String) throws {
+  func `resuming an old session only appends to its file, and only after a command`(name: String) throws {
     let scratch = try ScratchDirectory()
     let text = try RepositoryFiles.text(of: "Tests/Released/\(name).pbft")
     let path = try scratch.file(text)
@@ -96,8 +96,8 @@ import Testing
     #expect(loaded.history.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `keep branches and notes when their replay changes`() throws {
-    // Another cluster size stands for a protocol fix.
+  @Test func `an old session keeps its branches and notes when its replay changes`() throws {
+    // Changing the cluster size imitates a protocol fix that alters the replay.
     let text = try RepositoryFiles.text(of: "Tests/Released/07f9d94/sessions/vr-branches.pbft")
     let loaded = try SessionReader.read(text.replacing("n=5", with: "n=7"))
     #expect(loaded.history.branches.map(\.name) == ["main", "split"])

@@ -26,14 +26,14 @@ import Testing
   @Test(arguments: [
     ("n=4", 3), ("n=5", 4), ("n=7", 5), ("protocol=vr n=5", 3), ("protocol=paxos", 2),
   ])
-  func `has the quorum size in its header`(settings: String, quorum: Int) throws {
+  func `the trace header contains the quorum size`(settings: String, quorum: Int) throws {
     let header = try trace("world \(settings)\nrun 1s\n")[0]
     #expect(header["quorum"] as? Int == quorum)
     #expect(header["q"] as? Int == (settings.contains("protocol") ? quorum : nil))
   }
 
   @Test(arguments: ["clock=300ms", ""])
-  func `has all that a batch digest covers`(settings: String) throws {
+  func `the trace has every field needed to recompute a batch digest`(settings: String) throws {
     let scenario = "world \(settings)\nrequest alice get x\nstep\n"
     let line = try #require(trace(scenario).first { $0["type"] as? String == "PRE-PREPARE" })
     var player = ScenarioPlayer(try Scenario(parsing: scenario))
@@ -45,7 +45,7 @@ import Testing
     )
   }
 
-  @Test func `has MACs, claims and the kinds of replies only when they are in use`() throws {
+  @Test func `the trace has fields for MACs, claims and reply kinds only when they are in use`() throws {
     let run = """
       cut COMMIT *>* v0
       request alice put x 1
@@ -87,7 +87,7 @@ import Testing
     #expect(added.isDisjoint(with: try trace(run).flatMap(\.keys)))
   }
 
-  @Test func `lists the receivers whose MACs are invalid`() throws {
+  @Test func `the trace lists the receivers whose MACs are invalid`() throws {
     let lines = try trace(
       "world auth=macs\nmisbehave R3 bad-mac to R0,R2\nrequest alice put x 1\nrun 1s\n")
     let prepares = lines.filter { $0["type"] as? String == "PREPARE" }
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "stable-checkpoint", "latest-normal-view", "highest-ballot-value"])
-  func `gives a violation the view in which it was detected`(rule: String) throws {
+  func `a traced violation names the view in which it was detected`(rule: String) throws {
     var views: [String: String] = [:]
     var checked: [String] = []
     var actor = ""
@@ -118,12 +118,12 @@ import Testing
     "request alice put x 1\nrun 1s\ncrash R0\nrequest bob get x\nrun 9s\nrestart R0\nrun 3s\n"
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `of a protocol beside others is that of the protocol alone`(name: String) throws {
+  func `a protocol's trace is the same in a comparison as when it runs alone`(name: String) throws {
     let beside = try text("beside pbft vr paxos\n" + failover, "--trace-protocol \(name)")
     #expect(try beside == text("world protocol=\(name)\n" + failover))
   }
 
-  @Test func `says which protocols can be traced`() throws {
+  @Test func `tracing a comparison lists the protocols that can be selected`() throws {
     let run = "run \(try scratch.file("beside vr paxos\n" + failover)) --trace /dev/null"
     #expect(
       try Program.run(run).output.contains("tracing vr; --trace-protocol selects one of vr, paxos"))
@@ -131,7 +131,7 @@ import Testing
     #expect(wrong.status == 2 && wrong.output.contains("runs only vr, paxos"))
   }
 
-  @Test func `of a release equals today's, despite added fields`() throws {
+  @Test func `diff matches an earlier release's trace despite fields added since`() throws {
     let old = "Tests/Released/07f9d94/short"
     #expect(try Program.run("diff \(old).jsonl \(old).pbft").output == "same: 2 steps\n")
   }
@@ -144,7 +144,7 @@ import Testing
       "world spare=2 compat=93a83adb\nrequest admin members 0: +R4 -R3\nrun 3s", "3699977611 334637"
     ),
   ])
-  func `is pinned to the byte`(start: String, checksum: String) throws {
+  func `traces match their pinned checksums`(start: String, checksum: String) throws {
     _ = try text(start + "\n" + failover)
     #expect(try Program.shell("(tail -n +2 \(scratch.path)/out | cksum)").output == checksum + "\n")
   }

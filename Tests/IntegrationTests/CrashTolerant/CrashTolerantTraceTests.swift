@@ -4,13 +4,14 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Whoever has only the trace can count the votes of each quorum, also of those that lies or crashes have spoiled.
+/// The trace alone must be enough to count the votes of each quorum, even in runs with Byzantine
+/// faults or crashes.
 @Suite struct `The trace of VR and Multi-Paxos` {
   @Test(
     arguments: try `The benign cousins beside PBFT`.pages().filter {
       try !RepositoryFiles.text(of: $0).contains("without=")
     })
-  func `proves every quorum that a replica claims`(page: String) throws {
+  func `the trace contains the votes for every quorum that a replica claims`(page: String) throws {
     var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: page)))
     try player.play()
     var checked = 0
@@ -36,9 +37,10 @@ private struct TracedVotes {
 
   init(_ header: `The trace`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
-  /// How many votes there are for what a replica claims in this line, and how many it takes; nil where it claims nothing.
+  /// Records a trace line and, if it claims a quorum, returns the votes received and the votes
+  /// needed; otherwise returns nil.
   ///
-  /// What a replica has itself is not sent: of q votes q - 1 come from others.
+  /// A replica does not send itself its own vote, so a quorum of q needs q - 1 received votes.
   mutating func read(_ line: `The trace`.Line) -> (votes: Int, need: Int)? {
     if line["kind"] as? String == "receive" { received.append(line) }
     let values = line["values"] as? `The trace`.Line ?? [:]
@@ -58,7 +60,7 @@ private struct TracedVotes {
     }
 
     switch line["rule"] as? String {
-    // A PREPARE-OK speaks for all numbers up to its own.
+    // A PREPARE-OK acknowledges every sequence number up to its own.
     case "committed-by-majority": return votes("PREPARE-OK") { $0 >= n }
     case "accepted-by-majority": return votes("ACCEPTED") { $0 == n }
     case "do-view-change-quorum": return votes("DO-VIEW-CHANGE")
@@ -72,7 +74,7 @@ private struct TracedVotes {
     }
   }
 
-  /// Whether a message says that a number is decided.
+  /// Returns whether a message announces that sequence number `n` is committed.
   private static func tells(_ message: `The trace`.Line, of n: Int) -> Bool {
     let entries = message["accepted"] as? [`The trace`.Line] ?? []
     return message["committed"] as? Int ?? 0 >= n

@@ -4,8 +4,9 @@ import Scenarios
 import Simulation
 import Testing
 
-/// What Viewstamped Replication, Multi-Paxos and PBFT make of the same fault: a page for each row, played in all worlds at
-/// once.
+/// Compares how Viewstamped Replication, Multi-Paxos and PBFT handle the same faults.
+///
+/// Each scenario file runs under all the protocols that it names.
 @Suite struct `The benign cousins beside PBFT` {
   static let folder = "Tests/IntegrationTests/ScenarioFiles/CrashTolerant"
 
@@ -16,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: try pages())
-  func `do under each fault what the row says`(page: String) throws {
+  func `each protocol behaves as its fault scenario expects`(page: String) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: page))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
@@ -25,15 +26,16 @@ import Testing
       Issue.record("\(page): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(player.outcomes.count >= 2)
-    // A page that names several worlds is about what they make of it.
+    // Each additional protocol that the scenario names must get a mirror simulation.
     #expect(player.mirrors.count == scenario.otherProtocols.count)
   }
 
-  /// How many messages one request takes while nothing goes wrong, and how many more tell the followers.
+  /// Counts the messages of one fault-free request, and the further ones that announce the commit
+  /// to the followers.
   @Test(arguments: [
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])
-  func `one request takes 2n messages, and 3n - 1 with the COMMIT`(
+  func `a VR or Multi-Paxos request takes 2n messages, or 3n - 1 with the COMMITs`(
     known: ReplicationProtocol, n: Int
   ) throws {
     var world = try Self.world(of: known, n)
@@ -45,14 +47,14 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `in PBFT it takes 2n² - n + 1`(n: Int) throws {
+  func `a PBFT request takes 2n² - n + 1 messages`(n: Int) throws {
     var world = try Self.world(of: .pbft, n)
     _ = try world.perform(.run(.seconds(5)))
     #expect(world.copiesSent == 2 * n * n - n + 1)
   }
 
-  /// R0 is down, and all links take the same time.
-  @Test func `another leader takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
+  /// R0 has crashed, and all links have the same latency.
+  @Test func `a leader change takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
     func count(_ known: ReplicationProtocol, _ kinds: [Message.Kind]) throws -> Int {
       var configuration = Configuration(settings: Settings(of: known), scheme: .ideal)
       configuration.leastLatency = configuration.mostLatency

@@ -2,8 +2,9 @@ import Language
 import Scenarios
 import Testing
 
-/// What belongs to another protocol is refused in one sentence that says what there is instead.
-@Suite struct `Words in the wrong world` {
+/// A setting, rule or message of another protocol is rejected with a one-line error that lists the
+/// valid choices.
+@Suite struct `Errors for terms that belong to another protocol` {
   @Test(arguments: [
     ("world protocol=vr K=5", "VR has no K"),
     ("world protocol=paxos L=10", "Multi-Paxos has no L"),
@@ -30,7 +31,7 @@ import Testing
     ("beside pbft vr pbft", "pbft is named twice"),
     ("beside pbft vr\nin raft crash R0", "\"raft\" is not a protocol"),
   ])
-  func `are answered with what would be right`(page: String, part: String) throws {
+  func `a term of another protocol gets a one-line error with the valid choices`(page: String, part: String) throws {
     let answer = try answer(to: page)
     #expect(answer.contains(part), "\(answer)")
     #expect(!answer.contains("\n"))

@@ -10,9 +10,9 @@ import Testing
 
 @testable import Screens
 
-/// Proof that worlds, histories, sessions, traces and the page Cluster know nothing of PBFT that another protocol would
-/// have to know.
-@Suite struct `A second protocol runs in the same house` {
+/// Shows that the simulation, history, sessions, traces and the Cluster tab work with a protocol
+/// other than PBFT.
+@Suite struct `A custom protocol in the simulator` {
   private static let (alice, bob) = (ClientID(0), ClientID(1))
 
   private static func history(
@@ -27,7 +27,8 @@ import Testing
     }
   }
 
-  /// A story with everything that such a world bears: lost messages, crashes, and R0 that starts again.
+  /// Returns a run with every fault that the sequencer protocol survives: lost messages, and
+  /// crashes followed by restarts.
   private static func story(_ guest: any Node.Type, seed: UInt64) throws -> History {
     var history = history(seed: seed, playedBy: guest)
     try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 20))
@@ -42,14 +43,14 @@ import Testing
     for replica in [0, 2] { try history.perform(.restart(ReplicaID(replica))) }
     try history.perform(.heal(nil))
     try history.perform(.run(.seconds(30)))
-    // Whoever has missed something learns of it with the next request.
+    // A replica that has missed a request notices the gap when the next one arrives.
     try ask(&history, "d")
     try history.perform(.run(.seconds(30)))
     return history
   }
 
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
-  func `what is lost and who crashes delays a leader that tells, and the judge finds nothing`(
+  func `the sequencer protocol survives message loss and restarts without a violation`(
     seed: UInt64
   ) throws {
     let world = try Self.story(SequencerReplica<Kept>.self, seed: seed).world
@@ -61,7 +62,7 @@ import Testing
     #expect(world.clients.allSatisfy { $0.accepted?.timestamp == Timestamp(4) }, "seed \(seed)")
   }
 
-  @Test func `followers that ignore the order are found out by the judge of every service`() throws
+  @Test func `the invariant checker catches followers that execute out of order`() throws
   {
     let found = try (1...50).flatMap { seed in
       try Self.story(SequencerReplica<Ignored>.self, seed: seed).world.violations.map(\.invariant)
@@ -69,7 +70,7 @@ import Testing
     #expect(Set(found).isSuperset(of: [.agreement, .oneResult]))
   }
 
-  @Test func `its time runs both ways, and its sessions lead to the same state`() throws {
+  @Test func `a custom protocol supports rewinding, branching and saved sessions`() throws {
     var history = try Self.story(SequencerReplica<Kept>.self, seed: 7)
     let hashes = [10, 40, history.end].map {
       history.stateHash(at: Moment(branch: 0, step: $0))
@@ -87,11 +88,11 @@ import Testing
     #expect(
       [10, 40].map { loaded.history.stateHash(at: Moment(branch: 0, step: $0)) }
         == hashes.dropLast())
-    // PBFT makes something else of it, and the checks say so.
+    // Replayed under PBFT, the same session fails its hash checks.
     #expect(try loaded.report.matches && !SessionReader.read(text).report.matches)
   }
 
-  @Test func `what belongs to PBFT is refused, and by what name`() throws {
+  @Test func `PBFT-only commands are rejected with an error that names the custom protocol`() throws {
     var world = Self.history().world
     let refused: [Command] = [
       .silence(ReplicaID(1)), .rule(.join, isOn: false), .twin(ReplicaID(1), []),
@@ -103,7 +104,7 @@ import Testing
     }
   }
 
-  @Test func `nothing is said of it that only PBFT promises`() throws {
+  @Test func `the output for a custom protocol mentions no PBFT-only guarantee or invariant`() throws {
     var history = Self.history()
     try history.perform(.crash(ReplicaID(0)))
     var model = Model(history: history, lesson: nil)
@@ -118,7 +119,7 @@ import Testing
     #expect(!text.contains("guarantee") && !text.contains("prepared-unique"))
   }
 
-  @Test func `a lesson can show its Quorums tab`() throws {
+  @Test func `a lesson can open the Quorums tab for a custom protocol`() throws {
     var history = Self.history()
     try history.perform(.request(Self.alice, .append(key: "x", value: "a")))
     try history.perform(.run(.milliseconds(170)))
@@ -128,7 +129,7 @@ import Testing
     #expect(picture.contains("REQUEST") && !picture.contains("Votes for"), "\(picture)")
   }
 
-  @Test func `its trace and its page are written as those of PBFT are`() throws {
+  @Test func `a custom protocol's trace and screen match their golden files`() throws {
     var history = Self.history()
     var traceEvents: [TraceEvent] = []
     let request = Command.request(Self.alice, .append(key: "x", value: "a"))
@@ -143,8 +144,9 @@ import Testing
   }
 }
 
-@Suite struct `Nobody is lost in a world of another protocol` {
-  /// Worlds of a protocol that only the tests know, of VR and Multi-Paxos, and all three side by side.
+@Suite struct `Random input with protocols other than PBFT` {
+  /// Returns a model that, depending on the seed, runs the test-only sequencer protocol, VR,
+  /// Multi-Paxos, or a comparison of VR, PBFT and Multi-Paxos.
   private static func model(_ seed: UInt64) throws -> Model {
     switch seed % 4 {
     case 0:
@@ -164,7 +166,7 @@ import Testing
   }
 
   @Test(arguments: 1...60 as ClosedRange<UInt64>)
-  func `whatever is pressed, clicked and asked, there is a picture`(seed: UInt64) throws {
+  func `the screen still draws after random keys, clicks and commands`(seed: UInt64) throws {
     var random = SplitMix64(seed)
     func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
     var model = try Self.model(seed)
@@ -234,8 +236,8 @@ private struct WrappedReplica: Node {
   func combine(into fingerprint: inout Fingerprint) { replica.combine(into: &fingerprint) }
 }
 
-@Suite struct `The door for other protocols` {
-  @Test func `nothing is lost in it: PBFT leaves the same trace through it`() throws {
+@Suite struct `The Node interface for custom protocols` {
+  @Test func `PBFT wrapped as a custom node produces the same trace as built-in PBFT`() throws {
     func trace(playedBy guest: (any Node.Type)?) throws -> [String] {
       var history = History(Configuration(seed: 5, scheme: .ideal), playedBy: guest)
       var lines: [String] = []

@@ -18,9 +18,9 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
 
   private let id: ReplicaID
   private var signer: Signer
-  /// What has been executed, in order.
+  /// The batches executed so far, in order.
   private var told: [Batch] = []
-  /// What has come before its turn.
+  /// The batches that arrived out of order and are waiting to be executed.
   private var early: [Early] = []
   private(set) var state = Snapshot()
   private(set) var settings: Settings
@@ -53,7 +53,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
 
   var executed: SequenceNumber { SequenceNumber(told.count) }
 
-  /// It knows no views.
+  /// Always nil, because this protocol has no views.
   var stand: ViewStatus? { nil }
 
   // MARK: Messages
@@ -77,7 +77,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     if let last = state.replies[request.client], request.timestamp <= last.timestamp {
       switch link {
       case .client: reply(request, last.result, &effects)
-      // Whoever passes on what is long executed has missed it.
+      // A replica that forwards an executed request has missed its proposal.
       case .replica(let other): if isLeader { tellAll(other, &effects) }
       }
       return RuleResult(
@@ -121,7 +121,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
       execute(batch, &effects)
     }
     guard early.count == wait else { return RuleResult(.executeInOrder, .accepted, values) }
-    // Something is missing: if it does not come by itself, R0 is asked for it.
+    // An earlier batch is missing. If it has not arrived when the timer fires, ask R0 for it.
     token += 1
     effects.append(.setTimer(.resend, token: token, after: .milliseconds(200)))
     return RuleResult(.executeInOrder, .kept, values)
@@ -133,7 +133,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     effects.append(.send(.request(request), to: .replica(Self.leader)))
   }
 
-  // MARK: The service
+  // MARK: Execution
 
   private mutating func execute(_ batch: Batch, _ effects: inout [Effect]) {
     let n = next
@@ -156,7 +156,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     effects.append(.send(.reply(reply), to: .client(request.client)))
   }
 
-  // MARK: How it shows itself
+  // MARK: Display
 
   var portrait: NodeSummary {
     let executed = told.enumerated().map { index, batch in

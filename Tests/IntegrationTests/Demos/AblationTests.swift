@@ -5,22 +5,23 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Each page below demos/rules takes one rule away and shows what it was good for; its control is the same page
-/// with the rule on.
-@Suite struct `The ablations` {
-  /// It takes no rule away, but one honest replica more than f.
+/// Each scenario in `demos/rules` disables one rule to show why it is needed.
+///
+/// The same scenario with the rule enabled is its control.
+@Suite struct `Demos that disable one rule` {
+  /// The one demo that disables no rule, and instead makes more than f replicas faulty.
   static let moreThanF = "demos/rules/more-than-f.pbft"
 
   static func scenario(_ page: String) throws -> Scenario {
     try Scenario(parsing: RepositoryFiles.text(of: page))
   }
 
-  /// The rule that a page is named after.
+  /// Returns the rule that a demo file is named after.
   static func rule(of page: String) -> Rule? {
     page.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `are a page for each rule that can go, but for those that are belt and braces`() throws
+  @Test func `every rule that can be disabled has a demo, unless it is redundant`() throws
   {
     let shown = try RepositoryFiles.ablations().compactMap(Self.rule)
     for rule in Rule.allCases {
@@ -31,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ablations())
-  func `are named after a rule that they take away`(page: String) throws {
+  func `each rule demo is named after a rule that it disables`(page: String) throws {
     guard page != Self.moreThanF else { return }
     let scenario = try Self.scenario(page)
     let rule = try #require(Self.rule(of: page))
@@ -39,9 +40,10 @@ import Testing
     #expect(scenario.title?.hasPrefix("Without \(rule.name): ") == true)
   }
 
-  /// A number outside the window is a matter of memory, whatever else comes of it.
+  /// Violations of `withinWindow` are ignored, because a sequence number outside the watermarks
+  /// concerns memory use, not safety.
   @Test(arguments: try RepositoryFiles.ablations())
-  func `violate an invariant where the rule protects safety, and only there`(page: String) throws {
+  func `a rule demo violates an invariant exactly if its rule protects safety`(page: String) throws {
     guard let rule = Self.rule(of: page) else { return }
     var player = ScenarioPlayer(try Self.scenario(page))
     try player.play()
@@ -54,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ablations())
-  func `expect something that is not so with the rule`(page: String) throws {
+  func `each rule demo has an expectation that fails when the rule is enabled`(page: String) throws {
     guard page != Self.moreThanF else { return }
     let scenario = try Self.scenario(page)
     let statements = scenario.statements.compactMap { statement -> Scenario.Statement? in
@@ -72,7 +74,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ablations())
-  func `do harm without the rule`(page: String) throws {
+  func `each rule demo shows the expected failure while its rule is disabled`(page: String) throws {
     let scenario = try Self.scenario(page)
     var player = ScenarioPlayer(scenario)
     try player.play()
@@ -85,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ablations())
-  func `do none with it`(page: String) throws {
+  func `each rule demo passes its control checks when the rule is enabled`(page: String) throws {
     let scenario = try Self.scenario(page)
     var player = ScenarioPlayer(scenario, withRules: true)
     try player.play()
@@ -94,12 +96,13 @@ import Testing
         "\(page), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(!player.outcomes.isEmpty)
-    // Two faulty replicas of four do harm whatever the rules are; its control line stands before the second.
+    // Two faulty replicas out of four break safety under any rules; that demo's `control` line
+    // comes before the second fault.
     if page != Self.moreThanF { #expect(player.history.world.violations.isEmpty) }
   }
 
   @Test(arguments: try RepositoryFiles.ablations())
-  func `have a title, a narration and stops, and are printed as they are read`(
+  func `each rule demo has narration and stops, and survives printing and reparsing`(
     page: String
   ) throws {
     let scenario = try Self.scenario(page)

@@ -1,15 +1,15 @@
 import Foundation
 import Testing
 
-/// What the program has in itself, so that it needs no folder beside it.
-@Suite struct `The program carries its demos` {
-  /// Runs it in a folder where there is nothing.
+/// The demos are embedded in the executable, so it needs no data folder.
+@Suite struct `Built-in demos` {
+  /// Runs the executable in an empty folder.
   private func away(_ arguments: String) throws -> (status: Int32, output: String) {
     let scratch = try ScratchDirectory()
     return try Program.shell("cd '\(scratch.path)' && '\(Program.path)' \(arguments)")
   }
 
-  @Test func `each of them, byte for byte, and no other`() throws {
+  @Test func `the built-in demos are exactly the repository's demo files`() throws {
     let scratch = try ScratchDirectory()
     let copied = try Program.run("demos --copy '\(scratch.path)/new/folder'")
     #expect(copied.status == 0, "\(copied.output)")
@@ -26,7 +26,7 @@ import Testing
     #expect(listed.count == pages.count)
   }
 
-  @Test func `and finds them by number, unless a file has that name`() throws {
+  @Test func `a demo can be opened by its number, unless a file has that name`() throws {
     for (number, name) in [("6", "6-why-3f-1"), ("exercises/2", "exercises/02-two-and-two")] {
       let result = try away("outline \(number)")
       #expect(try result.status == 0 && result.output == away("outline \(name)").output)
@@ -39,7 +39,7 @@ import Testing
     #expect(own.output.contains("Mine"), "\(own.output)")
   }
 
-  @Test func `and copies them over nothing that is there`() throws {
+  @Test func `copying the demos overwrites no existing file`() throws {
     let scratch = try ScratchDirectory()
     _ = try scratch.file("mine", "2-primary-crash.pbft")
     let result = try Program.run("demos --copy '\(scratch.path)'")
@@ -54,7 +54,7 @@ import Testing
     "2-primary-crash", "2-primary-crash.pbft", "demos/2-primary-crash.pbft", "rules/committed",
     "committed", "demos/rules/committed.pbft",
   ])
-  func `from any folder, by name or by path`(name: String) throws {
+  func `a built-in demo opens from any folder, by name or by path`(name: String) throws {
     let run = try away("run \(name)")
     #expect(run.status == 0, "\(run.output)")
     #expect(run.output.contains("expectations held"))
@@ -65,7 +65,7 @@ import Testing
     #expect(plain.output.contains("# stop 1 of "), "\(plain.output)")
   }
 
-  @Test func `but a file of that name comes first`() throws {
+  @Test func `a local file takes precedence over a built-in demo of the same name`() throws {
     let scratch = try ScratchDirectory()
     let text = "title \"My own\"\nworld n=4\nexpect view 0\n"
     try FileManager.default.createDirectory(
@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `and a shell completes their names`() throws {
+  @Test func `shell completion offers the names of demos`() throws {
     func offered(_ typed: String) throws -> [Substring] {
       try away(
         "---completion run -- positional@0 2 \(typed.count) pbftscope run '\(typed)'"
@@ -90,28 +90,29 @@ import Testing
     #expect(!script.contains("…"))
   }
 
-  /// Where `.packaging/package` adds what the library does not know: without a command it is `open`.
+  /// `.packaging/package` patches the completion scripts at these strings, because ArgumentParser's
+  /// scripts do not treat `open` as the default command.
   @Test(arguments: [
     ("bash", ["compgen -W 'open resume "]),
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `and what is installed finds its places in a script for`(_ shell: String, _ places: [String])
+  func `each completion script contains the strings that packaging patches`(_ shell: String, _ places: [String])
     throws
   {
     let script = try Program.run("--generate-completion-script \(shell)").output
     for place in places { #expect(script.contains(place), "\(shell): \(place)") }
   }
 
-  @Test func `and says how to find one where there is none`() throws {
+  @Test func `an unknown demo name gets a hint on how to list the demos`() throws {
     let result = try away("run 9-nothing")
     #expect(result.status == 2)
     #expect(result.output.contains("`pbftscope demos` lists the demos"))
   }
 }
 
-@Suite struct `Several pages are played one after the other` {
-  @Test func `and the worst of them is the exit code`() throws {
+@Suite struct `Running several scenarios in one command` {
+  @Test func `running several scenarios exits with the worst of their exit codes`() throws {
     let scratch = try ScratchDirectory()
     let wrong = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
     let broken = try scratch.file("nonsense\n", "broken.pbft")
@@ -124,15 +125,15 @@ import Testing
     #expect(all.output.contains("The normal case"))
   }
 
-  @Test func `but a trace is of one`() throws {
+  @Test func `the --trace option accepts only one scenario`() throws {
     let result = try Program.run("run 1-normal-case 3-delayed-link --trace /dev/null")
     #expect(result.status == 2)
     #expect(result.output.contains("expected one file, not 2"))
   }
 }
 
-@Suite struct `The program says what it is` {
-  @Test func `its version, its commit and the versions of what it writes`() throws {
+@Suite struct `Version and diagnostic output` {
+  @Test func `the --version option prints the version, commit and file format versions`() throws {
     let result = try Program.run("--version")
     #expect(
       result.output.contains(
@@ -140,7 +141,7 @@ import Testing
       ), "\(result.output)")
   }
 
-  @Test func `and what it sees, also where there is nothing to see`() throws {
+  @Test func `the doctor command reports a missing terminal and a missing home directory`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "HOME='\(scratch.path)' XDG_STATE_HOME= setsid '\(Program.path)' doctor < /dev/null")

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-@Suite struct `The way in for a new user` {
-  @Test func `demos leads with one lecture, and lists every other demo once under a topic`() throws
+@Suite struct `The demo list and help for new users` {
+  @Test func `the demos command lists the core lessons first and each demo once under a topic`() throws
   {
     let lines = try Program.run("demos").output.split(separator: "\n")
     let names = lines.map { String($0.prefix { $0 != " " }) }
@@ -24,7 +24,7 @@ import Testing
     #expect(topic["rules/majority"] == "Viewstamped Replication and Multi-Paxos")
   }
 
-  @Test func `the Start tab leads with the same lessons, and Tab jumps between topics`() throws {
+  @Test func `the Start tab lists the core lessons first, and Tab jumps between topics`() throws {
     func screen(_ keys: String) throws -> String {
       try Program.run("shot 1-normal-case --stop 1 --size 80x30 --keys 'S \(keys)'").output
     }

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The demos` {
-  @Test func `are those that the manual names`() throws {
+  @Test func `the manual names every demo`() throws {
     let demos = try RepositoryFiles.demos()
     #expect(demos.count >= 5)
     let page = try ManualPage("Course").text
@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `play to their end, and every expectation comes true`(demo: String) throws {
+  func `each demo plays to its end and meets all its expectations`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     var player = ScenarioPlayer(scenario)
     try player.play()
@@ -24,13 +24,13 @@ import Testing
       Issue.record("\(demo): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(player.outcomes.count >= 4)
-    // Some show what goes wrong, and say so.
+    // Some demos show a violation on purpose, and declare it with `expect violated`.
     let isMeant = scenario.statements.contains { $0.text.hasPrefix("expect violated") }
     #expect(isMeant || player.history.world.violations.isEmpty)
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `have a title, a narration and stops`(demo: String) throws {
+  func `each demo has a title, narration and stops`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     #expect(scenario.title != nil)
     var said = 0
@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `can be walked backwards to the start and forwards again`(demo: String) throws {
+  func `each demo can be rewound to its start and replayed to the same state`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     var player = ScenarioPlayer(scenario)
     try player.play()
@@ -53,7 +53,8 @@ import Testing
     let end = history.step
     let last = Trace.lines(of: history.traceEvents(of: end))
     let replicas = history.world.replicas
-    // One step, then fifteen at once: each way back does again what was done since the last snapshot.
+    // Go back one step and then fifteen at once, because every backward move replays from the last
+    // snapshot.
     while history.back() { history.seek(max(history.step - 15, 0)) }
     #expect(history.step == 0)
     #expect(history.world.replicas == World(scenario.configuration).replicas)
@@ -63,7 +64,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `are printed as they are read`(demo: String) throws {
+  func `each demo is unchanged by printing and reparsing`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     let again = try Scenario(parsing: scenario.text)
     #expect(again.statements == scenario.statements)

@@ -53,7 +53,7 @@ import Testing
     ("1 --format svg -o a.pbft", "reserved for scenarios"),
     ("--course", "expected the folder"), ("1 --course -o site", "--course writes every lesson"),
   ])
-  func `a mistake gets one line and leaves no file`(arguments: String, message: String) throws {
+  func `invalid export arguments give a one-line error and write no file`(arguments: String, message: String) throws {
     let result = try run("export " + arguments)
     #expect(result.status == 2 && result.output.contains(message), "\(result.output)")
     #expect(result.output.count { $0 == "\n" } == 1)
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test(arguments: ["lesson.pbft", "lesson.svg", "lesson.txt"])
-  func `no scenario is overwritten, whatever its name`(name: String) throws {
+  func `an export never overwrites a scenario, whatever the file's name`(name: String) throws {
     let text = "# Exported by PBFTScope? No.\n\nworld n=4\nrequest alice get x\nrun 1s\n"
     _ = try scratch.file(text, name)
     for source in [name, "1"] {
@@ -74,7 +74,7 @@ import Testing
   }
 
   @Test
-  func `a failed expectation and a branch that is left out are reported, and the run is exported`()
+  func `export warns of a failed expectation and an omitted branch, but still succeeds`()
     throws
   {
     _ = try scratch.file(
@@ -92,7 +92,7 @@ import Testing
     #expect(try files == ["a.html", "a.pbft"])
   }
 
-  @Test func `the course replaces only its own pages`() throws {
+  @Test func `exporting the course does not overwrite a file that is not an export`() throws {
     _ = try scratch.file("<p>My page</p>", "index.html")
     let result = try run("export --course -o .")
     #expect(
@@ -101,7 +101,7 @@ import Testing
     #expect(try files == ["index.html"] && scratch.text(of: "index.html") == "<p>My page</p>")
   }
 
-  @Test func `the prompt exports what has been done, as the command line does from its session`()
+  @Test func `exporting at the prompt gives the same file as exporting the saved session`()
     throws
   {
     _ = try scratch.file("mine", "mine.html")

@@ -12,10 +12,12 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// What the exports contain; `make check-exports` has them read by their real readers.
+/// Checks the contents of exports.
+///
+/// `make check-exports` also runs them through the real tools for each format.
 @Suite struct `Exported runs` {
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `a random run has one arrow for each copy that was sent`(seed: UInt64) throws {
+  func `the export of a random run has one arrow for each message copy sent`(seed: UInt64) throws {
     let walk = RandomWalk.outcome(of: seed, mixed: true)
     let known = ReplicationProtocol.allCases[seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
     var history = History(walk.configuration.playing(known))
@@ -55,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func `the options select diagrams`() throws {
+  @Test func `export options select diagrams by sequence number, view and step`() throws {
     let run = try ExportedRun(demo: "4-equivocation")
     #expect(try run.titles("--seq 1 --view 0") == ["Seq 1 in view 0"])
     #expect(
@@ -112,7 +114,7 @@ import Testing
   @Test(arguments: [
     "5-what-if", "15-back-off", "27-the-primary-leaves", "33-no-lie-at-all", "37-a-stale-read",
   ])
-  func `a lesson that changes branches shows each stop at its moment`(demo: String) throws {
+  func `the export of a lesson that switches branches shows each stop at the right step`(demo: String) throws {
     let run = try ExportedRun(demo: demo)
     let (page, moments) = (try run.page(), try #require(run.model.lesson?.reachedMoments))
     #expect(page.stops == Array(moments.indices) && Set(page.branches).count > 1)
@@ -131,7 +133,7 @@ import Testing
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `at each stop a page shows the diagram of the Diagram tab`(demo: String) throws {
+  func `at each lesson stop, the web page shows the same diagram as the Diagram tab`(demo: String) throws {
     let run = try ExportedRun(demo: demo)
     let titles = try run.text(.html).components(separatedBy: "<template id=\"diagram-0-0-")
       .dropFirst().map {
@@ -144,7 +146,8 @@ import Testing
       model.show(.diagram, at: Size(columns: 100, rows: 36))
       let title = titles[try #require((frame[7] as? [[Any]])?[0][0] as? Int)]
       let screen = draw(model, Size(columns: 100, rows: 36)).text
-      // The tab has no diagram of a retransmission or a state transfer, and none yet of a request's number.
+      // The tab has no diagram for a retransmission or a state transfer, and shows no sequence
+      // number until the request is proposed.
       guard title.hasPrefix("Seq") || title.hasPrefix("Change"), !screen.contains("\n Request ")
       else { continue }
       #expect(screen.contains("\n \(title)"), "step \(frame[1]): \(title)")
@@ -164,7 +167,7 @@ import Testing
     #expect(try run.page().frames.allSatisfy { ($0[7] as? [Any])?.count == 3 })
   }
 
-  @Test func `a page has the verdict on a buffered message, and none of the speaker's notes`()
+  @Test func `a web page has a buffered message's final verdict, but no speaker's notes`()
     throws
   {
     let run = try ExportedRun(demo: "4-equivocation")
@@ -187,7 +190,7 @@ import Testing
   }
 
   @Test
-  func `a run that is too large is refused with a range that fits`()
+  func `a run too large to export is rejected with a suggested range that fits`()
     throws
   {
     let run = try ExportedRun(
@@ -203,7 +206,7 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `stops and notes survive a forgotten branch and a shortened recording`() throws {
+  @Test func `stops and notes are exported despite a deleted branch and a shortened recording`() throws {
     let run = try ExportedRun(
       scenario: """
         title ""
@@ -231,7 +234,7 @@ import Testing
     #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
   }
 
-  @Test func `a late range keeps its view and the messages that were held before it`() throws {
+  @Test func `exporting a late range keeps its view and the messages held back before it`() throws {
     let run = try ExportedRun(
       scenario: """
         world scheme=ideal clients=2
@@ -259,7 +262,7 @@ import Testing
     #expect(throws: ExportError.self) { try run.text(.svg, "--from \(first) --view 0") }
   }
 
-  @Test func `the options mean the same in VR and Multi-Paxos`() throws {
+  @Test func `the --seq and --view options also work for VR and Multi-Paxos`() throws {
     for (name, change) in [("vr", "Change to view 1"), ("paxos", "Change to ballot 1.")] {
       let run = try ExportedRun(
         scenario:
@@ -288,12 +291,12 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
-  func `a page of 1,000 steps is below 1 MB`(settings: String) throws {
+  func `a web page of 1,000 steps is smaller than 1 MB`(settings: String) throws {
     let run = try ExportedRun(scenario: "world \(settings) scheme=ideal\nload 300ms\nstep 999")
     #expect(try run.text(.html).utf8.count < 1_000_000)
   }
 
-  @Test func `syntax in a text is escaped`() {
+  @Test func `special characters are escaped for Mermaid, PlantUML and script elements`() {
     #expect("a; #1 <b> end: 值\n".escapedForMermaid == "a#59; #35;1 #60;b#62; end#58; 值#92;n")
     #expect("-- a//b %x 值".escapedForPlantUML == "<U+002D><U+002D> a/<U+002F>b <U+0025>x <U+503C>")
     #expect(JSON.string("</script><!--").textForScriptElement == #""\u003c/script>\u003c!--""#)

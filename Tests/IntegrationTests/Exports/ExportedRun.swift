@@ -5,7 +5,7 @@ import Screens
 import Simulation
 import Testing
 
-/// A run that has been played, and what tests read from its exports.
+/// A completed run, with helpers that export it and parse the result.
 struct ExportedRun {
   var model: Model
 
@@ -22,7 +22,9 @@ struct ExportedRun {
     try self.init(scenario: RepositoryFiles.text(of: "demos/\(demo).pbft"))
   }
 
-  /// The export, with options as they are typed.
+  /// Returns the export in the given format.
+  ///
+  /// The options are written as at the prompt.
   func text(_ format: ExportFormat, _ options: String = "") throws -> String {
     guard
       case .export(_, let options) = try FileCommand(
@@ -32,7 +34,8 @@ struct ExportedRun {
       .export(as: format).text
   }
 
-  /// The export, narrowed as the program suggests if it is too large.
+  /// Returns the export or, if it is too large, the export of the range that the error message
+  /// suggests.
   func fittingText(_ format: ExportFormat, _ options: String = "") throws -> String {
     do { return try text(format, options) } catch let error as ExportError {
       let range = try #require(
@@ -41,7 +44,7 @@ struct ExportedRun {
     }
   }
 
-  /// The numbers of the messages that a figure or a web page draws.
+  /// Returns the IDs of the messages drawn in an SVG or HTML export.
   func arrows(_ format: ExportFormat, _ options: String = "") throws -> [Int] {
     Self.arrows(in: try text(format, options))
   }
@@ -51,13 +54,13 @@ struct ExportedRun {
       .compactMap { Int($0.prefix(while: \.isNumber)) }
   }
 
-  /// The titles of a figure's diagrams.
+  /// Returns the titles of the diagrams in the SVG export.
   func titles(_ options: String = "") throws -> [String] {
     let description = try text(.svg, options).components(separatedBy: "Space-time diagrams: ")[1]
     return description.prefix { $0 != "<" }.components(separatedBy: "; ")
   }
 
-  /// The JSON in a web page.
+  /// Returns the JSON data embedded in the HTML export.
   func page(_ options: String = "") throws -> PageContent {
     try Self.page(in: text(.html, options))
   }

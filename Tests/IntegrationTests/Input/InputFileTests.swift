@@ -4,7 +4,8 @@ import Language
 @testable import Screens
 import Testing
 
-/// Files and pipes as other programs write them, read by the built program.
+/// Feeds the executable files and pipes with the encodings and line endings that other programs
+/// produce.
 @Suite struct `Files from other programs` {
   private let scratch: ScratchDirectory
 
@@ -20,7 +21,7 @@ import Testing
     try Program.shell("echo '\(line)' | '\(Program.path)' resume --plain \(path)").output
   }
 
-  @Test func `curly quotes and no-break spaces change no expectation`() throws {
+  @Test func `curly quotes and no-break spaces do not change a scenario's meaning`() throws {
     let start = "request alice put x a\u{a0}\r\nrun 1s\r\n"
     let text = start + "expect R1 holds x a\r\nexpect not R1 holds x “a”\r\n"
     for encoding in [String.Encoding.utf8, .utf16, .windowsCP1252] {
@@ -46,7 +47,7 @@ import Testing
     #expect(DisplayPreferences(parsing: "# mine\rtheme light\r").theme?.name == "light")
   }
 
-  @Test func `traces, and scenarios from a pipe, can be compared`() throws {
+  @Test func `diff reads re-encoded traces and a scenario from a pipe`() throws {
     let scenario = try scratch.file("request alice put x é\nstep 3\n")
     _ = try Program.run("run \(scenario) --trace \(scratch.path)/a.jsonl")
     let trace = try scratch.text(of: "a.jsonl")
@@ -62,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `plain mode reads a pipe in any of these forms`() throws {
+  @Test func `plain mode accepts UTF-16 input with code fences and typographic characters`() throws {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
       try Program.shell("'\(Program.path)' --plain < \(try file(text, encoding, "in"))").output
     }
@@ -72,7 +73,7 @@ import Testing
     #expect(try output(pasted, .utf16) == clean)
   }
 
-  @Test func `a session that went through a word processor is still a submission`() throws {
+  @Test func `a session mangled by a word processor can still be graded`() throws {
     let exercise = "exercises/02-two-and-two"
     let saved = "\(scratch.path)/saved.pbft"
     _ = try Program.shell(

@@ -1,15 +1,16 @@
 import Foundation
 import Testing
 
-/// Files of this program that are opened by a command that does not read them.
-@Suite struct `A file in the wrong place` {
+/// Passes PBFTScope's own output files to commands that expect another kind of file.
+@Suite struct `Opening a file with the wrong command` {
   private let scratch: ScratchDirectory
 
   init() throws { scratch = try ScratchDirectory() }
 
   private let page = "demos/1-normal-case.pbft"
 
-  /// What each command says of a file: what it is, and what reads it.
+  /// Checks that every command except `reader` rejects the file with an error that contains
+  /// `words`.
   private func check(_ path: String, _ words: [String], but reader: String? = nil) throws {
     let commands = [
       path, "run \(path)", "shot \(path)", "diff \(path) \(page)", "diff \(page) \(path)",
@@ -28,7 +29,7 @@ import Testing
     }
   }
 
-  @Test func `a trace`() throws {
+  @Test func `a trace opened as a scenario is identified, and diff is suggested`() throws {
     let path = "\(scratch.path)/x"
     #expect(try Program.run("run \(page) --trace \(path)").status == 0)
     try check(path, ["this is a trace", "`pbftscope diff \(path) OTHER`"], but: "diff")
@@ -38,7 +39,7 @@ import Testing
     "", "--size 60x18 --ascii", "--page ladder --size 200x60", "--keys +",
     "--size 44x16 --keys '1 c 2 c'",
   ])
-  func `a picture`(options: String) throws {
+  func `a screenshot opened as a scenario is identified, with advice on viewing it`(options: String) throws {
     for (format, words) in [
       ("svg", ["this is an SVG screenshot", "open it in a browser"]),
       ("txt", ["this is a text screenshot", "`cat "]),
@@ -49,7 +50,7 @@ import Testing
     }
   }
 
-  @Test func `a page that is no session`() throws {
+  @Test func `resuming a plain scenario fails and suggests opening it instead`() throws {
     let result = try Program.run("resume \(page)")
     #expect(result.status == 2)
     #expect(result.output.contains("holds no session to resume"), "\(result.output)")

@@ -58,7 +58,7 @@ struct Mutator {
     }
   }
 
-  /// The bytes around a place that all pass a test.
+  /// Returns the range of consecutive bytes around `index` that all pass `test`.
   private static func run(in bytes: [UInt8], at place: Int, _ test: (UInt8) -> Bool) -> Range<Int> {
     let start = bytes[..<place].lastIndex { !test($0) }.map { $0 + 1 } ?? 0
     return start..<(bytes[place...].firstIndex { !test($0) } ?? bytes.count)

@@ -9,10 +9,11 @@ import Simulation
 import Teaching
 import Testing
 
-/// Damaged files are read or refused, and never trap or hang.
+/// A damaged file must be either read or rejected, without a trap or a hang.
 ///
-/// `PBFT_FUZZ_SECONDS=600` goes on with further seeds for that long, and prints each before it is tried.
-/// `PBFT_SEED` alone prints and reads the file of one seed. With both, it is the first seed.
+/// `PBFT_FUZZ_SECONDS=600` keeps trying further seeds for that many seconds, and prints each seed
+/// before trying it. `PBFT_SEED` alone prints and reads the file for that one seed. If both are
+/// set, `PBFT_SEED` is the first seed.
 @Suite struct `Fuzzed readers` {
   private static let seconds = ProcessInfo.processInfo.environment["PBFT_FUZZ_SECONDS"]
     .flatMap { Int($0) }
@@ -53,8 +54,9 @@ import Testing
     }
   }
 
-  /// The fuzzer found this: a replica follows an epoch's proof while it lacks the proof of its own.
-  @Test func `an epoch that began without its proof can be left`() throws {
+  /// A case found by the fuzzer: a replica accepts the proof of a new epoch (membership) while it
+  /// lacks the proof of its current one.
+  @Test func `a replica can leave an epoch that it entered without a proof`() throws {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")
     var player = ScenarioPlayer(
       try Scenario(parsing: demo.replacing("hold every COMMIT *>* n1", with: "")))
@@ -69,7 +71,7 @@ import Testing
         try RepositoryFiles.text(of: "\(folder)/\($0)")
       }
     }
-    // Without real signatures, which would take nearly all of the time.
+    // Use simulated signatures, because real ones would take nearly all of the time.
     var samples = released.map { $0.replacing("scheme=ed25519", with: "scheme=ideal") }
     for text in samples.prefix(12) {
       guard let loaded = try? SessionReader.read(text, limit: 300) else { continue }
@@ -93,7 +95,7 @@ import Testing
     let scenarios = try RepositoryFiles.exercises().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
-    // Without the restrictions, so that every command is carried out.
+    // Remove the exercises' restrictions, so that every command is executed.
     let exercises = try scenarios.map { scenario in
       let lines = scenario.text.split(separator: "\n").filter {
         !$0.hasPrefix("allow ") && !$0.hasPrefix("limit ")
@@ -134,7 +136,7 @@ import Testing
     let original = "Tests/Released/07f9d94/short.jsonl"
     let start = try RepositoryFiles.text(of: original).split(separator: "\n").prefix(12)
     fuzz([start.map { $0 + "\n" }.joined()], count: 100) { bytes, seed in
-      // Starting the program is slow, so it compares only some of the files.
+      // Starting the executable is slow, so only every fifth file is passed to `diff`.
       if seed.isMultiple(of: 5) {
         let path = "\(scratch.path)/fuzzed.jsonl"
         try? Data(bytes).write(to: URL(fileURLWithPath: path))

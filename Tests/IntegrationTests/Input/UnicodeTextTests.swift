@@ -5,15 +5,15 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Texts in every script` {
+@Suite struct `Text in any writing system, in output files` {
   static let page = "Tests/ScreensTests/Golden/texts.pbft"
 
-  /// Whether every letter that can be one scalar is one.
+  /// Returns whether the text is in Unicode's composed normal form (NFC).
   private func isComposed(_ text: String) -> Bool {
     text.utf8.elementsEqual(text.precomposedStringWithCanonicalMapping.utf8)
   }
 
-  @Test func `are told and traced as they are`() throws {
+  @Test func `Unicode text appears unchanged in plain output and in the trace`() throws {
     let scratch = try ScratchDirectory()
     let told = try Program.run("run \(Self.page) --plain --trace \(scratch.path)/x.jsonl")
     let trace = try scratch.text(of: "x.jsonl")
@@ -24,7 +24,7 @@ import Testing
     #expect(trace.contains(#""operation":"append שם שלום""#))
   }
 
-  @Test func `come back from a session unchanged`() throws {
+  @Test func `Unicode text survives saving and loading a session`() throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: Self.page))
     var player = ScenarioPlayer(scenario)
     try player.play()
@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: ["cluster", "ladder", "message", "timeline", "start"])
-  func `stand in their columns in a picture`(page: String) throws {
+  func `Unicode text in an SVG screenshot is placed at the right columns`(page: String) throws {
     let scratch = try ScratchDirectory()
     let shot = "shot \(Self.page) --stop 1 --size 100x28 --page \(page)"
     let rows = try Program.run(shot).output.split(separator: "\n", omittingEmptySubsequences: false)

@@ -3,8 +3,10 @@ import Explanations
 import PBFT
 import Simulation
 
-/// Sentences collected from real runs: the first for each verdict of each rule, and for each kind
-/// of reason for waiting.
+/// Example sentences for the rule catalogue, collected from real runs.
+///
+/// It keeps the first sentence for each verdict of each rule, and for each kind of reason for
+/// waiting.
 struct CatalogueExamples: Hashable, Sendable {
   private var verdicts: [RuleResult: String] = [:]
   private var reasons: [Reason.Topic: String] = [:]
@@ -12,16 +14,16 @@ struct CatalogueExamples: Hashable, Sendable {
   /// The first sentence about this verdict of a rule, or nil.
   subscript(rule: Rule, verdict: Verdict) -> String? { verdicts[RuleResult(rule, verdict)] }
 
-  /// The first sentence about this link of a chain, or nil.
+  /// The first sentence about this kind of reason for waiting, or nil.
   subscript(topic: Reason.Topic) -> String? { reasons[topic] }
 
-  /// Takes note of what something that happened tells of the rules.
+  /// Records the rule result in a trace event, if it has one.
   mutating func note(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
     guard let (finding, kind) = traceEvent.kind.decision else { return }
     note(finding, of: kind, formatter)
   }
 
-  /// Takes note of a finding, and of all that follows from it.
+  /// Records a rule result and every result that it implies.
   mutating func note(
     _ finding: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {
@@ -33,7 +35,7 @@ struct CatalogueExamples: Hashable, Sendable {
     }
   }
 
-  /// Takes note of every link of a chain.
+  /// Records a reason for waiting and, recursively, its causes.
   mutating func note(_ reason: Reason, _ formatter: EventFormatter) {
     let topic = reason.fact.topic
     let outsidePBFT: [Reason.Topic] = [

@@ -11,7 +11,7 @@ import Testing
   private static let interactive = "Interactive commands"
 
   @Test(arguments: try ManualPage.all().flatMap { $0.blocks("pbft") })
-  func `scenarios pass their checks`(scenario: String) throws {
+  func `every scenario in the manual passes its checks`(scenario: String) throws {
     let scratch = try ScratchDirectory()
     let isSession = scenario.contains("\nsession ")
     let result = try Program.run("\(isSession ? "run" : "check") '\(try scratch.file(scenario))'")
@@ -21,7 +21,7 @@ import Testing
 
   /// A command that would open the screen runs in plain mode instead.
   @Test(arguments: try ManualPage.all().flatMap { $0.blocks("sh") })
-  func `shell commands succeed`(block: String) throws {
+  func `every shell example in the manual succeeds`(block: String) throws {
     let scratch = try ScratchDirectory()
     let script = """
       pbftscope() {
@@ -38,7 +38,7 @@ import Testing
     #expect(result.status == 0, "\(result.output.suffix(600))")
   }
 
-  @Test func `every row of the language reference runs`() throws {
+  @Test func `every example in the language reference runs`() throws {
     let rows = try ManualPage("Scenario-language").exampleRows
     #expect(rows.count > 100)
     for row in rows where row.section != Self.interactive {
@@ -90,7 +90,7 @@ import Testing
     for row in rows { #expect(works(row.lines), "\(row.lines)") }
   }
 
-  @Test func `every command and setting has a row`() throws {
+  @Test func `the language reference documents every command and setting`() throws {
     let rows = try ManualPage("Scenario-language").exampleRows
     let spans = rows.flatMap { $0.syntax + $0.lines }
     let documented = Set(spans.map { String($0.prefix { $0 != " " }) })
@@ -100,7 +100,7 @@ import Testing
     #expect(words.filter { !documented.contains($0) } == [])
   }
 
-  @Test func `each picture of the tutorial shows the keys pressed so far`() throws {
+  @Test func `each tutorial screenshot is made with the keys pressed up to that point`() throws {
     let list = try RepositoryFiles.text(of: "demos/pictures/list")
     var (keys, pictures) = ([String](), 0)
     for line in try ManualPage("Tutorial").text.split(separator: "\n") {
@@ -117,13 +117,13 @@ import Testing
     #expect(pictures == 8)
   }
 
-  @Test func `the tutorial starts where the program starts`() throws {
+  @Test func `the tutorial's session starts in the program's initial state`() throws {
     let fresh = try Program.run("--plain --no-journal").output
     let saved = try Program.run("demos/pictures/tutorial.session --plain --no-journal").output
     #expect(fresh.contains("alice") && fresh == saved)
   }
 
-  @Test func `the Swift example is this code`() throws {
+  @Test func `the manual's Swift example matches this test's code and works`() throws {
     var history = History(Configuration(seed: 7))
     try history.perform(.crash(ReplicaID(0)))
     try history.perform(.request(ClientID(0), .put(key: "x", value: "1")))

@@ -11,7 +11,7 @@ import Testing
       .map(ManualPage.init(path:))
   }
 
-  @Test func `resolve in the checkout, to the heading`() throws {
+  @Test func `every link in the manual points to an existing file and heading`() throws {
     var count = 0
     for page in try Self.pages() {
       let folder = page.path.split(separator: "/").dropLast()
@@ -29,7 +29,7 @@ import Testing
     #expect(count > 100)
   }
 
-  @Test func `resolve in the package`() throws {
+  @Test func `the manual's links also resolve in the packaged manual`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(".packaging/manual '\(scratch.path)'")
     #expect(result.status == 0, "\(result.output)")
@@ -37,7 +37,7 @@ import Testing
     #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))
   }
 
-  @Test func `reach every page, from the same contents in the README and the manual`() throws {
+  @Test func `every manual page is linked, and the README has the same table of contents`() throws {
     let index = try ManualPage("Manual")
     let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
     #expect(try ManualPage(path: "README.md").text.hasSuffix(table))
@@ -47,12 +47,12 @@ import Testing
     }
   }
 
-  @Test func `name only source files that exist`() throws {
+  @Test func `every source file that the manual names exists`() throws {
     let files =
       try RepositoryFiles.swiftFiles(in: "Sources") + RepositoryFiles.swiftFiles(in: "Tests")
     var named = 0
     for page in try Self.pages() {
-      // `Slot.swift`, and `RestartTests` for short.
+      // Match file names such as `Slot.swift`, and test names such as `RestartTests`.
       for match in page.text.matches(of: #/`([\w+]+)(\.swift)?`/#)
       where match.output.2 != nil || match.output.1.hasSuffix("Tests") {
         named += 1

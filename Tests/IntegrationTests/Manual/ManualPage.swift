@@ -32,7 +32,7 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   var description: String { path }
 
-  /// The contents of the fenced blocks in a language.
+  /// Returns the contents of the fenced code blocks that are tagged with `language`.
   func blocks(_ language: String) -> [String] {
     text.components(separatedBy: "```\(language)\n").dropFirst().map {
       $0.components(separatedBy: "```")[0]

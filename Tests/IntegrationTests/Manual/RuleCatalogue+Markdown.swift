@@ -5,7 +5,7 @@ import Simulation
 
 /// Generates the rule catalogue of the manual.
 extension RuleCatalogue {
-  /// The manual's Rules.md.
+  /// Returns the text of the manual's Rules.md.
   ///
   /// `scenarios` are the demos that show what happens without a rule.
   static func markdown(_ examples: CatalogueExamples, scenarios: [String]) -> String {
@@ -133,7 +133,10 @@ extension RuleCatalogue {
     }
   }
 
-  /// `prepared.pbft` and `prepared-2.pbft` are about `prepared`, and `prepared-proofs.pbft` is not.
+  /// Returns whether a scenario file is a demo of the rule.
+  ///
+  /// `prepared.pbft` and `prepared-2.pbft` belong to the rule `prepared`, but
+  /// `prepared-proofs.pbft` does not.
   private static func isAbout(_ rule: Rule, _ scenario: String) -> Bool {
     guard let file = scenario.split(separator: "/").last else { return false }
     let name = String(file.prefix { $0 != "." })

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Every option that writes a file, and whatever may be in its place.
-@Suite struct `Files that are written` {
+/// Tests every option that writes a file against each kind of target that may already exist.
+@Suite struct `Writing output files` {
   private let scratch: ScratchDirectory
   private let page: String
 
@@ -13,7 +13,7 @@ import Testing
 
   private static let text = "world seed=1\nrequest alice append x a\nstep 3\n"
 
-  /// How a file is written, and how what is written begins.
+  /// A kind of output file, with the command that writes it and the text that it starts with.
   enum Way: CaseIterable {
     case trace, svg, picture, save
 
@@ -37,7 +37,8 @@ import Testing
       }
     }
 
-    /// What was asked for on the command line is refused with the exit code 2; who types is told and goes on.
+    /// The exit code when writing is refused: 2 for a command-line option, but 0 for `save`, after
+    /// which the session continues.
     var refusal: Int32 { self == .save ? 0 : 2 }
   }
 
@@ -47,13 +48,14 @@ import Testing
     try Program.shell(way.command(page, target))
   }
 
-  /// What lies in the folder of the test; nothing half written may be left there.
+  /// Returns the names in the scratch directory, so that tests can check that no partial file is
+  /// left.
   private func names() throws -> [String] {
     try FileManager.default.contentsOfDirectory(atPath: scratch.path).sorted()
   }
 
   @Test(arguments: Way.allCases)
-  func `a new file, alone or at the end of links`(way: Way) throws {
+  func `a new file is created, directly or through a chain of symbolic links`(way: Way) throws {
     try FileManager.default.createSymbolicLink(
       atPath: path("link"), withDestinationPath: "other link")
     try FileManager.default.createSymbolicLink(
@@ -68,7 +70,7 @@ import Testing
   }
 
   @Test(arguments: [Way.trace, .svg, .picture])
-  func `a file that is replaced keeps its mode, its links lead there, and it is said`(
+  func `replacing a file keeps its mode and symbolic links, and is reported`(
     way: Way
   ) throws {
     let old = try scratch.file("what was there", "old")
@@ -85,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: Way.allCases)
-  func `what is read is never replaced, however it is named`(way: Way) throws {
+  func `the input file is never overwritten, even through a link or another path`(way: Way) throws {
     try FileManager.default.linkItem(atPath: page, toPath: path("hard"))
     try FileManager.default.createSymbolicLink(atPath: path("soft"), withDestinationPath: page)
     for target in [page, path("hard"), path("soft"), "\(scratch.path)/./page.pbft"] {
@@ -102,7 +104,7 @@ import Testing
   }
 
   @Test(arguments: Way.allCases)
-  func `the journal of a running program`(way: Way) throws {
+  func `the journal of a running pbftscope is never overwritten`(way: Way) throws {
     let journal = try scratch.file("what was done", "journal.pbft")
     let descriptor = open(journal, O_RDWR)
     defer { close(descriptor) }
@@ -114,7 +116,7 @@ import Testing
   }
 
   @Test(arguments: Way.allCases)
-  func `folders, and where nothing can be written`(way: Way) throws {
+  func `a directory or unwritable target is reported and leaves no file behind`(way: Way) throws {
     for target in [scratch.path, "/nowhere/x", "/proc/x", "/dev/full"] {
       let result = try write(way, target)
       #expect(result.status == way.refusal, "\(target): \(result.output)")
@@ -124,7 +126,7 @@ import Testing
   }
 
   @Test(arguments: [Way.trace, .svg, .picture])
-  func `pipes and devices are written through`(way: Way) throws {
+  func `output can be written to pipes and devices without replacing them`(way: Way) throws {
     let fifo = path("fifo")
     try #require(mkfifo(fifo, 0o600) == 0)
     let piped = try Program.shell(
@@ -136,7 +138,7 @@ import Testing
     #expect(stat(fifo, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO)
 
     #expect(try write(way, "/dev/null").status == 0)
-    // Alone on stdout, whether that is a pipe or a file.
+    // With /dev/stdout as the target, stdout carries nothing else, whether it is a pipe or a file.
     let pipe = try Program.shell("( \(way.command(page, "/dev/stdout")) 2> /dev/null | cat )")
     #expect(pipe.output == got)
     let file = try Program.shell(
@@ -145,7 +147,7 @@ import Testing
     #expect(try scratch.text(of: "out") == got)
   }
 
-  @Test func `a page with a mistake leaves an older trace as it was`() throws {
+  @Test func `an invalid scenario leaves an existing trace file unchanged`() throws {
     let old = try scratch.file("an older trace", "old.jsonl")
     for parseError in ["crsh R0\n", "restart R0\n"] {
       let wrong = try scratch.file(Self.text + parseError, "wrong.pbft")
@@ -157,7 +159,7 @@ import Testing
   }
 
   @Test(arguments: ["TERM", "HUP", "KILL"])
-  func `a signal in the middle leaves an older trace as it was`(signal: String) throws {
+  func `a signal during a run leaves an existing trace file unchanged`(signal: String) throws {
     let old = try scratch.file("an older trace", "old.jsonl")
     let long = try scratch.file("load 100ms\nrun 900000s\n", "long.pbft")
     let result = try Program.shell(
@@ -170,14 +172,14 @@ import Testing
   }
 
   @Test(arguments: Way.allCases)
-  func `where files may not grow that is said, and what was there stays`(way: Way) throws {
+  func `exceeding the file size limit is reported and leaves no partial file`(way: Way) throws {
     let result = try Program.shell(
       "( ulimit -f 0; \(way.command(page, path("big"))) | cat )")
     #expect(result.output.contains("big: the output is incomplete"), "\(result.output)")
     #expect(try names() == ["page.pbft"])
   }
 
-  @Test func `a page that a search has found never replaces another`() throws {
+  @Test func `soak saves its scenario under a new name instead of overwriting one`() throws {
     func soak(_ seed: String) throws -> String {
       let result = try Program.shell(
         "( cd '\(scratch.path)' && '\(Program.path)' soak --without committed --seed \(seed) --seconds 30 )"

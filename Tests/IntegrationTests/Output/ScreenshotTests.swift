@@ -5,9 +5,10 @@ import GoldenSupport
 import Screens
 import Testing
 
-/// Pictures in files: of any moment, and those of the README and the manual.
-@Suite struct `Pictures` {
-  /// What `make pictures` reads: a name, and the arguments of `pbftscope shot` or `export`.
+/// Tests `pbftscope shot`, and the screenshots in the README and the manual.
+@Suite struct `Screenshots` {
+  /// Returns the entries that `make pictures` reads: each has a name and the arguments for
+  /// `pbftscope shot` or `export`.
   static func list() throws -> [(name: String, arguments: String)] {
     try RepositoryFiles.text(of: "demos/pictures/list").split(separator: "\n")
       .filter { !$0.hasPrefix("#") }
@@ -17,7 +18,7 @@ import Testing
       }
   }
 
-  @Test func `the pictures of the manual are what the demos show now`() throws {
+  @Test func `the manual's screenshots are up to date`() throws {
     let scratch = try ScratchDirectory()
     let list = try Self.list()
     #expect(list.count >= 2)
@@ -29,7 +30,7 @@ import Testing
     }
   }
 
-  @Test func `every picture is listed, and the README or the manual shows it`() throws {
+  @Test func `every screenshot file is listed and is used in the README or the manual`() throws {
     let files = try RepositoryFiles.folders(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
     let names = try Self.list().map { "\($0.name).svg" }
     #expect(files == names.sorted())
@@ -37,7 +38,7 @@ import Testing
     for file in files { #expect(texts.contains("demos/pictures/\(file))"), "\(file)") }
   }
 
-  @Test func `a picture without a name for its file is text, of the size that was asked for`()
+  @Test func `without an output file, a screenshot is printed as text of the requested size`()
     throws
   {
     let demo = "demos/2-primary-crash.pbft"
@@ -55,7 +56,7 @@ import Testing
     #expect(try scratch.text(of: "x.txt") == result.output)
   }
 
-  @Test func `any step and any page of it can be drawn`() throws {
+  @Test func `a screenshot can show any step and tab`() throws {
     let demo = "demos/2-primary-crash.pbft"
     for at in ["0", "57", "end"] {
       let result = try Program.run("shot \(demo) --at \(at) --page lad --ascii")
@@ -63,7 +64,7 @@ import Testing
       #expect(result.output.contains(" \(at == "end" ? "221" : at)/221 "), "\(at)")
       #expect(result.output.unicodeScalars.allSatisfy { $0.isASCII })
     }
-    // A key's window is in the picture too.
+    // A window opened with `--keys` appears in the screenshot too.
     #expect(try Program.run("shot \(demo) --keys '2 k'").output.contains("Keys and values"))
   }
 
@@ -76,7 +77,7 @@ import Testing
     ("--stop 16", "has stops 1 to 15"), ("-o x.png", "ends in .svg or .txt"),
     ("--keys foo", "there is no key \"foo\""), ("-o /nowhere/x.svg", "/nowhere/x.svg"),
   ])
-  func `what cannot be drawn is told in one line with what is possible`(
+  func `invalid screenshot options give a one-line error with the valid values`(
     arguments: String, part: String
   ) throws {
     let result = try Program.run("shot demos/2-primary-crash.pbft \(arguments)")
@@ -86,8 +87,7 @@ import Testing
   }
 }
 
-/// What an SVG document is made of.
-@Suite struct `An SVG document` {
+@Suite struct `Rendering a screen as SVG` {
   private func svg(_ buffer: CellBuffer, theme: Theme = Theme(name: "none")) -> String {
     SVG.picture(buffer, theme: theme, title: "A <title>", description: "\"One\" & only")
   }
@@ -99,7 +99,7 @@ import Testing
     return buffer
   }
 
-  @Test func `every word has its own place and width, and is escaped`() {
+  @Test func `each word in the SVG has its own position and width, and is escaped`() {
     let text = svg(buffer(["a  R1>R2", " x&y \"b\""]))
     #expect(text.contains("<text x=\"0\" y=\"27\">a</text>"))
     #expect(text.contains("<text x=\"54\" y=\"27\" textLength=\"90\">R1&gt;R2</text>"))
@@ -109,13 +109,13 @@ import Testing
     #expect(text.contains("<desc id=\"desc\">&quot;One&quot; &amp; only</desc>"))
   }
 
-  @Test func `lines are drawn as long as they are, and meet at corners`() {
+  @Test func `box-drawing characters become continuous SVG lines that meet at corners`() {
     let text = svg(buffer(["┌──┐", "│  │", "└──┘"]))
     #expect(text.contains("M9 18H63M9 90H63M9 18V90M63 18V90"))
     #expect(!text.contains("<text"))
   }
 
-  @Test func `a background is one rectangle, whatever is written on it`() {
+  @Test func `adjacent cells with the same background become one rectangle`() {
     var picture = buffer(["abcd", "efgh", "ijkl"])
     picture.restyle(Region(x: 1, y: 0, columns: 2, rows: 2)) { $0.reverse }
     let text = svg(picture)
@@ -125,7 +125,7 @@ import Testing
     #expect(text.contains("<g fill=\"#ffffff\">"))
   }
 
-  @Test func `without colour it is black on white, with what else makes text stand out`() {
+  @Test func `a monochrome SVG is black on white and keeps bold and underline`() {
     var picture = buffer(["plain bold under"])
     picture.restyle(Region(x: 6, y: 0, columns: 4, rows: 1)) { $0.bold }
     picture.restyle(Region(x: 11, y: 0, columns: 5, rows: 1)) { $0.underline }
@@ -136,7 +136,7 @@ import Testing
     #expect(text.contains("M198 31H288"))
   }
 
-  @Test func `every glyph that is not of every font is drawn`() {
+  @Test func `glyphs that some fonts lack are drawn as shapes, not as text`() {
     let written: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
     let others = Array("□⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
     let sets: [Any] = [Glyphs.unicode, Glyphs.unicode.light, Glyphs.unicode.heavy]
@@ -149,7 +149,7 @@ import Testing
   }
 
   @Test(arguments: Themes.all.map(\.name))
-  func `a theme has its colours, and the same cells give the same bytes`(name: String) throws {
+  func `an SVG uses its theme's colours and is reproducible`(name: String) throws {
     let theme = try #require(Themes.named(name))
     let picture = buffer(["R1 ● 2/2", "░█▌", "►──◄"], Style(.prepare))
     #expect(svg(picture, theme: theme) == svg(picture, theme: theme))
@@ -162,7 +162,7 @@ import Testing
     #expect(svg(picture, theme: theme).contains("fill=\"#\(digits)\""))
   }
 
-  @Test func `nothing gives an empty picture, and no control character gets into the text`() {
+  @Test func `an empty buffer gives a complete SVG, and no control character reaches the output`() {
     #expect(svg(CellBuffer(size: .zero)).hasSuffix("</svg>\n"))
     let text = SVG.picture(
       buffer(["x"]), theme: Theme(name: "none"), title: "\u{1b}[31m\u{0}", description: "\u{9b}")

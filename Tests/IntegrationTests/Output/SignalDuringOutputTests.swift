@@ -22,13 +22,13 @@
         "run \"$SCENARIO\" --trace out.jsonl", "shot \"$SCENARIO\" -o out.svg",
         "--plain --no-journal \"$SCENARIO\"",
       ], Moment.allCases)
-    func `leaves no temporary file`(arguments: String, moment: Moment) throws {
+    func `a SIGTERM while writing output leaves no temporary file`(arguments: String, moment: Moment) throws {
       let folder = try runUntilSignalled(arguments, typing: "save out.pbft\n", at: moment)
       #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
     }
 
     @Test(arguments: Moment.allCases)
-    func `lets soak finish writing the scenario that it found`(moment: Moment) throws {
+    func `soak finishes writing its scenario despite a SIGTERM`(moment: Moment) throws {
       let folder = try runUntilSignalled("soak --without committed --seed 1", at: moment)
       #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["soak-1.pbft"])
       #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))
@@ -56,7 +56,7 @@
 
       let directory = open(folder.path, O_RDONLY | O_CLOEXEC)
       defer { close(directory) }
-      // Without an owner, the signal would go to the tests.
+      // Without `F_SETOWN`, the signal would go to the test process.
       try #require(fcntl(directory, F_SETOWN, process.processIdentifier) == 0)
       try #require(fcntl(directory, Self.setSignal, SIGTERM) == 0)
       try #require(fcntl(directory, Self.notify, moment.rawValue) == 0)

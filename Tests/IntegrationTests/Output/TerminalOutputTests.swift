@@ -1,22 +1,26 @@
 import Foundation
 import Testing
 
-/// Nothing that a file, a name or an argument contains reaches a terminal as it is.
-@Suite struct `What is written to a terminal` {
+/// Control characters in file contents, file names and arguments must never reach the terminal
+/// unescaped.
+@Suite struct `Escaping of terminal output` {
   private let scratch: ScratchDirectory
 
   init() throws { scratch = try ScratchDirectory() }
 
-  /// All that a terminal would obey, or that would put a line in another order.
+  /// The control characters that a terminal would interpret, and the characters that reorder or
+  /// break a line.
   private static let scalars: [Unicode.Scalar] =
     ([0x01...0x1f, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069] as [ClosedRange<UInt32>])
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
 
-  /// All of them as they are, and as the language writes them.
+  /// All the unsafe characters as one string; `escaped` has them in the scenario language's escape
+  /// syntax.
   private static let raw = String(String.UnicodeScalarView(scalars))
   private static let escaped = escape(scalars[...])
 
-  /// What can be asked for is short: some of them for each client.
+  /// Requests that together contain all the unsafe characters, split among clients because a
+  /// request must be short.
   private static let requests = ["alice", "bob", "carol", "dave", "erin", "frank"].enumerated()
     .map { index, client in
       let some = scalars[min(index * 15, scalars.count)...].prefix(15)
@@ -31,7 +35,7 @@ import Testing
     text.unicodeScalars.filter { $0 != "\n" && scalars.contains($0) }
   }
 
-  /// A page in which every text has them all.
+  /// Writes a scenario whose texts contain all the unsafe characters, and returns its path.
   private func page() throws -> String {
     let text = "\"\(Self.escaped)\""
     return try scratch.file(
@@ -54,7 +58,7 @@ import Testing
     #expect(result.output.contains(words), "\(line): \(result.output)")
   }
 
-  @Test func `texts of pages`() throws {
+  @Test func `control characters in a scenario's texts are escaped by every command`() throws {
     let program = "'\(Program.path)'"
     let page = try page()
     let wrong = try scratch.file(
@@ -77,7 +81,7 @@ import Testing
     try check("printf 'notes\\n' | \(program) resume --plain")
   }
 
-  @Test func `bytes of files and words of arguments`() throws {
+  @Test func `control characters in file names, file contents and arguments are escaped`() throws {
     let program = "'\(Program.path)'"
     let name = "\(scratch.path)/\(Self.raw)"
     try "world seed=1\ncrsh\n".write(toFile: name, atomically: false, encoding: .utf8)
@@ -99,18 +103,18 @@ import Testing
     try check("\(program) --world 'n=\u{2028}'", shows: "\\u{2028}")
     try check("\(program) run x '--no\(Self.raw)'")
     try check("\(program) shot '\(name)' --size '\(Self.raw)'")
-    // A mistake quotes the beginning of a word.
+    // An error message quotes only the beginning of the offending word.
     try check("printf '%s\\n' '\(Self.raw)' | \(program) --plain", shows: "\\u{0001}")
   }
 
-  @Test func `a line break in a narration is no line of its own`() throws {
+  @Test func `a line break in narration is escaped, so it cannot fake an output line`() throws {
     let forged = "   99     9.999     violated   agreement"
     let page = try scratch.file("say \"a\\n\(forged)\"\nrequest alice get x\n")
     let result = try Program.run("run \(page) --plain")
     #expect(result.output.hasPrefix("# a\\n\(forged)\n"), "\(result.output)")
   }
 
-  @Test func `a word of nearly a million letters is told in one line that can be read`() throws {
+  @Test func `a word of nearly a million letters gives a short error message`() throws {
     let word = String(repeating: "a", count: 999_000)
     for text in [word, "request \(word)", "say \"\(word)\"", "world without=\(word)"] {
       let result = try Program.run("run \(try scratch.file(text + "\n"))")
@@ -121,35 +125,35 @@ import Testing
   }
 }
 
-/// How a command ends does not hang on who listens.
+/// Checks exit codes and messages when stdout or stderr is closed, full or a broken pipe.
 @Suite struct `Streams that cannot be written` {
   @Test(arguments: [
     ("run nosuch.pbft", 2), ("run --nosuch", 64), ("rules nosuch", 2), ("--help", 0),
     ("--version", 0), ("resume --list", 0), ("soak --seconds 0", 2), ("--world n=17", 2),
   ])
-  func `an error`(arguments: String, status: Int) throws {
+  func `the exit code stays correct when stderr is closed, full or a broken pipe`(arguments: String, status: Int) throws {
     let scratch = try ScratchDirectory()
     for stream in ["2> /dev/full", "2>&-", "2>&- >&- <&-", "2> >(true)"] {
       let result = try Program.shell(
         "XDG_STATE_HOME='\(scratch.path)' bash -c \"'\(Program.path)' \(arguments) \(stream); exit \\$?\""
       )
-      // What a closed stdout should have carried is missed.
+      // `--help` and `--version` fail if stdout is closed, because their output is lost.
       let isMissed = stream.contains(">&- <") && arguments.hasPrefix("--") && status == 0
       #expect(Int(result.status) == (isMissed ? 2 : status), "\(arguments) \(stream)")
     }
   }
 
-  @Test func `whoever reads only the first line hears nothing else`() throws {
+  @Test func `a reader that closes the pipe early causes no error message`() throws {
     let result = try Program.shell(
       "( '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
-    // Also where the signal that tells of it is ignored.
+    // The same holds when SIGPIPE is ignored.
     let ignored = try Program.shell(
       "( trap '' PIPE; '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(ignored.output == result.output)
   }
 
-  @Test func `a disk that is full`() throws {
+  @Test func `writing stdout to a full disk is reported and exits 2`() throws {
     let result = try Program.shell("( '\(Program.path)' rules > /dev/full )")
     #expect(result.status == 2)
     #expect(result.output.hasPrefix("pbftscope: stdout: the output is incomplete: "))

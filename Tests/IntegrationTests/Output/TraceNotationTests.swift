@@ -27,7 +27,7 @@ import Testing
     }
   }
 
-  @Test func `are the same with sorted keys, spaces, escapes and other notations of numbers`()
+  @Test func `diff ignores key order, spaces, escapes and number notation in a trace`()
     throws
   {
     let same = try diff(trace)
@@ -41,12 +41,12 @@ import Testing
     }
   }
 
-  @Test func `are the same with a byte order mark`() throws {
+  @Test func `diff ignores a byte order mark in a trace`() throws {
     let result = try diff("\u{feff}" + trace)
     #expect(result.status == 0 && result.output.hasPrefix("same: "), "\(result.output)")
   }
 
-  @Test func `differ where a value does, and the report shows that value`() throws {
+  @Test func `diff reports a changed value in a reformatted trace`() throws {
     let nested = try diff(sorted.replacing(#""interval":5"#, with: #""interval":7"#))
     #expect(nested.status == 1)
     #expect(
@@ -56,7 +56,7 @@ import Testing
     #expect(type.status == 1 && type.output.contains(#"seed "1" in A, 1 in B"#), "\(type.output)")
   }
 
-  @Test func `are refused with file and line if they are not JSON or nest too deeply`() throws {
+  @Test func `a trace with invalid or too deeply nested JSON is rejected with file and line`() throws {
     let header = trace.prefix { $0 != "\n" } + "\n"
     let deep = String(repeating: "[", count: 10_000)
     for (text, message) in [

@@ -6,7 +6,7 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Whoever has only the trace can check what it claims.
+/// The trace alone must be enough to verify the claims that it records.
 @Suite struct `The trace` {
   typealias Line = [String: Any]
 
@@ -17,7 +17,9 @@ import Testing
     return Self.texts(of: player.history)
   }
 
-  /// A page may go back in time; its trace is the line on which it ends.
+  /// Returns the trace lines of a history.
+  ///
+  /// If the scenario went back in time, they cover the branch on which it ends.
   private static func texts(of history: History) -> [String] {
     var retelling = Replay(history)
     var texts = [Trace.header(history.world.configuration, program: "test")]
@@ -25,7 +27,7 @@ import Testing
     return texts
   }
 
-  /// Everything that a trace says, the first line apart.
+  /// Returns a history's parsed trace, split into its header and its event lines.
   static func trace(of history: History) throws -> (header: Line, lines: [Line]) {
     try read(texts(of: history))
   }
@@ -41,7 +43,9 @@ import Testing
     return (lines.removeFirst(), lines)
   }
 
-  /// With a rule off a phase is reached with less; VR and Multi-Paxos have a test of their own.
+  /// Returns the PBFT demos that disable no rule.
+  ///
+  /// With a rule disabled, a phase may need fewer votes; VR and Multi-Paxos are tested separately.
   private static func demosOfPBFT() throws -> [String] {
     try RepositoryFiles.demos().filter { demo in
       let text = try RepositoryFiles.text(of: demo)
@@ -51,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: try demosOfPBFT())
-  func `proves every phase that a replica claims to have reached`(demo: String) throws {
+  func `the trace contains the votes for every phase that a replica claims`(demo: String) throws {
     let (header, lines) = try trace(of: demo)
     let f = try #require(header["f"] as? Int)
     let n = try #require(header["n"] as? Int)
@@ -62,7 +66,7 @@ import Testing
       if let view = line["view"] as? Int { leaders[view] = line["author"] as? String }
     }
     for line in lines {
-      // What a faulty replica keeps back it holds itself.
+      // A vote that a faulty replica withholds still counts in its own log.
       let isWithheld = line["why"] as? String == "withheld"
       let kind = isWithheld ? "send" : line["kind"] as? String
       let holder = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
@@ -96,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `tells of every copy where it ended, under one number`(demo: String) throws {
+  func `the trace is in time order, and each received message ID was sent before`(demo: String) throws {
     let (header, lines) = try trace(of: demo)
     var underway: Set<Int> = []
     var step = 0
@@ -117,7 +121,7 @@ import Testing
     #expect(step > (header["protocol"] == nil ? 50 : 40))
   }
 
-  @Test func `names every field of its first line`() throws {
+  @Test func `the trace header has all required fields`() throws {
     let (header, _) = try trace(of: "demos/1-normal-case.pbft")
     for field in [
       "format", "version", "program", "seed", "n", "f", "K", "L", "W", "viewChangeTimeout",
@@ -129,7 +133,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `is what the program writes`(demo: String) throws {
+  func `the executable writes the same trace as the library`(demo: String) throws {
     let scratch = try ScratchDirectory()
     let file = try scratch.file("", "trace.jsonl")
     #expect(try Program.run("run \(demo) --trace \(file)").status == 0)
@@ -137,7 +141,7 @@ import Testing
     #expect(try written.map(String.init) == Array(texts(of: demo).dropFirst()))
   }
 
-  @Test func `writes the certificates of a view change out`() throws {
+  @Test func `the trace includes the full certificates of a view change`() throws {
     let (_, lines) = try trace(of: "demos/2-primary-crash.pbft")
     let newView = try #require(
       lines.first { $0["kind"] as? String == "send" && $0["type"] as? String == "NEW-VIEW" })

@@ -6,7 +6,10 @@ import Scenarios
 import Simulation
 import Testing
 
-/// The results in `ScenarioFiles/Combined` that no `expect` line can state; `RuleCoverageTests` checks those lines.
+/// Checks the results of the scenarios in `ScenarioFiles/Combined` that an `expect` line cannot
+/// express.
+///
+/// `RuleCoverageTests` checks their `expect` lines.
 @Suite struct `Features in combination` {
   private static let folder = "Tests/IntegrationTests/ScenarioFiles/Combined"
 
@@ -39,7 +42,7 @@ import Testing
       ["alice has no proof of epoch 1", "EPOCH from R0 to alice is lost"], "'s REPLY is lost"
     ),
   ])
-  func `why names the lost message, and its remedy helps`(
+  func `the reason for waiting names the lost message, and its suggested remedy works`(
     name: String, right: [String], wrong: String
   ) throws {
     var world = try play(name).history.world
@@ -60,7 +63,7 @@ import Testing
       "R0, the primary of view 0, is recovering"
     ),
   ])
-  func `why a number is not executed`(
+  func `an unexecuted sequence number is explained with its cause and a remedy`(
     name: String, replica: Int, n: Int, remedy: String, cause: String
   ) throws {
     let world = try play(name).history.world
@@ -84,7 +87,7 @@ import Testing
     try play(text: "world protocol=\(name)\ncrash R0\nrequest alice append x a\nrun 10s\n" + more)
   }
 
-  @Test func `a VR lesson asks for a view`() throws {
+  @Test func `a VR lesson can ask for a replica's view`() throws {
     let player = try play("vr-answer")
     #expect(player.passed && player.solutions.count == 1)
     #expect(

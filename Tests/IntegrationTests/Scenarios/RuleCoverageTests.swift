@@ -7,8 +7,8 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `The rules` {
-  @Test func `have each accepted something and held something back`() {
+@Suite struct `Rule coverage of the test scenarios` {
+  @Test func `every rule both accepts and holds back something in some scenario`() {
     let coverage = ScenarioCorpus.all.coverage
     for rule in Rule.allCases {
       let (accepted, heldBack) = coverage[rule]
@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  @Test func `rest on the quantities that the catalogue declares for each, and on no others`() {
+  @Test func `each rule's results carry exactly the quantities that the catalogue declares`() {
     var carried = ScenarioCorpus.all.carried
     for seed in UInt64(1)...60 {
       var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
@@ -33,31 +33,31 @@ import Testing
     }
   }
 
-  @Test func `tell what they do, in every story as it expects`() {
+  @Test func `every test scenario meets its expectations`() {
     #expect(ScenarioCorpus.all.failures == [])
   }
 
-  @Test func `say what they refuse in sentences of their own`() {
+  @Test func `every rule explains its verdicts with specific, complete sentences`() {
     let examples = ScenarioCorpus.all.examples
     for rule in Rule.allCases {
       let held = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap { examples[rule, $0] }
       if held.isEmpty { Issue.record("\(rule.name) has never told that it holds something back") }
       for sentence in held + [examples[rule, .accepted]].compactMap(\.self) {
-        // The words of the catalogue are for findings without values.
+        // The catalogue's generic sentence is only for results that carry no values.
         #expect(!sentence.contains(rule.sentence.dropLast()), "\(rule.name): \(sentence)")
         #expect(!sentence.contains("nil") && !sentence.contains("…"), "\(rule.name): \(sentence)")
       }
     }
   }
 
-  @Test func `are on the page of the documentation as they speak now`() throws {
+  @Test func `the manual's rule catalogue is up to date`() throws {
     let page = try RuleCatalogue.markdown(
       ScenarioCorpus.all.examples, scenarios: RepositoryFiles.ablations())
     let name = "Sources/pbftscope/Manual.docc/Rules.md"
     try expectGolden(page, at: name)
   }
 
-  @Test func `and the reasons for waiting have all been given`() {
+  @Test func `every reason for waiting occurs in some scenario`() {
     for topic in Reason.Topic.allCases where ScenarioCorpus.all.examples[topic] == nil {
       Issue.record("nobody has waited for: \(topic.sentence)")
     }

@@ -4,12 +4,13 @@ import Scenarios
 import Simulation
 import Testing
 
-/// `run` keeps no history of a page that never goes back; nobody can tell.
-@Suite struct `A page that never goes back` {
+/// `run` keeps no history for a scenario that never goes back in time, which must not change the
+/// results.
+@Suite struct `Running a scenario without a history` {
   private static let pages = try? ScenarioCorpus.files() + RepositoryFiles.ablations()
 
   @Test(arguments: try #require(pages), [false, true])
-  func `tells the same without a history`(file: String, withRules: Bool) throws {
+  func `a scenario gives the same events and results with or without a history`(file: String, withRules: Bool) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
     scenario.configuration.scheme = .ideal
     var told: [[TraceEvent]] = []

@@ -6,18 +6,21 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Two places of one screen never contradict each other, nor the facts, whatever rule is off.
-@Suite struct `One screen, one truth` {
+/// The displayed text must not contradict itself or the cluster's state, whichever rule is
+/// disabled.
+@Suite struct `Consistency of displayed text with the cluster's state` {
   static let parts = 4
-  /// Each page meets one rule in so many, and each rule one page in so many.
+  /// Only one in `stride` combinations of scenario and rule is tested, because testing all of them
+  /// takes too long.
   ///
-  /// All of them take too long for every day: `PBFT_SEED=1` takes others, and with 15 each page has met each rule.
+  /// `PBFT_SEED` selects other combinations; the seeds 0 to 15 together cover them all.
   static let stride = 16
   static let first = Int(Seeds.chosen ?? 0)
 
-  /// The pages with rules taken away in turn, beside those that a page does without.
+  /// Runs each scenario with one further rule disabled at a time, in addition to those that it
+  /// disables itself.
   @Test(arguments: 0..<parts)
-  func `whatever is told on any page, with any rule off, is so`(part: Int) throws {
+  func `displayed text matches the cluster's state in any scenario with any rule disabled`(part: Int) throws {
     var (formulas, timers) = (0, 0)
     var wrong: [String] = []
     for (index, page) in (try RepositoryFiles.demos() + RepositoryFiles.ablations()).enumerated()
@@ -32,7 +35,7 @@ import Testing
         configuration.settings.rulesOff.insert(rule)
         var teller = RenderedOutput(History(configuration))
         let commands = scenario.commands
-        // Two moments of each, others with the next rule.
+        // Check two points in each scenario, which vary with the rule.
         let stops = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
@@ -85,7 +88,7 @@ private struct ConsistencyCheck {
   let world: World
   private let f: Int
 
-  // Made once for all lines of a moment: to read a pattern takes longer than to try it.
+  // The regexes are built once for all lines, because compiling one takes longer than matching it.
   private let formula = #/(2f ?\+ ?1|f ?\+ ?1|2f) ?= ?(\d+)/#
   private let noTimer = #/^[ ›>]*(R\d+)\b.*\b(?:timer off|no view-change timer is running)\b/#
   private let stoppedTimer = #/(R\d+)'s view-change timer is not running/#
@@ -95,7 +98,7 @@ private struct ConsistencyCheck {
 
   init(_ world: World) {
     self.world = world
-    // A cluster that begins with three hopes to tolerate one.
+    // A cluster that starts with three replicas still uses f = 1.
     f = max((world.cluster.replicaCount - 1) / 3, world.members.epoch == 0 ? 1 : 0)
   }
 
@@ -103,7 +106,8 @@ private struct ConsistencyCheck {
     formulas(line) + timers(line) + switches(line) + viewChanges(line)
   }
 
-  /// The number behind a formula is that of the cluster, whatever the rules make of it.
+  /// Checks that each formula such as `2f + 1 = 3` has the right value for the cluster's f,
+  /// whichever rules are disabled.
   private func formulas(_ line: String) -> [String] {
     guard line.contains("=") else { return [] }
     return line.matches(of: formula).compactMap { match in
@@ -113,7 +117,7 @@ private struct ConsistencyCheck {
     }
   }
 
-  /// Who is said to run no view-change timer has no alarm, and where nothing is said to wait nothing does.
+  /// Checks a line's claims that a replica has no view-change timer running or no request waiting.
   private func timers(_ line: String) -> [String] {
     guard line.contains("timer"),
       let match = line.firstMatch(of: noTimer) ?? line.firstMatch(of: stoppedTimer),
@@ -134,7 +138,8 @@ private struct ConsistencyCheck {
     return wrong
   }
 
-  /// What is called off is off, and nobody is said to do what only a rule that is off asks for.
+  /// Checks that a rule described as disabled is disabled, and that the line describes no behaviour
+  /// of a disabled rule.
   private func switches(_ line: String) -> [String] {
     var wrong: [String] = []
     for match in line.contains(" is disabled") ? line.matches(of: ruleOff) : [] {
@@ -160,14 +165,15 @@ private struct ConsistencyCheck {
     return wrong
   }
 
-  /// How many VIEW-CHANGEs a replica is said to hold is how many it holds.
+  /// Checks that a displayed count of VIEW-CHANGEs equals the number that the replica holds.
   private func viewChanges(_ line: String) -> [String] {
     guard line.hasPrefix("R"), let match = line.firstMatch(of: holder),
       line.contains("VIEW-CHANGEs and waits")
         || line.hasPrefix("\(match.output.1) has \(match.output.2) of "),
       let own = world.replicas.first(where: { $0.id.description == match.output.1 })
     else { return [] }
-    // The new primary needs them for its view; whoever waits for it counts those for higher ones too (§4.5.2).
+    // The new primary counts only VIEW-CHANGEs for its own view; a backup also counts those for
+    // higher views (§4.5.2).
     let isLeader = own.isPrimary
     let senders = own.viewChanges.filter { isLeader ? $0.view == own.view : $0.view >= own.view }
     let have = Set(senders.map(\.replica)).count

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// `pbftscope resume`: which journal goes on, and which cannot.
-@Suite struct `What can be resumed` {
+/// Tests which journals (autosaved sessions) `pbftscope resume` continues and which it rejects.
+@Suite struct `The resume command` {
   private let scratch: ScratchDirectory
 
   init() throws { scratch = try ScratchDirectory() }
@@ -10,7 +10,9 @@ import Testing
   private let page = "world seed=1\nrequest alice append x a\nrun 10ms\n"
   private let heading = "session 1 \"0.1\"\n"
 
-  /// A journal in the state directory; those with a higher number are newer.
+  /// Writes a journal to the state directory and returns its path.
+  ///
+  /// A higher number makes it newer.
   private func journal(_ number: Int, _ text: String) throws -> String {
     let folder = "\(scratch.path)/pbftscope"
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -25,7 +27,7 @@ import Testing
     try Program.shell("XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' resume \(arguments)")
   }
 
-  @Test func `the newest in which there is a session, whatever a power cut has left of others`()
+  @Test func `resume picks the newest journal with a session and skips truncated ones`()
     throws
   {
     let older = try journal(1, page + heading + "crash R1\n")
@@ -34,7 +36,8 @@ import Testing
     let result = try resume()
     #expect(result.output.contains("the screen needs a terminal"), "\(result.output)")
     #expect(result.output.contains("`pbftscope run \(older) --plain`"), "\(result.output)")
-    // What is added to a page without a session could never be read again.
+    // A file without a session heading must not be appended to, because the additions could never
+    // be read back.
     for (index, text) in torn.enumerated() where !text.isEmpty {
       let path = try journal(2 + index, text)
       let result = try resume(path)
@@ -48,7 +51,7 @@ import Testing
     #expect(none.output.hasPrefix("pbftscope: there is nothing to resume in "), "\(none.output)")
   }
 
-  @Test func `a heading that is torn and ends all the same`() throws {
+  @Test func `a journal with an incomplete session heading is rejected and left unchanged`() throws {
     let text = page + "session 1\n"
     let path = try journal(1, text)
     let result = try resume()
@@ -63,7 +66,7 @@ import Testing
     "world n=17\nsession 1 \"0.1\"\ncrash R1\n", "crsh R1\nsession 1 \"0.1\"\ncrash R1\n",
     "world seed=1\nsession 1 \"0.1\"\ncrash R1\nrestart R0\nstep\n",
   ])
-  func `the newest that cannot go on: one line, and the command for the one before`(
+  func `if the newest journal is invalid, resume suggests the last valid one`(
     text: String
   ) throws {
     let older = try journal(1, Self.whole)
@@ -84,7 +87,7 @@ import Testing
     #expect(try String(contentsOfFile: worse, encoding: .utf8).hasPrefix("crsh"))
   }
 
-  @Test func `the list tells which cannot be read, however long they are`() throws {
+  @Test func `resume --list marks unreadable, empty and oversized journals`() throws {
     _ = try journal(1, "title \"Mine\"\n" + Self.whole + "state 1 ~0123456789abcdef\n")
     _ = try journal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
     _ = try journal(3, page)
@@ -101,7 +104,7 @@ import Testing
     #expect(result.output.contains("the file is too long; expected a session of at most 64 MB"))
   }
 
-  @Test func `what is only linked to is no journal, unless somebody names it`() throws {
+  @Test func `resume ignores a symbolic link to a journal unless it is named explicitly`() throws {
     let mine = try scratch.file(Self.whole + "crash R", "mine.pbft")
     let link = try journal(1, "")
     try FileManager.default.removeItem(atPath: link)
@@ -113,13 +116,13 @@ import Testing
     #expect(try scratch.text(of: "mine.pbft") == Self.whole + "crash R")
   }
 
-  @Test func `neither XDG_STATE_HOME nor HOME`() throws {
+  @Test func `without XDG_STATE_HOME or HOME there is nothing to resume`() throws {
     let result = try Program.shell("env -u XDG_STATE_HOME -u HOME '\(Program.path)' resume")
     #expect(result.status == 2)
     #expect(result.output.contains("there is nothing to resume"), "\(result.output)")
   }
 
-  @Test func `what is offered can be typed to a shell as it stands`() throws {
+  @Test func `a suggested command is quoted so that it can be pasted into a shell`() throws {
     let name = "it's a session.pbft"
     _ = try scratch.file(page + heading + "crash R1\nrestart R0\n", name)
     let word = "'\(scratch.path)/it'\\''s a session.pbft'"

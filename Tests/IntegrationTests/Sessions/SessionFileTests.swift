@@ -5,13 +5,14 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Sessions in files, as the program takes them.
-@Suite struct `Sessions that cannot be loaded` {
+/// Tests how the executable handles session files, including damaged ones.
+@Suite struct `Loading session files` {
   private let scratch: ScratchDirectory
 
   init() throws { scratch = try ScratchDirectory() }
 
-  /// A request, a crash, and the request without the crash: two branches.
+  /// Returns the lines of a session with one request and two branches: R0 crashes on one, and R1 on
+  /// the other.
   private static func session() throws -> [String] {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -25,10 +26,12 @@ import Testing
     return SessionWriter.file(page, history, program: "0.1").split(separator: "\n").map(String.init)
   }
 
-  /// What is done to a file, which line the answer names, and some words that it must contain.
+  /// A way to damage a session file.
   enum Damage: CaseIterable {
     case version, unknownWord, impossible, otherHash, noHash, page
 
+    /// Damages the lines, and returns the line number and the words that the error message must
+    /// contain.
     func damage(_ lines: inout [String]) throws -> (line: Int, words: String) {
       func place(_ start: String) throws -> Int {
         try #require(lines.firstIndex { $0.hasPrefix(start) })
@@ -65,7 +68,7 @@ import Testing
   }
 
   @Test(arguments: Damage.allCases)
-  func `one line says where and what can be loaded, and the file is left as it was`(
+  func `a damaged session is left unchanged, and the error offers its loadable part`(
     damage: Damage
   ) throws {
     var lines = try Self.session()
@@ -90,7 +93,7 @@ import Testing
     }
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
 
-    // What was offered can be loaded: then only the terminal is missing.
+    // The suggested part loads, and the program then fails only because it has no terminal.
     if damage == .page { return }
     let offer = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
     let offered = try #require(offer?.output.1)
@@ -99,7 +102,7 @@ import Testing
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
   }
 
-  @Test func `a journal torn anywhere goes on, as soon as there is a session in it`() throws {
+  @Test func `a journal truncated anywhere after its session heading can be resumed`() throws {
     let whole = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
     let heading = try #require(whole.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
     for count in stride(from: 0, to: whole.count, by: 11) {
@@ -112,12 +115,12 @@ import Testing
       #expect(result.output.split(separator: "\n").count == 1, "\(asked)")
       let goesOn = result.output.contains("the screen needs a terminal")
       #expect(goesOn == (count >= heading.upperBound), "\(asked)")
-      // Without a terminal nothing is cut off.
+      // Without a terminal, the program leaves the file unchanged.
       #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == torn, "\(asked)")
     }
   }
 
-  @Test func `whatever bytes are in a session, it is loaded or refused in one line`() throws {
+  @Test func `a session with random byte damage is loaded or rejected with a one-line error`() throws {
     let whole = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
     for seed in UInt64(1)...40 {
       var chance = SplitMix64(seed)
@@ -143,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func `a whole session is played without a screen, hashes and all`() throws {
+  @Test func `the run command replays a session and checks its hashes`() throws {
     let path = try scratch.file(try Self.session().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("run \(path)")
     #expect(result.status == 0, "\(result.output)")
@@ -151,7 +154,7 @@ import Testing
     #expect(!result.output.contains("0 of 0"), "\(result.output)")
   }
 
-  @Test func `two sessions that end on the same line and have other branches`() throws {
+  @Test func `diff reports branches that only one of two sessions has`() throws {
     var lines = try Self.session()
     let one = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     lines.append("name other")
@@ -164,7 +167,7 @@ import Testing
         + "only A has crash-R1; only B has other\n")
   }
 
-  @Test func `two sessions that end on the same line, while a branch goes on in another way`()
+  @Test func `diff reports a difference in a branch other than the current one`()
     throws
   {
     let lines = try Self.session()
@@ -183,7 +186,7 @@ import Testing
     #expect(try Program.run("diff \(one) \(other)").status == 1)
   }
 
-  @Test func `what is not as it was saved is not compared as if it were`() throws {
+  @Test func `diff rejects a session whose hash check fails`() throws {
     var lines = try Self.session()
     let one = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     let (line, _) = try Damage.otherHash.damage(&lines)
@@ -196,7 +199,7 @@ import Testing
     }
   }
 
-  @Test func `a last line that is torn is not taken for what is left of it`() throws {
+  @Test func `a last line that may be truncated is ignored with a warning`() throws {
     let lines = try Self.session()
     let place = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
     let path = try scratch.file(lines[...place].joined(separator: "\n"), "torn.pbft")
@@ -210,7 +213,7 @@ import Testing
     }
   }
 
-  @Test func `a file without an end is refused`() throws {
+  @Test func `an endless input file is rejected as too long`() throws {
     let result = try Program.run("run /dev/zero")
     #expect(result.status == 2)
     #expect(
@@ -222,7 +225,7 @@ import Testing
     "demos/1-normal-case.pbft", "run demos/1-normal-case.pbft", "resume",
     "diff demos/1-normal-case.pbft demos/1-normal-case.pbft",
   ])
-  func `a limit that makes no sense`(arguments: String) throws {
+  func `an invalid --history-limit is rejected`(arguments: String) throws {
     for limit in ["0", "-1", "1000000001"] {
       let result = try Program.shell(
         "XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' \(arguments) --history-limit=\(limit)")
@@ -237,7 +240,7 @@ import Testing
     #expect(word.output.contains("'many'"), "\(word.output)")
   }
 
-  @Test func `a history that is full says so and what helps`() throws {
+  @Test func `reaching the history limit is reported with the option that raises it`() throws {
     let page = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
     let enough = try Program.run("run \(page) --history-limit 1000")
     #expect(enough.status == 0, "\(enough.output)")
@@ -250,12 +253,12 @@ import Testing
     let compared = try Program.run("diff \(page) \(page) --history-limit 7")
     #expect(compared.output.contains("its limit of 7 steps"), "\(compared.output)")
     #expect(try Program.run("diff \(page) \(page) --history-limit 1000").status == 0)
-    // A page that never goes back keeps no history that could become full.
+    // A scenario that never goes back in time keeps no history, so the limit does not apply.
     let straight = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
     #expect(try Program.run("run \(straight) --history-limit 7").status == 0)
   }
 
-  @Test func `what is no session is not added to`() throws {
+  @Test func `resume rejects a path that is not a session and does not modify it`() throws {
     let page = try scratch.file("request alice get x\n")
     for (path, words) in [
       (page, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),
@@ -269,7 +272,7 @@ import Testing
     #expect(try scratch.text(of: "page.pbft") == "request alice get x\n")
   }
 
-  @Test func `rules are not taken away from a session`() throws {
+  @Test func `the --without option is rejected for a saved session`() throws {
     let path = try scratch.file(try Self.session().joined(separator: "\n") + "\n", "session.pbft")
     let result = try Program.run("\(path) --without join")
     #expect(result.status == 2)

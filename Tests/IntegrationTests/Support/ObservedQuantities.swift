@@ -1,10 +1,10 @@
 import PBFT
 import Simulation
 
-/// The quantities that rule results have actually carried, by rule.
+/// Records, for each rule, which named values (quantities) its results have contained.
 struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
-  /// Rules that have carried what they do not declare, or in another order, each with an example.
+  /// The rules whose results had undeclared or misordered quantities, each with an example.
   private(set) var misfits: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }

@@ -19,7 +19,7 @@ enum RepositoryFiles {
 
   /// The modules that a file imports.
   static func imports(of file: String) throws -> [String] {
-    // Made once: to read a pattern takes longer than to try it.
+    // The regex is built once, because compiling it takes longer than matching it.
     let pattern =
       #/\s*(?:@\w+ )?(?:public |internal |package |private |fileprivate )?(?:@\w+ )?import (?:struct |class |enum |func )?(\w+)/#
     return try text(of: file).split(separator: "\n").compactMap { line in
@@ -27,7 +27,7 @@ enum RepositoryFiles {
     }
   }
 
-  /// What each target of Package.swift declares, by target.
+  /// Returns the dependencies that Package.swift declares for each target.
   static func declaredDependencies() throws -> [String: Set<String>] {
     let names = ["argumentParser": "ArgumentParser"]
     var declared: [String: Set<String>] = [:]
@@ -57,12 +57,12 @@ enum RepositoryFiles {
     try folders(in: "demos").filter { $0.hasSuffix(".pbft") }.map { "demos/\($0)" }
   }
 
-  /// The pages with a task, likewise.
+  /// Returns the paths of the exercises, sorted and relative to the root.
   static func exercises() throws -> [String] {
     try folders(in: "demos/exercises").map { "demos/exercises/\($0)" }
   }
 
-  /// The pages that take a rule away, likewise.
+  /// Returns the paths of the demos that disable a rule, sorted and relative to the root.
   static func ablations() throws -> [String] {
     try folders(in: "demos/rules").filter { $0.hasSuffix(".pbft") }.map { "demos/rules/\($0)" }
   }

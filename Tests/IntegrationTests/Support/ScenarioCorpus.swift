@@ -10,16 +10,16 @@ import Simulation
 ///
 /// Each test scenario shows a few rejections, and the demos show the rest.
 enum ScenarioCorpus {
-  /// What the rules decided in all the scenarios.
+  /// The rule results collected from all the scenarios.
   struct Results: Sendable {
     var coverage = Coverage()
     var examples = CatalogueExamples()
     var carried = ObservedQuantities()
-    /// The mistakes and the failed expectations.
+    /// The errors and failed expectations.
     var failures: [String] = []
   }
 
-  /// The stories and the demos, by path from the root, in order.
+  /// Returns the paths of the test scenarios and the demos, relative to the root.
   static func files() throws -> [String] {
     let folder = "Tests/IntegrationTests/ScenarioFiles"
     let stories = try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }
@@ -30,7 +30,7 @@ enum ScenarioCorpus {
     return try (stories + cousins + combined).map { "\(folder)/\($0)" } + RepositoryFiles.demos()
   }
 
-  /// Everything, played once.
+  /// The results of all the scenarios, computed once and shared between tests.
   static let all: Results = {
     var told = Results()
     for file in (try? files()) ?? [] {
@@ -41,7 +41,8 @@ enum ScenarioCorpus {
       play(file, into: &told)
       play(file, withRules: true, into: &told)
     }
-    // Whether a world can be made is decided before there is one.
+    // The cluster-size rule is checked before a simulation exists, so its results are added
+    // separately.
     for settings in [Settings(), Settings(cluster: .three)] {
       told.coverage = .merge(told.coverage, Coverage(of: settings))
       told.examples.note(settings.size, EventFormatter(cluster: settings.cluster))
@@ -53,7 +54,7 @@ enum ScenarioCorpus {
   private static func play(_ file: String, withRules: Bool = false, into told: inout Results) {
     do {
       var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
-      // Signing takes the most time, and changes nothing that is told.
+      // Real signatures would take most of the time, and do not change any result.
       scenario.configuration.scheme = .ideal
       var player = ScenarioPlayer(scenario, withRules: withRules)
       var traceEvents: [TraceEvent] = []
@@ -82,14 +83,15 @@ enum ScenarioCorpus {
     told.coverage = .merge(told.coverage, world.coverage)
   }
 
-  /// Asks, every so often, why each request waits and why each number has come no further.
+  /// Replays a scenario and periodically records the reasons why requests and sequence numbers are
+  /// waiting.
   private static func reason(_ file: String, into told: inout Results) {
     guard var scenario = try? Scenario(parsing: RepositoryFiles.text(of: file)) else { return }
     scenario.configuration.scheme = .ideal
     var world = World(scenario.configuration)
     for command in scenario.commands {
       if case .run(let duration) = command {
-        // In the first seconds often.
+        // Sample every 100 ms during the first two seconds.
         let end = world.now + duration
         for _ in 0..<20 where world.now + .milliseconds(100) < end {
           _ = try? world.perform(.run(.milliseconds(100)))

@@ -14,7 +14,7 @@ import TmuxSupport
     }
   }
 
-  /// The pages that a number begins, in the order of these.
+  /// Returns the lessons, sorted by the number that starts each name.
   private static func lessons() throws -> [(name: String, scenario: Scenario)] {
     try pages(in: "demos").map { path in
       (String(path.dropFirst(6).dropLast(5)), try Scenario(parsing: RepositoryFiles.text(of: path)))
@@ -23,7 +23,7 @@ import TmuxSupport
 
   private static func number(_ name: String) -> Int { Int(name.prefix { $0.isNumber }) ?? 0 }
 
-  @Test func `is complete: audience, time, section, topic and two questions in each lesson`() throws
+  @Test func `each lesson has an audience, duration, paper section, topic and two questions`() throws
   {
     let lessons = try Self.lessons()
     #expect(lessons.map { Self.number($0.name) } == Array(1...lessons.count) && lessons.count >= 21)
@@ -38,7 +38,7 @@ import TmuxSupport
     }
   }
 
-  @Test func `answers what courses ask`() throws {
+  @Test func `every course topic that is not deferred has a lesson, exercise or quiz`() throws {
     let exercises = try Self.pages(in: "demos/exercises").map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
@@ -51,7 +51,7 @@ import TmuxSupport
     #expect(CourseTopic.allCases.count(where: \.isLater) == 1)
   }
 
-  @Test func `has an index in the manual that follows from the lessons`() throws {
+  @Test func `the manual's course index matches the outline of the lessons`() throws {
     let plan = try Program.run("outline").output
     try expectGolden(
       """
@@ -66,14 +66,14 @@ import TmuxSupport
       """, at: "Sources/pbftscope/Manual.docc/Course.md")
   }
 
-  @Test func `and its exercises can be played by space alone, and nothing is cut at 80x24`() throws
+  @Test func `every lesson and exercise passes the check command`() throws
   {
     let result = try Program.run("check demos/*.pbft demos/exercises/*.pbft")
     #expect(result.status == 0, "\(result.output)")
     #expect(result.output.split(separator: "\n").count >= 45)
   }
 
-  @Test func `has exercises that do not solve themselves, and whose solution earns every point`()
+  @Test func `no exercise is solved by waiting, and each model solution earns full marks`()
     throws
   {
     let pages = try Self.pages(in: "demos/exercises")
@@ -97,7 +97,7 @@ import TmuxSupport
     ("05-nobody-complains", "fire R1 idle"), ("12-patient-backups", "fire R1 idle"),
     ("16-held-messages", "release COMMIT R0>R1"), ("22-each-in-its-own-view", "fire R1 idle"),
   ])
-  func `gives nothing for a useless command after the timers have solved an exercise`(
+  func `a useless command earns no points after timeouts have solved an exercise`(
     name: String, command: String
   ) throws {
     let exercise = try Exercise(
@@ -109,7 +109,7 @@ import TmuxSupport
 }
 
 @Suite struct `Quiz and grades on the command line` {
-  @Test func `a quiz is taken in a pipe`() throws {
+  @Test func `a quiz reads answers from a pipe and is reproducible from its seed`() throws {
     let told = try Program.shell(
       "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
     #expect(told.status == 0 && told.output.contains("5 of 5: "))
@@ -127,12 +127,12 @@ import TmuxSupport
     ("grade demos/1-normal-case.pbft README.md", "no task"),
     ("outline --html", "expected a lesson"),
   ])
-  func `a mistake in the arguments is one line`(arguments: String, part: String) throws {
+  func `invalid quiz, grade and outline arguments exit 2 with an explanation`(arguments: String, part: String) throws {
     let result = try Program.run(arguments)
     #expect(result.status == 2 && result.output.contains(part), "\(result.output)")
   }
 
-  @Test func `a folder is graded whole: no file is lost, and none is somebody else's`() throws {
+  @Test func `grading a folder handles clashing names, links, subfolders and odd file names`() throws {
     let scratch = try ScratchDirectory()
     let folder = "'\(scratch.path)/all'"
     let made = try Program.shell(
@@ -153,7 +153,7 @@ import TmuxSupport
     #expect(try Program.run(grade).output.contains("a name that is not UTF-8"))
   }
 
-  @Test func `grades are read by those who read such reports`() throws {
+  @Test func `grade reports in TAP, JSON and CTRF are accepted by standard parsers`() throws {
     let scratch = try ScratchDirectory()
     for (name, text) in [
       ("right", "heal\n"), ("wrong", "heal R0<>R1\n"), ("cheat", "rule quorum off\n"),
@@ -164,7 +164,7 @@ import TmuxSupport
     #expect(try Program.run(grade).status == 1)
     #expect(try Program.run("\(grade)/right.txt").status == 0)
     #expect(try Program.run("\(grade)/wrong.txt --format exercism").status == 0)
-    // Perl is on every system that has git.
+    // `prove` comes with Perl, which is on every system that has Git.
     let program = builtProgram("pbftscope")
     let proved = try Program.shell(
       "'\(program)' \(grade) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"

@@ -21,7 +21,7 @@ import Testing
     try Program.shell("cd '\(scratch.path)' && '\(Program.path)' \(line)")
   }
 
-  /// `student,points` for each row.
+  /// Grades the submissions and returns `student,points` for each row of the CSV report.
   private func points(_ arguments: String) throws -> [String] {
     let csv = try run("grade \(Self.exercise) \(arguments) --format csv 2>notes").output
     return csv.components(separatedBy: "\r\n").dropFirst().dropLast().map {
@@ -40,7 +40,7 @@ import Testing
     return try #require((json as? [String: Any])?["score"] as? Int)
   }
 
-  @Test func `gives each student a result under their whole name, whatever others hand in`() throws
+  @Test func `each student gets a separate result file, even with similar or very long names`() throws
   {
     let long = String(repeating: "x", count: 250)
     try make([
@@ -59,7 +59,7 @@ import Testing
       ])
   }
 
-  @Test func `reads a Canvas download`() throws {
+  @Test func `grading understands the file names of a Canvas download`() throws {
     try make([
       "all/meieranna_101_901_about.pdf": "%PDF-1.7", "all/meieranna_101_902_answer.txt": "heal",
       "all/libo_LATE_102_903_a.txt": "crash R0", "all/libo_LATE_102_904_b.txt": "heal",
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test(arguments: ["all", "all/course", "all/course/*"])
-  func `reads a Moodle download`(argument: String) throws {
+  func `grading understands the folder layout of a Moodle download`(argument: String) throws {
     try make([
       "all/course/Anna Meier_11_assignsubmission_file_/README.md": "Run it with pbftscope.",
       "all/course/Anna Meier_11_assignsubmission_file_/work/answer.txt": "heal",
@@ -92,7 +92,7 @@ import Testing
 
   #if os(Linux)
     @Test(arguments: ["all", "all/*"])
-    func `is not stopped by odd names, links or pipes`(argument: String) throws {
+    func `grading copes with odd file names, broken links and named pipes`(argument: String) throws {
       try make(["all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7"])
       let made = try Program.shell(
         "cd '\(scratch.path)/all' && echo heal > \"$(printf 'M\\374ller.txt')\" && mkfifo pipe && ln -s gone link"
@@ -105,14 +105,14 @@ import Testing
   @Test(arguments: [
     "upload -o results.json", "upload/* -o results.json", "upload > results.json",
   ])
-  func `writes one results file whatever lies beside the answer`(arguments: String) throws {
+  func `an upload with extra files still gives a single Gradescope results file`(arguments: String) throws {
     try make(["upload/README.md": "Hello", "upload/about.txt": "Me", "upload/answer.txt": "heal"])
     let result = try run("grade \(Self.exercise) --format gradescope \(arguments)")
     #expect(result.status == 0, "\(result.output)")
     #expect(try score("results.json") == 5)
   }
 
-  @Test func `derives a seed from the name without its extension`() throws {
+  @Test func `a student's seed is derived from the file name without its extension`() throws {
     try make(["all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal"])
     let all = try run("grade \(Self.exercise) all --seed-from file").output
     for (file, name) in [
@@ -123,13 +123,13 @@ import Testing
     }
   }
 
-  @Test func `does not let a wrapper change the rules of a shipped exercise`() throws {
+  @Test func `an "in pbft" prefix does not let a submission change an exercise's rules`() throws {
     try make(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-no-number-left rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
   }
 
-  @Test func `takes a session of an earlier release, which solves one exercise of all`() throws {
+  @Test func `a session from an earlier release is graded and counts as a solved exercise`() throws {
     let session = "Tests/Released/07f9d94/sessions/exercise-two-and-two.pbft"
     #expect(try Program.run("grade \(Self.exercise) \(session)").output.contains("5 of 5"))
     let opened = try Program.run("--plain \(session) < /dev/null").output
@@ -138,7 +138,7 @@ import Testing
     )
   }
 
-  @Test func `takes a session and a journal from plain mode`() throws {
+  @Test func `a saved session and a journal from plain mode can both be graded`() throws {
     try make(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
     let played = try Program.shell(
       "cd '\(scratch.path)' && XDG_STATE_HOME=\"$PWD\" '\(Program.path)' --plain \(Self.exercise) < typed"
@@ -148,7 +148,7 @@ import Testing
     #expect(results.count == 2 && results.allSatisfy { $0.hasSuffix(",5") }, "\(results)")
   }
 
-  @Test func `check warns of points for waiting`() throws {
+  @Test func `the check command warns if an exercise gives points just for waiting`() throws {
     try make(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
     let result = try run("check wait.pbft")
     #expect(result.status == 0)

@@ -1,6 +1,6 @@
 import Testing
 
-/// Labels that a class reads beside a lesson's text, and that must agree with it.
+/// Checks screen labels that appear next to a lesson's text and must agree with it.
 @Suite struct `Labels in lessons` {
   @Test(arguments: [
     ("19-amnesia --stop 8", "former primary R0"),
@@ -8,7 +8,7 @@ import Testing
     ("20-batches --stop 6", "4 requests shared 24 messages"),
     ("24-can-five-stand-two --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])
-  func `describe the state`(arguments: String, label: String) throws {
+  func `the labels at a lesson's stop describe the cluster's state correctly`(arguments: String, label: String) throws {
     let screen = try Program.run("shot \(arguments)").output
     #expect(screen.contains(label), "\(screen)")
   }

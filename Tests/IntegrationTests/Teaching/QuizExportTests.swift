@@ -10,7 +10,7 @@ import Testing
     quiz = "quiz \(try scratch.file("request alice get x\n")) --kind tolerance"
   }
 
-  @Test func `says on stderr that there are only 13 questions on tolerance`() throws {
+  @Test func `a quiz export warns on stderr if there are fewer distinct questions than requested`() throws {
     let result = try Program.run(
       "quiz --kind tolerance --count 40 --export gift > \(scratch.path)/bank.gift")
     #expect(result.status == 0)
@@ -21,7 +21,7 @@ import Testing
     #expect(try scratch.text(of: "bank.gift").matches(of: #/\n::/#).count == 13)
   }
 
-  @Test func `reports a shortfall however the questions are used, and only a real one`() throws {
+  @Test func `a shortage of questions is reported in every output mode, and only if real`() throws {
     for use in ["< /dev/null", "--export html", "--export qti -o \(scratch.path)/bank.zip"] {
       #expect(try Program.run("\(quiz) --count 14 \(use)").output.contains("only 13 distinct"))
     }
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func `writes QTI as a zip file with the files that a folder gets`() throws {
+  @Test func `a QTI export has the same files in a zip archive as in a folder`() throws {
     for name in ["bank.zip", "AGAIN.ZIP", "folder"] {
       let result = try Program.run("\(quiz) --count 2 --export qti -o \(scratch.path)/\(name)")
       #expect(result.status == 0 && result.output.isEmpty, "\(result.output)")

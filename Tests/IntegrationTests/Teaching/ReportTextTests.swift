@@ -22,7 +22,7 @@ import Testing
     try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
   }
 
-  @Test func `JUnit is well formed with a joiner after an ampersand`() throws {
+  @Test func `a JUnit report is well-formed XML with a zero-width joiner after an ampersand`() throws {
     let xml = try report("junit", of: "a&\u{200d}\n", named: "b\"\u{301}.txt")
     let document = try XMLDocument(data: Data(xml.utf8))
     let failure = try #require(try document.nodes(forXPath: "//failure").first?.stringValue)
@@ -57,7 +57,7 @@ import Testing
     #expect(tests.first?["test-name"] as? String == #"\<b\><br>ok 9"#)
   }
 
-  @Test func `a lesson plan escapes its title as it does its stops`() throws {
+  @Test func `a lesson plan escapes markup in both its title and its stops`() throws {
     let lesson = try scratch.file("title \"A <b>*x*\"\nrequest alice get x\nstop \"<b>*x*\"\n")
     #expect(
       try Program.run("outline \(lesson)").output == #"""

@@ -17,9 +17,9 @@ private func prepare(_ digest: Digest) -> Message {
   )
 }
 
-@Suite struct `Sentences` {
+@Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `tell every verdict of every rule, with and without its values`(rule: Rule) {
+  func `every rule's verdicts format as one line, with or without values`(rule: Rule) {
     let values: [Values] = [
       .none, Values(.have, 2, .need, 3, .n, 14, .high, 10),
       Values(.view, 1, .ownView, 0, .replica, 999, .client, -1),
@@ -75,11 +75,11 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `carry the values of a finding`(finding: RuleResult, sentence: String) {
+  func `the sentence for a rule result includes its values`(finding: RuleResult, sentence: String) {
     #expect(formatter.sentence(finding) == sentence)
   }
 
-  @Test func `name digests by letter, null request or first digits`() {
+  @Test func `a digest is named by its letter, as "null", or by its first hex digits`() {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")
@@ -87,7 +87,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.name(of: other) == String(other.description.prefix(4)))
   }
 
-  @Test func `tell what happened`() {
+  @Test func `a receive event formats as a sentence and as a plain trace line`() {
     let finding = RuleResult.accepted(.prepareCounts, Values(.have, 2, .need, 2, .n, 1))
     let traceEvent = TraceEvent(
       step: 16, time: Instant(microseconds: 342_000),
@@ -102,7 +102,7 @@ private func prepare(_ digest: Digest) -> Message {
     )
   }
 
-  @Test func `in plain lines stand in stable columns`() {
+  @Test func `plain trace lines have fixed columns`() {
     let kinds: [TraceEvent.Kind] = [
       .crash(ReplicaID(0)), .fault(.cut(LinkPattern(from: r2, to: nil))),
       .drop(id: 2, prepare(digestB), from: r2, to: .client(ClientID(0)), .cut),
@@ -120,7 +120,7 @@ private func prepare(_ digest: Digest) -> Message {
       ])
   }
 
-  @Test func `of a whole run with a crash and a view change are complete`() throws {
+  @Test func `every event of a run with faults and a view change has a sentence`() throws {
     let scenario = try Scenario(
       parsing: """
         request alice append x 1
@@ -202,7 +202,7 @@ private func prepare(_ digest: Digest) -> Message {
       "from now on R3 sends PRE-PREPAREs although it is a backup (usurp), in view 0 to view 2"
     ),
   ])
-  func `tell of a misbehaviour with its values`(line: String, sentence: String) throws {
+  func `the sentence for a Byzantine behaviour includes its parameters`(line: String, sentence: String) throws {
     let command = try Command(parsing: line, in: Vocabulary())
     let traceEvent = TraceEvent(
       step: 1, time: Instant(microseconds: 0), kind: .fault(command))
@@ -210,7 +210,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.plain(traceEvent).hasSuffix(line))
   }
 
-  @Test func `tell what is written to a disk, and what a restart has forgotten`() throws {
+  @Test func `disk writes, state lost in a restart and timer commands have sentences`() throws {
     let prepare = PrePrepare(
       view: View(0), sequence: SequenceNumber(1), digest: digestA, replica: ReplicaID(0),
       by: signer)
@@ -251,7 +251,7 @@ private func prepare(_ digest: Digest) -> Message {
     )
   }
 
-  @Test func `call a replica faulty after amnesia in PBFT, but not in VR`() throws {
+  @Test func `a replica restarted with an empty disk is called faulty in PBFT, but not in VR`() throws {
     func sentences(_ name: String) throws -> [String] {
       let scenario = try Scenario(
         parsing: "world protocol=\(name) scheme=ideal\ncrash R1\nrestart R1 amnesia")
@@ -265,7 +265,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(!vr.contains { $0.contains("faulty") }, "\(vr)")
   }
 
-  @Test func `open a message into its fields`() {
+  @Test func `a message's fields are listed, and a forged sender is pointed out`() {
     let fields = formatter.fields(prepare(digestA))
     #expect(
       fields.map(\.name) == ["type", "v view", "n sequence", "d digest", "sender", "signed by"])
@@ -277,7 +277,7 @@ private func prepare(_ digest: Digest) -> Message {
     #expect(formatter.fields(forged).last?.value == "R2, but the message names R1 as its sender")
   }
 
-  @Test func `tell times in seconds`() {
+  @Test func `times are formatted in seconds`() {
     #expect(EventFormatter.seconds(Instant(microseconds: 3_420_000)) == "3.42 s")
     #expect(EventFormatter.seconds(.start) == "0.00 s")
     #expect(EventFormatter.seconds(Instant(microseconds: 1_234_567)) == "1.234567 s")

@@ -6,7 +6,8 @@ import Simulation
 import Testing
 
 @Suite struct `Sentences about MACs and the optimisations` {
-  /// Tentative execution, a rollback, a view change, a waiting read, a restart and decision forwarding.
+  /// A scenario that covers tentative execution, a rollback, a view change, a waiting read, a
+  /// restart and decision forwarding.
   private static let run = """
     cut COMMIT *>* v0
     request alice put x 1
@@ -19,7 +20,7 @@ import Testing
     """
 
   @Test(arguments: ["n=4", "n=5 requests=signed"])
-  func `cover a whole run without speaking of signatures`(settings: String) throws {
+  func `the sentences for a run with MACs cover each feature and never say "signed by"`(settings: String) throws {
     let all = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
     var player = ScenarioPlayer(try Scenario(parsing: "world \(all) \(settings)\n\(Self.run)"))
     try player.play()
@@ -73,11 +74,11 @@ import Testing
     (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
-  func `distinguish the cases of a rule`(result: RuleResult, part: String) {
+  func `the different outcomes of one rule get different sentences`(result: RuleResult, part: String) {
     #expect(EventFormatter().sentence(result).contains(part))
   }
 
-  @Test func `name the source and the setting of a rule`() {
+  @Test func `a rule's catalogue entry names its source and the setting that enables it`() {
     let entry = RuleCatalogue.entry(of: .noConflict)
     #expect(entry[0].hasSuffix("(the journal version of the paper, TOCS 2002, section 4.5)"))
     #expect(entry.contains("It is used only with auth=macs."))

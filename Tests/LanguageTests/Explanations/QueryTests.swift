@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// Why, and why not: questions about a world, and their answers.
-@Suite struct `Questions` {
+/// Tests the answers to `why` queries, which explain why something has or has not happened.
+@Suite struct `Why queries` {
   private static let configuration = Configuration(
     leastLatency: .milliseconds(60), mostLatency: .milliseconds(60), scheme: .ideal)
 
@@ -24,7 +24,7 @@ import Testing
     return formatter.answer(query, in: world)
   }
 
-  @Test func `why a cell is empty, and what it rests on once it is not`() throws {
+  @Test func `a why query explains what blocks a phase, or which votes completed it`() throws {
     let stuck = try world(["crash R3", "cut R2>R1", "request alice put x 1", "run 170ms"])
     #expect(
       try answer("why R1 prepared 1", in: stuck).dropFirst() == [
@@ -62,7 +62,7 @@ import Testing
       ])
   }
 
-  @Test func `what is enough is named first: time, or the first act after which time is`() throws {
+  @Test func `a why query suggests waiting if that suffices, or else the first repair needed`() throws {
     let ways = [
       (["run 130ms"], "run until R2 committed 1"),
       (["crash R1", "crash R3", "run 130ms"], "restart R1"),
@@ -76,7 +76,7 @@ import Testing
     }
   }
 
-  @Test func `why a client waits, and why nobody does`() throws {
+  @Test func `a why query explains a waiting client, or says that none is waiting`() throws {
     let stuck = try world(["crash R0", "request alice put x 1", "run 2s"])
     let lines = try answer("why", in: stuck)
     #expect(
@@ -93,7 +93,7 @@ import Testing
     ("why R1 prepard 1", "prepared"), ("why R1 prepared 0", "start at 1"),
     ("why alice 3", "unexpected"), ("wy", "why"),
   ])
-  func `are refused with what would be right`(question: String, part: String) {
+  func `an invalid why query is rejected with a helpful error`(question: String, part: String) {
     do {
       _ = try Query(parsing: question, in: Vocabulary(Self.configuration))
       Issue.record("\(question) was understood")
@@ -102,7 +102,7 @@ import Testing
     }
   }
 
-  @Test func `every happening says why`() throws {
+  @Test func `every event is explained together with the rules behind it`() throws {
     var world = World(Self.configuration)
     var steps: [[TraceEvent]] = []
     for line in ["request alice put x 1", "crash R0", "run 4s", "forge R1>R2 COMMIT v7 n99 bogus"] {
@@ -118,7 +118,7 @@ import Testing
         let lines =
           [formatter.sentence(traceEvent)] + formatter.rules(behind: traceEvent, among: step)
         #expect(lines.allSatisfy { !$0.isEmpty && !$0.contains("Optional") })
-        // Whatever was found was found at somebody.
+        // Every rule result must name the node at which it occurred.
         #expect(!lines.contains { $0.hasPrefix("in this case: ") }, "\(lines)")
         told.append(lines)
       }

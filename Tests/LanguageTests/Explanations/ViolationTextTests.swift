@@ -8,8 +8,8 @@ private let digestA = Digest(of: [1])
 private let digestB = Digest(of: [2])
 private let formatter = EventFormatter(digests: [digestA, digestB])
 
-@Suite struct `Sentences about a judgement` {
-  @Test func `show a violation with its witnesses`() {
+@Suite struct `Sentences about violations and the fault guarantee` {
+  @Test func `an agreement violation names the replicas that disagree`() {
     let violation = Violation(
       .agreement, SequenceNumber(1), View(0),
       [.init(ReplicaID(1), digestA), .init(ReplicaID(3), digestB)])
@@ -19,7 +19,7 @@ private let formatter = EventFormatter(digests: [digestA, digestB])
     )
   }
 
-  @Test func `show what a promise was broken with`() {
+  @Test func `each invariant's violation sentence gives the conflicting values`() {
     let one = Violation.Witness(
       ReplicaID(1), digestA, result: "a", at: SequenceNumber(1))
     let other = Violation.Witness(
@@ -64,7 +64,7 @@ private let formatter = EventFormatter(digests: [digestA, digestB])
       told(.clientAgrees, [], accepted: "LIE").hasSuffix("but no correct replica has executed it"))
   }
 
-  @Test func `count the faults against f, and say whose they are`() throws {
+  @Test func `the guarantee sentence compares the fault count with f and names faulty replicas`() throws {
     var world = World(Configuration(scheme: .ideal))
     #expect(formatter.sentence(world.guarantee) == "0 faulty, 1 tolerated")
     _ = try world.perform(.crash(ReplicaID(3)))

@@ -5,7 +5,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// Why a request waits: the whole sentence, in one situation after another.
+/// Checks the full explanation of why a request is waiting, in a range of fault situations.
 @Suite struct `Why a request waits` {
   struct Situation: Sendable, CustomTestStringConvertible {
     let name: String
@@ -125,7 +125,7 @@ import Testing
   ]
 
   @Test(arguments: situations)
-  func `is said in one sentence`(situation: Situation) throws {
+  func `a waiting request gets the expected explanation and at least one remedy`(situation: Situation) throws {
     let base = Configuration(
       leastLatency: .milliseconds(60), mostLatency: .milliseconds(60), scheme: .ideal)
     let configuration = try Configuration(

@@ -10,7 +10,9 @@ import Testing
 @testable import Scenarios
 @testable import Screens
 
-/// Generated input works or is refused in a sentence; a trap ends the test run.
+/// Generated input must either work or be rejected with a full sentence.
+///
+/// A trap would abort the test run.
 @Suite struct `Every input in every kind of cluster` {
   private static let clusters = [
     "world scheme=ideal", "world protocol=vr scheme=ideal", "world protocol=paxos scheme=ideal",
@@ -20,7 +22,7 @@ import Testing
   ]
   private let size = Size(columns: 80, rows: 24)
 
-  /// Two branches, one request executed and another under way.
+  /// Returns a scenario that ends with two branches, one request executed and another in progress.
   private func opening(_ cluster: String) -> String {
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
@@ -57,7 +59,7 @@ import Testing
     for line in lines {
       var (model, said) = (start, "")
       _ = model.handleLine(line) { said += $0 + " " }
-      // Only a note, and a run in which nothing happens, succeed in silence.
+      // Only `note`, and a `run` during which nothing happens, may succeed without output.
       let maySucceedSilently = line.hasPrefix("note") || line.hasPrefix("run ")
       if !said.isEmpty || !maySucceedSilently { expectSentence(said, line) }
       model.cursor.tab = generator.pick(Tab.allCases)
@@ -67,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `conditions, and commands one after another`(cluster: String) throws {
+  func `random conditions and command sequences work or are rejected with a sentence`(cluster: String) throws {
     let (start, first) = try model(cluster)
     var (generator, done) = (first, 0)
     for _ in 0..<12 {
@@ -90,7 +92,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `lesson lines`(cluster: String) throws {
+  func `random lesson statements work or are rejected with a sentence`(cluster: String) throws {
     var (generator, played) = (try model(cluster).1, Set<String>())
     // `show`, `point` and `answer` have many forms of their own.
     let forms = (0..<5).flatMap { _ in
@@ -116,7 +118,7 @@ import Testing
     if Seeds.chosen == nil { #expect(Set(lessonWords).subtracting(played) == []) }
   }
 
-  /// The line among those that it needs.
+  /// Returns a lesson line together with the surrounding lines that make it valid.
   private func inContext(_ line: String, form: Int) -> String {
     let lines: [String] =
       switch form {
@@ -134,7 +136,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `keys on every tab`(cluster: String) throws {
+  func `every key on every tab has an effect or a notice, in each kind of cluster`(cluster: String) throws {
     let start = try model(cluster).0
     let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
     for page in Tab.allCases {

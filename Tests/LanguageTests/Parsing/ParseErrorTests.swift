@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `A mistake has a place, a reason and a remedy` {
+@Suite struct `Parse errors give a location, a reason and a remedy` {
   @Test(arguments: [
     (
       "crsh R0",
@@ -149,13 +149,13 @@ import Testing
       "line 1, column 19: unknown rule \"within-watermark\"; did you mean \"within-watermarks\"? (expected a rule such as within-watermarks)"
     ),
   ])
-  func `a wrong command says so in one line`(text: String, message: String) {
+  func `an invalid command gives a one-line error with its location`(text: String, message: String) {
     let error = #expect(throws: LanguageError.self) { try Command(parsing: text, in: Vocabulary()) }
     #expect(error?.description == message)
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `what stands only at the head of a file says so`(text: String) {
+  func `a world or title line outside the file's header is rejected`(text: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }
@@ -164,7 +164,7 @@ import Testing
       error?.description == "line 1, column 1: `\(word)` belongs at the top of a scenario file")
   }
 
-  @Test func `a text that is too long is no key`() {
+  @Test func `a key longer than 64 bytes is rejected`() {
     let error = #expect(throws: LanguageError.self) {
       try Command(
         parsing: "request alice get " + String(repeating: "k", count: 65), in: Vocabulary())
@@ -172,14 +172,14 @@ import Testing
     #expect(error?.message == "this text is too long at 65 bytes (expected at most 64)")
   }
 
-  @Test func `a condition may be long, and not endless`() {
+  @Test func `an extremely deep or long condition is rejected`() {
     let deep = String(repeating: "(", count: 100_000)
     #expect(throws: LanguageError.self) { try Condition(parsing: deep, in: Vocabulary()) }
     let many = String(repeating: "idle and ", count: 5_000) + "idle"
     #expect(throws: LanguageError.self) { try Condition(parsing: many, in: Vocabulary()) }
   }
 
-  @Test func `no text at all does harm`() {
+  @Test func `random text never traps a parser, and what parses also round-trips`() {
     let words = [
       "run", "until", "forge", "R0", "R1>", "R2", ">", "<>", "*", "alice", "bob/1", "#", "#7", "1",
       "v0", "n1", "\"", "\\", "(", ")", "not", "and", "or", "within", "5s", "..", "=", "world", "n",

@@ -3,12 +3,12 @@ import PBFT
 import Simulation
 import Testing
 
-/// A world large enough for every name that the generator makes.
+/// A vocabulary with enough replicas and clients for every name that the generator produces.
 private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `The language prints what it parses` {
   @Test(arguments: 0..<SyntaxGenerator.commandForms)
-  func `every command comes back from its text`(form: Int) throws {
+  func `every command is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 1)
     for _ in 0..<200 {
       let command = generator.command(form: form)
@@ -18,7 +18,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     }
   }
 
-  @Test func `every condition comes back from its text`() throws {
+  @Test func `every condition is unchanged by printing and reparsing`() throws {
     var generator = SyntaxGenerator(seed: 99)
     for _ in 0..<2_000 {
       let condition = generator.condition(depth: 4)
@@ -109,13 +109,13 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(try Command(parsing: typed, in: Vocabulary()).text == canonical)
   }
 
-  @Test func `and binds more than or, and not more than both`() throws {
+  @Test func `"not" binds tighter than "and", which binds tighter than "or"`() throws {
     let parsed = try Condition(parsing: "idle or not R0 crashed and violated", in: Vocabulary())
     #expect(
       parsed == .or(.idle, .and(.not(.crashed(ReplicaID(0))), .violated(nil))))
   }
 
-  @Test func `digest names are never words of the language`() {
+  @Test func `the letters that name digests never clash with keywords`() {
     for index in 0..<20_000 {
       #expect(DigestLetters.index(of: DigestLetters.name(of: index)) == index)
     }

@@ -3,11 +3,12 @@ import PBFT
 import Simulation
 import Testing
 
-/// A world in which every name that the generator makes is known, so that what is wrong is the word.
+/// A vocabulary that knows every name the generator produces, so that only the damaged word causes
+/// an error.
 private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
-@Suite struct `What a mistake suggests is better than what was typed` {
-  /// The line with the word at the mistake's column taken out, and another in its place.
+@Suite struct `Suggestions in parse errors` {
+  /// Replaces the word that starts at `column`, and returns the new line and the old word.
   private func put(_ word: String, in line: String, at column: Int) -> (line: String, old: String) {
     let scalars = Array(line.unicodeScalars)
     let signs: [Unicode.Scalar] = [" ", "(", ")", "<", ">", "|", ",", "*", "+", "=", "%", "\""]
@@ -23,7 +24,9 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     )
   }
 
-  /// Checks the mistake in a line, if there is one that suggests something; returns whether it did.
+  /// Checks that the suggestion in a line's parse error fixes that error.
+  ///
+  /// Returns whether there was a suggestion.
   private func suggestsWell(
     _ line: String, _ parse: (String) throws(LanguageError) -> Void
   ) -> Bool {
@@ -43,7 +46,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     }
   }
 
-  /// Lines that were right before somebody mistyped, swapped, left out or repeated a word.
+  /// Returns the line with one word mistyped, swapped, omitted or repeated.
   private func damaged(_ line: String, _ generator: inout SyntaxGenerator) -> String {
     var words = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     let place = generator.below(words.count)
@@ -61,7 +64,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     return words.joined(separator: " ")
   }
 
-  @Test func `over damaged commands and conditions`() {
+  @Test func `suggestions fix the error in damaged commands and conditions`() {
     var generator = SyntaxGenerator(seed: 12)
     var suggested = 0
     for round in 0..<3_000 {
@@ -85,7 +88,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(suggested > 1_000)
   }
 
-  @Test func `over damaged pages and ways through time`() {
+  @Test func `suggestions fix the error in damaged history commands`() {
     var generator = SyntaxGenerator(seed: 13)
     var suggested = 0
     for round in 0..<2_000 {
@@ -114,7 +117,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     ("R0 idle", "idle applies to the whole cluster (expected idle without a replica before it)"),
     ("timer view-change", "\"timer\" needs a replica (expected a condition such as R0 timer)"),
   ])
-  func `a word in the wrong place says where it belongs`(condition: String, message: String) {
+  func `the error for a misplaced word says where the word belongs`(condition: String, message: String) {
     let error = #expect(throws: LanguageError.self) {
       try Condition(parsing: condition, in: Vocabulary())
     }

@@ -6,9 +6,9 @@ import Testing
 
 private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
-@Suite struct `What is done with a history is a line of the language` {
+@Suite struct `Parsing history and file commands` {
   @Test(arguments: 0..<SyntaxGenerator.timeForms)
-  func `and comes back from its text`(form: Int) throws {
+  func `every history command is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 500)
     for _ in 0..<200 {
       let command = generator.timeCommand(form: form)
@@ -29,7 +29,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     ("break off", "break off"), ("break off idle", "break off idle"),
     ("name delay-R1_2", "name delay-R1_2"),
   ])
-  func `with one canonical text`(typed: String, canonical: String) throws {
+  func `a history command has one canonical text`(typed: String, canonical: String) throws {
     #expect(try TimeCommand(parsing: typed, in: Vocabulary()).text == canonical)
   }
 
@@ -79,14 +79,14 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
       "line 1, column 1: `state` is only allowed in a saved session (expected a `session` line before it)"
     ),
   ])
-  func `and a mistake in it says where it is`(text: String, message: String) {
+  func `an invalid history command gives an error with its location`(text: String, message: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }
     #expect(error?.description == message)
   }
 
-  @Test func `every branch gets a name that can be written`() throws {
+  @Test func `every automatically chosen branch name is valid`() throws {
     var generator = SyntaxGenerator(seed: 77)
     var opened = 0
     for form in 0..<SyntaxGenerator.commandForms {
@@ -95,7 +95,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
         var history = History(Configuration(scheme: .ideal))
         try history.perform(.request(ClientID(0), .get(key: "x")))
         history.seek(0)
-        // What makes no sense in this world opens nothing.
+        // A command that does not apply to this cluster creates no branch.
         guard (try? history.perform(command)) != nil, history.branches.count > 1 else { continue }
         opened += 1
         let name = history.branches[1].name
@@ -105,7 +105,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(opened > 200)
   }
 
-  @Test func `names that are too long are cut, and stay different`() throws {
+  @Test func `long branch names are truncated and stay unique`() throws {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     try history.perform(.step)
@@ -132,7 +132,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     ("load \"x\" to line 56", .load("x", toLine: 56)),
     (" load  \"x\\\"y\"", .load("x\"y", toLine: nil)),
   ])
-  func `files are saved and loaded by a line`(text: String, command: FileCommand) throws {
+  func `file commands parse correctly and survive printing and reparsing`(text: String, command: FileCommand) throws {
     #expect(FileCommand.isFileCommand(text))
     #expect(try FileCommand(parsing: text, in: Vocabulary()) == command)
     #expect(try FileCommand(parsing: command.text, in: Vocabulary()) == command)
@@ -165,21 +165,21 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
       "line 1, column 18: \"0\" is not a line number (expected a line number, such as 56)"
     ),
   ])
-  func `or a mistake says what was expected`(text: String, message: String) {
+  func `an invalid file command gives an error that says what was expected`(text: String, message: String) {
     let error = #expect(throws: LanguageError.self) {
       try FileCommand(parsing: text, in: Vocabulary())
     }
     #expect(error?.description == message)
   }
 
-  @Test func `load is also a command`() throws {
+  @Test func `"load" with a duration or "off" is the workload command, not a file command`() throws {
     #expect(!FileCommand.isFileCommand("load 300ms"))
     #expect(!FileCommand.isFileCommand("load off"))
     #expect(
       try Command(parsing: "load 300ms", in: Vocabulary()) == .load(every: .milliseconds(300)))
   }
 
-  @Test func `a page goes back and forth, and tells each event once`() throws {
+  @Test func `a scenario that moves back and forth in time reports each step once`() throws {
     let scenario = try Scenario(
       parsing: """
         world seed=3 scheme=ideal

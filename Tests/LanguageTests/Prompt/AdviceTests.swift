@@ -5,7 +5,7 @@ import Testing
 @testable import Language
 @testable import PromptLanguage
 
-@Suite struct `A line without exactly one meaning` {
+@Suite struct `Advice for invalid or ambiguous prompt input` {
   @Test(arguments: [
     ("slow", "delay R1>* 500ms"), ("slow R2", "delay R2>* 500ms"),
     ("delay R0 R1", "delay R0>R1 500ms"),
@@ -26,7 +26,7 @@ import Testing
     ("filter commit", "show ladder"), ("set timeout 1000", "timeout R1 1s"),
     ("crash R0 after prepare", "run until R0 prepared 1"), ("checkpoint", "load 300ms"),
   ])
-  func `is told what to type`(line: String, suggestion: String) throws {
+  func `an invalid or ambiguous line gets a suggested command`(line: String, suggestion: String) throws {
     let error = try rejection(of: line, in: cluster().world)
     #expect(
       error.suggestions.first == suggestion && error.message.contains("`\(suggestion)`"), "\(error)"
@@ -37,7 +37,7 @@ import Testing
     ("request admin members 0: +R4", "spare="), ("request alice members 0: +R4", "spare="),
     ("add R4", "spare="), ("carol put x 1", "clients=3"), ("kill R6", "n=7"),
   ])
-  func `names the setting that it needs`(line: String, setting: String) throws {
+  func `a command that needs a larger cluster names the setting to change`(line: String, setting: String) throws {
     #expect(try rejection(of: line, in: cluster().world).message.contains("the setting \(setting)"))
   }
 
@@ -49,14 +49,14 @@ import Testing
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
-  func `is an error in a file, with the line to write`(line: String, ending: String) {
+  func `informal wording is an error in a scenario file, with the line to write instead`(line: String, ending: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario(parsing: "step\n\(line)\n", advice: LanguageError.advice)
     }
     #expect(error?.line == 2 && error?.message.hasSuffix(ending) == true, "\(error as Any)")
   }
 
-  @Test func `is not interpreted when it is long`() throws {
+  @Test func `a very long line is rejected without being interpreted`() throws {
     let world = try cluster().world
     #expect(
       try canonical("kill " + String(repeating: "the ", count: 70) + "R0", in: world) == "crash R0")
@@ -64,13 +64,13 @@ import Testing
     #expect(long.suggestions.isEmpty)
     #expect(
       try rejection(of: "export \"a.svg", in: world).suggestions.first == "export \"run.html\"")
-    // Each comma can be read in two ways, so this ends only if matches are cached.
+    // Each comma can be parsed in two ways, so this finishes only if matches are cached.
     let list = try rejection(of: "kill " + String(repeating: "0 , ", count: 38) + "x", in: world)
     #expect(list.suggestions == ["crash R1"])
   }
 
   @Test(arguments: ["n=4", "n=7 spare=1", "protocol=vr"])
-  func `is offered only lines that are accepted`(settings: String) throws {
+  func `every suggested command is itself accepted`(settings: String) throws {
     let world = try cluster(settings).world
     let lines = `Other wordings of a command`.wordings.flatMap(\.1).map { $0.split(separator: " ") }
     let words = lines.flatMap { $0 }
@@ -94,8 +94,8 @@ import Testing
   }
 }
 
-@Suite struct `The tables of the prompt` {
-  @Test func `refer only to slots, variables and guides that exist`() throws {
+@Suite struct `The prompt's tables of phrasings and command guides` {
+  @Test func `phrasings refer only to slots, variables and guides that exist`() throws {
     let context = PromptContext(try cluster().world)
     #expect(Phrasing.all.map(\.topic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
     for form in Phrasing.all.flatMap(\.forms) + Phrase.all.values.joined() {
@@ -110,7 +110,7 @@ import Testing
     }
   }
 
-  @Test func `have a guide for every command`() {
+  @Test func `every command has a guide with a summary`() {
     let words =
       completions(for: "", in: CompletionContext()).map(\.text)
       + ScreenCommand.Word.allCases.map(\.rawValue) + ScreenCommand.Switch.allCases.map(\.rawValue)
@@ -119,7 +119,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `have a first example that runs`(settings: String) throws {
+  func `the first example in each command guide runs`(settings: String) throws {
     let setUps = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
       "corrupt": ["run 1s"],
@@ -137,7 +137,7 @@ import Testing
     }
   }
 
-  @Test func `only a missing replica or client is answered with a cluster setting`() {
+  @Test func `only an error about a missing replica or client suggests a cluster setting`() {
     func problem(_ line: String) -> String? {
       #expect(throws: LanguageError.self) {
         try Scenario(parsing: line, advice: LanguageError.advice)

@@ -14,7 +14,7 @@ private func words(_ line: String) -> [String] {
 
 private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
 
-@Suite struct `Completion knows what may follow` {
+@Suite struct `Command completion` {
   @Test(
     arguments: [
       ("cr", ["crash"]), ("du", ["duplicate"]), ("crash ", ["R0", "R1", "R2", "R3"]),
@@ -85,11 +85,11 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
       ("open ", ["1-normal-case", "again", "\""]), ("open again ", []), ("wor", ["world"]),
       ("xyzzy ", []),
     ] as [(String, [String])])
-  func `behind every word`(line: String, expected: [String]) {
+  func `completion offers the words that may follow a partial line`(line: String, expected: [String]) {
     #expect(words(line) == expected)
   }
 
-  @Test func `and says of each word what it does`() {
+  @Test func `every completion has an explanation`() {
     for line in [
       "", "run until ", "forge R0>R1 ", "fire R0 ", "world ", "expect refused ", "hold ",
     ] {
@@ -98,7 +98,7 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
     }
   }
 
-  @Test func `every command offered can be completed to one that is read`() throws {
+  @Test func `following random completions usually gives a command that parses`() throws {
     var random = SplitMix64(5)
     var read = 0
     for _ in 0..<2_000 {
@@ -120,7 +120,7 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
     #expect(read > 1_000)
   }
 
-  @Test func `of nonsense offers words that can be typed, and traps nowhere`() {
+  @Test func `completing nonsense never traps and offers only non-empty, one-line words`() {
     let parts = [
       "run", "until", " ", "  ", "(", ")", "not", ">", "<>", ",", "R1", "as", "forge", "\"", "#",
       "within", "at", "é\u{301}", "\u{0}", "equivocate", "|",

@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `The manual's table of other wordings` {
-  @Test func `gives the commands that the prompt echoes`() throws {
+  @Test func `each alternative wording in the manual gives the command listed for it`() throws {
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }
     let page = root.appendingPathComponent("Sources/pbftscope/Manual.docc/Scenario-language.md")

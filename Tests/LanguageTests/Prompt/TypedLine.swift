@@ -4,7 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// A cluster in which alice has sent a request, after these further commands.
+/// Returns the history of a cluster in which alice has sent a request and the given commands have
+/// run.
 func cluster(_ settings: String = "seed=1", after commands: [String] = []) throws -> History {
   var history = History(try Configuration(parsing: settings, base: Configuration(scheme: .ideal)))
   let vocabulary = Vocabulary(history.world.configuration)
@@ -14,7 +15,7 @@ func cluster(_ settings: String = "seed=1", after commands: [String] = []) throw
   return history
 }
 
-/// What the prompt makes of a line: its canonical commands, separated by semicolons.
+/// Returns the canonical commands that the prompt derives from a line, separated by semicolons.
 func canonical(_ line: String, in world: World) throws(LanguageError) -> String {
   do throws(LanguageError) {
     return try PromptCommand(parsing: line, in: Vocabulary(world.configuration)).text

@@ -139,7 +139,7 @@ import Testing
   ]
 
   @Test(arguments: wordings)
-  func `give the canonical command`(expected: String, lines: [String]) throws {
+  func `each alternative wording is translated to its canonical command`(expected: String, lines: [String]) throws {
     let world = try cluster().world
     for line in lines { #expect(try canonical(line, in: world) == expected, "\(line)") }
   }
@@ -147,14 +147,14 @@ import Testing
   @Test(arguments: [
     "Kill", "primary", "the", "a", "to", "0", "R0", "$primary", "a;b", "now", "500-ms", "你好，世界",
   ])
-  func `keep keys and values`(word: String) throws {
+  func `translating a wording leaves a request's key and value unchanged`(word: String) throws {
     let world = try cluster().world
     let expected = Scenario.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
     #expect(try Scenario.Statement(typed: "put \(word) \(word)", in: world) == expected)
     #expect(try Scenario.Statement(typed: "put \"\(word)\" \"\(word)\"", in: world) == expected)
   }
 
-  @Test func `follow the state of the cluster`() throws {
+  @Test func `wordings such as "crash primary" are resolved from the cluster's state`() throws {
     let changed = try cluster(after: ["crash R0", "run until view 1", "silence R2"]).world
     for (line, expected) in [
       ("crash primary", "crash R1"), ("heal R0", "restart R0"), ("fix R2", "honest R2"),
@@ -171,7 +171,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])
-  func `force a view change in every protocol`(settings: String) throws {
+  func `"force view change" replaces the primary in every protocol`(settings: String) throws {
     let before = try cluster(settings, after: ["run 1s"]).world
     let lines = try canonical("force view change", in: before).split(separator: "; ")
     let after = try cluster(settings, after: ["run 1s"] + lines.map(String.init) + ["run 1s"]).world
@@ -179,7 +179,7 @@ import Testing
     #expect(try canonical("crash leader", in: after) == "crash R1")
   }
 
-  @Test func `are one statement in a submission`() throws {
+  @Test func `in a submission, a wording must translate to exactly one scenario statement`() throws {
     let world = try cluster().world
     #expect(
       try Scenario.Statement(typed: "kill primary", in: world) == .command(.crash(ReplicaID(0))))

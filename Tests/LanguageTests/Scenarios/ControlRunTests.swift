@@ -4,8 +4,9 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `A script and its control` {
-  /// A client that never broadcasts does not suspect a silent primary.
+@Suite struct `Scenarios with disabled rules and their control runs` {
+  /// A scenario in which the client never rebroadcasts its request, so a silent primary goes
+  /// undetected.
   private let page = """
     title "A silent primary"
     world T=2s without=rebroadcast n=4
@@ -18,7 +19,7 @@ import Testing
     rule exactly-once on
     """
 
-  @Test func `play the same page with and without the rule`() throws {
+  @Test func `a control run plays the same scenario with all rules enabled`() throws {
     let scenario = try Scenario(parsing: page)
     #expect(try Scenario(parsing: scenario.text).statements == scenario.statements)
     #expect(scenario.configuration.settings.rulesOff == [.rebroadcast])
@@ -32,7 +33,7 @@ import Testing
     #expect(control.history.world.rulesOff.isEmpty)
   }
 
-  @Test func `three replicas need cluster-size off in either order`() throws {
+  @Test func `n=3 requires the cluster-size rule to be disabled, before or after it in the line`() throws {
     for text in ["n=3 without=cluster-size,quorum", "without=quorum,cluster-size n=3"] {
       let configuration = try Configuration(parsing: text, base: Configuration())
       #expect(configuration.settings.cluster == .three)
@@ -45,7 +46,7 @@ import Testing
     }
   }
 
-  @Test func `settings of this kind are written and read again`() throws {
+  @Test func `the primaries, idle and without settings survive printing and reparsing`() throws {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"
     let configuration = try Configuration(parsing: text, base: Configuration())
     #expect(configuration.settings.primaries == .permuted(seed: 9))
@@ -53,7 +54,7 @@ import Testing
     #expect(try Configuration(parsing: configuration.text, base: Configuration()) == configuration)
   }
 
-  @Test func `a rule that does not exist, or cannot be off, is a mistake`() {
+  @Test func `disabling an unknown or mandatory rule is an error`() {
     let unknown = #expect(throws: LanguageError.self) {
       try Command(parsing: "rule jion off", in: Vocabulary())
     }

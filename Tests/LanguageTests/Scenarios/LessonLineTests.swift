@@ -4,11 +4,11 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Lines that teach` {
+@Suite struct `Parsing lesson statements` {
   private static let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
   @Test(arguments: 0..<SyntaxGenerator.lessonForms)
-  func `come back from their text`(form: Int) throws {
+  func `every lesson statement is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 400)
     for _ in 0..<200 {
       let line = Scenario.Statement.lesson(generator.lessonLine(form: form))
@@ -16,7 +16,7 @@ import Testing
     }
   }
 
-  @Test func `at the head of a page come back too`() throws {
+  @Test func `a lesson's header lines are unchanged by printing and reparsing`() throws {
     let head = """
       title "x"
       audience "all"
@@ -38,7 +38,7 @@ import Testing
     ("when R0 crashed \"x\"", "say"), ("point alice", "timer retry"),
     ("minutes 3\nminutes 4", "more than one `minutes` line"),
   ])
-  func `with a mistake say what was expected`(text: String, part: String) {
+  func `an invalid lesson statement gives an error that says what was expected`(text: String, part: String) {
     #expect { try Scenario(parsing: text) } throws: { "\($0)".contains(part) }
   }
 
@@ -49,14 +49,14 @@ import Testing
     (.proposals, "empty", "empty"),
     (.rule, "committed", "committed"), (.word, "view change", "view change"),
   ])
-  func `take an answer however it is written`(kind: AnswerValue.Kind, typed: String, text: String)
+  func `a typed answer is normalised in case, order and separators`(kind: AnswerValue.Kind, typed: String, text: String)
     throws
   {
     #expect(try AnswerValue(parsing: typed, as: kind, in: Vocabulary()).text == text)
   }
 
   @Test(arguments: AnswerValue.Kind.allCases.filter { $0 != .word })
-  func `say what kind of answer was expected`(kind: AnswerValue.Kind) {
+  func `an invalid answer gives an error that names the expected kind`(kind: AnswerValue.Kind) {
     for typed in ["=", "perhaps", ""] {
       #expect { try AnswerValue(parsing: typed, as: kind, in: Vocabulary()) } throws: {
         "\($0)".contains(kind.expected) || kind == .rule
@@ -65,7 +65,7 @@ import Testing
   }
 }
 
-@Suite struct `A lesson is held against the cluster` {
+@Suite struct `Checking a lesson against the simulation` {
   private static let start =
     "world n=4 seed=1\nrequest alice \"append x a\"\nrun until R1 pre-prepared 1\n"
 
@@ -79,7 +79,7 @@ import Testing
     arguments: [
       ("ask \"x\"\nanswer R1 lacks PREPARE 1\nreveal", nil),
       ("ask \"x\"\nchoice \"1\"\nchoice \"2\"\nanswer R1 lacks PREPARE 1\nreveal", nil),
-      // What the page says is right is not: its own PREPARE counts.
+      // The choice marked as right is wrong, because R1's own PREPARE counts too.
       (
         "ask \"x\"\nchoice \"2\" right\nanswer R1 lacks PREPARE 1\nreveal",
         "7: the scenario marks 2 as correct, but the simulation gives 1"
@@ -100,7 +100,7 @@ import Testing
       ),
       ("task \"x\"\ngoal R0 crashed\nsolution restart R0", "the solution fails at"),
     ] as [(String, String?)])
-  func `and says what is wrong`(text: String, problem: String?) throws {
+  func `playing a lesson reports wrong answers, pointers and solutions`(text: String, problem: String?) throws {
     let failures = try failures(text)
     if let problem {
       #expect(failures.count == 1 && failures[0].contains(problem), "\(text): \(failures)")
@@ -122,7 +122,7 @@ import Testing
     ("task \"x\"\ngoal idle\nstep", "follows the task"), ("stop\nstop", "between this stop"),
     ("free \"x\"\nstep\nuntil idle", "not part of free play or a task"),
   ])
-  func `what means nothing where it stands is found without playing it`(
+  func `a misplaced lesson statement is detected without playing the lesson`(
     text: String, problem: String
   ) throws {
     let found = try Scenario(parsing: text).lessonErrors
@@ -130,14 +130,14 @@ import Testing
   }
 }
 
-@Suite struct `An attempt` {
+@Suite struct `An attempt at an exercise` {
   private func begin(_ lines: String) throws -> (Attempt, History) {
     let scenario = try Scenario(parsing: "world n=4 seed=1\ntask \"x\"\n" + lines)
     let history = History(scenario.configuration)
     return (Attempt(try #require(scenario.exercise).assignment, from: history), history)
   }
 
-  @Test func `forgets what was done when one goes back, and knows it again`() throws {
+  @Test func `going back in time removes the later commands and points from an attempt`() throws {
     var (attempt, history) = try begin("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")
     for command in [Command.crash(ReplicaID(1)), .crash(ReplicaID(2))] {
       try history.perform(command)
@@ -155,7 +155,7 @@ import Testing
     #expect(attempt.breach != nil && attempt.points == 1)
   }
 
-  @Test func `counts nothing that was done before it began, however often one goes back`() throws {
+  @Test func `an attempt never counts the set-up commands, even after going back`() throws {
     let scenario = try Scenario(
       parsing:
         "world n=4 seed=1\ncrash R3\ntask \"x\"\ngoal R1 crashed\nallow crash\nlimit 1 command")
@@ -172,7 +172,7 @@ import Testing
     }
   }
 
-  @Test func `gives nothing for keeping still`() throws {
+  @Test func `an attempt earns no points by only waiting`() throws {
     var (attempt, history) = try begin("keep not violated\ngoal R1 crashed")
     attempt.wait(in: &history)
     #expect(attempt.points == 0 && !attempt.isSolved)

@@ -13,7 +13,7 @@ import Testing
   }
 
   @Test(arguments: [all, "auth=macs", "auth=macs key-refresh=off", "reads=fast", "replies=quorum"])
-  func `are printed as they were written`(line: String) throws {
+  func `optimisation settings are printed as they were written`(line: String) throws {
     let configuration = try cluster(line)
     #expect(configuration.text == Configuration().text + " " + line)
     #expect(try cluster(configuration.text) == configuration)
@@ -21,13 +21,13 @@ import Testing
       try cluster(line.split(separator: " ").reversed().joined(separator: " ")) == configuration)
   }
 
-  @Test func `are not printed at their defaults`() throws {
+  @Test func `setting the optimisations to their defaults gives the default configuration`() throws {
     let defaults = "auth=signatures tentative=off reads=ordered replies=weak digest-replies=off"
     #expect(try cluster(Self.all, defaults) == Configuration())
     #expect(try cluster("auth=macs requests=macs key-refresh=10s") == cluster("auth=macs"))
   }
 
-  @Test func `are dropped with the protocol`() throws {
+  @Test func `switching to VR or Multi-Paxos drops the optimisation settings`() throws {
     #expect(try cluster(Self.all, "protocol=vr") == cluster("protocol=vr"))
     #expect(try cluster(Self.all).playing(.paxos) == Configuration().playing(.paxos))
   }
@@ -43,12 +43,12 @@ import Testing
     ("compat=07f9d94 tentative=on", 22, "compat=off"),
     ("auth=mac", 12, "did you mean \"macs\""),
   ])
-  func `are refused with the reason`(line: String, column: Int, reason: String) throws {
+  func `an invalid combination of optimisation settings is rejected with the reason`(line: String, column: Int, reason: String) throws {
     let error = try #require(throws: LanguageError.self) { try Scenario(parsing: "world \(line)") }
     #expect(error.column == column && error.message.contains(reason), "\(error)")
   }
 
-  @Test func `survive in a session, with the new message types and the timer`() throws {
+  @Test func `a session that uses all optimisations can be saved and loaded`() throws {
     let scenario = try Scenario(
       parsing: """
         world \(Self.all) scheme=ideal

@@ -20,8 +20,8 @@ private let page = """
 
   """
 
-@Suite struct `A script` {
-  @Test func `is read with its title, its world and its lines`() throws {
+@Suite struct `Parsing a scenario` {
+  @Test func `a scenario's title, settings and statements are parsed`() throws {
     let scenario = try Scenario(parsing: page)
     #expect(scenario.title == "The primary \"crashes\"")
     #expect(scenario.configuration.settings.cluster.replicaCount == 7)
@@ -33,7 +33,7 @@ private let page = """
     #expect(scenario.commands.count == 3)
   }
 
-  @Test func `comes back from its text`() throws {
+  @Test func `a scenario is unchanged by printing and reparsing`() throws {
     let scenario = try Scenario(parsing: page)
     let again = try Scenario(parsing: scenario.text)
     #expect(again.statements == scenario.statements)
@@ -96,14 +96,14 @@ private let page = """
       "line 2, column 7: there is no replica R7; the replicas are R0, R1, R2, R3, R4, R5, R6 (the setting n=8 adds it)"
     ),
   ])
-  func `with a mistake says where it is`(text: String, message: String) {
+  func `an invalid scenario gives an error with its line and column`(text: String, message: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario(parsing: text, advice: LanguageError.advice)
     }
     #expect(error?.description == message)
   }
 
-  @Test func `of a world alone changes only what is named`() throws {
+  @Test func `parsing settings changes only the named ones in the base configuration`() throws {
     let base = Configuration(seed: 9, clientCount: 3)
     let changed = try Configuration(parsing: "n=10 client-timeout=500ms", base: base)
     #expect(changed.seed == 9)

@@ -14,7 +14,8 @@ import Testing
     return player.history
   }
 
-  /// An intact file of engine revision 0.
+  /// Returns a session file with valid checksums that claims engine revision 0 and the given
+  /// settings.
   private func file(_ history: History, settings: String) throws -> String {
     let page = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
@@ -26,7 +27,7 @@ import Testing
       }.joined()
   }
 
-  @Test func `says from which step it differs, and what no longer applies`() throws {
+  @Test func `a diverging replay reports the first differing step and the skipped commands`() throws {
     let history = try play(
       "request alice get x\nrun 1s\ncut R1<>R2\nheal\ndrop STATUS R1>R2\nnote \"lost\"\nstep\n")
     let loaded = try SessionReader.read(file(history, settings: "without=reconnect"))
@@ -46,7 +47,7 @@ import Testing
         "\nskipped drop STATUS R1>R2\n"))
   }
 
-  @Test func `moves notes and branches with their commands`() throws {
+  @Test func `notes and branches move with their commands when step numbers shift`() throws {
     let history = try play(
       "world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\nnote \"down\"\nrestart R1\ngoto 4\ncrash R2\n"
     )
@@ -56,14 +57,14 @@ import Testing
     #expect(loaded.report.differences.map(\.steps) == [2...2] && loaded.report.skipped.isEmpty)
   }
 
-  @Test func `reports nothing if only the internal state has changed`() throws {
+  @Test func `a replay reports nothing if only internal state differs, not the events`() throws {
     let history = try play("request alice get x\nrun 1s\n")
     let loaded = try SessionReader.read(file(history, settings: "L=20"))
     #expect(loaded.history.world.stateHash != history.world.stateHash && loaded.report.lines == [])
   }
 
   @Test(arguments: 0..<4)
-  func `keeps every command, branch and note`(part: Int) throws {
+  func `a diverging replay keeps every command, branch and note`(part: Int) throws {
     func commands(_ history: History) -> [[Command]] {
       history.branches.enumerated().map { index, branch in
         history.recordedActions(of: index, after: branch.fork, upTo: branch.end).compactMap {
@@ -103,7 +104,7 @@ import Testing
     #expect(differing > 5 || Seeds.chosen != nil)
   }
 
-  @Test func `is told from an edited file`() throws {
+  @Test func `an edited session file is distinguished from a changed engine`() throws {
     let history = try play("request alice get x\nstep 5\nnote \"calm\"\n")
     let text = SessionWriter.file(Scenario(lines: []), history, program: "0.1")
     func report(_ text: String) throws -> [String] { try SessionReader.read(text).report.lines }

@@ -4,10 +4,10 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// What takes long is done piece by piece; nobody may be able to tell from what comes of it.
-@Suite struct `Piece by piece` {
+/// Long operations run in slices, which must give the same results as running them all at once.
+@Suite struct `Running operations in slices` {
   @Test(arguments: 0..<4)
-  func `everything leads where it leads at once, and tells the same`(part: Int) throws {
+  func `sliced and unsliced operations give the same history and output`(part: Int) throws {
     var pieces = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var (whole, sliced) = (try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000))
@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `whoever stops anywhere has a history that can be written and read`(part: Int) throws {
+  func `a history can be saved and loaded after operations are interrupted anywhere`(part: Int) throws {
     var stops = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var sitting = try RandomUser(seed: seed + 4_000)
@@ -51,7 +51,7 @@ import Testing
     #expect(stops > 3 || Seeds.chosen != nil)
   }
 
-  @Test func `a run that was stopped is a shorter run`() throws {
+  @Test func `an interrupted run ends in the same state as a shorter run`() throws {
     var stopped = History(Configuration(seed: 5, scheme: .ideal))
     try stopped.perform(.load(every: .milliseconds(80)))
     var shorter = stopped
@@ -64,7 +64,7 @@ import Testing
     #expect(stopped.branches.map(\.end) == shorter.branches.map(\.end))
   }
 
-  @Test func `who looks for something and stops is where that began`() throws {
+  @Test func `an unfinished search leaves the history at its starting step`() throws {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(80)))
     try history.perform(.forward(1_500))
@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a session is read as at once, and so is what is wrong with it`(part: Int) throws {
+  func `reading a session in slices gives the same result or error as reading it at once`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var sitting = try RandomUser(seed: seed + 5_000)
       for _ in 0..<60 { sitting.act() }

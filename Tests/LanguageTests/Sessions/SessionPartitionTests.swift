@@ -7,14 +7,14 @@ import Testing
 @Suite struct `Partitions in sessions` {
   private let page = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `of the first sessions a client that is not named is with the first group`() throws {
+  @Test func `in a version 1 session, a partition puts unnamed clients in the first group`() throws {
     let old = page + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
     let loaded = try SessionReader.read(old)
     var world = World(loaded.history.world.configuration)
     _ = try world.perform(
       Command(parsing: "partition R2 R3 alice carol | R0 R1 bob", in: Vocabulary(clientCount: 3)))
     #expect(loaded.history.world.stateHash == world.stateHash)
-    // Played without a screen it is the same.
+    // A headless replay reaches the same state.
     var player = ScenarioPlayer(try Scenario(parsing: old))
     try player.play()
     #expect(player.history.world.stateHash == world.stateHash)
@@ -24,7 +24,7 @@ import Testing
     "partition R0 R1 | R2 R3", "partition R0 alice | R1 R2 R3", "partition R0 bob | R1 bob | R2",
     "partition alice | R0", "partition bob | alice | carol",
   ])
-  func `what is done today comes back as it was, however often it is saved`(line: String) throws {
+  func `a partition is unchanged by repeated saving and loading`(line: String) throws {
     let scenario = try Scenario(parsing: page + line)
     var history = History(scenario.configuration)
     try history.perform(try #require(scenario.commands.first))
@@ -33,7 +33,7 @@ import Testing
       let loaded = try SessionReader.read(file)
       #expect(loaded.history.world == history.world)
       #expect(loaded.scenario.session?.lines.count == 4)
-      // Doing there again what was done opens no branch.
+      // Repeating the same command at the same step must not create a branch.
       var again = loaded.history
       again.seek(0)
       try again.perform(try #require(scenario.commands.first))

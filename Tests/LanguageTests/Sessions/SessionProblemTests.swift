@@ -5,9 +5,10 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// What a session says when it cannot be loaded to its end, and what can be loaded then.
-@Suite struct `A session with trouble in it` {
-  /// The lines of a short session, as they are written.
+/// Tests the errors for sessions that cannot be loaded completely, and the part that can still be
+/// loaded.
+@Suite struct `Damaged sessions` {
+  /// Returns the lines of a short, valid session file.
   private static func lines() throws -> [String] {
     let page = try Scenario(parsing: "world seed=1 latency=60ms scheme=ideal\nstop\nstop\n")
     var history = History(page.configuration)
@@ -22,7 +23,7 @@ import Testing
 
   private static func text(_ lines: [String]) -> String { lines.map { $0 + "\n" }.joined() }
 
-  /// The problem of the session with one line in another's place.
+  /// Returns the error from loading the sample session with one line replaced by `text`.
   private func problem(
     _ line: Int, _ text: String, limit: Int = 1_000
   ) throws -> SessionProblem? {
@@ -32,7 +33,7 @@ import Testing
     return #expect(throws: SessionProblem.self) { try SessionReader.read(edited, limit: limit) }
   }
 
-  @Test func `is as these tests take it to be`() throws {
+  @Test func `the sample session has the lines that the other tests assume`() throws {
     let lines = try Self.lines()
     #expect(
       lines[3...].map { String($0.split(separator: " ~")[0]) } == [
@@ -103,18 +104,18 @@ import Testing
     ),
     (1, "world n=17", "line 1, column 9: n = 17 is not a valid cluster size (expected 4 to 16)"),
   ])
-  func `says where it is, and what can be loaded`(line: Int, text: String, message: String) throws {
+  func `a session error gives its location and says how much can be loaded`(line: Int, text: String, message: String) throws {
     let problem = try problem(line, text)
     #expect(problem?.description == message)
   }
 
-  @Test func `with a wrong hash is loaded up to the last check that matched`() throws {
+  @Test func `a session with a wrong hash loads up to the last check that matched`() throws {
     let problem = try problem(13, "check 9 ~0000000000000000 a")
     #expect(problem?.upTo == 9 && problem?.loaded?.history.step == 13)
     #expect(problem?.loaded?.history.branches.count == 1)
   }
 
-  @Test func `that the history has no room for says so`() throws {
+  @Test func `a session that exceeds the history limit reports the limit`() throws {
     let problem = try problem(7, "step 12", limit: 5)
     #expect(
       problem?.description
@@ -123,7 +124,7 @@ import Testing
     #expect(problem?.loaded?.history.step == 1)
   }
 
-  @Test func `is loaded up to a line`() throws {
+  @Test func `a session can be loaded up to a given line`() throws {
     let text = try Self.text(Self.lines())
     for (line, step, played) in [
       (1, 0, 0), (4, 0, 0), (5, 0, 0), (7, 1, 2), (10, 5, 5), (11, 6, 6), (99, 9, 11),
@@ -134,7 +135,7 @@ import Testing
     }
   }
 
-  @Test func `cut off anywhere gives what comes before`() throws {
+  @Test func `a session truncated at any byte loads its complete lines`() throws {
     let lines = try Self.lines()
     let whole = Self.text(lines)
     let session = whole.utf8.count - Self.text(Array(lines[4...])).utf8.count
@@ -148,7 +149,7 @@ import Testing
       let loaded = try SessionReader.read(text)
       let number = text.split(separator: "\n").count
       guard let ignored = loaded.scenario.session?.ignoredLine else {
-        // Only a whole line may count.
+        // If no line was ignored, the last line must be complete.
         #expect(whole.hasPrefix(text + "\n"), "\(text)")
         #expect(loaded.linesPlayed == number - 4)
         continue
@@ -161,7 +162,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `edited by chance gives a sentence and never harm`(part: Int) throws {
+  func `a randomly edited session loads, or gives a one-line error and a loadable part`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var sitting = try RandomUser(seed: seed + 2_000)
       for _ in 0..<40 { sitting.act() }
@@ -188,7 +189,7 @@ import Testing
             fail("nothing is loaded: \(sentence)", seed)
             continue
           }
-          // What is offered can be had.
+          // The part that the error offers must load.
           let again = try SessionReader.read(Self.text(lines), limit: 3_000, upTo: error.upTo)
           #expect(again.history.world == loaded.history.world, "PBFT_SEED=\(seed)")
         }
@@ -196,7 +197,7 @@ import Testing
     }
   }
 
-  @Test func `is a failed expectation when it is played`() throws {
+  @Test func `a wrong hash counts as a failed expectation when a session is played`() throws {
     var lines = try Self.lines()
     var player = ScenarioPlayer(try Scenario(parsing: Self.text(lines)))
     try player.play()

@@ -5,9 +5,9 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `A session` {
+@Suite struct `Saving and loading sessions` {
   @Test(arguments: 0..<4)
-  func `that was written and read is the same history`(part: Int) throws {
+  func `saving and loading a session restores the same history`(part: Int) throws {
     var branches = 0
     let seeds = Seeds.part(part, of: 4, outOf: 16)
     for seed in seeds {
@@ -43,7 +43,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `that was told bit by bit is the same history`(part: Int) throws {
+  func `a session written incrementally loads as the same history`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var sitting = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
@@ -51,7 +51,7 @@ import Testing
       var lengths: Set<Int> = []
       for round in 0..<100 {
         sitting.act()
-        // Mostly after each act, as a journal; sometimes after several.
+        // Usually write after every action, as the journal does, but sometimes after several.
         if round % 7 == 3 { continue }
         let lines = writer.lines(sitting.history, reached: sitting.reached)
         lengths.insert(lines.count)
@@ -71,7 +71,7 @@ import Testing
     }
   }
 
-  @Test func `tells only what is new`() throws {
+  @Test func `the session writer emits only what has changed since its last call`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
@@ -114,12 +114,12 @@ import Testing
     #expect(written() == ["reached 0"])
   }
 
-  /// When the last event before the present moment happened.
+  /// Returns the simulated time of the previous step, in microseconds.
   private func lastEvent(_ history: History) -> Int {
     history.world(at: history.step - 1).now.microseconds
   }
 
-  @Test func `tells names that change places`() throws {
+  @Test func `a session correctly records two branches that swap names`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.request(ClientID(0), .get(key: "x")))
     for replica in [1, 2] {
@@ -144,7 +144,7 @@ import Testing
     #expect(loaded.history.branch == 2 && loaded.history.world == history.world)
   }
 
-  @Test func `may wait where the line goes on with an event`() throws {
+  @Test func `a session can branch by waiting where the original branch has an event`() throws {
     let page = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       page.text + "session 1 \"0.1\"\n"
@@ -159,7 +159,7 @@ import Testing
     #expect(again.history.note(at: 2) == "it waited")
   }
 
-  @Test func `of several thousand steps has a check every so often`() throws {
+  @Test func `a long session has a hash check every 1,024 steps and at its end`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))
