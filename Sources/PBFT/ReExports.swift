@@ -1,3 +1,3 @@
-// PBFT speaks of replicas, digests and requests in the words of the room below, and hands them on: whoever imports PBFT
-// can name what its messages hold.
+// PBFT messages contain types from the Replication module, such as replica IDs, digests and
+// requests. Re-exporting makes those types available to code that imports only PBFT.
 @_exported public import Replication

@@ -1,17 +1,18 @@
-/// How a client learns who the members are (added here).
+/// How a client learns the membership after a reconfiguration (not in the paper).
 extension Client {
-  /// Rejects a reply that is not from a member of the client's epoch; nil for any other.
+  /// Returns a rejection if the reply is not from a member of the client's epoch, otherwise nil.
   mutating func checkEpoch(of reply: Reply, _ effects: inout [Effect]) -> RuleResult? {
-    // In Multi-Paxos, this part of a view is the round of a ballot.
+    // In Multi-Paxos, a view's epoch field holds the ballot's round, so the check does not apply.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
     if reply.view.epoch == view.epoch, settings.members.contains(reply.replica) { return nil }
     askForEpoch(of: reply, &effects)
     return .refused(.repliesOfEpoch, Values(.view, reply.view.number, .ownView, view.number))
   }
 
-  /// A replica that replies from a later epoch has the proof of that epoch.
+  /// Requests the epoch proofs from a replica whose reply belongs to a later epoch.
   private mutating func askForEpoch(of reply: Reply, _ effects: inout [Effect]) {
-    // The first to reply may be Byzantine and never answer, so a client that keeps waiting asks each.
+    // The first replica to reply may be Byzantine and withhold the proof, so after repeated retries
+    // the client asks every replier.
     let asksEach: Bool = retries > 1 && !settings.restores(.noRecoveryAcrossEpochs)
     guard reply.view.epoch > max(view.epoch, asksEach ? 0 : wantedEpoch) else { return }
     wantedEpoch = reply.view.epoch
@@ -19,7 +20,7 @@ extension Client {
     effects.append(.send(.epoch(question), to: .replica(reply.replica)))
   }
 
-  /// Goes from epoch to epoch by the proofs.
+  /// Handles an EPOCH message by verifying its proofs and advancing one epoch per proof.
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     let before = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
@@ -37,14 +38,15 @@ extension Client {
     guard view.epoch > before else { return .nothingNew(.epochProof, values) }
     effects.report(.accepted(.repliesOfEpoch, Values(.view, view.number)))
     effects.observe(.epoch(settings.members))
-    // It begins to count once more. The last replies have moved with the state, so that it may ask all members for the same request.
+    // Resend the outstanding requests and count replies afresh. This is safe because the new
+    // members inherit the last-reply table with the state.
     for request in [outstanding].compactMap(\.self) + others.map(\.request) {
       effects.append(.broadcast(repetition(of: request)))
     }
     return .accepted(.epochProof, values)
   }
 
-  /// Goes over to other members, and forgets what those before have replied.
+  /// Switches to a new membership and discards the replies from the previous members.
   private mutating func follow(_ members: Membership) {
     epochs.append(members)
     settings.members = members

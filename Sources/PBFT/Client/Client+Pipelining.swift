@@ -1,14 +1,15 @@
-/// A client that may have several requests outstanding (added here).
+/// Support for several outstanding requests per client (not in the paper).
 extension Client {
-  /// One of them, beside the oldest, and the replies to it.
+  /// An outstanding request other than the oldest, with its replies.
   public struct Outstanding: Hashable, Sendable {
     public let request: Request
     public internal(set) var replies: [Reply] = []
   }
 
-  /// Asks for one thing more while it waits.
+  /// Sends further queued requests while an earlier request is outstanding.
   ///
-  /// Replicas keep the replies to its last requests only: it goes no further beyond the oldest than they remember.
+  /// Replicas store only a client's latest replies, so the client stays within that window of its
+  /// oldest outstanding request.
   mutating func sendAnother(_ effects: inout [Effect]) {
     guard let oldest = outstanding?.timestamp else { return }
     while lastTimestamp.next.number < oldest.number + settings.outstanding, !queue.isEmpty {
@@ -34,7 +35,7 @@ extension Client {
     }
   }
 
-  /// The oldest is answered: its timer runs for the next one.
+  /// Promotes the next pipelined request once the oldest is answered, and restarts the retry timer.
   mutating func waitForOldest(_ effects: inout [Effect]) {
     let oldest = others.removeFirst()
     resume(oldest)

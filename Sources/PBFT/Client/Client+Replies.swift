@@ -11,7 +11,7 @@ extension Client {
 
   /// ⟨REPLY, v, t, c, i, r⟩: replica i has executed the request with timestamp t (§4.1).
   mutating func receive(_ reply: Reply, _ effects: inout [Effect]) -> RuleResult {
-    // A replica of the cluster has signed it.
+    // The reply must be signed by a replica of the cluster.
     guard reply.replica.index < settings.machineCount else { return .unknownSender(reply.replica) }
     guard reply.isOfAuthor || isOff(.authentic) else { return .refused(.authentic) }
     if let result = checkEpoch(of: reply, &effects) { return result }
@@ -51,7 +51,7 @@ extension Client {
     return nil
   }
 
-  /// The largest set of these replies that supports the result of `reply`.
+  /// Returns the largest group of received replies that supports the result of `reply`.
   @inline(__always)
   public func group(of reply: Reply, among held: [Reply]) -> ReplyGroup {
     if settings.hasOptimisations { return groupWithOptimisations(of: reply, among: held) }

@@ -1,6 +1,7 @@
 /// Counting tentative replies, answers to a READ and digest replies (§5.1).
 extension Client {
-  /// Groups the replies by their kind, since each kind needs another number of them.
+  /// Returns the replies that count together with `reply`; committed, tentative and READ replies
+  /// have different quorum sizes.
   func groupWithOptimisations(of reply: Reply, among held: [Reply]) -> ReplyGroup {
     let equal: [Reply] = held.filter { $0.hasSameResult(as: reply) }
     func group(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
@@ -68,7 +69,7 @@ extension Client {
     let held: [Reply] = self[repliesTo: request]
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
     let values: Values = Values(.timestamp, request.timestamp.number, .replica, replier.index)
-    // The digests let it check the one full result (§5.1).
+    // The client checks the single full result against the other replicas' digests (§5.1).
     if let full = held.first(where: {
       !$0.isDigest && ($0.hasSameResult(as: agreed.replies[0]) || isOff(.digestReply))
     }) {
@@ -81,26 +82,26 @@ extension Client {
     return nil
   }
 
-  /// A group of digests that is large enough, if any.
+  /// Returns a group of matching digest replies that reaches its quorum, if there is one.
   private func agreement(among held: [Reply]) -> ReplyGroup? {
     held.filter(\.isDigest).map { group(of: $0, among: held) }.first(where: \.isEnough)
   }
 
-  /// Whether enough digests agree, but the result is wrong or the client has already waited too long for it.
+  /// Returns whether enough digests agree but the full result is wrong or overdue.
   private func mustAskAll(for request: Request, _ held: [Reply]) -> Bool {
     guard settings.usesDigestReplies, agreement(among: held) != nil else { return false }
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
     return retries > 0 || held.contains { $0.replica == replier }
   }
 
-  /// The message that asks all replicas again, for full replies (§5.1).
+  /// Returns the message that retransmits a request and asks all replicas for full replies (§5.1).
   func repetition(of request: Request) -> Message {
     isReading ? .read(ReadRequest(request, wantsFullReplies: true)) : .request(request)
   }
 
-  /// After a timeout, turns a READ into an ordered request (§5.1); returns whether it did.
+  /// Turns a timed-out READ into an ordered request (§5.1), and returns whether it did so.
   ///
-  /// If only the full result is missing, it first asks all replicas for that.
+  /// If only the full result is missing, the client first asks all replicas for that result.
   mutating func abandonRead(_ request: Request, _ effects: inout [Effect]) -> Bool {
     if retries == 1, agreement(among: replies) != nil {
       effects.append(.broadcast(repetition(of: request)))
@@ -117,7 +118,10 @@ extension Client {
 }
 
 extension Reply {
-  /// Whether it replaces an earlier reply of the same replica, being more final or more complete.
+  /// Returns whether this reply replaces an earlier reply from the same replica.
+  ///
+  /// A committed or later-view reply replaces a tentative reply, and a full result replaces a
+  /// digest.
   fileprivate func supersedes(_ earlier: Reply) -> Bool {
     if earlier.kind == .tentative, kind == .committed || view > earlier.view { return true }
     return earlier.isDigest && !isDigest && kind == earlier.kind

@@ -1,28 +1,29 @@
-/// A client *c*: sends one request at a time and accepts what f + 1 replicas answer alike (§4.1).
+/// A client *c*, which sends one request at a time and accepts a result once f + 1 replicas agree
+/// on it (§4.1).
 public struct Client: Hashable, Sendable {
   public let id: ClientID
   public internal(set) var settings: Settings
   public internal(set) var signer: Signer
-  /// The request it waits for.
+  /// The oldest request whose result the client is waiting for.
   public internal(set) var outstanding: Request?
-  /// The replies to it, one of each replica, in order of arrival.
+  /// The replies to the outstanding request, one per replica, in order of arrival.
   public internal(set) var replies: [Reply] = []
-  /// What else it waits for, in order, where it may have several requests outstanding.
+  /// The client's later outstanding requests, oldest first, if the settings allow several at once.
   public internal(set) var others: [Outstanding] = []
-  /// What it will ask for when the outstanding request is answered.
+  /// The operations that have been submitted but not yet sent.
   public private(set) var queue: [Operation] = []
-  /// The timestamp of its last request.
+  /// The timestamp of the client's last request.
   public private(set) var lastTimestamp = Timestamp(0)
   /// The last request that was answered, and its result.
   public internal(set) var accepted: ReplyTable.Entry?
-  /// The view that it takes to be the current one.
+  /// The view that the client believes to be current.
   public internal(set) var view = View(0)
-  /// How often it has sent the outstanding request again.
+  /// The number of times that the client has retransmitted the outstanding request.
   public private(set) var retries = 0
   private(set) var token = 0
-  /// The members after the founders, epoch by epoch, as they have been proved to it.
+  /// The membership after each reconfiguration whose proof the client has verified, oldest first.
   public internal(set) var epochs: [Membership] = []
-  /// The latest epoch that it has asked for, since it last sent its request again.
+  /// The latest epoch whose proof the client has requested since its last retransmission.
   var wantedEpoch = 0
   /// Whether the outstanding request went out as a READ, and has not been sent for ordering.
   public internal(set) var isReading: Bool = false
@@ -35,7 +36,7 @@ public struct Client: Hashable, Sendable {
 
   public mutating func use(_ signer: Signer) { self.signer = signer.continuing(self.signer) }
 
-  /// Goes by these settings from now on: the laboratory has taken a rule away, or given it back.
+  /// Replaces the settings during a run, for example after the user disables or enables a rule.
   public mutating func use(_ settings: Settings) {
     self.settings = settings
     self.settings.members = epochs.last ?? settings.founders
@@ -44,7 +45,7 @@ public struct Client: Hashable, Sendable {
   @inline(__always)
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
 
-  /// Asks for an operation: at once, or after what it has asked for before.
+  /// Queues an operation, and sends it as soon as earlier requests allow.
   public mutating func submit(_ operation: Operation, into effects: inout [Effect]) {
     queue.append(operation)
     sendNext(&effects)
@@ -60,10 +61,10 @@ public struct Client: Hashable, Sendable {
     effects.observe(.requested(request))
     isReading = settings.hasFastReads && request.operation.isReadOnly
     if isReading {
-      // It multicasts a read-only request to all replicas (§5.1).
+      // The client multicasts a read-only request to all replicas (§5.1).
       effects.append(.broadcast(.read(ReadRequest(request))))
     } else {
-      // It sends the request to what it believes is the primary (§4.1).
+      // The client sends the request to the replica that it believes to be the primary (§4.1).
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
     }
     setTimer(&effects)
@@ -80,7 +81,7 @@ public struct Client: Hashable, Sendable {
     effects.append(.setTimer(.retry, token: token, after: settings.clientTimeout.doubled(retries)))
   }
 
-  /// Takes one event and adds everything that follows from it.
+  /// Handles one event and appends the resulting effects.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, _):
@@ -92,10 +93,9 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  /// A message arrives; only a reply means anything to a client, and who the members are.
+  /// Handles a REPLY or EPOCH message and rejects any other kind.
   ///
-  /// Adds what follows to the effects, and returns what it made of the message instead of adding
-  /// that too.
+  /// The message's rule result is returned instead of being appended to `effects`.
   public mutating func receive(_ message: Message, into effects: inout [Effect]) -> RuleResult {
     switch message {
     case .reply(let reply): receive(reply, &effects)
@@ -118,7 +118,7 @@ public struct Client: Hashable, Sendable {
     wantedEpoch = 0
     if isReading, !abandonRead(request, &effects) { return setTimer(&effects) }
     guard !isOff(.rebroadcast) else {
-      // It asks only the replica that it takes for the primary, again and again.
+      // With the rule `rebroadcast` disabled, the client keeps retrying only the presumed primary.
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
       setTimer(&effects)
       return

@@ -1,5 +1,5 @@
 extension Client: Fingerprintable {
-  /// All that it holds but its key, which is that of its name.
+  /// Combines the client's state except its signer, which is determined by its ID.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, settings, outstanding, replies, queue, lastTimestamp)
     fingerprint.combine(accepted, view, retries, token)

@@ -43,7 +43,8 @@ extension StableProof: Fingerprintable {
 }
 
 extension ViewChange: Fingerprintable {
-  /// Its digest is over all that it says, with the verdicts on what it quotes.
+  /// Combines the signature and the digest, which covers the whole content including the signers of
+  /// embedded messages.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(digest, signature)
   }

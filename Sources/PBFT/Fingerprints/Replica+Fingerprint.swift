@@ -1,5 +1,5 @@
 extension Replica: Fingerprintable {
-  /// All that it holds but its key, which is that of its name.
+  /// Combines the replica's state except its private key, which is determined by its ID.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, settings, Int(tells.rawValue))
     fingerprint.combine(view, isActive, enteredView)
@@ -32,7 +32,8 @@ extension Replica.Waiting: Fingerprintable {
 }
 
 extension Replica.OwnCheckpoint: Fingerprintable {
-  /// With the state, which the digest does not stand for where memory or a liar has changed it.
+  /// Includes the snapshot, which may not match the digest after memory corruption or a Byzantine
+  /// fault.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(message, snapshot)
   }
@@ -68,7 +69,7 @@ extension Log: Fingerprintable {
 }
 
 extension Slot: Fingerprintable {
-  /// What was received; how many votes match follows from it.
+  /// Combines the slot's contents but not the vote tallies, which are derived from them.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, prePrepare, batches, batchIndex)
     fingerprint.combine(prepareVotes, commitVotes, certificate)
@@ -77,7 +78,7 @@ extension Slot: Fingerprintable {
 }
 
 extension VoteSet: Fingerprintable {
-  /// As a list of votes, which is what old sessions know.
+  /// Hashes the set as a list of votes, to match the fingerprints in older saved sessions.
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for vote in self { vote.combine(into: &fingerprint) }

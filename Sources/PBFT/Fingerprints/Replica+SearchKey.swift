@@ -1,17 +1,18 @@
-/// Where a replica stands, whatever order of arrival has led there.
+/// Keys that let a state-space search recognise equal states reached by different message orders.
 extension Replica {
-  /// 64 bits for all that decides what it will make of whatever comes next.
+  /// A 64-bit hash of all state that determines how the replica handles future events.
   ///
-  /// Times and tokens are not in it: of a timer only whether it runs. What it has gathered from others counts as a
-  /// set, and of a proof what it proves, not whose votes of many came first. It is asked for after every step of a
-  /// search: parts that do not depend on each other are summed up, which a processor does at once.
+  /// For a timer, the key records only whether it is running. Received messages are hashed as sets,
+  /// and a proof by what it proves rather than by which votes came first. A search computes the key
+  /// after every step, so independent parts are summed, which lets the processor hash them in
+  /// parallel.
   public var situation: UInt64 {
     var bits = Fingerprint()
     bits.combine(id, settings, view, enteredView)
     bits.combine(lastExecuted, lastAssigned, log.low, log.window)
     bits.combine(state, waiting, Int(epochState.aheadOfWindow))
     bits.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
-    // Progress since the resend timer was set makes an end of what was in vain.
+    // Progress since the resend timer was set resets the count of periods without progress.
     bits.combine(hasProgressed ? 0 : periodsInVain)
     switch viewChangeTimer?.purpose {
     case nil: bits.combine(0)
@@ -37,7 +38,8 @@ extension Replica {
       sum &+= Slot.searchKeyBits(at: place, in: log.slots)
     }
     for own in ownCheckpoints {
-      // The digest stands for the state, unless nobody has compared them.
+      // The digest identifies the state, unless the rule that checks fetched state against its
+      // digest is disabled.
       sum &+= Fingerprint.bits {
         $0.combine(own.sequence, own.digest, isOff(.dataDigest) ? own.snapshot : nil)
       }
@@ -50,9 +52,9 @@ extension Replica {
 }
 
 extension Slot {
-  /// What is known of a number: what was proposed, who has voted for what, and how far that has led.
+  /// Hashes a slot's proposal, votes and phase.
   ///
-  /// Part by part, as they lie: a copy of the slot would hold on to its lists.
+  /// The fields are read in place, because copying the slot would retain its arrays.
   @inline(__always)
   fileprivate static func searchKeyBits(at place: Int, in slots: [Slot]) -> UInt64 {
     var bits = Fingerprint()
@@ -70,19 +72,19 @@ extension Slot {
 }
 
 extension VoteSet {
-  /// The digest that each sender has voted for.
+  /// An order-independent hash of the votes.
   @inline(__always)
   fileprivate var searchKeyBits: UInt64 {
     guard let only else {
       return reduce(0) { sum, vote in sum &+ Fingerprint.bits { $0.combine(vote) } }
     }
-    // All say the same: one of them, and the others' names.
+    // All votes agree, so hash their shared content and the set of senders.
     return Fingerprint.bits { $0.combine(only.view, only.digest, Int(senders)) }
   }
 }
 
 extension PreparedProof {
-  /// What it proves, and how many really do so.
+  /// A hash of the PRE-PREPARE and of the numbers of valid and total PREPAREs.
   fileprivate var searchKeyBits: UInt64 {
     let matching = prepares.count {
       $0.isOfAuthor && $0.view == view && $0.sequence == sequence && $0.digest == digest
@@ -92,7 +94,8 @@ extension PreparedProof {
 }
 
 extension ViewChange {
-  /// What it asks for and what it proves.
+  /// A hash of the requested view, the sender, and the checkpoint and certificates that the message
+  /// proves.
   fileprivate var searchKeyBits: UInt64 {
     let matching = stable.checkpoints.count {
       $0.isOfAuthor && $0.sequence == stable.sequence && $0.digest == stable.digest
@@ -107,7 +110,7 @@ extension ViewChange {
 }
 
 extension NewView {
-  /// The view that it begins, with V as a set and O in its order.
+  /// A hash of the NEW-VIEW that ignores the order of V but not the order of O.
   fileprivate var searchKeyBits: UInt64 {
     let members = viewChanges.reduce(0) { $0 &+ $1.searchKeyBits }
     return Fingerprint.bits { $0.combine(view, replica, signature, members, prePrepares) }
@@ -115,7 +118,7 @@ extension NewView {
 }
 
 extension Message {
-  /// What it says, whatever order of arrival has led its author to say so.
+  /// A hash of the message that ignores the order in which its sender received the embedded votes.
   public var situation: UInt64 {
     switch self {
     case .viewChange(let message): message.searchKeyBits
@@ -126,7 +129,8 @@ extension Message {
 }
 
 extension Client {
-  /// What it waits for, what it has been answered, and what it will ask for next.
+  /// A hash of the client's outstanding requests, replies and queued operations, for detecting
+  /// repeated states in a search.
   public var situation: UInt64 {
     let answers = replies.reduce(0) { sum, reply in
       sum &+ Fingerprint.bits { $0.combine(reply) }
@@ -134,7 +138,8 @@ extension Client {
     return Fingerprint.bits {
       $0.combine(id, outstanding, answers, queue, lastTimestamp, view)
       if isReading { $0.combine(true) }
-      // With digest replies, what a timeout or a digest leads to depends on it.
+      // With digest replies, the client's response to a timeout or a digest depends on whether it
+      // has retried.
       if settings.usesDigestReplies { $0.combine(retries > 0) }
       for other in others { $0.combine(other.request, other.replies) }
       if !epochs.isEmpty || wantedEpoch > 0 { $0.combine(epochs.count, wantedEpoch) }

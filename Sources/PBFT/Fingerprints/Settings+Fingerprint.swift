@@ -3,7 +3,8 @@ extension TimerName: Fingerprintable {
 }
 
 extension RuleSet: Fingerprintable {
-  /// By name: a rule more in the catalogue changes the number of every rule after it, and no world.
+  /// Hashes the rules by name, because adding a rule shifts later raw values and must not change
+  /// any fingerprint.
   public func combine(into fingerprint: inout Fingerprint) {
     var hashed: RuleSet = self
     if fingerprint.usesFirstLayout { hashed.remove(.reconnect) }
@@ -23,11 +24,12 @@ extension RuleSet: Fingerprintable {
 }
 
 extension Settings: Fingerprintable {
-  /// What was chosen; how many votes each step takes follows from it.
+  /// Combines the configured values but not the vote thresholds, which are derived from them.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
-    // Release 0.2 hashed nothing here, and its sessions are checked against this hash.
+    // Only compatibility with release 0.1 is hashed: release 0.2 hashed nothing here, and its saved
+    // sessions must still verify.
     if compatibility == .first, !fingerprint.usesFirstLayout {
       fingerprint.combine(Release.first.commit)
     }

@@ -1,8 +1,11 @@
-/// The batches known for one number, in order of arrival: nearly always one, which needs no list.
+/// The batches known for one sequence number, in order of arrival.
+///
+/// There is nearly always just one batch, which is stored without an array.
 public struct Batches: Hashable, Sendable {
   private var only: Batch?
   private var others: [Batch] = []
-  /// Which they are, whatever their order; worked out as they come, since a search asks again and again.
+  /// An order-independent hash of the batches, updated on each append because a state-space search
+  /// reads it often.
   private(set) var searchKeyBits = UInt64(0)
 
   init() {}
@@ -24,7 +27,7 @@ extension Batches: RandomAccessCollection {
 }
 
 extension Batches: Fingerprintable {
-  /// As a list, which is what old sessions know.
+  /// Hashes the batches as a list, to match the fingerprints in older saved sessions.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for batch in self { fingerprint.combine(batch) }

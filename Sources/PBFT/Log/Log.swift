@@ -1,13 +1,14 @@
-/// What a replica knows about the numbers between its watermarks: a slot for each that it has heard of, in order.
+/// A replica's message log: one slot for each sequence number between the watermarks that it has
+/// heard of, in order.
 ///
-/// Nearly always there are no gaps, so a number is found at its distance from h. Where the laboratory has taken
-/// the window away, numbers from outside have slots like all others.
+/// The log rarely has gaps, so a slot is usually found by its offset from h. If the user disables
+/// the watermark check, sequence numbers outside the watermarks get slots too.
 public struct Log: Hashable, Sendable {
   /// *h*, the last stable checkpoint.
   public private(set) var low = SequenceNumber.zero
-  /// How far H lies above h: `Settings.logWindow`.
+  /// The distance from the low watermark h to the high watermark H: `Settings.logWindow`.
   var window: Int
-  /// The slots, in order of their numbers.
+  /// The slots, sorted by sequence number.
   public internal(set) var slots: [Slot] = []
 
   init(window: Int) { self.window = window }
@@ -19,7 +20,7 @@ public struct Log: Hashable, Sendable {
   @inline(__always)
   public func contains(_ n: SequenceNumber) -> Bool { n > low && n <= high }
 
-  /// What is known about a number, or nil when nothing is.
+  /// The slot for a sequence number, or nil if there is none.
   public subscript(n: SequenceNumber) -> Slot? { hasSlot(n) ? self[at: n] : nil }
 
   /// The slot for n, which must exist.
@@ -36,7 +37,7 @@ public struct Log: Hashable, Sendable {
 
   @inline(__always)
   private func indexWithoutGaps(_ n: SequenceNumber) -> Int? {
-    // A Byzantine sender may name any number, so the subtraction may wrap.
+    // A Byzantine sender may use any sequence number, so the subtraction may wrap.
     let distance: Int = n.number &- low.number &- 1
     return slots.indices.contains(distance) && slots[distance].sequence == n ? distance : nil
   }
@@ -53,7 +54,7 @@ public struct Log: Hashable, Sendable {
 
   private mutating func insert(_ n: SequenceNumber) {
     let place = placeToBe(of: n)
-    // To insert at the end costs more than to append, and most numbers come in order.
+    // Appending is cheaper than inserting at the end, and most sequence numbers arrive in order.
     if place == slots.count {
       slots.append(Slot(for: n))
     } else {
@@ -61,13 +62,13 @@ public struct Log: Hashable, Sendable {
     }
   }
 
-  /// Where a number is, or belongs; looked for from the end.
+  /// Returns the index at which the slot for n is or belongs, searching from the end.
   @inline(never)
   private func placeToBe(of n: SequenceNumber) -> Int {
     slots.lastIndex { $0.sequence < n }.map { $0 + 1 } ?? 0
   }
 
-  /// The numbers that something is known about, in order.
+  /// The sequence numbers that have a slot, in ascending order.
   var numbers: [SequenceNumber] { slots.map(\.sequence) }
 
   /// Discards everything up to a stable checkpoint and moves the watermarks (§4.3).

@@ -1,58 +1,60 @@
-/// What one replica knows about one sequence number (§4.2).
+/// The messages that one replica has logged for one sequence number (§4.2).
 ///
-/// A slot keeps only what was received. How far agreement has come is worked out from that, as the
-/// paper's predicates are, so the two cannot disagree; what matches is counted as it comes, and a debug
-/// build counts again whenever it asks.
+/// The phase is derived from those messages, like the paper's predicates, so the two cannot
+/// disagree. Matching votes are tallied as they arrive, and debug builds check the tallies by
+/// recounting.
 public struct Slot: Hashable, Sendable {
-  /// The number.
   public let sequence: SequenceNumber
   /// The PRE-PREPARE accepted in the current view.
   public private(set) var prePrepare: PrePrepare?
-  /// The batches known for this number, in order of arrival; normally one.
+  /// The batches known for this sequence number, in order of arrival; normally one.
   public private(set) var batches = Batches()
-  /// The PREPAREs of the current view; the own one is among them.
+  /// The PREPAREs of the current view, including the replica's own.
   private(set) var prepareVotes = VoteSet()
-  /// The COMMITs of the current view, likewise.
+  /// The COMMITs of the current view, including the replica's own.
   private(set) var commitVotes = VoteSet()
-  /// The proof that something prepared here in an earlier view, of the highest such view.
+  /// The prepared certificate from the latest earlier view in which this slot prepared.
   ///
-  /// Kept until the number is below a stable checkpoint, whatever happens in later views (§4.4).
+  /// The certificate is kept across later views until a stable checkpoint covers the slot (§4.4).
   public internal(set) var certificate: PreparedProof?
   /// The last phase that the replica has acted on in this view.
   var handledPhase = Phase.empty
-  /// Executed before its turn, which only happens without the rule `execute-in-order`.
+  /// Whether the batch was executed out of order, which happens only with the rule
+  /// `execute-in-order` disabled.
   var isExecutedEarly = false
 
-  /// Where the requests of the accepted PRE-PREPARE are among the batches, once they are known.
+  /// The index in `batches` of the accepted PRE-PREPARE's batch, or nil until that batch is known.
   private(set) var batchIndex: Int?
   /// How many PREPAREs and COMMITs match the accepted PRE-PREPARE.
   private var prepareTally = 0
   private var commitTally = 0
 
-  /// The PREPAREs of the current view, one of each sender, in order of arrival; the own one among them.
+  /// The PREPAREs of the current view, including the replica's own, one per sender in order of
+  /// arrival.
   public var prepares: [Prepare] { prepareVotes.map { Prepare($0) } }
-  /// The COMMITs of the current view, likewise.
+  /// The COMMITs of the current view, including the replica's own, one per sender in order of
+  /// arrival.
   public var commits: [Commit] { commitVotes.map { Commit($0) } }
 
   init(for sequence: SequenceNumber) { self.sequence = sequence }
 
-  // What follows is asked of every slot at every message. It is inlined, so that asking copies nothing.
+  // The accessors below run for every message, so they are inlined to avoid copying the slot.
 
-  /// The requests that the accepted PRE-PREPARE orders, where they are known.
+  /// The batch that the accepted PRE-PREPARE orders, or nil if it is not known.
   public var batch: Batch? { batchIndex.map { batches[$0] } }
 
   /// Whether a PRE-PREPARE has been accepted and its requests are known.
   @inline(__always)
   var hasBatch: Bool { batchIndex != nil }
 
-  /// How many PREPAREs count: from backups, for the accepted digest.
+  /// Returns the number of PREPAREs from backups that match the accepted digest.
   @inline(__always)
   public func matchingPrepares(in settings: Settings) -> Int {
     assert(prepareTally == prepareVotes.count { matches(prepare: $0, in: settings) })
     return prepareTally
   }
 
-  /// How many COMMITs count: for the accepted digest.
+  /// Returns the number of COMMITs that match the accepted digest.
   @inline(__always)
   public func matchingCommits() -> Int { commitTally }
 
@@ -62,7 +64,8 @@ public struct Slot: Hashable, Sendable {
     hasAcceptedDigest(prepare, in: settings) && isFromBackup(prepare, in: settings)
   }
 
-  /// The primary's PRE-PREPARE is its vote; a PREPARE in its name would be a second one (§4.2).
+  /// Returns whether a PREPARE comes from a backup; the primary has already voted with its
+  /// PRE-PREPARE (§4.2).
   @inline(__always)
   private func isFromBackup(_ vote: Vote, in settings: Settings) -> Bool {
     guard let view = prePrepare?.view else { return false }
@@ -76,15 +79,16 @@ public struct Slot: Hashable, Sendable {
     return vote.digest == prePrepare.digest || settings.rulesOff.contains(.voteForOtherDigest)
   }
 
-  /// How far agreement has come in the current view.
+  /// Returns the phase that the slot has reached in the current view.
   @inline(__always)
   public func phase(in settings: Settings) -> Phase {
     // pre-prepared: the PRE-PREPARE and its requests are in the log (§4.2).
     guard hasBatch else { return .empty }
-    // prepared: and 2f PREPAREs of different backups match it (§4.2).
+    // prepared: pre-prepared, and 2f PREPAREs from different backups match the PRE-PREPARE (§4.2).
     let needed = settings.needs.prepares
     guard matchingPrepares(in: settings) >= needed else { return .prePrepared }
-    // committed-local: prepared, and 2f + 1 COMMITs of different replicas match it (§4.2).
+    // committed-local: prepared, and 2f + 1 COMMITs from different replicas match the PRE-PREPARE
+    // (§4.2).
     if settings.rulesOff.contains(.committed) { return .committed }
     assert(commitTally == commitVotes.count { hasAcceptedDigest($0, in: settings) })
     return matchingCommits() >= settings.needs.quorum ? .committed : .prepared
@@ -96,7 +100,8 @@ public struct Slot: Hashable, Sendable {
     handledPhase < phase(in: settings) ? Phase(rawValue: handledPhase.rawValue + 1) : nil
   }
 
-  /// The proof that the accepted PRE-PREPARE prepared here, if it did.
+  /// Returns the prepared certificate for the accepted PRE-PREPARE, or nil if the slot has not
+  /// prepared.
   func proof(in settings: Settings) -> PreparedProof? {
     guard let prePrepare, phase(in: settings) >= .prepared else { return nil }
     let matching = prepareVotes.filter { matches(prepare: $0, in: settings) }
@@ -105,19 +110,19 @@ public struct Slot: Hashable, Sendable {
     )
   }
 
-  /// That it prepared, for the disk.
+  /// Returns the disk record of the prepared certificate, or nil if the slot has not prepared.
   func preparedRecord(in settings: Settings) -> StableRecord? {
     proof(in: settings).map { .prepared($0, batch) }
   }
 
-  /// What decided this number, for the disk.
+  /// Returns the disk record of the PRE-PREPARE, its matching COMMITs and its batch.
   func committedRecord(in settings: Settings) -> StableRecord? {
     guard let prePrepare, let batch else { return nil }
     let matching = commitVotes.filter { hasAcceptedDigest($0, in: settings) }
     return .committed(prePrepare, matching.map { Commit($0) }, batch)
   }
 
-  /// Accepts a PRE-PREPARE, which votes that have come before it may match.
+  /// Accepts a PRE-PREPARE and counts the matching votes that arrived before it.
   @inline(__always)
   mutating func accept(_ prePrepare: PrePrepare, in settings: Settings) {
     self.prePrepare = prePrepare
@@ -125,7 +130,7 @@ public struct Slot: Hashable, Sendable {
     countAgain(in: settings)
   }
 
-  /// Counts the votes once more: what matches has changed.
+  /// Recounts the matching votes after the PRE-PREPARE or the settings have changed.
   mutating func countAgain(in settings: Settings) {
     prepareTally =
       prepareVotes.isEmpty ? 0 : prepareVotes.count { matches(prepare: $0, in: settings) }
@@ -133,8 +138,8 @@ public struct Slot: Hashable, Sendable {
       commitVotes.isEmpty ? 0 : commitVotes.count { hasAcceptedDigest($0, in: settings) }
   }
 
-  /// Adds requests, which become those of the accepted PRE-PREPARE if it has their digest, or if nobody
-  /// looks at it.
+  /// Stores a batch, and links it to the accepted PRE-PREPARE if the digests match or
+  /// `ignoringDigest` is set.
   mutating func add(_ batch: Batch, whateverItsDigest: Bool = false) {
     let index = batches.firstIndex { $0.digest == batch.digest } ?? batches.count
     if index == batches.count { batches.append(batch) }
@@ -173,7 +178,8 @@ public struct Slot: Hashable, Sendable {
   @inline(__always)
   func matchingVotes(in round: Round) -> Int { round == .prepare ? prepareTally : commitTally }
 
-  /// Takes back what a replica has voted, before it accepts another PRE-PREPARE.
+  /// Removes a replica's votes and resets the phase, so that the replica can accept another
+  /// PRE-PREPARE.
   mutating func removeVotes(of replica: ReplicaID) {
     prepareVotes.remove(replica)
     commitVotes.remove(replica)
@@ -191,7 +197,8 @@ public struct Slot: Hashable, Sendable {
     commitVotes.removeAll()
   }
 
-  /// Keeps the proof of what prepared, unless one of a higher view is kept already.
+  /// Saves the current prepared certificate, unless a certificate from the same or a higher view is
+  /// already saved.
   mutating func keepCertificate(in settings: Settings) {
     guard let proof = proof(in: settings) else { return }
     if let certificate, certificate.view >= proof.view { return }

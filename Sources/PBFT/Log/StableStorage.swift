@@ -1,30 +1,31 @@
-/// One write to a replica's disk: what must not be forgotten, in the words of the message that depends on it.
+/// One write to a replica's disk, holding state that an outgoing message depends on.
 ///
-/// A replica that restarts is as good as a slow one, provided that it remembers everything it has sent to others. So
-/// each of these is written before the message that it backs leaves.
+/// A restarted replica is equivalent to a slow replica as long as it remembers everything that it
+/// has sent. Each record is therefore written before the corresponding message is sent.
 public indirect enum StableRecord: Hashable, Sendable {
-  /// Q: the PRE-PREPARE that it proposes or votes for, and its requests where it holds them.
+  /// A PRE-PREPARE that the replica proposes or votes for (the set Q of TOCS 2002), with its batch
+  /// if known.
   case prePrepared(PrePrepare, Batch?)
-  /// P: the proof that something prepared, and its requests.
+  /// A prepared certificate (an element of the set P), with its batch.
   case prepared(PreparedProof, Batch?)
-  /// What it executes: the PRE-PREPARE, the COMMITs that decided it, and the requests.
+  /// A batch that the replica executes, with its PRE-PREPARE and the COMMITs that decided it.
   case committed(PrePrepare, [Commit], Batch)
-  /// It has left its view: the view it asks for, C and P.
+  /// The VIEW-CHANGE with which the replica leaves its view.
   case viewChange(ViewChange)
-  /// It has entered a view: V and O.
+  /// The NEW-VIEW with which the replica enters a view.
   case newView(NewView)
-  /// The state that its CHECKPOINT promises.
+  /// The replica's own CHECKPOINT and the state that it certifies.
   case checkpoint(Checkpoint, Snapshot)
-  /// The proof of a stable checkpoint: what lies below it may go.
+  /// The proof of a stable checkpoint, below which records can be discarded.
   case stable(StableProof)
-  /// The proof of the epoch that it has begun.
+  /// The proof of the membership epoch that the replica has entered.
   case epoch(EpochProof)
-  /// What a replica writes that trusts the others.
+  /// A record written by a crash-tolerant (VR or Multi-Paxos) replica.
   case benign(CrashTolerantRecord)
-  /// A batch that it executes because f + 1 replicas have reported it in DECIDED messages.
+  /// A batch that the replica executes because f + 1 replicas have reported it in DECIDED messages.
   case decided(SequenceNumber, Batch)
 
-  /// The rule that this write obeys; nil where no message depends on it.
+  /// The PBFT durability rule that requires this write, if any.
   public var rule: Rule? {
     switch self {
     case .prePrepared: .durablePrePrepared
@@ -37,7 +38,8 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The rule that this write upholds, with its subject, as a rule result.
+  /// The result that reports this write under its durability rule, with the record's sequence
+  /// number and view.
   public var finding: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
@@ -47,7 +49,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     return .accepted(rule, view.map { Values(.view, $0.number) } ?? .none)
   }
 
-  /// The sequence number it is about; nil for a view.
+  /// The sequence number that the record refers to, or nil for a view record.
   public var sequence: SequenceNumber? {
     switch self {
     case .prePrepared(let prePrepare, _), .committed(let prePrepare, _, _): prePrepare.sequence
@@ -61,7 +63,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The view it is about; nil for a checkpoint.
+  /// The view that the record refers to, if any.
   public var view: View? {
     switch self {
     case .prePrepared(let prePrepare, _), .committed(let prePrepare, _, _): prePrepare.view
@@ -74,7 +76,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The digest it is about; nil for a view.
+  /// The batch or state digest that the record refers to, if any.
   public var digest: Digest? {
     switch self {
     case .prePrepared(let prePrepare, _), .committed(let prePrepare, _, _): prePrepare.digest
@@ -87,7 +89,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// One word for it: `pre-prepared`.
+  /// A short name for the kind of record, such as `pre-prepared`.
   public var word: String {
     switch self {
     case .prePrepared: "pre-prepared"
@@ -104,25 +106,26 @@ public indirect enum StableRecord: Hashable, Sendable {
   }
 }
 
-/// The disk of one replica: what is left of it after a crash.
+/// The disk of one replica, which holds the state that survives a crash.
 ///
-/// It is the fold of the records written to it, and holds no more than the log does: a stable checkpoint
-/// cuts both.
+/// Its contents are the result of applying every record written. Like the log, it is truncated at
+/// each stable checkpoint.
 public struct StableStorage: Hashable, Sendable {
-  /// What it holds about one sequence number.
+  /// The durable state for one sequence number.
   public struct Entry: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// Q: the PRE-PREPARE of the highest view.
+    /// The PRE-PREPARE accepted in the highest view (part of the set Q of TOCS 2002).
     public internal(set) var accepted: PrePrepare?
-    /// P: the proof of the highest view.
+    /// The prepared certificate from the highest view (part of the set P).
     public internal(set) var prepared: PreparedProof?
-    /// What was executed, and the COMMITs that decided it.
+    /// The executed batch and the COMMITs that decided it.
     public internal(set) var committed: Committed?
-    /// The requests known for this number.
+    /// The batches known for this sequence number.
     public internal(set) var batches: [Batch] = []
-    /// With MACs, the rest of Q: the other digests that it pre-prepared here, each with its last view.
+    /// With MACs, the other digests pre-prepared at this sequence number, each with its last view
+    /// (the rest of the set Q).
     public internal(set) var replaced: [Claims.Entry] = []
-    /// What was executed on the word of f + 1 DECIDED messages.
+    /// The batch executed because f + 1 replicas reported it in DECIDED messages.
     public internal(set) var decided: Batch?
 
     /// The batch that was executed, however it was decided.
@@ -131,7 +134,7 @@ public struct StableStorage: Hashable, Sendable {
     func batch(_ digest: Digest) -> Batch? { batches.first { $0.digest == digest } }
   }
 
-  /// What was executed at a number.
+  /// An executed batch, with its PRE-PREPARE and COMMITs.
   public struct Committed: Hashable, Sendable {
     public let prePrepare: PrePrepare
     public let commits: [Commit]
@@ -139,30 +142,32 @@ public struct StableStorage: Hashable, Sendable {
   }
 
   public private(set) var view = View(0)
-  /// False while the last view written is one that it asked for.
+  /// Whether the replica has entered `view`; false if it has only sent a VIEW-CHANGE for that view.
   public private(set) var isActive = true
-  /// The VIEW-CHANGE with which it left its view.
+  /// The replica's own VIEW-CHANGE, while a view change is in progress.
   public private(set) var viewChange: ViewChange?
   /// The NEW-VIEW that the last view was entered with.
   public private(set) var newView: NewView?
   public private(set) var stable = StableProof.start
-  /// The proofs of the epochs after that of the founders: they stay for ever.
+  /// The proof of each reconfiguration, oldest first; these are never discarded.
   public private(set) var epochs: [EpochProof] = []
-  /// The states promised by own CHECKPOINTs, in order; the first is where execution is repeated from.
+  /// The replica's own checkpoints with their states, oldest first; a restart replays execution
+  /// from the latest.
   public private(set) var checkpoints: [Replica.OwnCheckpoint] = []
-  /// In order of the numbers.
+  /// The entries, sorted by sequence number.
   public private(set) var entries: [Entry] = []
-  /// What is on it where replicas trust one another; the rest is empty then.
+  /// The disk contents of a VR or Multi-Paxos replica, which leaves the other properties empty.
   public private(set) var benign: CrashTolerantDisk?
-  /// The highest view in which a request committed; it restores the replica's value of this name.
+  /// The highest view in which a request committed, used to restore `Replica.lastExecutionView`.
   private(set) var lastExecutionView: View = View(0)
 
   public init() {}
 
-  /// A disk of such a replica.
+  /// Creates the storage of a VR or Multi-Paxos replica.
   public init(_ benign: CrashTolerantDisk) { self.benign = benign }
 
-  /// What is left of this disk after a replica has lost it: at most the view, in a protocol with recovery (VRR 4.3).
+  /// Returns what survives a disk loss: nothing in PBFT, and at most the view and recovery count in
+  /// VR (VR Revisited §4.3).
   package func erased(under settings: Settings) -> StableStorage {
     guard settings.protocol.toleratesOnlyCrashes else { return StableStorage() }
     let keepsView: Bool =
@@ -172,7 +177,6 @@ public struct StableStorage: Hashable, Sendable {
 
   public subscript(n: SequenceNumber) -> Entry? { entries.first { $0.sequence == n } }
 
-  /// Writes a record.
   public mutating func write(_ record: StableRecord) {
     switch record {
     case .benign(let record):
@@ -210,9 +214,11 @@ public struct StableStorage: Hashable, Sendable {
       stable = proof
       truncate()
     case .epoch(let proof):
-      // Both copies of a twin write to one disk.
+      // Ignore a duplicate proof: both copies of a twin (a Byzantine replica that runs twice) write
+      // to the same disk.
       if epochs.last?.members.epoch ?? 0 < proof.members.epoch { epochs.append(proof) }
-      // Without the rules of handing over the proof comes later than votes of the epoch.
+      // With the hand-over rules disabled, the replica may already have voted in the new epoch
+      // before it writes the proof.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)
       (viewChange, newView) = (nil, nil)
@@ -246,7 +252,7 @@ public struct StableStorage: Hashable, Sendable {
     if entries[place].batch(batch.digest) == nil { entries[place].batches.append(batch) }
   }
 
-  /// Where the entry of a number is, made if need be.
+  /// Returns the index of the entry for n, inserting an empty entry if needed.
   private mutating func place(of n: SequenceNumber) -> Int {
     let place = entries.firstIndex { $0.sequence >= n } ?? entries.count
     if place == entries.count || entries[place].sequence != n {
@@ -255,8 +261,9 @@ public struct StableStorage: Hashable, Sendable {
     return place
   }
 
-  /// Below a stable checkpoint only what execution must be repeated with stays: nothing once the state of
-  /// that checkpoint is here (§4.3).
+  /// Discards records up to the stable checkpoint (§4.3).
+  ///
+  /// Executed batches are kept for replay until the disk holds that checkpoint's state.
   private mutating func truncate() {
     let base = checkpoints.last { $0.sequence <= stable.sequence }?.sequence ?? .zero
     checkpoints.removeAll { $0.sequence < base }

@@ -5,16 +5,17 @@
 struct VoteSet: Hashable, Sendable {
   private enum Content: Hashable, Sendable {
     case none
-    /// All say what the first says, each in its own name.
+    /// Every vote equals this first vote except for its sender.
     case alike(Vote)
-    /// They differ, or somebody has voted twice: one by one.
+    /// The votes are stored individually, because they differ or a replica has voted twice.
     case various([Vote])
   }
 
   private var content = Content.none
-  /// Bit i: replica i has voted.
+  /// A bit mask in which bit i is set if replica i has voted.
   private(set) var senders = UInt16(0)
-  /// As long as they are alike: who has voted, four bits each, the first lowest.
+  /// While the votes are unanimous, the voters' IDs in order of arrival, four bits each from the
+  /// lowest bits up.
   private var order = UInt64(0)
   private(set) var count = 0
 
@@ -36,7 +37,8 @@ struct VoteSet: Hashable, Sendable {
     order = 0
   }
 
-  /// Whether it says the same as all others, in a name that is not among theirs.
+  /// Returns whether a vote is validly signed, matches all earlier votes and comes from a new
+  /// sender.
   @inline(__always)
   private func isRepetition(_ vote: Vote) -> Bool {
     switch content {
@@ -54,10 +56,10 @@ struct VoteSet: Hashable, Sendable {
     senders & (1 &<< UInt16(replica.number)) != 0
   }
 
-  /// What all say, by one of them; nil where they differ, and where there are none.
+  /// The first vote if all votes agree, or nil if they differ or there are none.
   var only: Vote? { if case .alike(let first) = content { first } else { nil } }
 
-  /// Takes back what a replica has voted.
+  /// Removes all votes of a replica.
   mutating func remove(_ replica: ReplicaID) {
     let kept = filter { $0.replica != replica }
     removeAll()
@@ -92,9 +94,11 @@ struct Vote: Hashable, Sendable {
   let view: View
   let sequence: SequenceNumber
   let digest: Digest
-  /// As wide as the verdict, so that the two fill a word without padding.
+  /// The sender's number, stored in 32 bits so that it shares a machine word with `signatureBits`
+  /// without padding.
   private let sender: Int32
-  /// The verdict without the authenticator, so that a vote is copied in seven words.
+  /// The signature's packed bits without the authenticator, which keeps a vote at seven machine
+  /// words.
   private let verdict: Int32
 
   @inline(__always)
@@ -109,7 +113,7 @@ struct Vote: Hashable, Sendable {
 
   var signature: Signature { @inline(__always) get { Signature(word: verdict) } }
 
-  /// Its sender has signed it, and everybody can tell.
+  /// Whether the vote is signed by its claimed sender and valid for every receiver.
   @inline(__always)
   var isPlain: Bool { signature.isSignedBy(replica) }
 }

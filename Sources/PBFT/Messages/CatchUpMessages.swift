@@ -1,11 +1,11 @@
 /// The messages that a replica still lacks for one sequence number, as reported in its STATUS.
 public struct MissingMessages: Hashable, Sendable {
   public let sequence: SequenceNumber
-  /// Whether it holds the PRE-PREPARE with its requests.
+  /// Whether the sender holds the PRE-PREPARE and its requests.
   public let hasPrePrepare: Bool
-  /// Bit i: it holds replica i's PREPARE.
+  /// A bit mask in which bit i is set if the sender holds replica i's PREPARE.
   public let prepares: UInt16
-  /// Bit i: it holds replica i's COMMIT.
+  /// A bit mask in which bit i is set if the sender holds replica i's COMMIT.
   public let commits: UInt16
 
   public init(
@@ -18,16 +18,18 @@ public struct MissingMessages: Hashable, Sendable {
   }
 }
 
-/// STATUS: where its sender is and what it lacks; a request to send that again.
+/// STATUS: reports the sender's progress and asks other replicas to resend the messages that it is
+/// missing.
 public struct Status: Signed {
   public let view: View
   public let isActive: Bool
   /// *h*, the last stable checkpoint.
   public let lowWatermark: SequenceNumber
   public let lastExecuted: SequenceNumber
-  /// What is missing for each sequence number of its window that is not committed here in this view.
+  /// The missing messages for each logged sequence number that the sender has not committed in its
+  /// view.
   public let lacks: [MissingMessages]
-  /// How many periods it has waited in vain since its last progress.
+  /// The number of resend periods since the sender last made progress.
   public let periods: Int
   public let replica: ReplicaID
   public let signature: Signature

@@ -4,7 +4,7 @@
 public struct Decided: Signed {
   public let sequence: SequenceNumber
   public let batch: Batch
-  /// The epoch of the members that decided it.
+  /// The epoch whose members decided the batch.
   public let epoch: Int
   public let replica: ReplicaID
   public let signature: Signature

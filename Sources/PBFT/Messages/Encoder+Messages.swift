@@ -67,15 +67,16 @@ extension Encoder {
   static func epoch(_ number: Int, _ proofs: [EpochProof], _ sender: Principal) -> Encoder {
     var encoder: Encoder = Encoder(tag: "EPOCH")
     encoder.append(number)
-    // What the proofs say is signed by others: here is only which they are.
+    // The proofs carry their own signatures, so only a digest that identifies each proof is signed
+    // here.
     for proof in proofs { encoder.append(proof.service) }
     encoder.append(sender)
     return encoder
   }
 
-  /// The bytes of the messages of the three phases.
+  /// Encodes a message of the form ⟨tag, v, n, d, i⟩.
   ///
-  /// The tag keeps a PREPARE from being a COMMIT.
+  /// The tag prevents a PREPARE's signature from being valid for a COMMIT.
   static func vote(
     _ tag: String, _ view: View, _ sequence: SequenceNumber, _ digest: Digest,
     _ replica: ReplicaID

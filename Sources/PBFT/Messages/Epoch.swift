@@ -1,10 +1,12 @@
-/// Proof of an epoch: the state after the last number of the epoch before names its members, and a quorum of the members
-/// before has signed that state (added here).
+/// The proof of a reconfiguration (not in the paper).
+///
+/// The previous epoch's final state names the new members, and a quorum of the previous members has
+/// signed a CHECKPOINT for that state.
 public struct EpochProof: Hashable, Sendable {
   public let members: Membership
-  /// D(store, last replies) of that state.
+  /// The digest of the store and the last-reply table at the end of the previous epoch.
   public let service: Digest
-  /// The CHECKPOINTs of the members before.
+  /// The previous members' CHECKPOINTs for the final state of their epoch.
   public let checkpoints: [Checkpoint]
 
   public init(members: Membership, service: Digest, checkpoints: [Checkpoint]) {
@@ -13,14 +15,15 @@ public struct EpochProof: Hashable, Sendable {
     self.checkpoints = checkpoints
   }
 
-  /// The stable checkpoint that the epoch begins with; `earlier` are the members after the founders and before these.
+  /// Returns the stable checkpoint at which the epoch begins; `earlier` lists the memberships from
+  /// all earlier reconfigurations.
   func stable(after earlier: some Sequence<Membership>) -> StableProof {
     StableProof(
       sequence: members.since, digest: Snapshot.digest(of: service, Array(earlier) + [members]),
       checkpoints: checkpoints)
   }
 
-  /// How many of the members before have signed it.
+  /// Returns how many of the previous members have signed a valid CHECKPOINT in the proof.
   func signers(among before: Membership, after earlier: some Sequence<Membership>) -> Int {
     let stable = stable(after: earlier)
     let signers = checkpoints.filter {
@@ -31,14 +34,15 @@ public struct EpochProof: Hashable, Sendable {
   }
 }
 
-/// ⟨EPOCH, e, proofs, i⟩σi: its sender is in epoch e; whoever is in an earlier one can follow by the proofs (added here).
+/// ⟨EPOCH, e, proofs, i⟩σi: announces that the sender is in membership epoch e (not in the paper).
 ///
-/// From somebody in an earlier epoch it is a question, and has no proofs.
+/// A receiver in an earlier epoch uses the proofs to catch up. A receiver in a later epoch treats
+/// the message as a request for its own proofs.
 public struct Epoch: Hashable, Sendable {
   public let number: Int
-  /// Of every epoch after that of the founders, in order.
+  /// The proof of each reconfiguration, oldest first.
   public let proofs: [EpochProof]
-  /// A client may ask too.
+  /// The sender: a replica, or a client that is requesting proofs.
   public let sender: Principal
   public let signature: Signature
 

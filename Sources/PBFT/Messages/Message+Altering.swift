@@ -1,29 +1,29 @@
-/// What an adversary who holds a key, or a network that destroys bytes, can make of a message.
+/// Message tampering, by an adversary that holds a key or by a network that corrupts bytes.
 extension Message {
   /// The fields of a message that can be altered by name.
   public enum Field: String, Hashable, Sendable, CaseIterable {
     case view
     case sequence = "n"
     case digest
-    /// The sender that it names.
+    /// The claimed sender.
     case sender
     case result
   }
 
-  /// One field with another content.
+  /// A new value for one field of a message.
   public enum Change: Hashable, Sendable {
     case view(View)
     case sequence(SequenceNumber)
-    /// The digest; in a PRE-PREPARE also its requests, where they are known.
+    /// A new digest and, if given, the batch that replaces the message's own.
     case digest(Digest, Batch?)
     case sender(ReplicaID)
     case result(String)
   }
 
-  /// The same message with one field changed, or none, signed again with this key.
+  /// Returns a copy with at most one field changed, re-signed with `key`.
   ///
-  /// The name of the author stays unless it is what is changed. A field that messages of this kind do not
-  /// have changes nothing.
+  /// The claimed sender stays the same unless it is the changed field. A change to a field that the
+  /// message lacks is ignored.
   public func altered(_ change: Change?, by key: Signer) -> Message {
     switch self {
     case .request(let m):
@@ -89,11 +89,12 @@ extension Message {
     }
   }
 
-  /// The same message after some of its bytes were destroyed: nobody's key verifies it any more.
+  /// A copy of the message with corrupted bytes, which verifies under no key.
   public var corrupted: Message { altered(nil, by: Signer.broken.making(authenticator)) }
 }
 
-// Messages that are parts of others are altered there too.
+// These message types have their own `altered` methods because they are also embedded in other
+// messages.
 
 extension PrePrepare {
   public func altered(_ change: Message.Change?, by key: Signer) -> PrePrepare {
@@ -181,7 +182,7 @@ extension Message.Kind {
     case .prePrepare, .prepare, .commit: [.view, .sequence, .digest, .sender]
     case .reply: [.view, .sender, .result]
     case .checkpoint, .fetch, .data: [.sequence, .digest, .sender]
-    // The n of a VIEW-CHANGE is the checkpoint that its C has to prove.
+    // The sequence number of a VIEW-CHANGE is that of the stable checkpoint proved by its set C.
     case .viewChange: [.view, .sequence, .sender]
     case .newView, .status: [.view, .sender]
     case .epoch, .newKey: [.sender]
@@ -206,7 +207,7 @@ extension Message.Change {
   }
 }
 
-/// What it changes a field to; nil where it changes another.
+/// The new value of each field, or nil if the change applies to a different field.
 extension Message.Change {
   fileprivate var view: View? { if case .view(let view) = self { view } else { nil } }
   fileprivate var sequence: SequenceNumber? {

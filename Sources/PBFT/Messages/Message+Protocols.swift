@@ -1,5 +1,5 @@
 extension CrashTolerantMessage.Content {
-  /// What the message is called in its paper.
+  /// The message's kind, named as in the VR or Paxos paper.
   public var kind: Message.Kind {
     switch self {
     case .prepare, .ask: .prepare
@@ -23,10 +23,10 @@ extension CrashTolerantMessage.Content {
 }
 
 extension Message.Kind {
-  /// The messages of a protocol, in the order in which one meets them.
+  /// Returns a protocol's message kinds, in their typical order of appearance.
   ///
-  /// A name may stand in several protocols, and for something else in each: a PREPARE votes in PBFT, proposes in VR, and
-  /// asks for promises in Multi-Paxos.
+  /// The same name can mean different things: a PREPARE votes in PBFT, proposes in VR, and asks for
+  /// promises in Multi-Paxos.
   public static func all(in protocol: ReplicationProtocol) -> [Message.Kind] {
     switch `protocol` {
     case .pbft:
@@ -56,12 +56,16 @@ extension Message.Kind {
   /// The messages that PBFT uses only with MACs or the optimisations of section 5.
   package static let optional: [Message.Kind] = [.read, .viewChangeAck, .newKey, .decided]
 
-  /// What messages of this name do in a protocol.
+  /// The purpose of a message kind in a protocol.
+  ///
+  /// `ask` is a client request and `answer` its reply. `tell` announces a decision, `elect` belongs
+  /// to a leader change, and `move` covers catching up, state transfer and key changes.
   public enum Role: String, Hashable, Sendable {
     case ask, propose, vote, tell, answer, elect, move
   }
 
-  /// In Multi-Paxos a PREPARE elects, in VR it proposes, and in PBFT it votes.
+  /// Returns the purpose of this kind in a protocol: a PREPARE elects in Multi-Paxos, proposes in
+  /// VR and votes in PBFT.
   public func role(in protocol: ReplicationProtocol) -> Role {
     switch self {
     case .request, .read: .ask
@@ -84,7 +88,9 @@ extension Message.Kind {
     }
   }
 
-  /// Does its name stand for something else in PBFT? `COMMIT` is a vote there, and elsewhere the leader's word.
+  /// Returns whether this message name has a different purpose in the given protocol than in PBFT.
+  ///
+  /// For example, COMMIT is a vote in PBFT but the leader's announcement in the other protocols.
   public func isFalseFriend(in protocol: ReplicationProtocol) -> Bool {
     role(in: `protocol`) != role(in: .pbft)
   }

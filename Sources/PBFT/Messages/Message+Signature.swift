@@ -1,6 +1,7 @@
 /// Which key signs a message, and over which bytes.
 extension Message {
-  /// The epoch whose key must sign it; nil for requests and for catching up, which use the long-term key.
+  /// The epoch whose key must sign the message, or nil for requests and catch-up messages, which
+  /// use the long-term key.
   package var keyEpoch: Int? {
     switch self {
     case .prePrepare, .prepare, .commit, .reply, .viewChange, .newView, .viewChangeAck: view?.epoch
@@ -10,9 +11,11 @@ extension Message {
     }
   }
 
-  /// Its Ed25519 signature, the public key of the sender that it names, and the result of verifying them.
+  /// Returns the message's Ed25519 signature, the claimed sender's public key and the verification
+  /// result.
   ///
-  /// Nil for a message with MACs, and between VR or Multi-Paxos replicas, which have no signature bytes.
+  /// The result is nil for messages with MACs and for VR and Multi-Paxos messages, which have no
+  /// signature bytes.
   package func signatureCheck(in directory: KeyDirectory) -> SignatureCheck? {
     guard authenticator.isEmpty else { return nil }
     return signedContent.map {

@@ -15,7 +15,7 @@ public indirect enum Message: Hashable, Sendable {
   case fetch(Fetch)
   case data(DataMessage)
   case epoch(Epoch)
-  /// What replicas say that trust one another.
+  /// A message between crash-tolerant (VR or Multi-Paxos) replicas.
   case benign(CrashTolerantMessage)
   case read(ReadRequest)
   case viewChangeAck(ViewChangeAck)
@@ -58,7 +58,7 @@ public indirect enum Message: Hashable, Sendable {
     case catchUp = "CATCH-UP"
     case learn = "LEARN"
 
-    /// One or two letters for narrow places.
+    /// A one- or two-letter abbreviation for narrow displays.
     public var short: String {
       switch self {
       case .request: "RQ"
@@ -117,7 +117,7 @@ public indirect enum Message: Hashable, Sendable {
     }
   }
 
-  /// Whom the message claims to come from; its signature must be by this principal's key.
+  /// The claimed sender, whose key must have signed the message.
   public var author: Principal {
     switch self {
     case .request(let message): .client(message.client)
@@ -140,7 +140,7 @@ public indirect enum Message: Hashable, Sendable {
     }
   }
 
-  /// The owner of the key that really signed it, or nil.
+  /// The owner of the key that actually signed the message, or nil if the signature is invalid.
   public var signedBy: Principal? { signature.signedBy }
 
   package var signature: Signature {
@@ -165,10 +165,10 @@ public indirect enum Message: Hashable, Sendable {
     }
   }
 
-  /// Whether the principal that it names has signed it.
+  /// Whether the message was signed by its claimed sender.
   public var isOfAuthor: Bool { signedBy == author }
 
-  /// Whether a replica can tell that the principal that it names has sent it (§4).
+  /// Returns whether `receiver` can verify that the message comes from its claimed sender (§4).
   public func isAuthentic(for receiver: ReplicaID) -> Bool {
     switch self {
     case .epoch: isOfAuthor

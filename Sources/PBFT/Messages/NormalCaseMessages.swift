@@ -5,7 +5,7 @@ public struct PrePrepare: Signed {
   public let view: View
   public let sequence: SequenceNumber
   public let digest: Digest
-  /// The sender that it names.
+  /// The claimed sender.
   public let replica: ReplicaID
   public let signature: Signature
 
@@ -42,13 +42,13 @@ public struct Prepare: Signed {
     }
   }
 
-  /// One that was received, as a log keeps it.
+  /// Rebuilds a PREPARE from a vote stored in the log.
   init(_ ballot: Vote) {
     (view, sequence, digest) = (ballot.view, ballot.sequence, ballot.digest)
     (replica, signature) = (ballot.replica, ballot.signature)
   }
 
-  /// Its content, as the log stores it.
+  /// The PREPARE in the form that the log stores.
   @inline(__always)
   var vote: Vote {
     Vote(
@@ -76,13 +76,13 @@ public struct Commit: Signed {
     }
   }
 
-  /// One that was received, as a log keeps it.
+  /// Rebuilds a COMMIT from a vote stored in the log.
   init(_ ballot: Vote) {
     (view, sequence, digest) = (ballot.view, ballot.sequence, ballot.digest)
     (replica, signature) = (ballot.replica, ballot.signature)
   }
 
-  /// Its content, as the log stores it.
+  /// The COMMIT in the form that the log stores.
   @inline(__always)
   var vote: Vote {
     Vote(
@@ -95,7 +95,7 @@ public struct Checkpoint: Signed {
   public let sequence: SequenceNumber
   public let digest: Digest
   public let replica: ReplicaID
-  /// The epoch whose members decide on n.
+  /// The membership epoch to which the checkpoint's sequence number belongs.
   public let epoch: Int
   public let signature: Signature
 
@@ -114,7 +114,8 @@ public struct Checkpoint: Signed {
 }
 
 extension Checkpoint {
-  /// Whether it names one of these members and their epoch, whose key must have signed it.
+  /// Returns whether the CHECKPOINT belongs to the epoch of `members` and names one of them as its
+  /// sender.
   package func isVote(of members: Membership) -> Bool {
     epoch == members.epoch && members.contains(replica)
   }

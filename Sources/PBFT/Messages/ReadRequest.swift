@@ -1,7 +1,7 @@
 /// ⟨READ, o, t, c⟩: a request that each replica answers from its own state, without ordering it (§5.1).
 public struct ReadRequest: Hashable, Sendable {
   public let request: Request
-  /// Whether every replica is to send the result itself, although digest replies are on.
+  /// Whether every replica must send the full result even though digest replies are enabled.
   public let wantsFullReplies: Bool
 
   public init(_ request: Request, wantsFullReplies: Bool = false) {

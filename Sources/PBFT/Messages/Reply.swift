@@ -19,10 +19,12 @@ public struct Reply: Signed {
   public let isDigest: Bool
   public let signature: Signature
   public let result: String
-  /// For a READ, the sequence number of the key's last write, or of the last checkpoint if that is later.
+  /// For a READ, the sequence number of the key's last write, or of the last checkpoint if that is
+  /// later.
   ///
-  /// Answers must agree on it. A key can return to an earlier value, and equal results from before
-  /// and after another write would let a later read return that write.
+  /// Replies must agree on the version, because a key can return to an earlier value. If equal
+  /// results from before and after an intervening write counted together, a later read could return
+  /// that write.
   public let version: SequenceNumber
 
   public init(
@@ -51,7 +53,7 @@ public struct Reply: Signed {
     }
   }
 
-  /// What a digest reply holds in place of this result.
+  /// Returns the hexadecimal digest that a digest reply carries instead of `result`.
   public static func digest(of result: String) -> String {
     var encoder: Encoder = Encoder(tag: "result")
     encoder.append(result)

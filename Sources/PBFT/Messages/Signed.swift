@@ -1,18 +1,18 @@
-/// What a replica has signed: a message, or a part of one.
+/// A message, or part of a message, that a replica has signed.
 public protocol Signed: Hashable, Sendable {
-  /// The sender that it names.
+  /// The claimed sender.
   var replica: ReplicaID { get }
   var signature: Signature { get }
 }
 
 extension Signed {
-  /// Whether the replica that it names has signed it.
+  /// Whether the message was signed by its claimed sender.
   @inlinable public var isOfAuthor: Bool { signature.signedBy == .replica(replica) }
 
-  /// Whether it has a digital signature, which third parties can verify, rather than MACs.
+  /// Whether the message has a digital signature, which third parties can verify, rather than MACs.
   public var isSigned: Bool { signature.authenticator.isEmpty }
 
-  /// Whether a receiver can tell that the replica that it names has sent it (§4).
+  /// Returns whether `receiver` can verify that the message comes from its claimed sender (§4).
   @inlinable public func isAuthentic(for receiver: ReplicaID) -> Bool {
     signature.isSignedBy(replica, for: receiver)
   }

@@ -2,33 +2,34 @@
 public struct ViewChange: Signed {
   /// The view that its sender wants to enter: *v + 1*.
   public let view: View
-  /// What it rests on.
+  /// The proofs or claims about the sender's checkpoint and prepared batches.
   public let evidence: Evidence
   public let replica: ReplicaID
   public let signature: Signature
-  /// Digest of its content; names it in a NEW-VIEW's signature.
+  /// The digest of the content, which identifies this VIEW-CHANGE in a NEW-VIEW's signed bytes.
   public let digest: Digest
 
-  /// What a VIEW-CHANGE rests on.
+  /// The evidence that a VIEW-CHANGE gives for its sender's checkpoint and prepared batches.
   public enum Evidence: Hashable, Sendable {
-    /// What others have signed: the proof *C* of the last stable checkpoint, and *P*, a proof for each n above it that
-    /// prepared at the sender, by n.
+    /// Signed proofs: *C* for the last stable checkpoint, and *P*, the prepared certificates above
+    /// it in sequence order.
     case proofs(StableProof, [PreparedProof])
-    /// Its word alone, where messages are authenticated for each receiver apart and prove nothing to others.
+    /// The sender's unproven claims, used with MACs because a MAC proves nothing to a third party.
     case claims(Claims)
   }
 
-  /// The proof of the sender's last stable checkpoint; that of the start where it only claims one.
+  /// The proof of the sender's last stable checkpoint, or `.start` if the message carries only
+  /// claims.
   public var stable: StableProof {
     if case .proofs(let stable, _) = evidence { stable } else { .start }
   }
 
-  /// *P*; nothing where it only claims.
+  /// *P*, the prepared certificates, or empty if the message carries only claims.
   public var prepared: [PreparedProof] {
     if case .proofs(_, let prepared) = evidence { prepared } else { [] }
   }
 
-  /// *P*, *Q* and *C* where it only claims; otherwise nil.
+  /// The unproven sets *P*, *Q* and *C* used with MACs, or nil if the message carries proofs.
   public var claims: Claims? {
     if case .claims(let claims) = evidence { claims } else { nil }
   }
@@ -36,7 +37,7 @@ public struct ViewChange: Signed {
   /// *h*, the sender's last stable checkpoint, whether proved or claimed.
   public var low: SequenceNumber { claims?.low ?? stable.sequence }
 
-  /// A VIEW-CHANGE that only claims.
+  /// Creates a VIEW-CHANGE that carries unproven claims, for use with MACs.
   public init(view: View, claims: Claims, replica: ReplicaID, by signer: Signer) {
     self.init(view: view, on: .claims(claims), replica: replica, by: signer)
   }

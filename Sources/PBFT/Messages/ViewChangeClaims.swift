@@ -1,15 +1,17 @@
-/// What a replica says of itself in a VIEW-CHANGE that proves nothing (Castro and Liskov, TOCS 2002, §4.5).
+/// A replica's unproven statements about its own log, sent in a VIEW-CHANGE with MACs (Castro and
+/// Liskov, TOCS 2002, §4.5).
 public struct Claims: Hashable, Sendable {
-  /// *h*: its last stable checkpoint.
+  /// *h*, the sequence number of the sender's last stable checkpoint.
   public let low: SequenceNumber
-  /// *C*: its checkpoints from h on.
+  /// *C*, the sender's checkpoints from h on.
   public let checkpoints: [Entry]
-  /// *P*: for each number what prepared there last.
+  /// *P*, the batch that the sender last prepared at each sequence number.
   public let prepared: [Entry]
-  /// *Q*: for each number and digest the last view in which it was pre-prepared there.
+  /// *Q*, the last view in which the sender pre-prepared each pair of sequence number and digest.
   public let prePrepared: [Entry]
 
-  /// A number with a digest, and the view in which it had that; a checkpoint belongs to none.
+  /// A sequence number, a digest and the view in which they were prepared or pre-prepared;
+  /// checkpoints use view 0.
   public struct Entry: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest

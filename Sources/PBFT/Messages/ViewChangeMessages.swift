@@ -1,5 +1,5 @@
-/// *P_m*: proof that a batch prepared at a replica: its PRE-PREPARE without the requests, and 2f
-/// matching PREPAREs of different backups (§4.4).
+/// *P_m*, a prepared certificate: a PRE-PREPARE without its requests, and 2f matching PREPAREs from
+/// different backups (§4.4).
 public struct PreparedProof: Hashable, Sendable {
   public let prePrepare: PrePrepare
   public let prepares: [Prepare]
@@ -14,10 +14,10 @@ public struct PreparedProof: Hashable, Sendable {
   public var digest: Digest { prePrepare.digest }
 }
 
-/// *C*: proof that a checkpoint is stable: 2f + 1 matching CHECKPOINTs of different replicas
+/// *C*, the proof of a stable checkpoint: 2f + 1 matching CHECKPOINTs from different replicas
 /// (§4.3).
 ///
-/// The start of everything, n = 0, needs none.
+/// The initial state at n = 0 needs no CHECKPOINTs.
 public struct StableProof: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// The digest of the state; nil for n = 0.
@@ -34,7 +34,7 @@ public struct StableProof: Hashable, Sendable {
 }
 
 extension StableProof {
-  /// The same proof with only what proves it: of each replica the first CHECKPOINT that matches.
+  /// Returns a copy that keeps only the first valid, matching CHECKPOINT from each member.
   func withoutPadding(by members: Membership, for receiver: ReplicaID) -> StableProof {
     var proving: [Checkpoint] = []
     for one in checkpoints
@@ -48,10 +48,11 @@ extension StableProof {
   }
 }
 
-/// ⟨NEW-VIEW, v + 1, V, O⟩σp: the new primary shows why what it proposes again is right (§4.4).
+/// ⟨NEW-VIEW, v + 1, V, O⟩σp: the new primary's re-proposals O, justified by the VIEW-CHANGEs in V
+/// (§4.4).
 public struct NewView: Signed {
   public let view: View
-  /// *V*: the 2f + 1 VIEW-CHANGEs it has collected, its own included.
+  /// *V*: the 2f + 1 VIEW-CHANGEs that the new primary has collected, including its own.
   public let viewChanges: [ViewChange]
   /// *O*: a PRE-PREPARE for each n between min-s and max-s.
   public let prePrepares: [PrePrepare]

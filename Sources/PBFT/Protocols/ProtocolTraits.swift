@@ -1,6 +1,7 @@
-/// The facts in which the protocols differ, so that other modules look them up and do not test for a protocol.
+/// The properties in which the protocols differ, so that other modules need not test for a specific
+/// protocol.
 ///
-/// Every switch is exhaustive: a new protocol does not compile until it states each fact.
+/// Every switch is exhaustive, so a new protocol does not compile until it defines each property.
 extension ReplicationProtocol {
   /// The message in which the primary proposes a value for a sequence number.
   package var proposalKind: Message.Kind {
@@ -11,7 +12,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// The vote of which a quorum commits a proposal.
+  /// The kind of vote that commits a proposal once a quorum has sent it.
   package var voteKind: Message.Kind {
     switch self {
     case .pbft: .commit
@@ -38,7 +39,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// The message of which a new primary needs a quorum.
+  /// The kind of message that a new primary must collect from a quorum.
   package var viewChangeVoteKind: Message.Kind {
     switch self {
     case .pbft: .viewChange
@@ -65,7 +66,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether its views are ballots, each of which names its round and its owner.
+  /// Whether the protocol uses ballots, each made of a round and an owner, instead of views.
   package var hasBallots: Bool {
     switch self {
     case .paxos: true
@@ -73,7 +74,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether a replica that has lost its disk recovers from the others (VRR 4.3).
+  /// Whether a replica that has lost its disk recovers from the other replicas (VR Revisited §4.3).
   package var hasRecovery: Bool {
     switch self {
     case .vr: true
@@ -89,7 +90,8 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether a value is decided as soon as a majority holds it in one view, even if no replica knows that (PMS 2.2).
+  /// Whether a value is decided as soon as a majority accepts it in one view, even if no replica
+  /// knows that yet (Paxos Made Simple §2.2).
   package var decidesOnAcceptance: Bool {
     switch self {
     case .paxos: true
@@ -97,7 +99,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether it has checkpoints and watermarks (§4.3).
+  /// Whether the protocol has checkpoints and watermarks (§4.3).
   package var hasCheckpoints: Bool {
     switch self {
     case .pbft: true
@@ -105,7 +107,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether an administrator can change its members.
+  /// Whether an administrator can change the cluster's membership.
   package var hasReconfiguration: Bool {
     switch self {
     case .pbft: true
@@ -113,7 +115,8 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether its paper has replicas sign their messages (§2); VRR 2.1 trusts the network instead.
+  /// Whether replicas sign their messages, as in PBFT (§2); VR trusts the network instead (VR
+  /// Revisited §2.1).
   package var signsMessages: Bool {
     switch self {
     case .pbft: true

@@ -3,7 +3,7 @@ protocol EmptyByDefault: Hashable, Sendable {
   init()
 }
 
-/// State that most clusters never use: one word, with nothing to copy while it is empty.
+/// A box for rarely used state, which takes one machine word and has nothing to copy while empty.
 enum Boxed<Value: EmptyByDefault>: Hashable, Sendable {
   case empty
   indirect case filled(Value)

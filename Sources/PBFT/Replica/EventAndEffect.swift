@@ -2,21 +2,22 @@
 ///
 /// A timer is a delayed event with a token; a stale one is ignored.
 public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
-  /// Runs on a request at a backup, and on the NEW-VIEW during a view change (§4.4).
+  /// Expires if a backup waits too long for a request to execute, or for the NEW-VIEW during a view
+  /// change (§4.4).
   case viewChange
-  /// Asks again for what is missing.
+  /// Makes a replica ask again for missing messages.
   case resend
-  /// A client's: sends the request to all replicas (§4.1).
+  /// Makes a client resend its request to all replicas (§4.1).
   case retry
-  /// Of a primary that has nothing to propose (added here).
+  /// Expires when a primary has had nothing to propose for a while (not in the paper).
   case idle
   /// Replaces the replica's MAC keys (TOCS 2002, §5.2.2).
   case keyRefresh
 
-  /// How many there are.
+  /// The number of timer kinds.
   public static var count: Int { allCases.count }
 
-  /// The word of the language.
+  /// The timer's name as written in scenarios.
   public var word: String {
     switch self {
     case .viewChange: "view-change"
@@ -30,20 +31,20 @@ public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
 
 /// An input to a replica or a client.
 public enum Event: Sendable {
-  /// A message arrives over the link from `link`, whatever sender it names.
+  /// A message arrives from the node `link`, which may differ from the message's claimed sender.
   case receive(Message, link: Principal)
   /// A timer runs out.
   case timer(TimerName, token: Int)
-  /// It starts again, from what is left of it.
+  /// The replica restarts after a crash, with the state that survived.
   case restart
-  /// The link to another replica works again; whole: in both directions.
+  /// The link to another replica is restored; `isWhole` is true if it works in both directions.
   case reconnected(ReplicaID, isWhole: Bool)
 }
 
-/// How far agreement on one sequence number has come at one replica (§4.2).
+/// The progress of one sequence number at one replica (§4.2).
 ///
-/// Other protocols have other phases. In Viewstamped Replication a number is logged and committed, in Multi-Paxos accepted
-/// and chosen.
+/// Viewstamped Replication uses the phases `logged` and `committed`, and Multi-Paxos uses
+/// `accepted` and `chosen`.
 public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   case empty
   case prePrepared
@@ -53,6 +54,7 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   case accepted
   case chosen
 
+  /// The phase's name as text.
   public var word: String {
     switch self {
     case .empty: "empty"
@@ -65,7 +67,7 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
     }
   }
 
-  /// Those that a number goes through in a protocol, in order.
+  /// Returns the phases that a sequence number goes through in a protocol, in order.
   public static func all(in protocol: ReplicationProtocol) -> [Phase] { `protocol`.phases }
 
   @inlinable public static func < (one: Self, other: Self) -> Bool {
@@ -81,13 +83,13 @@ public struct ReportingOptions: OptionSet, Hashable, Sendable {
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// Each rule that came to hold.
+  /// Reports the intermediate results of protocol rules.
   public static let details = ReportingOptions(rawValue: 1)
-  /// Each phase that a number reached, and each batch executed.
+  /// Reports each phase that a sequence number reaches, and each executed batch.
   public static let phases = ReportingOptions(rawValue: 2)
-  /// Each request executed, with its result.
+  /// Reports each executed request with its result.
   public static let executions = ReportingOptions(rawValue: 4)
-  /// What it writes to its disk before which message.
+  /// Reports each disk write, ahead of the message that depends on it.
   public static let writes = ReportingOptions(rawValue: 8)
 
   public static let everything: ReportingOptions = [.details, .phases, .executions, .writes]
@@ -100,18 +102,19 @@ public struct ReportingOptions: OptionSet, Hashable, Sendable {
 public enum Effect: Hashable, Sendable {
   case broadcast(Message)
   case send(Message, to: Principal)
-  /// It is on its disk before anything that comes after this leaves.
+  /// Writes a record to disk before any later message is sent.
   case write(StableRecord)
-  /// Wake it with this token after this long; the world adds the random part.
+  /// Starts a timer that fires with `token` after the given delay, to which the simulation adds
+  /// random jitter.
   case setTimer(TimerName, token: Int, after: Duration)
-  /// The timer of this name no longer runs.
+  /// Cancels the named timer.
   case stopTimer(TimerName)
-  /// Nothing needs to be done for it.
+  /// Reports an observation, which requires no action from the simulation.
   indirect case observed(Observation)
 }
 
 extension [Effect] {
-  /// Adds what is only to be seen.
+  /// Appends an observation to the effects.
   @inline(__always)
   mutating func observe(_ observation: @autoclosure () -> Observation) {
     append(.observed(observation()))

@@ -1,7 +1,8 @@
 extension Optional {
-  /// Whether there is nothing.
+  /// Whether the optional is nil.
   ///
-  /// `== nil` copies a value that can be compared, as if it had to be: too much for what is asked at every message.
+  /// `== nil` copies an `Equatable` wrapped value, which is too slow for checks that run on every
+  /// message.
   @inline(__always)
   var isNil: Bool { if case .none = self { true } else { false } }
 }

@@ -3,7 +3,7 @@ package enum OptionalFeature: Sendable {
   case macs, keyRefresh, decisionForwarding, tentativeExecution, digestReplies, fastReads
   case replyQuorum, reconfiguration, clocks, severalOutstanding, idleProposals
 
-  /// The settings that turn it on, as a `world` line spells them.
+  /// The settings that enable the feature, as written in a scenario's `world` command.
   package var settingsText: String {
     switch self {
     case .macs: "auth=macs"

@@ -35,12 +35,13 @@ package enum EarlierBehaviour: Sendable {
   case recheckingCommittedClocks
   /// A request that cannot execute yet runs the timer, and may be proposed for ever or never.
   case waitingOnUnexecutableRequests
-  /// The second copy of a twin ignores healed links, changed settings and the clock.
+  /// The second copy of a twin (a Byzantine replica that runs twice) ignores healed links, changed
+  /// settings and the clock.
   case secondCopyIgnoringChanges
   /// A cluster of 16 has no administrator.
   case fixedClusterOfSixteen
 
-  /// A replica that joined a view change waits T again after its first timeout.
+  /// A replica that joined a view change does not double its timeout after the first expiry.
   case noBackOffAfterJoining
   /// A replica fetches a request that it already holds.
   case fetchingHeldRequests
@@ -54,7 +55,8 @@ package enum EarlierBehaviour: Sendable {
   case recoveringOnlyByTimer
   /// A replica that fetches a state asks only one other, however many have failed to answer.
   case askingOneSourceAtATime
-  /// A condition that can never hold under the settings is false, not an error.
+  /// A scenario condition that can never hold under the settings evaluates to false instead of
+  /// being an error.
   case acceptingImpossibleConditions
 
   fileprivate var lastRelease: Release {

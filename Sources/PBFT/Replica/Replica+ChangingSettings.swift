@@ -1,7 +1,7 @@
-/// What the laboratory does to a replica while it runs.
+/// Changing a replica's settings during a run.
 extension Replica {
-  /// Goes by these settings from now on, and draws at once what follows from them: with a smaller quorum
-  /// something may be prepared that was not.
+  /// Replaces the settings and acts on them immediately; for example, a smaller quorum may make a
+  /// slot prepared.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     use(settings)
     if isOn(.garbageCollection), let proof = undiscarded {
@@ -15,7 +15,7 @@ extension Replica {
     finishEvent(&effects)
   }
 
-  /// Goes by these settings from now on; what follows from them is drawn with the next event.
+  /// Replaces the settings without acting on them until the next event.
   public mutating func use(_ settings: Settings) {
     precondition(settings.logSize == self.settings.logSize, "L cannot change in a running world")
     self.settings = settings

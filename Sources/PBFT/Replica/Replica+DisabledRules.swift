@@ -1,4 +1,4 @@
-/// What a replica does only if the user has disabled a rule. None of it is in the paper.
+/// Behaviour that occurs only if the user has disabled a rule (not in the paper).
 extension Replica {
   /// Whether a message of a view that the replica has left counts, because `active` or `same-view` is off.
   @inline(__always)
@@ -7,7 +7,8 @@ extension Replica {
     return (v == enteredView && !isActive) || (v >= View(0) && v < enteredView && isOff(.sameView))
   }
 
-  /// Without `execute-in-order`, executes every committed batch; returns whether there was one.
+  /// Executes every committed batch when the rule `execute-in-order` is disabled, and returns
+  /// whether there was any.
   mutating func executeOutOfOrder(_ effects: inout [Effect]) -> Bool {
     var executedAny: Bool = false
     for n in log.numbers {
@@ -19,7 +20,8 @@ extension Replica {
     return executedAny
   }
 
-  /// Without `own-checkpoint`, h moves to a checkpoint that the replica has not reached.
+  /// Moves the low watermark to a checkpoint that the replica has not reached, when the rule
+  /// `own-checkpoint` is disabled.
   mutating func stabilise(unreached n: SequenceNumber, _ digest: Digest, _ effects: inout [Effect])
   {
     let proof: [Checkpoint] = checkpoints.filter { $0.sequence == n && $0.digest == digest }
@@ -27,13 +29,17 @@ extension Replica {
     if lastExecuted < n { startTransfer(n, digest, from: proof.map(\.replica), &effects) }
   }
 
-  /// Without `garbage-collection`, the log and h stay as they are until the rule is enabled again.
+  /// Records a stable checkpoint but keeps the log and watermarks, while the rule
+  /// `garbage-collection` is disabled.
   mutating func keepLog(despite proof: StableProof, _ effects: inout [Effect]) {
     undiscarded = proof
     effects.observe(.stable(proof, low: low, high: high))
   }
 
-  /// Without the rule of §4.4 the timer runs on what the primary has proposed: a silent one is never suspected.
+  /// The oldest waiting request that the primary has proposed.
+  ///
+  /// With the rule `timer-on-request` (§4.4) disabled, only such a request starts the timer, so a
+  /// silent primary is never suspected.
   @inline(__always)
   var firstProposed: Request? {
     waiting.first { [log] entry in

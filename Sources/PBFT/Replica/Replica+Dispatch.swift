@@ -1,6 +1,6 @@
 /// Authenticates each event and passes it to its handler.
 extension Replica {
-  /// Takes one event and adds everything that follows from it, in order.
+  /// Handles one event and appends the resulting effects in order.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, let link):
@@ -18,7 +18,7 @@ extension Replica {
     finishEvent(&effects)
   }
 
-  /// Takes one event and returns everything that follows from it, in order.
+  /// Handles one event and returns the resulting effects in order.
   public mutating func step(_ event: Event) -> [Effect] {
     var effects: [Effect] = []
     step(event, into: &effects)
@@ -34,13 +34,13 @@ extension Replica {
     return result
   }
 
-  /// Does what any event may have made possible, and updates the timers.
+  /// Retries deferred work and updates the timers; called at the end of every event.
   @inline(__always)
   mutating func finishEvent(_ effects: inout [Effect]) {
     if settings.hasOptimisations { continueOptimisations(&effects) }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
-    // Every handler relies on these, whichever rules are off.
+    // Every handler relies on these invariants, whichever rules are disabled.
     assert(low == stable.sequence, "h is the last stable checkpoint")
     assert(enteredView <= view && view.epoch == settings.members.epoch)
   }
@@ -73,7 +73,7 @@ extension Replica {
     case .viewChangeAck(let ack): return receive(ack, &effects)
     case .newKey(let newKey): return receive(newKey, &effects)
     case .decided(let decided): return receive(decided, &effects)
-    // Replies are for clients, and the rest for replicas of other protocols.
+    // Replies are for clients, and `.benign` messages are for VR and Multi-Paxos replicas.
     case .reply, .benign: return .refused(.replyCurrent)
     }
   }

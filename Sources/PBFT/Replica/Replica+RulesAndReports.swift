@@ -43,7 +43,7 @@ extension Replica {
     effects.observe(.phase(phase, prePrepare.view, n, prePrepare.digest, result))
   }
 
-  /// Reports how O follows from V, and that the view has begun.
+  /// Reports the rules that derived the NEW-VIEW's set O from V, and that the view has begun.
   func reportEntry(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
     if tells.contains(.details) {
       let results: [RuleResult] =

@@ -7,50 +7,54 @@ public struct Replica: Hashable, Sendable {
   public let id: ReplicaID
   /// The cluster's settings; the user can disable rules during a run.
   public internal(set) var settings: Settings
-  /// Its private key.
+  /// The replica's private keys.
   public internal(set) var signer: Signer
-  /// What it reports about itself, beside its actions.
+  /// The optional observations that the replica adds to its effects.
   public package(set) var tells: ReportingOptions
 
-  /// The paper's state (§4.2), besides `state`: `view`, `isActive`, `log`, `checkpoints` and `viewChanges`.
-  ///
-  /// It is one value, because a reconfiguration replaces it whole.
+  /// The view, log, CHECKPOINTs and VIEW-CHANGEs (§4.2), grouped because a reconfiguration replaces
+  /// them together.
   var epochState: EpochState
-  /// The highest number executed, or taken over by state transfer.
+  /// The highest sequence number executed or reached by state transfer.
   public internal(set) var lastExecuted = SequenceNumber.zero
   /// The service's state and the last-reply table after `lastExecuted`.
   public internal(set) var state = Snapshot()
-  /// The requests received and not executed, in order of receipt, the newest of each client.
+  /// The newest unexecuted request of each client, in order of receipt.
   public internal(set) var waiting: [Waiting] = []
 
   /// The proof of the last stable checkpoint.
   public internal(set) var stable = StableProof.start
-  /// As long as nothing is discarded: the proof of the latest checkpoint that is stable.
+  /// The proof of the latest stable checkpoint, saved while the rule `garbage-collection` is
+  /// disabled.
   var undiscarded: StableProof?
-  /// Its own checkpoints, from the last stable one on, in order.
+  /// The replica's own checkpoints, in order from the last stable checkpoint.
   public internal(set) var ownCheckpoints: [OwnCheckpoint] = []
 
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var future: [Message] = []
-  /// The last view in which it executed a new request; release 0.1 backs off from there.
+  /// The last view in which the replica executed a new request; release 0.1 computes its back-off
+  /// from this view.
   var lastExecutionView: View = View(0)
 
-  /// The checkpoint that it is fetching from others.
+  /// The state transfer in progress, if any.
   public internal(set) var transfer: Transfer?
   /// The view-change timer, while it runs.
   public internal(set) var viewChangeTimer: RunningTimer?
-  /// The proofs of the epochs after that of the founders, up to its own.
+  /// The proof of each reconfiguration up to the current epoch, oldest first.
   public internal(set) var epochProofs: [EpochProof] = []
-  /// The last number that the members of now decide on, once others are to follow them.
+  /// The current epoch's last sequence number, or `Int.max` if no reconfiguration is pending.
   var epochEnd = SequenceNumber(.max)
-  /// What its own clock shows, in milliseconds, where clocks are agreed on: its world moves it on.
+  /// The replica's local clock in milliseconds, which the simulation advances if clock agreement is
+  /// on.
   public var clock = 0
   var resendToken: Int?
-  /// The timer of a primary that proposes nothing, while it runs.
+  /// The token of the primary's idle timer, or nil if the timer is not running.
   var idleToken: Int?
   var resendMark = ResendMark()
+  /// Whether the replica has seen evidence that it missed messages, and so should send a STATUS.
   var isBehind = false
-  /// Whether it has ever asked others for what it missed, in a cluster that can be reconfigured.
+  /// Whether the replica has ever requested missed messages; tracked only in a reconfigurable
+  /// cluster.
   var hasAskedForHelp: Bool = false
   /// How many resend periods have passed without progress.
   var periodsInVain = 0
@@ -61,11 +65,12 @@ public struct Replica: Hashable, Sendable {
   /// A request that waits for its execution.
   public struct Waiting: Hashable, Sendable {
     public let request: Request
-    /// As primary: it has a number in this view.
+    /// Whether this replica, as primary, has assigned the request a sequence number in the current
+    /// view.
     public internal(set) var isAssigned: Bool
   }
 
-  /// A checkpoint that it has taken, or taken over.
+  /// A checkpoint that the replica has taken itself or fetched by state transfer.
   public struct OwnCheckpoint: Hashable, Sendable {
     public let message: Checkpoint
     public let snapshot: Snapshot
@@ -79,42 +84,46 @@ public struct Replica: Hashable, Sendable {
     public let digest: Digest
     /// The replicas that vouch for the digest.
     public private(set) var sources: [ReplicaID]
-    /// Counted from zero.
+    /// The zero-based number of the current fetch attempt.
     public internal(set) var attempt: Int
     public var source: ReplicaID { sources[attempt % sources.count] }
 
-    /// The replicas that it asks: one at first, and all once that has failed (added here).
+    /// Returns the replicas to send FETCH to: one source on the first attempt, and all sources
+    /// afterwards (not in the paper).
     ///
-    /// Waiting for one silent replica after another could outlast the view-change timeout of the others.
+    /// Trying silent replicas one at a time could outlast the other replicas' view-change timeout.
     package func asked(under settings: Settings) -> [ReplicaID] {
       attempt == 0 || settings.restores(.askingOneSourceAtATime)
         ? [source] : [source] + sources.filter { $0 != source }
     }
 
-    /// Turns to the next one.
+    /// Advances to the next source, and adds `members` to the sources.
     ///
-    /// Those who vouched may have left since: then the members of now hold the state.
+    /// The original sources may have left the cluster, in which case the current members hold the
+    /// state.
     mutating func turnToNext(orOneOf members: [ReplicaID]) {
       attempt += 1
       for member in members where !sources.contains(member) { sources.append(member) }
     }
   }
 
-  /// A view-change timer that runs, and on what.
+  /// A running view-change timer and the event that it is waiting for.
   public struct RunningTimer: Hashable, Sendable {
     public enum Purpose: Hashable, Sendable {
-      /// On the execution of this request.
+      /// The timer waits for this request to execute.
       case request(Request)
-      /// On the NEW-VIEW of the view that it is changing to.
+      /// The timer waits for the NEW-VIEW of the view that the replica is changing to.
       case newView
-      /// On the execution of the next number, until the change of the members that is pending takes effect.
+      /// The timer waits for the next sequence number to execute while a reconfiguration is
+      /// pending.
       case change
     }
     let token: Int
     public let purpose: Purpose
   }
 
-  /// Where it was when the resend timer was set: only what is still missing then is asked for.
+  /// A record of the replica's progress, used to detect whether it has advanced since the resend
+  /// timer was set.
   struct ResendMark: Hashable, Sendable {
     var view = View(0)
     var isActive = true
@@ -122,7 +131,7 @@ public struct Replica: Hashable, Sendable {
     var low = SequenceNumber.zero
   }
 
-  /// The token with which a timer fires that nobody set.
+  /// The token of a timer that the user fires manually.
   public static let forcedToken = -1
 
   public init(
@@ -139,20 +148,21 @@ public struct Replica: Hashable, Sendable {
     epochState = EpochState(settings.founders, low: .zero, window: settings.logWindow)
   }
 
-  // What follows, and all else that only reads and is asked at every message, is inlined: to call it the whole replica
-  // would be copied.
+  // These accessors, like other read-only helpers that run for every message, are inlined because a
+  // call would copy the whole replica.
 
   public var cluster: Cluster { @inline(__always) get { settings.cluster } }
+  /// The number of votes that each protocol step needs.
   var needs: Thresholds { @inline(__always) get { settings.needs } }
-  /// The primary of its view.
+  /// The primary of the replica's view.
   public var primary: ReplicaID { @inline(__always) get { settings.primary(of: view) } }
   public var isPrimary: Bool { @inline(__always) get { primary == id } }
-  /// *h*.
+  /// *h*, the low watermark.
   public var low: SequenceNumber { log.low }
-  /// *H = h + L*.
+  /// *H = h + L*, the high watermark.
   public var high: SequenceNumber { log.high }
 
-  /// How far agreement on a number has come here in the current view.
+  /// Returns the phase of a sequence number at this replica in the current view.
   public func phase(of n: SequenceNumber) -> Phase { log[n]?.phase(in: settings) ?? .empty }
 
   /// Whether h < n ≤ H (§4.2); disabled rules can remove either bound.
@@ -162,7 +172,8 @@ public struct Replica: Hashable, Sendable {
       || (settings.isWindowOpen && n > (isOff(.withinWatermarks) ? .zero : low))
   }
 
-  /// Signs with another key of the same owner from now on (the same world under another scheme).
+  /// Replaces the signer with another of the same owner, to continue a simulation under a different
+  /// signature scheme.
   public mutating func use(_ signer: Signer) {
     self.signer = signer.grown(to: self.signer.epoch).continuing(self.signer)
   }

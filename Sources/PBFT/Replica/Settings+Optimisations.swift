@@ -1,6 +1,6 @@
 /// The settings for MACs and the optimisations of section 5.
 extension Settings {
-  /// One byte, because every event asks whether any of them is on.
+  /// The enabled optimisations, packed into one byte because every event checks whether any is on.
   struct Optimisations: OptionSet, Hashable, Sendable {
     let rawValue: UInt8
 
@@ -79,7 +79,7 @@ extension Settings {
     return replicas[Int(turn % UInt(replicas.count))]
   }
 
-  /// The first of these settings that is on, as a `world` line spells it.
+  /// The first enabled optimisation, as written in a scenario's `world` command.
   private var firstOptimisation: String? {
     let all: [(isOn: Bool, text: String)] = [
       (usesMACs, "auth = macs"), (executesTentatively, "tentative = on"),

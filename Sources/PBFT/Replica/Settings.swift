@@ -1,46 +1,47 @@
-/// What all replicas of one cluster agree on before they start.
+/// The configuration shared by all replicas of a cluster.
 public struct Settings: Hashable, Sendable {
   public var cluster: Cluster { didSet { recount() } }
-  /// What its replicas go by.
+  /// The replication protocol that the replicas run.
   public private(set) var `protocol` = ReplicationProtocol.pbft
   /// *K*: a checkpoint is taken after each execution of a sequence number divisible by it (§4.3).
   public var checkpointInterval: Int
-  /// *L*: how many numbers the log holds; the high watermark is H = h + L (§4.3).
+  /// *L*: how many sequence numbers the log holds; the high watermark is H = h + L (§4.3).
   public var logSize: Int
-  /// *W*: how far ahead of its last executed number the primary assigns numbers.
+  /// *W*: how far beyond its last executed sequence number the primary may assign sequence numbers.
   public var assignAhead: Int
-  /// The most requests that one PRE-PREPARE orders.
+  /// The maximum number of requests in one PRE-PREPARE.
   public var batchSize: Int
   /// *T*: how long a backup waits for a request to execute before it asks for a view change (§4.4).
   public var viewChangeTimeout: Duration
   /// How long a client waits for f + 1 replies before it sends to all replicas (§4.1).
   public var clientTimeout: Duration
-  /// The rules of the paper that this laboratory has switched off.
+  /// The protocol rules that are disabled.
   public var rulesOff: RuleSet { didSet { updateThresholds() } }
-  /// Which replica leads which view (§4).
+  /// The policy that assigns a primary to each view (§4).
   public var primaries: PrimaryRotation { didSet { recount() } }
-  /// How long a primary proposes nothing before it proposes the null request; nil: it never does.
+  /// How long a primary stays idle before it proposes the null request, or nil if it never does.
   ///
-  /// Where nobody lies it is the ``heartbeat``.
+  /// In VR and Multi-Paxos this is the ``heartbeat`` interval.
   public var idleInterval: Duration?
 
-  /// How many machines stand by, which are no members yet.
+  /// The number of spare machines, which a reconfiguration can add to the cluster.
   public var spare: Int
   /// How many requests a client may have outstanding: 1 in the paper (§4.1).
   public var outstanding = 1
-  /// Whether several requests of one client are executed in the order of their timestamps, or in any.
+  /// Whether a client's outstanding requests execute in timestamp order rather than in any order.
   public var keepsOrder = true
-  /// How far the primary's clock in a proposal may be from a backup's own; nil where clocks are not agreed on.
+  /// The largest allowed difference between a proposal's clock reading and a backup's clock, or nil
+  /// if clock agreement is off.
   public var clockBound: Duration?
   /// Which of MACs and the optimisations of section 5 are on.
   var optimisations: Optimisations = []
   /// How long a replica uses its MAC keys before it sends a NEW-KEY; nil if only after a restart.
   public var keyRefresh: Duration? = Settings.defaultKeyRefresh
-  /// The earlier release whose timers and catching up apply, if any.
+  /// The earlier release whose timer and catch-up behaviour is emulated, if any.
   package var compatibility: Release?
-  /// How many votes each step takes.
+  /// The number of votes that each protocol step needs.
   public private(set) var needs: Thresholds
-  /// The members of now: the founders, until the state of a replica names others.
+  /// The current membership, which is the initial membership until a reconfiguration takes effect.
   public internal(set) var members: Membership {
     didSet { updateThresholds() }
   }
@@ -78,20 +79,22 @@ public struct Settings: Hashable, Sendable {
     self.protocol = `protocol`
   }
 
-  /// The rules that somebody has switched off: `authentic` is off by itself where nothing is signed.
+  /// The rules that the user has disabled, which excludes `authentic` in VR and Multi-Paxos, where
+  /// it is off by default.
   public var takenAway: [Rule] {
     rulesOff.rules.filter { $0 != .authentic || !`protocol`.toleratesOnlyCrashes }
   }
 
-  /// The smallest cluster of another protocol, with the patience of these settings.
+  /// Creates settings for a protocol's smallest cluster, with the timeouts of `other`.
   public init(of protocol: ReplicationProtocol, like other: Settings) {
     self.init(of: `protocol`)
     (viewChangeTimeout, clientTimeout) = (other.viewChangeTimeout, other.clientTimeout)
     if `protocol`.toleratesOnlyCrashes { idleInterval = other.heartbeat }
   }
 
-  /// How long a leader may be silent before it says that it is there, in protocols for replicas that never lie; nil:
-  /// followers wait for it only while there is something to wait for.
+  /// How long a VR or Multi-Paxos leader may stay silent before it sends a heartbeat.
+  ///
+  /// If nil, followers run their timer only while work is pending.
   public var heartbeat: Duration? { `protocol`.toleratesOnlyCrashes ? idleInterval : nil }
 
   private mutating func recount() { members = founders }
@@ -110,46 +113,50 @@ public struct Settings: Hashable, Sendable {
     }
   }
 
-  /// Those who begin: every replica of the cluster.
+  /// The membership before any reconfiguration: every replica of the cluster.
   public var founders: Membership { Membership(cluster, leading: primaries) }
 
-  /// Counts and leads by these members from now on.
+  /// Switches to a membership, which determines the vote thresholds and the primaries.
   package mutating func adopt(_ members: Membership) { self.members = members }
 
-  /// How many machines there are: the founders, and those that stand by.
+  /// The total number of machines: the initial members plus the spares.
   public var machineCount: Int { cluster.replicaCount + spare }
 
   /// Every machine, in order.
   var machines: [ReplicaID] { (0..<machineCount).map { ReplicaID($0) } }
 
-  /// The replica that leads this view (§4); there is one for whatever number a message claims.
+  /// Returns the primary of a view (§4), which is defined for any view number that a message may
+  /// claim.
   @inline(__always)
   public func primary(of view: View) -> ReplicaID {
     members.primary(of: view)
   }
 
-  /// How far H lies above h: L, which leaves slack until a checkpoint is stable (§4.3).
+  /// The distance between the watermarks: the log size L, which leaves slack while a checkpoint
+  /// becomes stable (§4.3).
   ///
-  /// Without the rule `log-slack` it is K: the window ends at the next checkpoint.
+  /// With the rule `log-slack` disabled, the distance is the checkpoint interval K.
   public var logWindow: Int {
     rulesOff.contains(.logSlack) ? checkpointInterval : logSize
   }
 
-  /// Whether numbers outside the watermarks are taken too: without the check, or because h never moves.
+  /// Whether sequence numbers above the high watermark are accepted, because the watermark check or
+  /// garbage collection is disabled.
   public var isWindowOpen: Bool {
     rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
   }
 
-  /// Half of T: what is missing for this long is asked for, what is unanswered is sent again.
+  /// How long a replica waits before it requests or resends missing messages: half the view-change
+  /// timeout.
   public var resendPeriod: Duration { Duration(microseconds: viewChangeTimeout.microseconds / 2) }
 
-  /// Whether there are at least 3f + 1 replicas (§3).
+  /// The result of checking that there are at least 3f + 1 replicas (§3).
   public var size: RuleResult {
     let values = Values(.have, cluster.replicaCount, .need, cluster.leastCount)
     return cluster.hasRightSize ? .accepted(.clusterSize, values) : .refused(.clusterSize, values)
   }
 
-  /// What makes no sense in these settings, or nil.
+  /// An error message for the first invalid setting, or nil if all settings are valid.
   public var problem: String? {
     if let optimisationProblem { return optimisationProblem }
     if `protocol`.toleratesOnlyCrashes { return crashTolerantProblem }
@@ -193,7 +200,7 @@ public struct Settings: Hashable, Sendable {
     return nil
   }
 
-  /// The same for what every protocol has.
+  /// An error message if the view-change or client timeout is out of range, otherwise nil.
   private var timesProblem: String? {
     if viewChangeTimeout < .milliseconds(2) || viewChangeTimeout > .seconds(3_600) {
       return "T = \(viewChangeTimeout.inLargestUnit): expected a timeout from 2 ms to 3600 s"
@@ -214,7 +221,7 @@ public struct Settings: Hashable, Sendable {
       return "T = \(viewChangeTimeout.inLargestUnit): expected a timeout longer than the "
         + "heartbeat interval (\(heartbeat.inLargestUnit))"
     }
-    // Whose a ballot is stands in it.
+    // A ballot number encodes its owner, so the order of leaders cannot be permuted.
     return primaries == .inTurn
       ? nil
       : "primaries = random: \(`protocol`.name) supports only primaries=in-turn"

@@ -1,20 +1,24 @@
-/// What a rule result implies for the rules that it depends on.
+/// The results that one rule result implies for related rules.
 extension RuleResult {
-  /// Tells everything that was decided with it, itself first, each with the same values.
+  /// Calls `report` with this result and then with each result that it implies, all with the same
+  /// values.
   ///
-  /// The second COMMIT of three counts: so the number is not committed-local yet, and there is no quorum. A vote, a
-  /// reply or an answer that is not enough yet is reported as the conclusion that it delays.
+  /// For example, counting the second of three required COMMITs implies "not yet" for the rules
+  /// `committed` and `quorum`. A vote or reply that falls short of its threshold is reported under
+  /// the rule that is still waiting.
   public func conclusions(of kind: Message.Kind? = nil, _ tell: (RuleResult) -> Void) {
     let holds = verdict == .accepted
     let have = values[.have] ?? 0
     let isEnough = have >= values[.need] ?? 0
-    // What is turned away, or known, is so by all of them; what counts or is kept does not suffice yet.
+    // An unsatisfied implied rule inherits a rejected or ignored verdict, and otherwise gets "not
+    // yet".
     let lack = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func follows(_ rule: Rule, _ holds: Bool) {
       tell(RuleResult(rule, holds ? .accepted : lack, values))
     }
     switch rule {
-    // One of f + 1 replies is no result yet; who lacks nothing is sent nothing.
+    // A reply counts as accepted only once its quorum is complete, and a STATUS only if it caused
+    // messages to be resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
       follows(rule, holds && isEnough)
     case .statusHelps: follows(rule, holds && have > 0)
@@ -32,7 +36,8 @@ extension RuleResult {
       }
     case .flowControl where !holds:
       follows(.assignNumber, false)
-      // The end of the window holds it back, not W.
+      // The request is blocked by the high watermark, not by the primary's limit W on unexecuted
+      // proposals.
       if let n = values[.n], let high = values[.high], n > high { follows(.logSlack, false) }
     case .higherViewKept: follows(.bufferBound, true)
     case .prepareCounts where !isEnough:
@@ -52,7 +57,8 @@ extension RuleResult {
       follows(.garbageCollection, holds)
       if holds { follows(.ownCheckpoint, true) }
     case .ownCheckpoint where !holds:
-      // Within the window its own log can still be completed.
+      // Within the watermarks the replica can still catch up from its log, without a state
+      // transfer.
       if let n = values[.n], let high = values[.high], n <= high { follows(.stateTransfer, false) }
     case .stateTransfer: follows(.checkpointVouched, true)
     case .timerStops where holds: follows(.timeout, false)
@@ -63,7 +69,8 @@ extension RuleResult {
     case .viewChangeCounts where !isEnough: follows(.newViewQuorum, false)
     case .join: follows(.joinWeak, holds)
     case .claimsInWindow where !holds: follows(.viewChangeCounts, false)
-    // Viewstamped Replication and Multi-Paxos: one member in common is enough.
+    // Viewstamped Replication and Multi-Paxos use majorities, since their quorums need to share
+    // only one replica.
     case .prepareOkCounts where !isEnough:
       follows(.committedByMajority, false)
       follows(.majority, false)
@@ -73,7 +80,7 @@ extension RuleResult {
     case .recoveryQuorum:
       follows(.recoveryNonce, true)
       if holds { follows(.recoveringSilent, true) }
-    // What is proved needs no null request.
+    // A sequence number with a prepared certificate needs no null request.
     case .highestView where holds: follows(.nullRequest, false)
     case .changeAtCheckpoint where holds:
       for rule in [Rule.administratorAsks, .changeForEpoch, .oneChange, .leastMembers] {

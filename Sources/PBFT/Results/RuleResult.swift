@@ -1,17 +1,17 @@
-/// What a replica or client made of a message.
+/// The outcome of applying a protocol rule to a message or event.
 public enum Verdict: UInt8, Hashable, Sendable {
-  /// It counts.
+  /// The rule is satisfied, and the message counts.
   case accepted
-  /// It is stored for later, or for another digest.
+  /// The message is stored but does not count yet, because it is early or is for another digest.
   case kept
-  /// A rule turns it away.
+  /// The rule rejects the message.
   case refused
-  /// A rule does not hold yet: something is still missing.
+  /// The rule's condition is not met yet, for example because votes are missing.
   case notYet
-  /// It says what is known already, or what no longer matters.
+  /// The message is ignored because it is a duplicate or obsolete.
   case nothingNew
 
-  /// As scenarios and traces spell it.
+  /// The verdict as written in scenarios and traces.
   public var word: String {
     switch self {
     case .accepted: "accepted"
@@ -22,7 +22,7 @@ public enum Verdict: UInt8, Hashable, Sendable {
     }
   }
 
-  /// As the screen shows it.
+  /// The verdict as shown on screen.
   package var label: String {
     switch self {
     case .accepted: "accepted"
@@ -37,27 +37,29 @@ public enum Verdict: UInt8, Hashable, Sendable {
 /// The name of a value in a rule result.
 public enum Quantity: UInt8, Hashable, Sendable {
   case none
-  /// *n* of the message, *h* and *H* of the replica.
+  /// The message's sequence number *n*, and the replica's watermarks *h* and *H*.
   case n, low, high
   /// The view of the message, and the replica's own.
   case view, ownView
-  /// How many there are, and how many it takes.
+  /// The actual count and the required count, usually of votes.
   case have, need
   /// A replica's or a client's number.
   case replica, client
-  /// A timestamp, and the last executed one.
+  /// A request's timestamp, and the client's last executed timestamp.
   case timestamp, lastTimestamp
-  /// The first eight bytes of two digests: what is held, and what was offered.
+  /// The first eight bytes of the digest that the replica already has (`held`) and of the digest
+  /// just received (`offered`).
   case held, offered
-  /// What is held already where that is no digest: the timestamp of a request, the view of a VIEW-CHANGE.
+  /// The timestamp of an already queued request, and the view of an already stored VIEW-CHANGE.
   case heldTimestamp, heldView
   /// A time in microseconds.
   case duration
-  /// min-s and max-s.
+  /// The bounds min-s and max-s of the sequence numbers that a NEW-VIEW re-proposes.
   case minS, maxS
-  /// *K*, *W*, and the last executed sequence number.
+  /// The checkpoint interval *K*, the primary's proposal window *W*, and the last executed sequence
+  /// number.
   case interval, window, executed
-  /// What a clock showed, in milliseconds: the primary's in its proposal, and the replica's own.
+  /// The primary's clock reading in a proposal and the replica's own reading, in milliseconds.
   case clock, ownClock
 }
 

@@ -10,7 +10,7 @@ package enum Citation: Hashable, Sendable {
   case pms(String)
   case stableStorage, reconfiguration, addition
 
-  /// For a table: `4.2`, `TOCS 4.5` or `extension`.
+  /// The short form used in tables: `4.2`, `TOCS 4.5` or `extension`.
   package var short: String {
     switch self {
     case .osdi(let section): section
@@ -23,7 +23,7 @@ package enum Citation: Hashable, Sendable {
     }
   }
 
-  /// For a sentence: `section 4.2`.
+  /// The form used within a sentence: `section 4.2`.
   package var phrase: String {
     switch self {
     case .osdi(let section): "section \(section)"
@@ -32,7 +32,7 @@ package enum Citation: Hashable, Sendable {
     }
   }
 
-  /// With the paper's title, for an entry that is read on its own.
+  /// The long form, which names the paper unless it is the original PBFT paper.
   package var full: String {
     switch self {
     case .osdi: phrase

@@ -1,33 +1,37 @@
-/// How often each rule has let something count, and how often it has held something back.
+/// Per-rule counts of how often each protocol rule gave the verdict `accepted` and how often any
+/// other verdict.
 public struct Coverage: Hashable, Sendable {
-  /// Twice as many as there are rules: accepted and held back by raw number.
+  /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
   /// The rules that have ever given the verdict `not yet`.
   package private(set) var notYet: RuleSet = []
   /// The rules that have ever given the verdict `nothing new`.
   package private(set) var nothingNew: RuleSet = []
 
-  /// Nothing yet but what settings say of themselves, whether a world can be made of them or not.
+  /// Creates empty coverage, counting only the cluster-size check of PBFT `settings`, even if they
+  /// are invalid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft { count(settings.size, without: settings.rulesOff) }
   }
 
-  /// How often this rule has accepted something, and how often not: refused it, kept it, or did not hold yet.
+  /// The number of times that a rule gave the verdict `accepted`, and the number of all its other
+  /// verdicts.
   public subscript(rule: Rule) -> (accepted: Int, heldBack: Int) {
     (Int(counts[2 * Int(rule.rawValue)]), Int(counts[2 * Int(rule.rawValue) + 1]))
   }
 
-  /// Counts what was made of a message of this kind, or a rule that came to hold by itself (nil).
+  /// Counts a rule result; `kind` is the kind of message that was checked, or nil if there was
+  /// none.
   ///
-  /// The rules that a message has passed before the one that decided have accepted it. A rule that is off
-  /// lets everything pass and counts as neither.
+  /// Each rule that the message passed before the deciding rule counts as accepted. Disabled rules
+  /// are not counted.
   public mutating func count(
     _ finding: RuleResult, of kind: Message.Kind? = nil, without off: RuleSet = []
   ) {
     if let kind {
       for rule in finding.passed(Rule.path(for: kind), by: kind) { add(rule, true, off) }
     }
-    // What is kept does not count yet: by this rule.
+    // A buffered message counts as not accepted by the rule that buffered it.
     finding.conclusions(of: kind) { conclusion in
       add(conclusion.rule, conclusion.verdict == .accepted, off)
       if conclusion.verdict == .notYet { notYet.insert(conclusion.rule) }
@@ -37,11 +41,12 @@ public struct Coverage: Hashable, Sendable {
 
   private mutating func add(_ rule: Rule, _ isAccepted: Bool, _ off: RuleSet) {
     guard !off.contains(rule) else { return }
-    // Four bytes, so that the copy which every step keeps stays small; a run is never that long.
+    // The counters are 32 bits wide to keep the copy saved with each step small; no run is long
+    // enough to overflow them.
     counts[2 * Int(rule.rawValue) + (isAccepted ? 0 : 1)] &+= 1
   }
 
-  /// Both counts of all rules together.
+  /// Returns the sum of two sets of coverage counts.
   public static func merge(_ one: Coverage, _ other: Coverage) -> Coverage {
     var sum = one
     for index in sum.counts.indices { sum.counts[index] += other.counts[index] }
@@ -52,14 +57,14 @@ public struct Coverage: Hashable, Sendable {
 }
 
 extension RuleResult {
-  /// The rules of its path that a message of this kind had passed when this was decided about it.
+  /// Returns the rules in `path` that a message of this kind passed before it received this result.
   func passed(_ path: [Rule], by kind: Message.Kind) -> ArraySlice<Rule> {
     let end: Int?
     switch rule {
-    // A client looks at nothing but replies.
+    // A client rejects a message that is not a reply before applying any other rule.
     case .replyCurrent where kind != .reply: end = path.startIndex
     case .recoveringSilent: end = path.startIndex
-    // Where members can change, their epoch is looked at first.
+    // In a reconfigurable cluster, the epoch is checked first.
     case .sameEpoch, .oldVotesVoid: end = path.startIndex
     // With MACs, the sender's link and key are checked next after the MAC itself.
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
@@ -74,20 +79,22 @@ extension RuleResult {
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
       end = path.firstIndex(of: .decisionVouched)
     case .repliesOfEpoch: end = path.firstIndex(of: .replyCurrent)
-    // A full buffer refuses what would have been kept, and what it holds already is nothing new.
+    // A full buffer or an already buffered duplicate stops a message at the buffering rule.
     case .bufferBound: end = path.firstIndex(of: .higherViewKept)
     case .oneVote where values[.n] == nil: end = path.firstIndex(of: .higherViewKept)
     default: end = path.firstIndex(of: rule)
     }
-    // What is decided outside the path comes after it: what becomes of a request that is taken in.
+    // A rule outside the path, such as a rule for proposing an accepted request, applies after the
+    // whole path has passed.
     return path[..<(end ?? path.endIndex)]
   }
 }
 
 extension Rule {
-  /// The rules that every message of this kind passes, in the order in which they are applied.
+  /// Returns the rules that are applied to every message of this kind, in order.
   ///
-  /// A message that one of them refuses was accepted by those before it: a test holds the order against the handlers.
+  /// A message that one rule rejects has passed all earlier rules. A test checks this order against
+  /// the handlers.
   public static func path(for kind: Message.Kind) -> [Rule] {
     switch kind {
     case .request: Paths.request
@@ -106,7 +113,7 @@ extension Rule {
     case .viewChangeAck: Paths.start + [.viewChangeAck]
     case .newKey: Paths.start + [.keyCurrent]
     case .decided: Paths.start + [.decisionVouched]
-    // What the others say is decided by one rule each.
+    // Each VR or Multi-Paxos message is decided by a single rule.
     default: []
     }
   }

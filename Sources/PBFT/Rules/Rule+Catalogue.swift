@@ -1,4 +1,4 @@
-/// Reading a rule's record.
+/// Accessors for a rule's ``RuleDefinition``.
 extension Rule {
   private static let definitions: [RuleDefinition] = allCases.map(RuleDefinition.of)
 
@@ -15,14 +15,14 @@ extension Rule {
     self = rule
   }
 
-  /// What it is called in a few words.
+  /// The rule's short human-readable title.
   public var title: String { definition.title }
 
   package func title(under settings: Settings) -> String {
     definition.variant(\.title, in: settings.protocol, under: settings) ?? title
   }
 
-  /// What the rule says.
+  /// The full statement of the rule in English.
   public var sentence: String { definition.statement }
 
   public func sentence(in protocol: ReplicationProtocol) -> String {
@@ -33,18 +33,22 @@ extension Rule {
     definition.variant(\.statement, in: settings.protocol, under: settings) ?? sentence
   }
 
-  /// Its source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`), or the kind of addition.
+  /// The rule's source: a section of the OSDI '99 paper (`4.2`) or of another paper (`TOCS 4.5`),
+  /// or the kind of extension.
   public var section: String { definition.source.short }
 
   public func section(in protocol: ReplicationProtocol) -> String { source(in: `protocol`).short }
 
-  /// In another protocol, a rule of PBFT is an addition unless its record cites that protocol's paper.
+  /// Returns the rule's source for a protocol.
+  ///
+  /// A PBFT rule reused in another protocol counts as this project's addition, unless its
+  /// definition cites that protocol's paper.
   package func source(in protocol: ReplicationProtocol) -> Citation {
     definition.variant(\.source, in: `protocol`)
       ?? (`protocol` != .pbft && isOf(.pbft) ? .addition : definition.source)
   }
 
-  /// Whether the replicas and clients of a protocol follow it.
+  /// Returns whether the rule is part of the given protocol.
   public func isOf(_ protocol: ReplicationProtocol) -> Bool {
     definition.protocols.contains(`protocol`)
   }
@@ -59,7 +63,7 @@ extension Rule {
   /// ``RuleResult/conclusions(of:_:)``.
   public var quantities: [Quantity] { definition.quantities }
 
-  /// What is lost without it.
+  /// The guarantee that is lost if the rule is disabled.
   public var protects: Protects {
     switch definition.purpose {
     case .safety: .safety
@@ -87,24 +91,25 @@ extension Rule {
     return "the simulator can disable it only for PBFT"
   }
 
-  /// What is lost without a rule, though at most f replicas are faulty.
+  /// The guarantee that is lost if a rule is disabled, even with at most f faulty replicas.
   public enum Protects: String, Hashable, Sendable {
-    /// Nothing wrong ever happens, such as two requests executed at one number.
+    /// The rule prevents incorrect behaviour, such as executing two different requests at one
+    /// sequence number.
     case safety
-    /// Every request is executed, by every correct replica, and before long.
+    /// The rule ensures that every correct replica executes every request without undue delay.
     case liveness
-    /// Only bounded memory and work.
+    /// The rule only bounds memory use and work.
     case resources
-    /// Nothing that is known: other rules catch what it would have caught.
+    /// The rule is redundant: other rules catch every known failure that it would catch.
     case nothing
 
-    /// `protects safety`, to stand within a line.
+    /// A phrase for use within a line of text, such as `protects safety`.
     public var phrase: String {
       self == .nothing
         ? "redundant (no known failure without it)" : "protects \(rawValue)"
     }
 
-    /// The same as a sentence.
+    /// A full sentence, such as `This rule protects safety.`
     public var sentence: String {
       self == .nothing
         ? "This rule is redundant, and no failure is known without it." : "This rule \(phrase)."

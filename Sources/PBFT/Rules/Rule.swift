@@ -1,7 +1,7 @@
-/// Every condition of the protocol, by name.
+/// The named conditions that make up the protocols; `RuleDefinition.of(_:)` describes each one.
 ///
-/// The raw number is stable within one version of the program only; the name (`withinWatermarks`,
-/// written `within-watermarks`) is what the language, the trace and the screen use.
+/// Raw values are stable only within one version of the program. Scenarios, traces and the screen
+/// use the name instead: `within-watermarks` for `withinWatermarks`.
 public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   // Authentication and the size of the cluster
   case authentic, knownSender, clusterSize, quorum
@@ -15,7 +15,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case fromPrimary, digestMatches, requestsAuthentic, onePrePrepare
   // PREPARE and COMMIT
   case notFromPrimary, prepareCounts, commitCounts, voteBeforeProposal, voteForOtherDigest
-  // The predicates
+  // The phase predicates and execution
   case prePrepared, prepared, primaryVotes, committed, executeInOrder, exactlyOnce
   // Clients (§4.1)
   case replyCurrent, oneReply, replyQuorum, rebroadcast
@@ -34,7 +34,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   // Stable storage
   case durablePrePrepared, durablePrepared, durableView, durableNewView, durableCheckpoint
   case durableExecuted
-  // Links that come back
+  // Restored network links
   case reconnect
   // Reconfiguration
   case administratorAsks, changeForEpoch, oneChange, leastMembers, changeAtCheckpoint
@@ -57,14 +57,14 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case highestCommit, startViewOnce
   case recoveringSilent, recoveryNonce, recoveryQuorum, viewSurvives
   case stateFromNormal, transferKeepsLog
-  // Multi-Paxos: promises, the choice of a value, and who may propose
+  // Multi-Paxos: promises, choosing a value, and leadership
   case ballotOwner, promiseHigher, promiseKept, promiseDurable, promiseTells
   case majorityPromises, highestBallotValue, noOpFills, oneValuePerBallot, acceptedByMajority
   case commitOwnBallot, stepDown, nackTells, duelBackOff
 }
 
 extension RuleDefinition {
-  /// The record of each rule.
+  /// Returns the definition of a rule.
   static func of(_ rule: Rule) -> RuleDefinition {
     switch rule {
     case .authentic:

@@ -1,15 +1,16 @@
-/// How many replicas there are and what follows from that.
+/// The size of a cluster, with the fault bounds and quorum sizes derived from it.
 public struct Cluster: Hashable, Sendable {
   /// *n = |R|*, the number of replicas.
   public let replicaCount: Int
-  /// *f*, the number of faulty replicas that do no harm: ⌊(n − 1) / 3⌋ (§3), and ⌊(n − 1) / 2⌋ where nobody lies.
+  /// *f*, the number of faulty replicas tolerated: ⌊(n − 1) / 3⌋ (§3), or ⌊(n − 1) / 2⌋ for a
+  /// crash-tolerant protocol.
   ///
-  /// In a cluster of the wrong size, the f that was asked for.
+  /// In a deliberately undersized cluster, this is the f that was requested.
   public let faultsTolerated: Int
-  /// How many of these f may lie: all of them, or none where replicas trust one another.
+  /// The number of Byzantine replicas tolerated: f for PBFT, and 0 for a crash-tolerant protocol.
   public let liarsTolerated: Int
 
-  /// The sizes of a cluster of PBFT.
+  /// The replica counts that a PBFT cluster can have.
   public static let sizes = Array(ReplicationProtocol.pbft.sizes)
 
   /// A cluster of 4 to 16 replicas, or nil for any other number.
@@ -17,7 +18,8 @@ public struct Cluster: Hashable, Sendable {
     self.init(replicaCount: replicaCount, of: .pbft)
   }
 
-  /// A cluster of another protocol, or nil where it has none of this size.
+  /// Creates a cluster for the given protocol, or returns nil if the protocol does not support that
+  /// size.
   public init?(replicaCount: Int, of protocol: ReplicationProtocol) {
     guard `protocol`.sizes.contains(replicaCount) else { return nil }
     if `protocol`.toleratesOnlyCrashes {
@@ -27,7 +29,8 @@ public struct Cluster: Hashable, Sendable {
     }
   }
 
-  /// As many members as an epoch has: fewer than 4 only without the rule `least-members`.
+  /// Creates the cluster of an epoch, which can have fewer than 4 members only if the rule
+  /// `least-members` is disabled.
   init(memberCount: Int) {
     precondition(
       (1...16).contains(memberCount), "an epoch has up to 16 members, got \(memberCount)")
@@ -38,7 +41,8 @@ public struct Cluster: Hashable, Sendable {
   /// The smallest cluster that tolerates a fault: n = 4, f = 1.
   public static let four = Cluster(checked: 4, faults: 1, liars: 1)
 
-  /// n = 3 that is to tolerate f = 1: one too few, and only without the rule `cluster-size`.
+  /// An undersized cluster with n = 3 and f = 1, allowed only if the rule `cluster-size` is
+  /// disabled.
   public static let three = Cluster(checked: 3, faults: 1, liars: 1)
 
   private init(checked: Int, faults: Int, liars: Int) {
@@ -47,35 +51,46 @@ public struct Cluster: Hashable, Sendable {
     liarsTolerated = liars
   }
 
-  /// The least number of replicas for this f: 3f + 1 (§3), and 2f + 1 where nobody lies.
+  /// The fewest replicas that tolerate f faults: 3f + 1 (§3), or 2f + 1 for a crash-tolerant
+  /// protocol.
   public var leastCount: Int { 2 * faultsTolerated + liarsTolerated + 1 }
 
-  /// Whether there are enough for the f that is asked of them: n > 3f (§3).
+  /// Whether the cluster is large enough to tolerate f faults: n > 3f in PBFT (§3).
   public var hasRightSize: Bool { replicaCount >= leastCount }
 
-  /// Whether n = 3f + 1, as the paper has it: only then its formulas give the numbers of votes.
+  /// Whether the cluster has exactly the minimum size, n = 3f + 1 in PBFT.
+  ///
+  /// The paper's formulas for vote counts hold only at that size.
   public var isOfPaper: Bool { replicaCount == leastCount }
 
-  /// The votes of a certificate, the least number such that any two sets share f + 1 members: *2f + 1* where n = 3f + 1.
+  /// The number of votes in a certificate: *2f + 1* when n = 3f + 1.
   ///
-  /// Any two quorums share at least one correct replica (§4). Where nobody lies one member in common is enough: *n − f*.
+  /// This is the smallest size at which any two quorums share f + 1 replicas, and so at least one
+  /// correct replica (§4). A crash-tolerant protocol needs only one shared replica, which gives *n
+  /// − f*.
   @inlinable public var quorum: Int { (replicaCount + liarsTolerated + 2) / 2 }
 
-  /// The PREPAREs from different backups that, with the PRE-PREPARE, make *prepared* (§4.2).
+  /// The number of PREPAREs from different backups needed, with the PRE-PREPARE, to become
+  /// *prepared* (§4.2).
   ///
-  /// One less than a quorum: *2f* where n = 3f + 1.
+  /// This is one less than a quorum: *2f* when n = 3f + 1.
   @inlinable public var prepares: Int { quorum - 1 }
 
-  /// How many replicas no quorum can do without one of: *f + 1* where n = 3f + 1, and otherwise up to one more for each
-  /// replica beyond that.
+  /// The size of the smallest set of replicas that intersects every quorum.
+  ///
+  /// This is *f + 1* when n = 3f + 1, and grows by at most one for each additional replica.
   @inlinable public var blocking: Int { max(replicaCount - quorum + 1, weak) }
 
-  /// How many may be faulty where so many of them lie: *f*, or as many as a quorum can do without while no more than f lie.
+  /// Returns how many faulty replicas are tolerated in total, given how many are Byzantine.
+  ///
+  /// The result is *f* if too many are Byzantine, and otherwise as many replicas as a quorum can do
+  /// without.
   public func tolerated(liars: Int) -> Int {
     liars > liarsTolerated ? faultsTolerated : blocking - 1
   }
 
-  /// How many votes include at least one from a correct replica: *f + 1*, and one where nobody lies.
+  /// The fewest votes that must include a correct replica's: *f + 1*, or 1 for a crash-tolerant
+  /// protocol.
   @inlinable public var weak: Int { liarsTolerated + 1 }
 
   /// The replicas in order.

@@ -1,6 +1,6 @@
 /// One of the replicas 0 … n − 1 (§4), written `R0`.
 public struct ReplicaID: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// Counted from zero.
+  /// The replica's zero-based number.
   public let number: UInt8
 
   public init(_ number: Int) {
@@ -18,7 +18,7 @@ public struct ReplicaID: Hashable, Comparable, Sendable, CustomStringConvertible
 
 /// One of the clients *c*, written by name: `alice`, `bob`, ….
 public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// Counted from zero.
+  /// The client's zero-based number, with the top bit set for the administrator.
   public let number: UInt8
 
   public init(_ number: Int) {
@@ -26,18 +26,19 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
     self.number = UInt8(number)
   }
 
-  /// The one who may change the members: comes after so many other clients, and is called `admin`.
+  /// Returns the ID of `admin`, the client that may reconfigure the cluster, numbered after
+  /// `clientCount` ordinary clients.
   public static func administrator(after clientCount: Int) -> ClientID {
     ClientID(clientCount | 0x80)
   }
 
-  /// Whether it may change the members.
+  /// Whether this client may change the cluster's membership.
   public var isAdministrator: Bool { number & 0x80 != 0 }
 
-  /// Its place among the clients, which tells them apart.
+  /// The client's index without the administrator bit, which alone determines equality and order.
   @inlinable public var index: Int { Int(number & 0x7F) }
 
-  /// The names in the order in which clients join the world.
+  /// The clients' names, by client index.
   public static let names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi"]
 
   public var description: String {
@@ -62,7 +63,8 @@ public enum Principal: Hashable, Comparable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// One number for both kinds, as in what is signed: clients come after all replicas that there can be.
+  /// The principal encoded as one integer, as in signed content: replicas from 0, clients from
+  /// 0x100.
   package var word: Int {
     switch self {
     case .replica(let replica): replica.index
@@ -70,34 +72,36 @@ public enum Principal: Hashable, Comparable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// The principal with this number.
+  /// Decodes a principal from its `encodedID`.
   package init(word: Int) {
     self = word < 0x100 ? .replica(ReplicaID(word)) : .client(ClientID(word - 0x100))
   }
 }
 
-/// A view *v*: the configuration in which one replica leads (§4).
+/// A view *v*: a configuration in which one replica is the primary (§4).
 ///
-/// Counted from zero, and from zero again in each epoch: the views of a later epoch come after all of an earlier one.
+/// View numbers restart at zero in each epoch (the period between two reconfigurations). All views
+/// of an earlier epoch sort before those of a later epoch.
 public struct View: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// Its place in the order of all views: the epoch in the upper bits, and below them the view within it.
+  /// The view's position among all views: the epoch in the upper bits, and the view number within
+  /// the epoch in the lower 40.
   public let number: Int
 
   @inlinable public init(_ number: Int) { self.number = number }
 
-  /// A view of an epoch; the first of each is 0.
+  /// Creates a view from its zero-based number within an epoch.
   public init(_ place: Int, in epoch: Int) { number = epoch << 40 | place }
 
-  /// Counted from zero, that of the founders.
+  /// The membership epoch that the view belongs to, 0 until the first reconfiguration.
   public var epoch: Int { number < 0 ? 0 : number >> 40 }
 
-  /// Its number within its epoch.
   @inlinable public var place: Int { number < 0 ? number : number & (1 << 40 - 1) }
 
-  /// The view after it; the highest there can be stays where it is, so that nobody can trap by naming it.
+  /// The next view, saturating at the maximum so that a view number in a message cannot cause an
+  /// overflow trap.
   public var next: View { View(place < 1 << 40 - 1 ? number + 1 : number) }
 
-  /// `3`, and `1.3` in epoch 1.
+  /// The view number as text: `3`, or `1.3` for view 3 of epoch 1.
   public var name: String { epoch == 0 ? "\(number)" : "\(epoch).\(place)" }
 
   public var description: String { "v\(name)" }
@@ -105,9 +109,7 @@ public struct View: Hashable, Comparable, Sendable, CustomStringConvertible {
   @inlinable public static func < (one: Self, other: Self) -> Bool { one.number < other.number }
 }
 
-/// A sequence number *n*: the place of a batch of requests in the total order.
-///
-/// The first is 1.
+/// A sequence number *n*: the position of a batch of requests in the total order, starting at 1.
 public struct SequenceNumber: Hashable, Comparable, Sendable, CustomStringConvertible {
   public let number: Int
 
@@ -115,16 +117,17 @@ public struct SequenceNumber: Hashable, Comparable, Sendable, CustomStringConver
 
   public static let zero = SequenceNumber(0)
 
-  /// The number after it; the highest there can be stays where it is, so that nobody can trap by naming it.
+  /// The next sequence number, saturating at `Int.max` so that a message cannot cause an overflow
+  /// trap.
   public var next: SequenceNumber { self + 1 }
-  /// As scenarios spell it: `n5`.
+  /// The sequence number as written in scenarios: `n5`.
   public var description: String { "n\(number)" }
-  /// As the screen shows it: `seq 5`.
+  /// The sequence number as shown on screen: `seq 5`.
   package var label: String { "seq \(number)" }
 
   @inlinable public static func < (one: Self, other: Self) -> Bool { one.number < other.number }
 
-  /// A number further up, as far as there are any.
+  /// Adds `distance` to a sequence number, saturating at `Int.max`.
   @inlinable public static func + (n: Self, distance: Int) -> Self {
     let (sum, isBeyond) = n.number.addingReportingOverflow(distance)
     return Self(isBeyond ? .max : sum)
@@ -139,7 +142,7 @@ public struct Timestamp: Hashable, Comparable, Sendable, CustomStringConvertible
 
   @inlinable public init(_ number: Int) { self.number = number }
 
-  /// The one after it; the highest there can be stays where it is.
+  /// The next timestamp, saturating at `Int.max`.
   public var next: Timestamp { Timestamp(number < .max ? number + 1 : number) }
   public var description: String { "t\(number)" }
 

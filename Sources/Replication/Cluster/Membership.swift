@@ -1,6 +1,6 @@
-/// Some of the replicas, as bits.
+/// A set of replicas, stored as a bit mask.
 public struct ReplicaSet: Hashable, Sendable {
-  /// Bit i: replica i.
+  /// The bit mask, in which bit i is set if replica i is in the set.
   public private(set) var mask: UInt16
 
   public init(mask: UInt16 = 0) { self.mask = mask }
@@ -11,7 +11,7 @@ public struct ReplicaSet: Hashable, Sendable {
 
   public var count: Int { mask.nonzeroBitCount }
 
-  /// They in order.
+  /// The replicas in the set, in ascending order.
   public var replicas: [ReplicaID] {
     var replicas: [ReplicaID] = []
     replicas.reserveCapacity(mask.nonzeroBitCount)
@@ -26,19 +26,21 @@ public struct ReplicaSet: Hashable, Sendable {
   }
 }
 
-/// Who takes part in an epoch, in the order in which they lead, and how many of them decide.
+/// The replicas of one epoch (the period between two reconfigurations), with their primary order
+/// and quorum sizes.
 public struct Membership: Hashable, Sendable {
-  /// Counted from zero: that of the founders.
+  /// The epoch number, 0 for the initial membership.
   public let epoch: Int
-  /// It decides on the numbers above this one.
+  /// The previous epoch's last sequence number; this membership orders the sequence numbers above
+  /// it.
   public let since: SequenceNumber
-  /// How many there are, and what follows from that.
+  /// The member count, with the fault bounds and quorum sizes derived from it.
   public let cluster: Cluster
   public let members: ReplicaSet
-  /// The members in the order in which they lead, four bits each.
+  /// The members' IDs in the order in which they become primary, packed four bits each.
   @usableFromInline let order: UInt64
 
-  /// The founders: all replicas of a cluster.
+  /// Creates the initial membership, which contains all replicas of the cluster.
   package init(_ cluster: Cluster, leading primaries: PrimaryRotation) {
     (epoch, since) = (0, .zero)
     self.cluster = cluster
@@ -46,7 +48,8 @@ public struct Membership: Hashable, Sendable {
     order = primaries.order(of: cluster.replicaCount)
   }
 
-  /// Those who follow in another epoch: up to 16 replicas, each once, in the order in which they lead.
+  /// Creates the membership of a later epoch from up to 16 distinct replicas, listed in the order
+  /// in which they become primary.
   public init(epoch: Int, since: SequenceNumber, leading members: [ReplicaID]) {
     let set = ReplicaSet(members)
     precondition(
@@ -62,36 +65,38 @@ public struct Membership: Hashable, Sendable {
 
   @inlinable public func contains(_ replica: ReplicaID) -> Bool { members.contains(replica) }
 
-  /// The member that leads this view (§4); there is one for whatever number a message claims.
+  /// Returns the primary of a view (§4), which is defined for any view number that a message may
+  /// claim.
   @inlinable public func primary(of view: View) -> ReplicaID {
     var place: UInt64 = UInt64(truncatingIfNeeded: view.place)
-    // Every vote asks this, and a division is slow.
+    // This function runs for every vote, so skip the slow division when possible.
     if place >= cluster.replicaCount { place %= UInt64(truncatingIfNeeded: cluster.replicaCount) }
     return ReplicaID(Int((order &>> (4 &* place)) & 15))
   }
 
-  /// The members in order.
+  /// The members in ascending order of ID.
   public var replicas: [ReplicaID] { members.replicas }
 
-  /// The members in the order in which they lead.
+  /// The members in the order in which they become primary.
   public var leaders: [ReplicaID] { (0..<cluster.replicaCount).map { primary(of: View($0)) } }
 
-  /// How many of these take part.
+  /// Returns how many of `senders` are members.
   @inlinable public func count(of senders: ReplicaSet) -> Int {
     (senders.mask & members.mask).nonzeroBitCount
   }
 
-  /// Whether these are enough for a certificate: any two such sets share a correct member (§4).
+  /// Returns whether `senders` are enough for a certificate: any two such sets share a correct
+  /// member (§4).
   @inlinable public func isQuorum(_ senders: ReplicaSet) -> Bool {
     count(of: senders) >= cluster.quorum
   }
 
-  /// Whether every quorum has one of these among its members.
+  /// Returns whether every quorum contains at least one replica of `set`.
   @inlinable public func meetsEveryQuorum(_ those: ReplicaSet) -> Bool {
     count(of: those) >= cluster.blocking
   }
 
-  /// Whether at least one of these is correct, whoever is faulty (§4).
+  /// Returns whether `senders` contains enough members that at least one must be correct (§4).
   @inlinable public func hasCorrect(_ senders: ReplicaSet) -> Bool {
     count(of: senders) >= cluster.weak
   }

@@ -1,9 +1,9 @@
 /// A reconfiguration that the administrator requests: the replicas that join and those that leave
 /// (not in the PBFT paper).
 public struct MembershipChange: Hashable, Sendable, CustomStringConvertible {
-  /// The epoch that it is made for: in another one there are other members.
+  /// The epoch whose membership the change applies to.
   public let epoch: Int
-  /// In the order in which they will lead.
+  /// The replicas that join, in the order in which they will become primary.
   public let joining: [ReplicaID]
   public let leaving: [ReplicaID]
 
@@ -13,7 +13,7 @@ public struct MembershipChange: Hashable, Sendable, CustomStringConvertible {
     self.leaving = leaving
   }
 
-  /// `members 0: +R4 -R2`.
+  /// The change as text, such as `members 0: +R4 -R2`.
   public var description: String {
     (["members \(epoch):"] + joining.map { "+\($0)" } + leaving.map { "-\($0)" })
       .joined(separator: " ")
@@ -21,9 +21,10 @@ public struct MembershipChange: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Membership {
-  /// The members after a change: who stays keeps the order, and who joins leads last.
+  /// Returns the membership after a change: remaining replicas keep their primary order, and
+  /// joining replicas come last.
   ///
-  /// Up to the number `since` those of now decide.
+  /// The current membership still orders the sequence numbers up to `since`.
   package func after(_ change: MembershipChange, since: SequenceNumber) -> Membership {
     Membership(
       epoch: epoch + 1, since: since,

@@ -1,12 +1,12 @@
 /// The policy that assigns a primary to each view.
 public enum PrimaryRotation: Hashable, Sendable {
-  /// *p = v mod |R|* (§4).
+  /// Round robin: *p = v mod |R|* (§4).
   case inTurn
-  /// In turn along a permutation that all know, drawn from a seed: nobody chooses it, and nobody can
-  /// arrange to be next.
+  /// Round robin over a seeded permutation known to all replicas, so that no replica can arrange to
+  /// be the next primary.
   case permuted(seed: UInt64)
 
-  /// The order of the replicas in which they lead, four bits each.
+  /// Returns the replicas' IDs in the order in which they become primary, packed four bits each.
   package func order(of replicaCount: Int) -> UInt64 {
     var order = Array(0..<replicaCount)
     if case .permuted(let seed) = self {

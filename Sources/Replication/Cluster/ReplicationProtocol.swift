@@ -1,13 +1,16 @@
 /// The protocols by which replicas can agree on an order.
 public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
-  /// Practical Byzantine Fault Tolerance (Castro and Liskov, OSDI '99): stands f liars among 3f + 1 replicas.
+  /// Practical Byzantine Fault Tolerance (Castro and Liskov, OSDI '99), which tolerates f Byzantine
+  /// replicas among 3f + 1.
   case pbft
-  /// Viewstamped Replication Revisited (Liskov and Cowling, 2012): stands f crashes among 2f + 1, and no liar.
+  /// Viewstamped Replication Revisited (Liskov and Cowling, 2012), which tolerates f crashes among
+  /// 2f + 1 replicas but no Byzantine fault.
   case vr
-  /// Multi-Paxos with a stable leader (Lamport, Paxos Made Simple, 2001): the same.
+  /// Multi-Paxos with a stable leader (Lamport, Paxos Made Simple, 2001), which tolerates f crashes
+  /// among 2f + 1 replicas but no Byzantine fault.
   case paxos
 
-  /// What it is called in a sentence.
+  /// The protocol's display name.
   public var name: String {
     switch self {
     case .pbft: "PBFT"
@@ -20,7 +23,8 @@ public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
   /// another.
   public var toleratesOnlyCrashes: Bool { self != .pbft }
 
-  /// The smallest cluster for so many faults: 3f + 1, or 2f + 1 where nobody lies.
+  /// Returns the fewest replicas that tolerate f faults: 3f + 1, or 2f + 1 for a crash-tolerant
+  /// protocol.
   public func replicas(tolerating faults: Int) -> Int {
     (toleratesOnlyCrashes ? 2 : 3) * faults + 1
   }
@@ -28,7 +32,7 @@ public enum ReplicationProtocol: String, Hashable, Sendable, CaseIterable {
   /// How many replicas a cluster of this protocol can have.
   public var sizes: ClosedRange<Int> { replicas(tolerating: 1)...16 }
 
-  /// Its smallest cluster: 4 replicas, or 3.
+  /// The protocol's smallest cluster: 4 replicas for PBFT, otherwise 3.
   public var smallestCluster: Cluster {
     Cluster(replicaCount: sizes.lowerBound, of: self) ?? .four
   }

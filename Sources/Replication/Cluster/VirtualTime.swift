@@ -6,7 +6,7 @@ public struct Instant: Hashable, Comparable, Sendable {
 
   public static let start = Instant(microseconds: 0)
 
-  /// `3.42`: seconds to a hundredth, and whole ones where the time is long.
+  /// The time in seconds with two decimals, such as `3.42`, or in whole seconds from 1,000 s on.
   public var rounded: String {
     let hundredths = (microseconds + 5_000) / 10_000
     if hundredths >= 100_000 { return "\(hundredths / 100)" }
@@ -22,7 +22,7 @@ public struct Instant: Hashable, Comparable, Sendable {
   }
 }
 
-/// A stretch of virtual time in microseconds.
+/// A span of simulated time, in microseconds.
 public struct Duration: Hashable, Comparable, Sendable {
   public let microseconds: Int
 
@@ -40,7 +40,7 @@ public struct Duration: Hashable, Comparable, Sendable {
     return "\(microseconds) us"
   }
 
-  /// This stretch doubled `times` times; stops growing before it could overflow.
+  /// Returns the duration doubled `times` times, but at most 20 times to avoid overflow.
   public func doubled(_ times: Int) -> Duration {
     Duration(microseconds: microseconds << max(0, min(times, 20)))
   }

@@ -65,7 +65,7 @@ extension SharedList: Equatable where Element: Equatable {}
 extension SharedList: Hashable where Element: Hashable {}
 
 extension SharedList: Fingerprintable where Element: Fingerprintable {
-  /// The same as for an array of its elements.
+  /// Produces the same fingerprint as an array of the same elements.
   @usableFromInline package func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for element in self { fingerprint.combine(element) }

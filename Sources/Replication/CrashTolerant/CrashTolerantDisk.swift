@@ -2,15 +2,18 @@
 ///
 /// It holds state that must be durable before the replica sends a message that depends on it.
 public enum CrashTolerantRecord: Hashable, Sendable {
-  /// It holds this at n, by a view or in a ballot.
+  /// The replica has accepted a log entry in a view or ballot.
   case entry(AcceptedEntry)
-  /// Its log ends here: what followed is gone.
+  /// The log is truncated after this sequence number.
   case end(SequenceNumber)
-  /// It has gone to this view, or promised this ballot; the log is as new as `lastNormal` says (VRR 4.2).
+  /// The replica has entered a view or promised a ballot.
+  ///
+  /// `lastNormal`, its last view with normal status, shows how recent its log is (VR Revisited
+  /// §4.2).
   case view(View, isNormal: Bool, lastNormal: View)
-  /// It has executed up to here.
+  /// The replica has executed up to this sequence number.
   case executed(SequenceNumber)
-  /// It has begun to recover for the so-manieth time.
+  /// The replica has started a recovery; `nonce` counts its recoveries.
   case recovery(nonce: Int)
 
   public var sequence: SequenceNumber? {
@@ -29,7 +32,7 @@ public enum CrashTolerantRecord: Hashable, Sendable {
     }
   }
 
-  /// One word for it.
+  /// A one-word name for the kind of record.
   public var word: String {
     switch self {
     case .entry: "entry"
@@ -45,16 +48,19 @@ public enum CrashTolerantRecord: Hashable, Sendable {
 /// ``CrashTolerantRecord`` written to it.
 public struct CrashTolerantDisk: Hashable, Sendable {
   public private(set) var view = View(0)
+  /// Whether the replica's status in `view` is VR's "normal".
   public private(set) var isNormal = true
+  /// The last view in which the replica's status was "normal".
   public private(set) var lastNormal = View(0)
+  /// The last sequence number executed.
   public private(set) var executed = SequenceNumber.zero
-  /// In order of the numbers.
+  /// The log entries, sorted by sequence number.
   package private(set) var log: SharedList<AcceptedEntry> = SharedList()
   /// A copy of the whole log.
   public var entries: [AcceptedEntry] { Array(log) }
-  /// How often it has begun to recover: this number survives the loss of the rest.
+  /// The number of recoveries that the replica has started, which survives a disk loss.
   public private(set) var nonce = 0
-  /// Everything else is lost.
+  /// Whether the disk's contents were lost and the replica has not yet returned to normal status.
   public private(set) var isEmpty = false
 
   public init() {}
@@ -72,8 +78,11 @@ public struct CrashTolerantDisk: Hashable, Sendable {
     }
   }
 
-  /// What is left of it when it is lost: two numbers of eight bytes, the highest view that its replica has ever entered
-  /// and how often it has recovered (VRR 4.3 keeps the second, the paper of 1988 the first).
+  /// Returns what survives a disk loss: the recovery count and, if `keepingView` is set, the
+  /// highest view entered.
+  ///
+  /// Each takes eight bytes. VR Revisited §4.3 keeps the count, and the 1988 VR paper keeps the
+  /// view.
   public func lost(keepingView: Bool) -> CrashTolerantDisk {
     var rest = CrashTolerantDisk()
     rest.isEmpty = true

@@ -4,9 +4,11 @@
 /// rule `authentic` reads it, and that rule is off under these protocols unless the user turns it
 /// on.
 public struct CrashTolerantMessage: Hashable, Sendable {
-  /// *i*, the sender that it names.
+  /// *i*, the claimed sender.
   public let replica: ReplicaID
-  /// *v*; in Multi-Paxos the ballot *b*, whose round stands where a view has its epoch: `1.2` is the second round of R2.
+  /// The view *v*, or in Multi-Paxos the ballot *b*.
+  ///
+  /// A ballot stores its round in the view's epoch field: `1.2` is the second round of R2.
   public let view: View
   public let content: Content
   public let signature: Signature
@@ -19,54 +21,57 @@ public struct CrashTolerantMessage: Hashable, Sendable {
   }
 
   public enum Content: Hashable, Sendable {
-    // Viewstamped Replication (VRR 4.1 to 4.3, 5.2)
+    // Viewstamped Replication (VR Revisited §4.1 to §4.3, §5.2)
     /// ⟨PREPARE, v, m, n, k⟩: the primary has put m at n, and has executed up to k.
     case prepare(Batch, SequenceNumber, committed: SequenceNumber)
-    /// ⟨PREPARE-OK, v, n, i⟩: its log holds everything up to n.
+    /// ⟨PREPARE-OK, v, n, i⟩: the sender's log holds every entry up to n.
     case prepareOk(SequenceNumber)
     /// ⟨START-VIEW-CHANGE, v, i⟩
     case startViewChange
-    /// ⟨DO-VIEW-CHANGE, v, l, v', n, k, i⟩: its whole log, and the last view in which its status was normal.
+    /// ⟨DO-VIEW-CHANGE, v, l, v', n, k, i⟩: the sender's whole log, and the last view in which its
+    /// status was normal.
     case doViewChange(ViewLog, lastNormal: View)
     /// ⟨START-VIEW, v, l, n, k⟩
     case startView(ViewLog)
-    /// ⟨GET-STATE, v, n', i⟩: what comes after n'?
+    /// ⟨GET-STATE, v, n', i⟩: requests the log entries after n'.
     case getState(after: SequenceNumber)
     /// ⟨NEW-STATE, v, l, n, k⟩
     case newState(ViewLog)
-    /// ⟨RECOVERY, i, x⟩, with the view that has survived the loss of everything else (added here).
+    /// ⟨RECOVERY, i, x⟩: starts a recovery.
+    ///
+    /// Unlike in the paper, the message also carries the view that survived the sender's disk loss.
     case recovery(nonce: Int)
     /// ⟨RECOVERY-RESPONSE, v, x, l, n, k, j⟩: only the primary of v sends its log.
     case recoveryResponse(nonce: Int, ViewLog?)
 
     // Multi-Paxos (Paxos Made Simple 2.2, 3)
-    /// PREPARE(b), phase 1a: for all numbers from this one on.
+    /// PREPARE(b), phase 1a: requests a promise for all sequence numbers starting at `from`.
     case ask(from: SequenceNumber)
-    /// PROMISE(b), phase 1b: what it has accepted, each with its ballot.
+    /// PROMISE(b), phase 1b: the entries that the sender has accepted, each with its ballot.
     case promise([AcceptedEntry])
     /// ACCEPT(b, n, m), phase 2a; the leader has executed up to k.
     case accept(Batch, SequenceNumber, committed: SequenceNumber)
     /// ACCEPTED(b, n), phase 2b.
     case accepted(SequenceNumber)
-    /// NACK(b): this ballot stands in the way.
+    /// NACK(b): rejects a message because the sender has already promised ballot b.
     case nack
-    /// CATCH-UP(n): what is chosen from n on?
+    /// CATCH-UP(n): requests the chosen entries from sequence number n on.
     case catchUp(from: SequenceNumber)
-    /// LEARN: these are chosen.
+    /// LEARN: carries entries that have been chosen.
     case learn([AcceptedEntry])
 
-    // Both
+    // Used by both protocols
     /// COMMIT(v, k): the leader has executed up to k.
     case commit(SequenceNumber)
   }
 }
 
-/// A log as it travels: what follows a number, and how far its sender has executed.
+/// A log suffix sent in a VR message, with the sender's commit number.
 public struct ViewLog: Hashable, Sendable {
-  /// It begins behind this number.
+  /// The sequence number just before the first batch.
   public let start: SequenceNumber
   public let batches: [Batch]
-  /// *k*: all up to here is committed.
+  /// *k*, the sequence number up to which all entries are committed.
   public let committed: SequenceNumber
 
   public init(after start: SequenceNumber, _ batches: [Batch], committed: SequenceNumber) {
@@ -75,7 +80,7 @@ public struct ViewLog: Hashable, Sendable {
     self.committed = committed
   }
 
-  /// *n*, its last number.
+  /// *n*, the sequence number of the last batch.
   public var end: SequenceNumber { start + batches.count }
 }
 
@@ -83,10 +88,10 @@ public struct ViewLog: Hashable, Sendable {
 /// was accepted.
 public struct AcceptedEntry: Hashable, Sendable {
   public let sequence: SequenceNumber
-  /// The ballot in which it was accepted.
+  /// The ballot in which the batch was accepted.
   public let ballot: View
   public let batch: Batch
-  /// It is decided, whatever ballot it has.
+  /// Whether the batch is known to be chosen (decided), regardless of its ballot.
   public var isChosen: Bool
 
   public init(_ sequence: SequenceNumber, _ ballot: View, _ batch: Batch, isChosen: Bool) {
@@ -98,7 +103,7 @@ public struct AcceptedEntry: Hashable, Sendable {
 }
 
 extension CrashTolerantMessage {
-  /// The number that it is about, where it is about one.
+  /// The sequence number that the message refers to, if any.
   public var sequence: SequenceNumber? {
     switch content {
     case .prepare(_, let n, _), .prepareOk(let n), .accept(_, let n, _), .accepted(let n),
@@ -112,7 +117,7 @@ extension CrashTolerantMessage {
     }
   }
 
-  /// The digest of what it proposes.
+  /// The digest of the batch that a PREPARE or ACCEPT proposes, or nil for other messages.
   public var digest: Digest? {
     switch content {
     case .prepare(let batch, _, _), .accept(let batch, _, _): batch.digest

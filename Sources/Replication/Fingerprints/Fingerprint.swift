@@ -1,29 +1,33 @@
-/// 64 bits that stand for everything that has been combined into them, in its order.
+/// An order-sensitive 64-bit hash of the values combined into it.
 ///
-/// Equal values leave equal fingerprints in every process and on every machine, which Swift's own `Hasher`
-/// does not promise. It keeps accidents apart, not attacks: what must withstand a liar has a `Digest`.
+/// Equal values have equal fingerprints in every process and on every machine, which Swift's
+/// `Hasher` does not promise. The hash is not cryptographic: use `Digest` for anything that must
+/// resist a Byzantine replica.
 public struct Fingerprint: Hashable, Sendable {
   @usableFromInline var state: UInt64 = 0x9E37_79B9_7F4A_7C15
-  /// Whether values combine as in release 0.1, whose sessions are checked against such hashes.
+  /// Whether values are hashed as in release 0.1, so that sessions saved by that release can be
+  /// verified.
   @usableFromInline package var usesFirstLayout: Bool = false
 
   @inlinable public init() {}
 
-  /// Adds one word.
+  /// Mixes one 64-bit word into the hash.
   @inlinable public mutating func combine(_ word: UInt64) {
-    // Both steps can be undone, so that from one state no two words lead to the same.
+    // Both steps are invertible, so from a given state different words always lead to different
+    // states.
     let product = (state ^ word) &* 0xD6E8_FEB8_6659_FD93
     state = product ^ (product >> 32)
   }
 
   /// The fingerprint of all that has been combined so far.
   public var bits: UInt64 {
-    // The last words are spread over all bits.
+    // A final mixing step spreads the most recent words over all bits.
     var source = SplitMix64(state)
     return source.next()
   }
 
-  /// The bits of a fingerprint of its own, for parts that are summed up in no order.
+  /// Returns the bits of a separate fingerprint, so that the hashes of unordered parts can be
+  /// summed.
   @inlinable public static func bits(of combine: (inout Fingerprint) -> Void) -> UInt64 {
     var fingerprint = Fingerprint()
     combine(&fingerprint)
@@ -53,10 +57,10 @@ extension Bool: Fingerprintable {
 }
 
 extension String: Fingerprintable {
-  /// Its length, and its bytes, eight to a word.
+  /// Combines the string's length, then its UTF-8 bytes, eight per word.
   public func combine(into fingerprint: inout Fingerprint) {
     var text = self
-    // Read where they lie: to ask a string for each byte takes ten times as long.
+    // Read the buffer directly: iterating over the string's bytes takes ten times as long.
     text.withUTF8 { bytes in
       fingerprint.combine(bytes.count)
       let raw = UnsafeRawBufferPointer(bytes)
@@ -66,7 +70,8 @@ extension String: Fingerprintable {
       for start in stride(from: 0, to: bytes.count - 7, by: 8) {
         fingerprint.combine(word(at: start))
       }
-      // What is left over ends the last eight bytes.
+      // Cover the leftover bytes by hashing the string's last eight bytes, or all bytes of a
+      // shorter string.
       if bytes.count % 8 != 0 {
         fingerprint.combine(
           bytes.count > 8
@@ -84,18 +89,18 @@ extension Optional: Fingerprintable where Wrapped: Fingerprintable {
 }
 
 extension Array: Fingerprintable where Element: Fingerprintable {
-  /// How many there are, and each of them.
+  /// Combines the count, then each element.
   @inlinable public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
-    // Read where they lie: a copy of a replica would hold on to a dozen lists.
+    // Access the elements in place: copying a replica would retain a dozen arrays.
     for index in indices { self[index].combine(into: &fingerprint) }
   }
 }
 
-/// Parts, in their order.
+/// Overloads that combine several values in order.
 ///
-/// Written out: as one function of a parameter pack, which the compiler does not specialise, it takes three
-/// times as long.
+/// A single function with a parameter pack would take three times as long, because the compiler
+/// does not specialise it.
 extension Fingerprint {
   @inlinable public mutating func combine(_ a: some Fingerprintable) { a.combine(into: &self) }
 

@@ -27,12 +27,13 @@ extension Duration: Fingerprintable {
 }
 
 extension Digest: Fingerprintable {
-  /// Its first eight bytes: no more of it would fit into a fingerprint anyway.
+  /// Combines only the digest's first eight bytes, since a fingerprint holds no more.
   public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(first) }
 }
 
 extension Signature: Fingerprintable {
-  /// The verdict, which is all that is kept of it: whose key made it, if anybody's.
+  /// Combines the verified signer, if any, and the MAC entries; the signature's bytes are not
+  /// stored.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(Int(verdict))
     if !entries.isEmpty { fingerprint.combine(entries) }

@@ -23,7 +23,7 @@ extension ReplyTable.Entry: Fingerprintable {
 }
 
 extension Snapshot: Fingerprintable {
-  /// What it holds, not its digest, which would have to be computed first.
+  /// Combines the snapshot's contents, which avoids computing its digest.
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(store.entries, replies.entries)
     if !epochs.isEmpty { fingerprint.combine(epochs) }
@@ -45,7 +45,7 @@ extension PrimaryRotation: Fingerprintable {
   }
 }
 
-/// Requests and batches: their digests stand for what they say, and the verdicts on them go beside those.
+/// A request is fingerprinted by its digest, which covers its content, and by its signature.
 extension Request: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(digest, signature)
@@ -54,7 +54,7 @@ extension Request: Fingerprintable {
 
 extension Batch: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // How many requests there are is in the digest.
+    // The digest already covers the number of requests.
     fingerprint.combine(digest)
     for index in requests.indices { fingerprint.combine(requests[index].signature) }
   }

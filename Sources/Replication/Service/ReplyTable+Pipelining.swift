@@ -1,4 +1,4 @@
-/// The replies to a client that may have several requests outstanding (added here).
+/// Stored replies for a client that may have several requests outstanding (not in the paper).
 extension ReplyTable {
   /// The reply to one request.
   public struct Answer: Hashable, Sendable {
@@ -8,7 +8,7 @@ extension ReplyTable {
 }
 
 extension ReplyTable.Entry {
-  /// Whether a request has been executed, or been passed over for good.
+  /// Returns whether the request with this timestamp has been executed or permanently skipped.
   public func hasExecuted(_ timestamp: Timestamp) -> Bool {
     timestamp <= self.timestamp || others.contains { $0.timestamp == timestamp }
   }
@@ -19,9 +19,10 @@ extension ReplyTable.Entry {
       ? result : others.first { $0.timestamp == timestamp }?.result
   }
 
-  /// The entry after one request more; the replies to the last `count` are kept.
+  /// Returns the entry updated for one more executed request, keeping the replies to the last
+  /// `count` requests.
   ///
-  /// In order it is the highest now, whatever lies below it.
+  /// With `inOrder`, all earlier timestamps count as executed or skipped.
   package func adding(
     _ timestamp: Timestamp, _ result: String, keeping count: Int, inOrder: Bool
   ) -> Self {

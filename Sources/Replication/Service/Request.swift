@@ -1,8 +1,7 @@
-/// ⟨REQUEST, o, t, c⟩σc: what a client wants executed (§4.1).
+/// ⟨REQUEST, o, t, c⟩σc: an operation that a client wants executed (§4.1).
 ///
-/// Written `alice/3`.
-///
-/// All messages that mention a request share it: it is made once, never changes, and a copy is a reference.
+/// A request is displayed as client and timestamp: `alice/3`. Its storage is immutable and shared
+/// by all messages that contain it.
 public struct Request: Hashable, Sendable, CustomStringConvertible {
   @usableFromInline final class Content: Sendable {
     let operation: Operation
@@ -29,7 +28,7 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
   @inlinable public var timestamp: Timestamp { content.timestamp }
   @inlinable public var client: ClientID { content.client }
   public var signature: Signature { content.signature }
-  /// D(o, t, c).
+  /// The request's digest, D(o, t, c).
   public var digest: Digest { content.digest }
 
   public init(
@@ -52,17 +51,18 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
     return encoder
   }
 
-  /// Whether the client that it names has signed it.
+  /// Whether the request was signed by the client that it names.
   public var isOfAuthor: Bool { signature.signedBy == .client(client) }
 
-  /// Whether a replica can tell that the client that it names has sent it (§4.1).
+  /// Returns whether `receiver` can verify that the request comes from the client that it names
+  /// (§4.1).
   public func isAuthentic(for receiver: ReplicaID) -> Bool {
     isOfAuthor && signature.canTell(receiver)
   }
 
   public var description: String { "\(client)/\(timestamp.number)" }
 
-  // Equal digests mean equal content; comparing texts again would cost more and tell nothing.
+  // Equal digests imply equal content, so the slower comparison of operations is unnecessary.
   public static func == (one: Self, other: Self) -> Bool {
     one.content === other.content
       || one.digest == other.digest && one.signature == other.signature
@@ -74,7 +74,7 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
 ///
 /// Its digest is computed from the requests when it is made, so *d = D(m)* can be checked by comparing.
 public struct Batch: Hashable, Sendable {
-  /// Shared by all messages and slots that hold the batch.
+  /// The batch's storage, shared by all messages and log slots that hold the batch.
   @usableFromInline final class Content: Sendable {
     @usableFromInline let requests: [Request]
     @usableFromInline let digest: Digest
@@ -92,14 +92,15 @@ public struct Batch: Hashable, Sendable {
   @usableFromInline let content: Content
 
   @inlinable public var requests: [Request] { content.requests }
-  /// D(m): over the digests of the requests.
+  /// The batch's digest D(m), computed over the digests of its requests.
   @inlinable public var digest: Digest { content.digest }
-  /// What the primary's clock showed, in milliseconds, where clocks are agreed on.
+  /// The primary's clock reading in milliseconds, or nil unless replicas agree on a clock value for
+  /// each batch.
   @inlinable public var clock: Int? { content.clock }
 
   public init(_ requests: [Request], clock: Int? = nil) { content = Content(requests, clock) }
 
-  /// The null request: goes through the protocol like another, and its execution does nothing (§4.4).
+  /// The null request, which is ordered like any other request but executes as a no-op (§4.4).
   public static let null = Batch([])
 
   public var isNull: Bool { requests.isEmpty }

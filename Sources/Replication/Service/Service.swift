@@ -10,9 +10,8 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   case get(key: String)
   /// Removes a key; the result is the former value.
   case delete(key: String)
-  /// Asks for other members.
-  ///
-  /// Who they are is no part of the store: the replica sees to it.
+  /// Requests a reconfiguration, which the replica applies itself because the store does not hold
+  /// the membership.
   case members(MembershipChange)
 
   public var key: String {
@@ -24,10 +23,11 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// Whether it leaves the state unchanged: the service decides this, not the client (§5.1).
+  /// Whether the operation leaves the state unchanged, which the service decides rather than the
+  /// client (§5.1).
   public var isReadOnly: Bool { if case .get = self { true } else { false } }
 
-  /// The operation as the language writes it: `append x a`.
+  /// The operation in scenario syntax: `append x a`.
   public var description: String {
     switch self {
     case .put(let key, let value): "put \(key) \(value)"
@@ -51,13 +51,13 @@ public struct KeyValueStore: Hashable, Sendable {
     public var value: String
   }
 
-  /// Always in ascending order of the keys, so that equal states have equal bytes.
+  /// The entries, sorted by key so that equal states encode to equal bytes.
   public private(set) var entries: [Entry] = []
 
   /// The longest value a key may grow to, in UTF-8 bytes; `append` keeps the end of it.
   public static let longestValue = 256
 
-  /// What a read of a key that is not there answers.
+  /// The result of reading a key that does not exist.
   public static let missing = "nil"
 
   public init() {}
@@ -106,21 +106,25 @@ public struct KeyValueStore: Hashable, Sendable {
     return text
   }
 
-  /// Where a key is or belongs, by binary search.
+  /// Returns the index of a key, or its insertion point, by binary search.
   private func place(of key: String) -> (index: Int, found: Bool) {
     let index: Int = entries.partitionPoint { $0.key >= key }
     return (index, index < entries.count && entries[index].key == key)
   }
 }
 
-/// The last reply sent to each client, by client number: (t, r) only, never the view, since replicas
-/// execute the same request in different views and their checkpoints must still be equal (§4.1).
+/// The timestamp and result of the last reply sent to each client (§4.1).
+///
+/// The view is omitted: replicas may execute the same request in different views, and their
+/// checkpoints must still match.
 public struct ReplyTable: Hashable, Sendable {
   public struct Entry: Hashable, Sendable {
-    /// Every request up to this one has been executed, or never will be.
+    /// The timestamp up to which every request of the client has been executed or permanently
+    /// skipped.
     public let timestamp: Timestamp
     public let result: String
-    /// Where a client may have several requests outstanding: the others that have been executed and may still be asked for.
+    /// Replies to other executed requests, which a client with several requests outstanding may
+    /// still retransmit.
     public internal(set) var others: [Answer] = []
 
     public init(timestamp: Timestamp, result: String) {
@@ -129,7 +133,7 @@ public struct ReplyTable: Hashable, Sendable {
   }
 
   private(set) var entries: [Entry?] = []
-  /// Which of the clients is the administrator, once it has asked for something.
+  /// The administrator's client index, or nil until the table has an entry for that client.
   private var administrator: Int?
 
   public init() {}
@@ -148,7 +152,8 @@ public struct ReplyTable: Hashable, Sendable {
     client.index < entries.count ? entries[client.index]?.timestamp : nil
   }
 
-  /// Whether a request has been executed or passed over for good, without copying its client's entry.
+  /// Returns whether a request has been executed or permanently skipped, without copying its
+  /// client's entry.
   package func hasExecuted(_ request: Request) -> Bool {
     guard let last = lastTimestamp(of: request.client) else { return false }
     if request.timestamp <= last { return true }
@@ -167,20 +172,22 @@ public struct ReplyTable: Hashable, Sendable {
   }
 }
 
-/// What a checkpoint holds: the service's state (§4.3) and the last-reply table.
+/// The contents of a checkpoint: the service's state (§4.3) and the last-reply table.
 public struct Snapshot: Hashable, Sendable {
   public var store = KeyValueStore()
   public var replies = ReplyTable()
-  /// The members that have followed the founders, epoch by epoch.
+  /// The membership after each reconfiguration, oldest first.
   public var epochs: [Membership] = []
 
   public init() {}
 
-  /// D(state), with the members where they have changed.
+  /// The digest of the state, which also covers the memberships after any reconfiguration.
   public var digest: Digest { Self.digest(of: serviceDigest, epochs) }
 
-  /// The digest of a state that has these members after the founders: who knows only the digest of the service can work
-  /// it out, and see that the members belong to it.
+  /// Returns the state digest for a service digest and the memberships after each reconfiguration.
+  ///
+  /// This lets a receiver that knows only the service digest verify that the memberships belong to
+  /// the state.
   public static func digest(of service: Digest, _ epochs: [Membership]) -> Digest {
     if epochs.isEmpty { return service }
     var encoder = Encoder(tag: "state with members")
@@ -194,7 +201,7 @@ public struct Snapshot: Hashable, Sendable {
     return Digest(of: encoder)
   }
 
-  /// D(store, last replies).
+  /// The digest of the store and the last-reply table.
   public var serviceDigest: Digest {
     var encoder = Encoder(tag: "state")
     encoder.append(store.entries.count)
@@ -208,7 +215,7 @@ public struct Snapshot: Hashable, Sendable {
       encoder.append(client.index)
       encoder.append(entry.timestamp.number)
       encoder.append(entry.result)
-      // Below zero, so that it cannot be taken for the next client.
+      // The count is negated so that it cannot be mistaken for the next client's index.
       if !entry.others.isEmpty { encoder.append(-entry.others.count) }
       for answer in entry.others {
         encoder.append(answer.timestamp.number)

@@ -24,7 +24,7 @@ public struct Authenticator: Hashable, Sendable {
 
   @inlinable var bits: UInt64 { UInt64(halves.low) | UInt64(halves.high) << 32 }
 
-  /// Whether the message is signed instead.
+  /// Whether there are no MACs, which means that the message has a digital signature.
   @inlinable public var isEmpty: Bool { bits == 0 }
 
   /// The replicas that have an entry, in order.
@@ -47,14 +47,16 @@ public struct Authenticator: Hashable, Sendable {
     isEmpty || self == .forClient || keyNumber(for: receiver) != nil
   }
 
-  /// The same entries, with a replica's made under the key of its NEW-KEY with this counter.
+  /// Returns a copy whose entry for `receiver` uses the key from that replica's NEW-KEY with this
+  /// counter.
   func using(key counter: Int, for receiver: ReplicaID) -> Authenticator {
     let shift: UInt64 = UInt64(4 * receiver.index)
     let entry: UInt64 = UInt64(counter.magnitude) % UInt64(Self.keyCount) + 1
     return Authenticator(bits: bits & ~(15 << shift) | entry << shift)
   }
 
-  /// Only the entry of one replica; all entries if it has none.
+  /// Returns a copy with only the entry for `receiver`, or an unchanged copy if there is no such
+  /// entry.
   func restricted(to receiver: ReplicaID) -> Authenticator {
     keyNumber(for: receiver).map { Self.none.using(key: $0, for: receiver) } ?? self
   }

@@ -1,7 +1,7 @@
-/// The canonical bytes of protocol values: what is digested and signed.
+/// Builds the canonical bytes of a protocol value, for digesting and signing.
 ///
-/// Every value starts with a tag of its own, so that no two kinds of message ever have the same bytes;
-/// integers are eight bytes, most significant first; strings and lists start with their length.
+/// Each kind of value starts with its own tag, so two kinds of message never have the same bytes.
+/// Integers are eight bytes, big-endian; strings and lists start with their length.
 public struct Encoder {
   public private(set) var bytes: [UInt8] = []
 
@@ -55,7 +55,7 @@ public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
     }
   }
 
-  /// 64 lower-case hexadecimal digits.
+  /// The digest as 64 lower-case hexadecimal digits.
   public var description: String {
     let digits = Array("0123456789abcdef".utf8)
     var text: [UInt8] = []

@@ -12,7 +12,7 @@ package struct KeyName: Hashable, Sendable {
 
 /// The keys of one simulation, derived from its seed.
 ///
-/// It stands in for the key distribution that the paper assumes: everybody knows every public key (§2).
+/// The directory models the paper's assumption that every node knows every public key (§2).
 package struct KeyDirectory: Sendable {
   private let seed: UInt64
 
@@ -33,7 +33,7 @@ package struct KeyDirectory: Sendable {
     return Digest(of: encoder).bytes
   }
 
-  /// Repeats the checks that gave a message with MACs its verdicts, to show them.
+  /// Recomputes and verifies each MAC of a message, for display.
   package func repeatMACChecks(
     of signature: Signature, over content: Encoder, claiming claimed: KeyName, client: ClientID?
   ) -> [MACCheck] {
@@ -51,9 +51,10 @@ package struct KeyDirectory: Sendable {
     }
   }
 
-  /// Repeats the check that gave a message its verdict, to show it.
+  /// Recomputes and verifies a message's signature, for display.
   ///
-  /// Messages do not store signature bytes. Ed25519 is deterministic, so the same key gives them again.
+  /// Messages do not store signature bytes, but Ed25519 is deterministic, so the same key
+  /// reproduces them.
   package func repeatCheck(
     of signature: Signature, over content: Encoder, claiming claimed: KeyName
   ) -> SignatureCheck {

@@ -1,11 +1,13 @@
 /// The keys that one principal signs with, and the directory that its signatures are verified against.
 final class KeyRing: Sendable {
-  /// The source of its private keys; honestly issued keys come from `published`.
+  /// The directory that supplies the owner's private keys, which equals `published` if they were
+  /// issued honestly.
   let issued: KeyDirectory
+  /// The directory of public keys that receivers verify against.
   let published: KeyDirectory
-  /// The master keys from which its own MAC keys and those of its receivers derive.
+  /// The master keys from which the sender's and the receivers' MAC keys derive.
   let masterKeys: (sender: [UInt8], receiver: [UInt8])
-  /// The two keys in regular use, each with the public key that is published under its name.
+  /// The owner's epoch key and long-term key, each with the public key published under its name.
   private let cache: [(name: KeyName, pair: KeyPair, publicKey: [UInt8])]
 
   init(of owner: Principal, in epoch: Int, issued: KeyDirectory, published: KeyDirectory) {

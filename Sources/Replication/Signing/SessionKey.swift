@@ -5,7 +5,7 @@ struct SessionKeyName: Hashable, Sendable {
   let receiver: Principal
   let number: Int
 
-  /// A different integer for each name.
+  /// The sender, receiver, key number and epoch packed into one unique integer.
   fileprivate var identifier: UInt64 {
     UInt64(sender.owner.word) | UInt64(receiver.word) << 12 | UInt64(number) << 24
       | UInt64(truncatingIfNeeded: sender.epoch.map { $0 + 1 } ?? 0) << 28
@@ -37,9 +37,10 @@ package struct MACCheck: Hashable, Sendable {
   package let tag: [UInt8]
   package let isValid: Bool
 
-  /// Makes the MAC with the sender's key, and verifies it with the key that the receiver expects.
+  /// Computes the MAC with the sender's key, and verifies it with the key that the receiver
+  /// expects.
   ///
-  /// A spoilt MAC has its bits inverted in between.
+  /// If `isCorrupted` is set, the MAC's bits are inverted before verification.
   init(
     over content: Encoder, with key: SessionKey, isSpoilt: Bool, expecting name: SessionKeyName,
     _ expected: SessionKey
@@ -53,15 +54,15 @@ package struct MACCheck: Hashable, Sendable {
 }
 
 extension Authenticator {
-  /// Makes and verifies each MAC of a message that names the sender `claimed`.
+  /// Computes and verifies each MAC of a message.
   ///
   /// - Parameters:
   ///   - content: The bytes of the message.
-  ///   - used: The sender whose keys really make the MACs.
-  ///   - claimed: The sender whose keys the receivers verify them with.
+  ///   - actualSender: The sender whose keys compute the MACs.
+  ///   - claimedSender: The sender whose keys the receivers verify the MACs with.
   ///   - client: The receiver, if the message is a REPLY.
   ///   - masters: The master keys from which the sender's and the receivers' keys derive.
-  ///   - isSpoilt: Whether the entry of a receiver is destroyed.
+  ///   - isCorrupted: Whether the entry for a receiver is corrupted.
   /// - Returns: One check for each entry.
   func checks(
     over content: Encoder, by used: KeyName, claiming claimed: KeyName, client: ClientID?,

@@ -2,56 +2,60 @@
 public enum Scheme: String, Hashable, Sendable, CaseIterable {
   /// Ed25519 signatures, or HMACs where MACs are used, over the canonical bytes, each verified once.
   case ed25519
-  /// A mark that only the owner of a key can make; costs nothing. For search, replay and benchmarks.
+  /// Idealised signatures that record the signer without any cryptography, for fast search, replay
+  /// and benchmarks.
   case ideal
 }
 
-/// What is known of a message's signature: whose key really made it over exactly these bytes.
+/// The result of verifying a message's signature: whose key signed exactly these bytes.
 ///
-/// A signature is made together with the message it belongs to and cannot be moved to another. So it is
-/// verified once, when it is made, and the verdict travels with every copy in place of the bytes: two messages are equal when they say
-/// the same under the same key, and convince the same receivers, and copying one costs next to nothing.
+/// A signature is created with its message and cannot be moved to another. It is therefore verified
+/// once, at creation, and messages carry the result instead of the bytes, which makes them cheap to
+/// copy. Two messages are equal if they have the same content and key and are valid for the same
+/// receivers.
 public struct Signature: Hashable, Sendable {
-  /// The owner's ``Principal/word`` in the lower half, and in the upper a bit for each replica that cannot tell.
+  /// The signer's ``Principal/encodedID`` in the low 16 bits, and in the high 16 a bit for each
+  /// replica that cannot verify the signature.
   ///
-  ///
-  /// Bit 15 marks a signature that is valid for nobody: −1 for destroyed bytes, otherwise a key of the wrong epoch, with
-  /// that epoch in the upper half.
+  /// Bit 15 marks a signature that is invalid for all receivers. The value is then −1 for corrupted
+  /// bytes; otherwise the key is from the wrong epoch, which is stored in the high bits.
   @usableFromInline package let word: Int32
-  /// The MACs that take the place of a digital signature; empty if there is one.
+  /// The MACs that replace a digital signature, or empty if the message is signed.
   ///
-  /// It does not count for equality: a message that is resent under a new key is the same message.
+  /// Equality ignores the MACs, because a message resent under a new key is still the same message.
   @inlinable public var authenticator: Authenticator { entries }
   @usableFromInline var entries: Authenticator
 
-  /// A verdict that was stored without its authenticator.
+  /// Restores a signature from its packed bits, without an authenticator.
   @inlinable package init(word: Int32) {
     self.word = word
     entries = .none
   }
 
-  /// What only a key can bring about, taken as given: for what has been signed already.
+  /// Creates a verification result without using a key, for content that has already been signed.
   ///
-  /// A signature convinces everybody. What is made for each receiver apart, as a vector of MACs is, need not: `deaf` are
-  /// those for whom its part is wrong.
+  /// A digital signature is valid for all receivers, but a vector of MACs need not be:
+  /// `rejectingReplicas` are the replicas whose MAC is wrong.
   package init(signedBy owner: Principal?, exceptFor deaf: ReplicaSet = ReplicaSet(mask: 0)) {
     word = owner.map { Int32($0.word) | Int32(bitPattern: UInt32(deaf.mask) << 16) } ?? -1
     entries = .none
   }
 
-  /// Made with the owner's key of this epoch, for a message of an earlier one.
+  /// Creates an invalid signature, made with the owner's key for `epoch` on a message of an earlier
+  /// epoch.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     word = Int32(owner.word) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
     entries = .none
   }
 
-  /// The key that made it, where that is of a later epoch than the message.
+  /// The signing key if it belongs to a later epoch than the message, otherwise nil.
   package var keyOfWrongEpoch: KeyName? {
     word == -1 || word == verdict
       ? nil : KeyName(Principal(word: Int(word & 0x7FFF)), epoch: Int(word >> 16))
   }
 
-  /// All that a receiver learns: invalid signatures are alike.
+  /// The packed bits with every invalid signature mapped to −1, since a receiver cannot distinguish
+  /// invalid signatures.
   @inlinable var verdict: Int32 { word & 0x8000 == 0 ? word : -1 }
 
   @inlinable public static func == (one: Self, other: Self) -> Bool { one.verdict == other.verdict }
@@ -61,21 +65,21 @@ public struct Signature: Hashable, Sendable {
   /// The owner of the key, or nil when no key verifies these bytes.
   public var signedBy: Principal? { verdict == -1 ? nil : Principal(word: Int(word & 0xFFFF)) }
 
-  /// Whether this replica's key has made it, and everybody can tell.
+  /// Returns whether `replica` made the signature and it is valid for every receiver.
   @inlinable public func isSignedBy(_ replica: ReplicaID) -> Bool { word == Int32(replica.number) }
 
-  /// Whether this replica's key has made it, and that one can tell.
+  /// Returns whether `replica` made the signature and `receiver` can verify it.
   @inlinable public func isSignedBy(_ replica: ReplicaID, for receiver: ReplicaID) -> Bool {
     word & 0xFFFF == Int32(replica.number) && canTell(receiver)
   }
 
-  /// Whether it is good for a replica, whoever has made it.
+  /// Returns whether the signature or MAC is valid for `receiver`, regardless of the signer.
   @inlinable package func canTell(_ receiver: ReplicaID) -> Bool {
     verdict != -1 && word >> (16 + Int32(receiver.number & 15)) & 1 == 0
       && authenticator.isAddressed(to: receiver)
   }
 
-  /// The same verdict, reached by these MACs.
+  /// Returns a copy with the given MACs attached.
   @inline(__always)
   func with(_ authenticator: Authenticator) -> Signature {
     var signature: Signature = self
@@ -83,7 +87,7 @@ public struct Signature: Hashable, Sendable {
     return signature
   }
 
-  /// A signature that nobody's key verifies.
+  /// A signature that verifies under no key.
   public static let invalid = Signature(signedBy: nil)
 }
 

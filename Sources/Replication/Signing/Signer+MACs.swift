@@ -1,6 +1,6 @@
 /// A signer that authenticates messages with MACs instead of signatures (§5.2).
 extension Signer {
-  /// The same signer, sharing an initial key with each of these replicas but itself.
+  /// Returns a copy that shares an initial MAC key with each of `replicas` except its owner.
   ///
   /// A signer that already uses MACs keeps its keys.
   package func usingMACs(for replicas: [ReplicaID]) -> Signer {
@@ -12,7 +12,7 @@ extension Signer {
     return signer
   }
 
-  /// The same signer, with the session keys that another signer of its owner has agreed on.
+  /// Returns a copy with the session keys and NEW-KEY counter of another signer of the same owner.
   package func continuing(_ other: Signer) -> Signer {
     var signer: Signer = self
     signer.authenticator = other.authenticator
@@ -20,15 +20,15 @@ extension Signer {
     return signer
   }
 
-  /// The same signer, making a MAC for one receiver only; a signature is unaffected.
+  /// Returns a copy that computes a MAC for `receiver` only; digital signatures are unaffected.
   package func addressing(_ receiver: ReplicaID) -> Signer {
     authenticator.isEmpty ? self : making(authenticator.restricted(to: receiver))
   }
 
-  /// The same signer, making digital signatures.
+  /// A copy that makes digital signatures instead of MACs.
   package var signing: Signer { making(.none) }
 
-  /// The same signer, making exactly these entries.
+  /// Returns a copy that computes exactly the MACs listed in `authenticator`.
   package func making(_ authenticator: Authenticator) -> Signer {
     var signer: Signer = self
     signer.authenticator = authenticator
@@ -40,6 +40,6 @@ extension Signer {
     authenticator = authenticator.using(key: counter, for: receiver)
   }
 
-  /// The number of the key that others must use for messages to its owner.
+  /// The number of the MAC key that other replicas must use for messages to this signer's owner.
   package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

@@ -3,22 +3,23 @@
 /// A replica has a long-term key and a key for each epoch. It erases an epoch's key when the next epoch begins.
 public struct Signer: Hashable, Sendable {
   public let owner: Principal
-  /// Its signatures are destroyed bytes.
+  /// Whether the signer produces only corrupted signatures.
   private var isBroken: Bool = false
-  /// The receivers for which its signatures are wrong.
+  /// The receivers for which this signer's signatures fail verification.
   private var deaf: ReplicaSet = ReplicaSet(mask: 0)
-  /// Nil under the ideal scheme.
+  /// The cryptographic keys, or nil under ``Scheme/ideal``, which uses none.
   private var keys: KeyRing?
-  /// The earliest epoch whose key it still holds.
+  /// The earliest epoch whose key the signer still holds.
   package private(set) var epoch: Int = 0
-  /// The MACs that it puts on a message; empty if it signs.
+  /// The MACs to put on each message, or empty if the signer makes digital signatures.
   package internal(set) var authenticator: Authenticator = .none
-  /// The number of NEW-KEY messages that its owner has issued.
+  /// The number of NEW-KEY messages that the owner has issued.
   ///
-  /// Like the keys, it survives a restart: the journal version keeps it in a secure co-processor (TOCS 2002, §5.2.2).
+  /// Like the keys, the counter survives a restart: the journal paper keeps it in a secure
+  /// co-processor (TOCS 2002, §5.2.2).
   package var keyCounter: Int = 0
 
-  /// No key at all: whatever is signed with it is authentic for nobody.
+  /// A signer without a key, whose signatures always fail verification.
   public static let broken: Signer = Signer(owner: .replica(ReplicaID(0)), keys: nil).corrupting
 
   init(owner: Principal, keys: KeyRing?) {
@@ -26,7 +27,7 @@ public struct Signer: Hashable, Sendable {
     self.keys = keys
   }
 
-  /// The keys that this principal has in a simulation with this seed.
+  /// Creates the signer that `owner` has in a simulation with the given seed.
   public init(owner: Principal, seed: UInt64, scheme: Scheme) {
     let directory: KeyDirectory = KeyDirectory(seed: seed)
     self.init(
@@ -88,7 +89,7 @@ public struct Signer: Hashable, Sendable {
       for check in checks where !check.isValid {
         if case .replica(let replica) = check.receiver { rejecting.insert(replica) }
       }
-      // A sender that spoils every entry on purpose is still the author.
+      // A sender that deliberately corrupts every MAC still counts as the message's author.
       let isSpoiltBySender: Bool = client == nil && rejecting == deaf && used == claimed
       if checks.contains(where: \.isValid) || (isSpoiltBySender && !isBroken) {
         return Signature(signedBy: claimed.owner, exceptFor: rejecting)
@@ -99,17 +100,19 @@ public struct Signer: Hashable, Sendable {
       )
       if check.isValid { return Signature(signedBy: claimed.owner, exceptFor: deaf) }
     }
-    // It is not the sender's. Which key made it is recorded for explanations.
+    // Verification failed for the claimed sender. Record which key was really used, so that the
+    // failure can be explained.
     if isBroken || used == claimed { return .invalid }
     return used.epoch == claimed.epoch
       ? Signature(signedBy: owner, exceptFor: deaf)
       : Signature(signedBy: owner, inWrongEpoch: epoch)
   }
 
-  /// Records whose key was at hand, and signs nothing: for protocols whose messages carry no signature.
+  /// A placeholder signature that only records the owner, for protocols whose messages are not
+  /// signed.
   public var mark: Signature { isBroken ? .invalid : Signature(signedBy: owner) }
 
-  /// The same signer after it has erased the keys of all epochs before this one.
+  /// Returns a copy that has erased the keys of all epochs before `epoch`.
   package func grown(to epoch: Int) -> Signer {
     guard epoch > self.epoch else { return self }
     var signer: Signer = self
@@ -120,14 +123,14 @@ public struct Signer: Hashable, Sendable {
     return signer
   }
 
-  /// The same signer, whose signatures are destroyed before they are verified.
+  /// A copy whose signatures are corrupted before they are verified.
   package var corrupting: Signer {
     var signer: Signer = self
     signer.isBroken = true
     return signer
   }
 
-  /// The same signer, whose signatures do not convince these replicas.
+  /// Returns a copy whose signatures fail verification at the given replicas.
   package func failing(for replicas: ReplicaSet) -> Signer {
     var signer: Signer = self
     signer.deaf = replicas

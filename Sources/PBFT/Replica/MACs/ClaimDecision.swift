@@ -1,13 +1,14 @@
-/// The decision procedure of the view change with MACs, with every count that it rests on (TOCS 2002, §4.5).
+/// The decision procedure of the view change with MACs, with all its intermediate counts (TOCS
+/// 2002, §4.5).
 ///
-/// The new primary, the backups that check its NEW-VIEW and the screen all use this one function.
+/// The new primary, the backups that check its NEW-VIEW and the user interface all use this type.
 public struct ClaimDecision: Hashable, Sendable {
   /// A checkpoint that some replica claims in *C*.
   public struct CheckpointCandidate: Hashable, Sendable {
     public let entry: Claims.Entry
-    /// The replicas that claim it; f + 1 are needed.
+    /// The replicas that claim to hold this checkpoint; f + 1 are needed.
     public let holders: [ReplicaID]
-    /// The replicas whose stable checkpoint is not above it; a quorum is needed.
+    /// The replicas whose stable checkpoint is at or below this checkpoint; a quorum is needed.
     public let notAhead: [ReplicaID]
   }
 
@@ -15,9 +16,11 @@ public struct ClaimDecision: Hashable, Sendable {
   public struct Candidate: Hashable, Sendable {
     public let entry: Claims.Entry
     public let claimants: [ReplicaID]
-    /// A1: the replicas that prepared nothing later, and nothing else in that view; a quorum is needed.
+    /// The replicas that prepared nothing in a later view and no other batch in the same view;
+    /// condition A1 needs a quorum.
     public let unopposed: [ReplicaID]
-    /// A2: the replicas that pre-prepared it in that view or later; f + 1 are needed.
+    /// The replicas that pre-prepared this batch in the claimed view or later; condition A2 needs
+    /// f + 1.
     public let vouchers: [ReplicaID]
   }
 
@@ -32,18 +35,21 @@ public struct ClaimDecision: Hashable, Sendable {
   /// One sequence number above the chosen checkpoint.
   public struct Row: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// Highest view first, then by digest: two can both pass only if neither committed.
+    /// The claimed batches, highest view first and then by digest.
+    ///
+    /// Two candidates can both qualify only if neither has committed.
     public let candidates: [Candidate]
-    /// B: the replicas that prepared nothing here; a quorum is needed for null.
+    /// The replicas that prepared nothing at this sequence number; choosing the null request needs
+    /// a quorum (condition B).
     public let unprepared: [ReplicaID]
     public let outcome: Outcome
   }
 
-  /// *2f + 1*.
+  /// The quorum size, *2f + 1*.
   public let quorum: Int
-  /// *f + 1*.
+  /// The fewest replicas that must include a correct replica, *f + 1*.
   public let weak: Int
-  /// Highest first.
+  /// The claimed checkpoints, highest sequence number first.
   public let checkpoints: [CheckpointCandidate]
   /// The checkpoint that the view starts from; nil if none qualifies yet.
   public private(set) var checkpoint: CheckpointCandidate?
@@ -58,7 +64,7 @@ public struct ClaimDecision: Hashable, Sendable {
     let claims: Claims
   }
 
-  /// Weighs the claims of these well-formed VIEW-CHANGEs, one per replica.
+  /// Runs the decision procedure on well-formed VIEW-CHANGEs, one per replica.
   public init(_ viewChanges: [ViewChange], members: Membership, logSize: Int, rulesOff: RuleSet) {
     let needs: Thresholds = Thresholds(members.cluster, without: rulesOff)
     let all: [Claimed] = viewChanges.sorted { $0.replica < $1.replica }.compactMap { viewChange in
@@ -85,7 +91,8 @@ public struct ClaimDecision: Hashable, Sendable {
     rows = (start.number..<last.number).map { row(at: SequenceNumber($0 + 1)) }
   }
 
-  /// A correct replica holds the checkpoint, and a quorum can still report what lies above it.
+  /// Returns whether a correct replica holds the checkpoint and a quorum can still report the
+  /// sequence numbers above it.
   private func qualifies(_ candidate: CheckpointCandidate) -> Bool {
     rulesOff.contains(.checkpointChoice)
       || (candidate.holders.count >= weak && candidate.notAhead.count >= quorum)
@@ -98,7 +105,8 @@ public struct ClaimDecision: Hashable, Sendable {
   private func row(at n: SequenceNumber) -> Row {
     let candidates: [Candidate] = Set(claims.flatMap(\.claims.prepared).filter { $0.sequence == n })
       .sorted { ($1.view, $0.digest) < ($0.view, $1.digest) }.map(candidate)
-    // B. A replica with h >= n has discarded n, so its silence shows nothing.
+    // Condition B. A replica with h >= n has discarded its log for n, so its lack of a claim proves
+    // nothing.
     let unprepared: [ReplicaID] = replicas { claims in
       (claims.low < n || rulesOff.contains(.nullBelow))
         && !claims.prepared.contains { $0.sequence == n }
@@ -124,12 +132,13 @@ public struct ClaimDecision: Hashable, Sendable {
       })
   }
 
-  /// A1: no other batch can have committed here.
+  /// Checks condition A1: no other batch can have committed at this sequence number.
   private func isUnopposed(_ candidate: Candidate) -> Bool {
     candidate.unopposed.count >= quorum || rulesOff.contains(.noConflict)
   }
 
-  /// A2: a correct replica has seen the batch proposed, so the claim is not invented.
+  /// Checks condition A2: a correct replica has seen the batch proposed, so the claim is not
+  /// invented.
   private func isVouchedFor(_ candidate: Candidate) -> Bool {
     candidate.vouchers.count >= weak || rulesOff.contains(.vouchedPrepared)
   }
@@ -143,7 +152,7 @@ public struct ClaimDecision: Hashable, Sendable {
     return rows[..<(last.map { $0 + 1 } ?? 0)]
   }
 
-  /// What the new view takes over, or what is still missing.
+  /// The batches that the new view re-proposes, or the shortfall that prevents a decision.
   public var choice: Selection.Choice {
     guard claims.count >= quorum else {
       return .waits(Selection.Shortage(sequence: nil, have: claims.count, need: quorum))
@@ -171,13 +180,14 @@ public struct ClaimDecision: Hashable, Sendable {
         rows: proposed))
   }
 
-  /// The holders of the best-supported checkpoint that a quorum has not passed.
+  /// The shortfall in holders for the best-supported checkpoint that a quorum has not moved beyond.
   private var checkpointShortage: Selection.Shortage {
     let most: Int? = checkpoints.filter { $0.notAhead.count >= quorum }.map(\.holders.count).max()
     return Selection.Shortage(sequence: nil, have: most ?? 0, need: weak)
   }
 
-  /// The verdict of each enabled rule on the checkpoints and on each row, up to the one chosen.
+  /// The result of each enabled rule for the candidate checkpoints and batches, up to and including
+  /// each chosen candidate.
   public var ruleResults: [RuleResult] {
     var results: [RuleResult] = []
     for candidate in checkpoints {

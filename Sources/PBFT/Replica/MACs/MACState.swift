@@ -1,9 +1,11 @@
-/// What a replica keeps in one epoch because MACs prove nothing to third parties (TOCS 2002, §4.5).
+/// The extra per-epoch state that a replica needs because MACs prove nothing to third parties (TOCS
+/// 2002, §4.5).
 struct MACState: EmptyByDefault {
-  /// *Q*: for each sequence number and digest, the last view in which it was pre-prepared here.
+  /// *Q*, the last view in which this replica pre-prepared each pair of sequence number and digest.
   var prePrepared: [Claims.Entry] = []
   var acknowledgements: [ViewChangeAck] = []
-  /// VIEW-CHANGEs that it has acknowledged, and whose senders have since asked for a later view.
+  /// The VIEW-CHANGEs that this replica has acknowledged and whose senders have since requested a
+  /// later view.
   var replacedViewChanges: [ViewChange] = []
   var unconfirmedNewViews: [NewView] = []
   var unverifiedProposals: [UnverifiedProposal] = []
@@ -11,15 +13,17 @@ struct MACState: EmptyByDefault {
   var startingCheckpoint: Claims.Entry?
 }
 
-/// What a replica keeps to replace its MAC keys; the keys themselves are in its ``Signer``.
+/// A replica's state for refreshing its MAC keys; the keys themselves are in its ``Signer``.
 struct KeyRefreshState: EmptyByDefault {
   /// The token of the key-refresh timer, while it runs.
   var token: Int?
   /// The counter of each replica's last NEW-KEY, by replica number; missing entries are 0.
   var counters: [Int] = []
-  /// Its last executed sequence number at its last key change, if it was waiting for something then.
+  /// The last executed sequence number at the last key change, or nil if the replica was not
+  /// waiting for messages then.
   var stalledAt: SequenceNumber?
-  /// The replicas to which it repeats a STATUS once, should a key turn out to have changed.
+  /// The replicas that get one repeated STATUS if a key change may have invalidated the first
+  /// exchange.
   var asked: ReplicaSet = ReplicaSet()
 }
 
@@ -35,15 +39,15 @@ extension Replica {
     _modify { yield &epochState.macs.value }
   }
 
-  /// The VIEW-CHANGE-ACKs that it holds for views that it has not entered.
+  /// The VIEW-CHANGE-ACKs received for views that this replica has not entered.
   public var acknowledgements: [ViewChangeAck] { macs.acknowledgements }
 
   /// The NEW-VIEWs that name a VIEW-CHANGE which this replica cannot verify yet.
   public var unconfirmedNewViews: [NewView] { macs.unconfirmedNewViews }
 
-  /// The PRE-PREPAREs that it holds until other backups vouch for their requests.
+  /// The PRE-PREPAREs buffered until other backups vouch for their requests.
   public var unverifiedProposals: [UnverifiedProposal] { macs.unverifiedProposals }
 
-  /// The counter of its last NEW-KEY.
+  /// The counter of this replica's last NEW-KEY.
   public var keyCounter: Int { signer.keyCounter }
 }

@@ -1,6 +1,6 @@
 /// VIEW-CHANGE-ACKs, which let a replica rely on a VIEW-CHANGE that it cannot prove (TOCS 2002, §4.5).
 extension Replica {
-  /// Reports a VIEW-CHANGE that it has accepted to the primary of that view.
+  /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view.
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
     keepAcknowledgedViewChange(of: viewChange.replica)
     let h: SequenceNumber = viewChange.low
@@ -8,20 +8,23 @@ extension Replica {
       .accepted(.claimsInWindow, Values(.low, h.number, .high, (h + settings.logSize).number)),
       &effects)
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
-    // It acknowledges only what it will keep, because other backups may need to hear it again.
+    // Acknowledge only a VIEW-CHANGE that will be kept, because other backups may need the
+    // acknowledgement repeated.
     if newPrimary != id, isNear(viewChange.view) || settings.restores(.forgettingAcknowledgements) {
       acknowledge(viewChange, to: newPrimary, &effects)
     }
   }
 
-  /// Whether a view is the one that it is changing to, or the next.
+  /// Returns whether `other` is the view that the replica is changing to, or the view after its
+  /// own.
   ///
-  /// A sender's later messages never replace those for these two views, so memory stays bounded.
+  /// Messages for only these two views are protected from replacement by the sender's later
+  /// messages, so memory stays bounded.
   private func isNear(_ other: View) -> Bool {
     canEnter(other) && other <= view.next && !settings.restores(.forgettingAcknowledgements)
   }
 
-  /// Keeps a sender's VIEW-CHANGE that it has acknowledged, before a later one replaces it.
+  /// Saves a sender's acknowledged VIEW-CHANGE before a later VIEW-CHANGE replaces it.
   private mutating func keepAcknowledgedViewChange(of sender: ReplicaID) {
     guard let held = viewChanges.first(where: { $0.replica == sender }), isNear(held.view),
       !macs.replacedViewChanges.contains(where: { $0.replica == sender && $0.view == held.view })
@@ -29,7 +32,8 @@ extension Replica {
     macs.replacedViewChanges.append(held)
   }
 
-  /// After its view has changed: acknowledges the VIEW-CHANGEs that are now near, and drops those that have passed.
+  /// Acknowledges the VIEW-CHANGEs for newly upcoming views and drops obsolete VIEW-CHANGEs, after
+  /// the replica's view has changed.
   mutating func updateAcknowledgements(after previous: View, _ effects: inout [Effect]) {
     macs.replacedViewChanges = macs.replacedViewChanges.filter { isNear($0.view) }
     for held in viewChanges
@@ -39,7 +43,8 @@ extension Replica {
     }
   }
 
-  /// The VIEW-CHANGEs that it has received from their authors, with those that later ones have replaced.
+  /// The VIEW-CHANGEs received directly from their authors, including saved copies of replaced
+  /// VIEW-CHANGEs.
   package var verifiedViewChanges: [ViewChange] { macs.replacedViewChanges + viewChanges }
 
   private func acknowledge(
@@ -55,7 +60,8 @@ extension Replica {
     effects.append(.send(.viewChangeAck(ack), to: .replica(receiver)))
   }
 
-  /// Acknowledges the VIEW-CHANGEs of its view to a replica that has not entered that view.
+  /// Resends the VIEW-CHANGE-ACKs for this replica's view to a replica that has not entered that
+  /// view.
   func resendAcknowledgements(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !isPrimary else { return }
     let held: [ViewChange] =
@@ -82,9 +88,11 @@ extension Replica {
       Values(.replica, ack.subject.index, .view, ack.view.number, .have, have, .need, need))
   }
 
-  /// Stores an acknowledgement unless it is known or of no use; returns whether it did.
+  /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
+  /// stored.
   ///
-  /// For each sender and subject it keeps the latest, and those for views that it may be about to enter.
+  /// For each sender and subject, the replica keeps the latest acknowledgement and any for views
+  /// that it may soon enter.
   private mutating func store(_ ack: ViewChangeAck) -> Bool {
     let isSamePair: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
@@ -103,7 +111,8 @@ extension Replica {
         && !settings.restores(.forgettingAcknowledgements))
   }
 
-  /// *2f − 1*: with the author and the new primary, a quorum then holds the VIEW-CHANGE.
+  /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*, which makes a quorum with
+  /// its author and the new primary.
   public var acknowledgementsNeeded: Int { isOff(.viewChangeAck) ? 0 : max(0, needs.quorum - 2) }
 
   /// The replicas that have acknowledged a VIEW-CHANGE here, other than its author and the new primary.
@@ -116,7 +125,8 @@ extension Replica {
       .map(\.replica).filter { $0 != subject && $0 != settings.primary(of: view) }.sorted()
   }
 
-  /// *S*, at the new primary: its own VIEW-CHANGE, then those that enough replicas have acknowledged.
+  /// The new primary's set *S*: its own VIEW-CHANGE, followed by each VIEW-CHANGE that enough
+  /// replicas have acknowledged.
   public var acknowledgedViewChanges: [ViewChange] {
     let matching: [ViewChange] = viewChanges.filter { $0.view == view }
     return matching.filter { $0.replica == id }
@@ -125,14 +135,15 @@ extension Replica {
       }
   }
 
-  /// The VIEW-CHANGEs in a NEW-VIEW for which this replica has only the new primary's word.
+  /// Returns the VIEW-CHANGEs in a NEW-VIEW that this replica cannot yet verify independently of
+  /// the new primary.
   public func unconfirmed(in newView: NewView) -> [ViewChange] {
     isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
   }
 
   private func isConfirmed(_ named: ViewChange, in newView: NewView) -> Bool {
     if named.replica == newView.replica { return true }
-    // It has the keys of all the MACs on a VIEW-CHANGE of its own.
+    // A replica can verify its own VIEW-CHANGE, because it holds the keys of all the MACs.
     if named.replica == id, named.isOfAuthor { return true }
     if verifiedViewChanges.contains(where: { $0.digest == named.digest }) { return true }
     if named.isAuthentic(for: id),
@@ -143,7 +154,8 @@ extension Replica {
     let isConfirmedByAuthor: Bool = acknowledgements.contains {
       $0.replica == named.replica && $0.subject == named.replica && $0.digest == named.digest
     }
-    // With the new primary they are f + 1, so a correct replica received it from its author.
+    // If the acknowledgers and the new primary total f + 1, a correct replica received the
+    // VIEW-CHANGE from its author.
     return isConfirmedByAuthor || acknowledgers(of: named).count + 1 >= needs.weak
   }
 
@@ -156,11 +168,12 @@ extension Replica {
       if isOn(.ownWords) { reportDetail(.accepted(.ownWords, values), &effects) }
       return nil
     }
-    // The primary sends no more VIEW-CHANGEs, and its own may be needed to start the timer or to join.
+    // Process the primary's embedded VIEW-CHANGE: the primary will not resend it, and it may be
+    // needed to start the timer or join the view change.
     if let own = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
       _ = receive(own, &effects)
     }
-    // The others answer a STATUS with their acknowledgements.
+    // The other replicas answer a STATUS with their acknowledgements.
     if !unconfirmedNewViews.contains(where: { $0.view == newView.view }) {
       effects.append(.broadcast(.status(status)))
     }

@@ -1,6 +1,7 @@
-/// What a replica claims in a VIEW-CHANGE with MACs, and which claims it accepts (TOCS 2002, §4.5).
+/// Building and validating the unproven claims in a VIEW-CHANGE with MACs (TOCS 2002, §4.5).
 extension Replica {
-  /// *P*, *Q* and *C*, as a VIEW-CHANGE would report them now.
+  /// The prepared (*P*), pre-prepared (*Q*) and checkpoint (*C*) sets that this replica would
+  /// report in a VIEW-CHANGE.
   public var claims: Claims {
     let h: SequenceNumber = stable.sequence
     let isClaimed: (Claims.Entry) -> Bool = { $0.sequence > h && isInWindow($0.sequence, above: h) }
@@ -18,9 +19,9 @@ extension Replica {
         .sorted { ($0.sequence, $0.view) < ($1.sequence, $1.view) })
   }
 
-  /// Adds to *Q* a digest that this replica proposes or votes for.
+  /// Adds a digest that this replica proposes or votes for to its pre-prepared set *Q*.
   ///
-  /// Only a stable checkpoint removes it, so *Q* is unbounded as in TOCS 2002, §4.5.
+  /// Only a stable checkpoint removes entries, so *Q* is unbounded as in TOCS 2002, §4.5.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
     let keepsOthers: Bool = isOn(.prePreparedSet)
@@ -32,9 +33,10 @@ extension Replica {
     recordPrePrepared(Claims.Entry(prePrepare.sequence, prePrepare.digest, in: prePrepare.view))
   }
 
-  /// Multicasts its VIEW-CHANGE for the view that it has just moved to.
+  /// Multicasts a VIEW-CHANGE with claims for the view that the replica has just moved to.
   mutating func sendViewChangeWithClaims(after previous: View, _ effects: inout [Effect]) {
-    // The certificates are only reported. The message has a claim for each.
+    // This call only reports the certificates to observers; the message carries a claim for each
+    // instead.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
     let values: Values = Values(.have, claims.prePrepared.count, .view, view.number)
@@ -46,9 +48,10 @@ extension Replica {
     updateAcknowledgements(after: previous, &effects)
   }
 
-  /// What makes the claims of a VIEW-CHANGE malformed, or nil.
+  /// Returns a rejection if the claims of a VIEW-CHANGE are malformed, otherwise nil.
   ///
-  /// Whether they are true cannot be checked here: ``ClaimDecision`` weighs them against the others.
+  /// Their truth cannot be checked here: ``ClaimDecision`` compares them with the other replicas'
+  /// claims.
   func rejectionOfClaims(in viewChange: ViewChange) -> RuleResult? {
     let h: SequenceNumber = viewChange.low
     func refused(_ n: SequenceNumber) -> RuleResult {

@@ -1,6 +1,7 @@
 /// Checking MACs and replacing their keys (§5.2; TOCS 2002, §5.2.2).
 extension Replica {
-  /// Checks who delivered a message with MACs and under which key; returns why it is rejected, or nil.
+  /// Checks that a message with MACs came directly from its author under the current key; returns
+  /// the rejection, or nil.
   mutating func checkMACs(
     of message: Message, link: Principal, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -16,7 +17,8 @@ extension Replica {
       let used = message.authenticator.keyNumber(for: id)
     else { return nil }
     if isCurrent(key: used) {
-      // Otherwise STATUS and NEW-KEY could keep causing each other in an idle cluster.
+      // A STATUS does not start the timer, or STATUS and NEW-KEY could trigger each other for ever
+      // in an idle cluster.
       if message.kind != .status { startKeyTimer(&effects) }
       return nil
     }
@@ -24,8 +26,8 @@ extension Replica {
     effects.append(.send(newKey, to: .replica(sender)))
     isBehind = true
     if takeOpenQuestion(to: sender) { resend(.status(status), to: sender, &effects) }
-    // Replicas of different epochs may never exchange another STATUS. Epoch proofs are signed, so
-    // sending them needs no trust in the question.
+    // Replicas in different epochs may never exchange another STATUS, so respond despite the stale
+    // key. Epoch proofs are signed, so the request for them need not be trusted.
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
     }
@@ -38,11 +40,12 @@ extension Replica {
 
   private var newKey: Message { .newKey(NewKey(counter: keyCounter, replica: id, by: signer)) }
 
-  /// The timer runs from the first use of a key, so that an idle cluster comes to rest.
+  /// Starts the key-refresh timer at the first use of a key, so that an idle cluster has no timer
+  /// running.
   private mutating func startKeyTimer(_ effects: inout [Effect]) {
     guard let period = settings.keyRefresh, keys.value.token == nil else { return }
-    // Each change voids the messages in flight, so on slow links changes without progress between
-    // them could void every attempt (added here).
+    // A key change invalidates the messages in flight, so on slow links repeated changes could
+    // prevent all progress. Wait for progress first (not in the paper).
     guard keys.value.stalledAt != lastExecuted else { return }
     let token: Int = nextToken()
     keys.value.token = token
@@ -54,18 +57,18 @@ extension Replica {
       isCurrentTimer(token, running: keys.value.token)
     else { return effects.report(.staleTimer) }
     refreshKeys(&effects)
-    // Answers to its last STATUS may be in flight under the old keys.
+    // Repeat the STATUS, because answers to the last one may be in flight under the old keys.
     if isAsking { effects.append(.broadcast(.status(status))) }
     if !settings.restores(.recoveringOnlyByTimer) { fetchState(&effects) }
   }
 
-  /// Whether it has sent a STATUS and is still waiting for what it misses.
+  /// Whether the replica has sent a STATUS and is still waiting for missing messages.
   ///
-  /// It repeats the STATUS at a key change, or keys that change in step with the resend timer could
-  /// void every one.
+  /// Such a replica repeats its STATUS at a key change. Otherwise keys that change in step with the
+  /// resend timer could invalidate every attempt.
   private var isAsking: Bool { isMember && periodsInVain > 0 && isSomethingMissing }
 
-  /// Chooses new keys for the messages that it receives, and announces them in a signed NEW-KEY.
+  /// Chooses new MAC keys for incoming messages, and announces them in a signed NEW-KEY.
   mutating func refreshKeys(_ effects: inout [Effect]) {
     keys.value.token = nil
     if !settings.restores(.refreshingKeysWhileStalled) {
@@ -95,22 +98,24 @@ extension Replica {
     return .accepted(.keyCurrent, values)
   }
 
-  /// Notes a STATUS that its resend timer did not cause, and that may have a MAC under an old key.
+  /// Records the receivers of a STATUS sent outside the resend timer, so that it can be repeated if
+  /// its MAC key was stale.
   mutating func noteOpenQuestion(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.restores(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keys.value.asked.insert(receiver) }
   }
 
-  /// Whether such a STATUS to a replica has not been repeated yet; the caller repeats it.
+  /// Clears the record of a STATUS sent to `receiver`, and returns whether the caller should repeat
+  /// that STATUS.
   private mutating func takeOpenQuestion(to receiver: ReplicaID) -> Bool {
     guard keys.value.asked.contains(receiver) else { return false }
     keys.value.asked = ReplicaSet(keys.value.asked.replicas.filter { $0 != receiver })
     return true
   }
 
-  /// One of its own messages, ready to be sent again to one replica.
+  /// Returns one of this replica's own messages, ready to be resent to `receiver`.
   ///
-  /// With MACs, it gets an entry under the receiver's current key.
+  /// With MACs, the message gets a MAC under the receiver's current key.
   func renewed(_ message: Message, for receiver: ReplicaID) -> Message {
     guard settings.usesMACs else { return message }
     switch message {
@@ -119,9 +124,10 @@ extension Replica {
     }
   }
 
-  /// Its VIEW-CHANGE, ready to be sent again.
+  /// This replica's own VIEW-CHANGE, ready to be resent.
   ///
-  /// It keeps an entry for everybody, because the new primary may include it in the NEW-VIEW.
+  /// The message keeps a MAC for every replica, because the new primary may include it in the
+  /// NEW-VIEW.
   var renewedViewChange: Message? {
     viewChanges.first { $0.replica == id }.map {
       .viewChange(settings.usesMACs ? $0.altered(nil, by: signer) : $0)

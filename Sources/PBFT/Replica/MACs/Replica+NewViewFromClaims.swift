@@ -1,4 +1,5 @@
-/// Starting a view from claims (TOCS 2002, §4.5).
+/// Starting a view with MACs, where VIEW-CHANGEs carry unproven claims instead of certificates
+/// (TOCS 2002, §4.5).
 extension Replica {
   func decision(on viewChanges: [ViewChange]) -> ClaimDecision {
     ClaimDecision(
@@ -22,8 +23,9 @@ extension Replica {
       }
       return
     }
-    // Added here: it proposes only what it holds. It waits instead of choosing otherwise, since the backups
-    // repeat the choice without this condition.
+    // The primary re-proposes only batches that it holds (not in the paper). It waits for a missing
+    // batch instead of choosing another, because the backups repeat the choice without this
+    // condition.
     let missing: [Selection.Row] = missingBodies(of: selection)
     for row in missing {
       reportDetail(.notYet(.bodyHeld, Values(.n, row.sequence.number)), &effects)
@@ -61,9 +63,11 @@ extension Replica {
     settings.usesMACs || part.isAuthentic(for: id)
   }
 
-  /// With MACs, a NEW-VIEW whose V does not support it starts the next view change at once (TOCS 2002, §4.5).
+  /// Rejects an invalid NEW-VIEW with MACs, and starts the next view change at once (TOCS 2002,
+  /// §4.5).
   ///
-  /// Only the view that it is waiting for counts. The primary of a later view could otherwise make it skip views.
+  /// Only a NEW-VIEW for the awaited view has that effect. Otherwise the primary of a later view
+  /// could make the replica skip views.
   private mutating func reject(_ wrong: NewView, with result: RuleResult, _ effects: inout [Effect])
     -> RuleResult
   {
@@ -91,7 +95,7 @@ extension Replica {
     }
   }
 
-  /// Whether a request that has just arrived is one that its NEW-VIEW must re-propose.
+  /// Returns whether this replica is the new primary and must re-propose `request` in its NEW-VIEW.
   func isAwaitedForNewView(_ request: Request) -> Bool {
     guard isPrimary, case .decided(let selection) = decision(on: acknowledgedViewChanges).choice
     else { return false }
@@ -100,12 +104,14 @@ extension Replica {
     }
   }
 
-  /// The log has no room for a batch outside the watermarks.
+  /// Returns whether the new primary must hold a row's batch, which excludes null requests and rows
+  /// outside the watermarks.
   private func needsBody(_ row: Selection.Row) -> Bool {
     isOn(.bodyHeld) && row.digest != Batch.null.digest && admits(row.sequence)
   }
 
-  /// Stores a fetched batch that its NEW-VIEW waits for; returns false if it waits for no such batch.
+  /// Stores a fetched batch that the new primary needs for its NEW-VIEW; returns false if the batch
+  /// is not needed.
   mutating func storeAwaitedBody(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
@@ -121,16 +127,18 @@ extension Replica {
     return true
   }
 
-  /// Notes the checkpoint that a new view starts from.
+  /// Records the checkpoint that a new view starts from.
   ///
-  /// It is not stable yet: f + 1 claims show only that one correct replica holds it. If that replica
-  /// discarded its log now, the others might never gather enough claims or CHECKPOINTs to follow.
+  /// The checkpoint is not stable yet: f + 1 claims show only that one correct replica holds it. If
+  /// that replica discarded its log, the others might never gather enough claims or CHECKPOINTs to
+  /// catch up.
   private mutating func noteStartingCheckpoint(of selection: Selection) {
     macs.startingCheckpoint = selection.stable.digest.map { Claims.Entry(selection.minS, $0) }
     macs.acknowledgements.removeAll { [view] in $0.view <= view }
   }
 
-  /// Fetches the state that its view starts from, unless it has that state.
+  /// Fetches the state that the current view starts from, unless the replica already has that
+  /// state.
   mutating func fetchStartingCheckpoint(_ effects: inout [Effect]) {
     guard let start = macs.startingCheckpoint, start.sequence > low else { return }
     let holders: [ReplicaID] = (newView?.viewChanges ?? [])
@@ -144,7 +152,8 @@ extension Replica {
     return .outsideWatermarks(n, low: start, high: high)
   }
 
-  /// After h has moved: shortens *Q*, and takes up the rows of the NEW-VIEW that lay above H before.
+  /// Trims the pre-prepared set *Q* after the watermarks move, and accepts the NEW-VIEW's
+  /// PRE-PREPAREs that have entered the window.
   mutating func followWatermarksWithClaims(_ effects: inout [Effect]) {
     macs.prePrepared.removeAll { [low] in $0.sequence <= low }
     guard isActive, let newView, newView.view == view else { return }
@@ -158,7 +167,7 @@ extension Replica {
     if !rows.isEmpty { fetchMissingBatches(&effects) }
   }
 
-  /// Restores *Q* and the starting checkpoint after a crash.
+  /// Restores the pre-prepared set *Q* and the view's starting checkpoint after a crash.
   mutating func restoreClaims(from disk: StableStorage) {
     for entry in disk.entries where entry.sequence > low {
       for replaced in entry.replaced where replaced.view.epoch == view.epoch {

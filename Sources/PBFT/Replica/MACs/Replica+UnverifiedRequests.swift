@@ -1,6 +1,7 @@
 /// Requests whose authenticator is valid at some replicas only (TOCS 2002, §4.3).
 extension Replica {
-  /// Decides on a proposal with a request that this replica cannot verify; nil lets it pass.
+  /// Buffers or rejects a proposal with a request that this replica cannot verify; returns nil if
+  /// the request is vouched for.
   mutating func checkUnverified(
     _ request: Request, in batch: Batch, of prePrepare: PrePrepare, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -12,7 +13,7 @@ extension Replica {
     if !unverifiedProposals.contains(where: { $0.prePrepare.sequence == n }) {
       macs.unverifiedProposals.append(UnverifiedProposal(prePrepare: prePrepare, batch: batch))
     }
-    // The empty slot makes the replica ask for what it misses.
+    // The empty slot makes the replica ask for the missing messages in its STATUS.
     log.addSlotIfMissing(n)
     return .kept(.requestVouched, vouching(for: request, in: batch, at: n))
   }
@@ -30,7 +31,8 @@ extension Replica {
     return true
   }
 
-  /// The primary and the backups that have sent a PREPARE for this batch: of f + 1, one is correct.
+  /// Counts the primary and the backups that have sent a PREPARE for this batch; f + 1 of them
+  /// include a correct replica.
   package func vouchers(for batch: Batch, at n: SequenceNumber) -> Int {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }

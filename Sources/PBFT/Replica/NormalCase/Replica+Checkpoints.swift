@@ -8,7 +8,7 @@ extension Replica {
     record(checkpoint, state, &effects)
   }
 
-  /// Multicasts an own CHECKPOINT and keeps the state that it promises.
+  /// Multicasts this replica's CHECKPOINT and stores the corresponding snapshot.
   mutating func record(_ checkpoint: Checkpoint, _ snapshot: Snapshot, _ effects: inout [Effect]) {
     ownCheckpoints.removeAll { $0.sequence >= checkpoint.sequence }
     ownCheckpoints.append(OwnCheckpoint(message: checkpoint, snapshot: snapshot))
@@ -17,7 +17,8 @@ extension Replica {
       checkpoints.append(checkpoint)
     }
     write(.durableCheckpoint, .checkpoint(checkpoint, snapshot), &effects)
-    // The checkpoint of an earlier epoch needs no vote from its successors.
+    // A checkpoint of an earlier epoch needs no votes from the current members, so it is not
+    // broadcast.
     if checkpoint.epoch == view.epoch { effects.append(.broadcast(.checkpoint(checkpoint))) }
     stabilise(checkpoint.sequence, &effects)
   }
@@ -52,7 +53,8 @@ extension Replica {
         || (isOff(.changeAtCheckpoint) && state.epochs.last?.since == n))
   }
 
-  /// Limits the CHECKPOINTs kept for one sender: as many as the window can hold, and two above it (added here).
+  /// Limits the CHECKPOINTs kept per sender to as many as fit between the watermarks, plus two (not
+  /// in the paper).
   private mutating func makeRoomForCheckpoint(from sender: ReplicaID) {
     let most: Int = settings.logSize / settings.checkpointInterval + 2
     while checkpoints.count(where: { $0.replica == sender }) >= most {
@@ -63,7 +65,7 @@ extension Replica {
     }
   }
 
-  /// How many replicas say this of a checkpoint.
+  /// Returns the number of logged CHECKPOINTs for n with this digest.
   @inline(__always)
   func votes(for n: SequenceNumber, _ digest: Digest) -> Int {
     checkpoints.count { $0.sequence == n && $0.digest == digest }
@@ -72,7 +74,8 @@ extension Replica {
   /// A checkpoint is stable once the replica has 2f + 1 CHECKPOINTs for n with the same digest (§4.3).
   mutating func stabilise(_ n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > low, n > undiscarded?.sequence ?? .zero else { return }
-    // Its own must be among them (TOCS 2002, §4.4; the 1999 paper does not require that).
+    // The replica's own CHECKPOINT must be in the quorum (TOCS 2002, §4.4; the 1999 paper does not
+    // require that).
     guard let own = ownCheckpoints.first(where: { $0.sequence == n })?.message else {
       guard let digest = quorumDigest(at: n) else { return }
       if isOff(.ownCheckpoint) { return stabilise(unreached: n, digest, &effects) }
@@ -84,7 +87,8 @@ extension Replica {
     let need: Int = needs(at: n).stable
     guard matching.count >= need else {
       reportDetail(.stability(of: n, have: matching.count, need: need), &effects)
-      // If a quorum has another digest, this replica's state is wrong (added here).
+      // If a quorum agrees on another digest, this replica's state is corrupt and must be fetched
+      // (not in the paper).
       if let other = quorumDigest(at: n), other != own.digest {
         repairState(at: n, other, from: nil, &effects)
       }

@@ -1,9 +1,9 @@
-/// The primary's clock, on which all agree with its proposal (added here).
+/// Agreement on the time: each proposal carries the primary's clock reading (not in the paper).
 extension Replica {
   /// The key under which the service stores the agreed time.
   package static let timeKey: String = "time"
 
-  /// What a primary puts into its proposal; nil where clocks are not agreed on.
+  /// The clock reading that a primary puts into its proposal, or nil if clock agreement is off.
   var clockToPropose: Int? { settings.clockBound == nil ? nil : clock }
 
   /// Checks the clock value in a proposal, once; returns why it is rejected, or nil.
@@ -24,7 +24,8 @@ extension Replica {
     return .refused(.clockNear, Values(.clock, proposed, .ownClock, clock))
   }
 
-  /// Time never goes back in the state: *time(n) = max(clock, time(n − 1) + 1)*.
+  /// Stores the batch's clock reading in the service state, keeping time monotonic: *time(n) =
+  /// max(clock, time(n − 1) + 1)*.
   mutating func advanceTime(by batch: Batch) {
     guard let clock = batch.clock else { return }
     let last = Timestamp(state.store[Self.timeKey].flatMap { Int($0) } ?? -1)
@@ -43,7 +44,8 @@ extension Replica {
     return slot.commitVotes.count { $0.digest == batch.digest } >= needs.quorum
   }
 
-  /// Whether a slot's proposal was taken over with the view: then its clock has been judged once, and it may be committed.
+  /// Returns whether the NEW-VIEW re-proposed the slot's batch, whose clock was then already
+  /// checked and which may have committed.
   func isTakenOver(_ slot: Slot) -> Bool {
     newView?.prePrepares.contains {
       $0.sequence == slot.sequence && $0.digest == slot.prePrepare?.digest

@@ -3,7 +3,7 @@ extension Replica {
   /// The result of a request, and whether it was skipped because it had been executed before.
   typealias Outcome = (result: String, isSkipped: Bool)
 
-  /// Executes every batch whose turn it is.
+  /// Executes the committed batches that are next in sequence order.
   mutating func execute(_ effects: inout [Effect]) {
     guard transfer.isNil else { return }
     var executedAny: Bool = false
@@ -123,7 +123,8 @@ extension Replica {
     effects.append(.send(.reply(reply), to: .client(client)))
   }
 
-  /// Drops each waiting request that the last-reply table has overtaken.
+  /// Drops a client's waiting requests that the last-reply table shows to be executed or
+  /// superseded.
   @inline(__always)
   mutating func dropAnswered(_ client: ClientID) {
     guard let last = state.replies.lastTimestamp(of: client) else { return }
@@ -133,7 +134,7 @@ extension Replica {
       }
       return
     }
-    // Of each client only the newest waits.
+    // Only each client's newest request is queued, so there is at most one to remove.
     guard let index = waiting.firstIndex(where: { $0.request.client == client }),
       waiting[index].request.timestamp <= last
     else { return }

@@ -1,9 +1,10 @@
-/// Null requests of a primary that has nothing to propose (added here).
+/// Null requests proposed by an idle primary (not in the paper).
 ///
-/// With few requests the next checkpoint is far, and with it whatever only a checkpoint repairs. The
-/// null request is a batch like any other and does nothing.
+/// Under light load the next checkpoint is far off, which delays repairs that need a checkpoint.
+/// Null requests use up sequence numbers without changing the state.
 extension Replica {
-  /// The timer runs at the active primary, and restarts with each proposal.
+  /// Starts or stops the idle timer, which runs only at an active primary and restarts with each
+  /// proposal.
   mutating func updateIdleTimer(_ effects: inout [Effect]) {
     guard let interval = settings.idleInterval else { return }
     if isActive, isPrimary, transfer == nil, isOn(.idleNull) {
@@ -23,7 +24,7 @@ extension Replica {
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
     let n = nextNumber
     let values = Values(.n, n.number, .executed, lastExecuted.number, .high, high.number)
-    // Flow control holds for it as for any other batch (§4.2).
+    // Flow control applies to the null request as to any other batch (§4.2).
     guard mayAssign(n), !isBatchMissing else { return effects.report(.notYet(.idleNull, values)) }
     effects.report(.accepted(.idleNull, values))
     assign(n, to: .null, &effects)

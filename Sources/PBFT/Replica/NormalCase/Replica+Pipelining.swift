@@ -1,6 +1,9 @@
-/// Several requests of one client at once, in the order of their timestamps or in any (added here).
+/// Support for several outstanding requests per client, executed in timestamp order or in any order
+/// (not in the paper).
 extension Replica {
-  /// Whether two requests take the same place among those that wait: a client has one there, unless it may have several
+  /// Returns whether two requests map to the same entry in the waiting queue.
+  ///
+  /// The queue has one entry per client, or one per timestamp if a client may have several requests
   /// outstanding.
   @inline(__always)
   func compete(_ one: Request, _ other: Request) -> Bool {
@@ -8,10 +11,10 @@ extension Replica {
       && (settings.outstanding == 1 || one.timestamp == other.timestamp)
   }
 
-  /// Checks whether a timestamp jumps too far ahead.
+  /// Returns a rejection if a request's timestamp is outside its client's window, otherwise nil.
   ///
-  /// Such a client blocks only itself: the table keeps no more replies than the client may have
-  /// outstanding.
+  /// A client that jumps ahead blocks only itself: the last-reply table keeps no more replies than
+  /// the client may have outstanding.
   func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.outstanding > 1)
@@ -26,14 +29,16 @@ extension Replica {
     return nil
   }
 
-  /// Timestamps start at 1; where they are executed in order, the turn of a lower one would never come.
+  /// Returns whether a request's timestamp is below 1, so that execution in timestamp order would
+  /// never reach it.
   @inline(__always)
   func isBeforeFirst(_ request: Request) -> Bool {
     settings.outstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
       && !settings.restores(.waitingOnUnexecutableRequests)
   }
 
-  /// Whether one of several outstanding requests may be executed after what has been executed of its client.
+  /// Returns whether a pipelined request may execute, given the last executed timestamp of its
+  /// client.
   func isTurn(of request: Request, _ effects: inout [Effect]) -> Bool {
     let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.outstanding > 1)
@@ -47,7 +52,8 @@ extension Replica {
     return isNext
   }
 
-  /// The oldest waiting request for whose delay the primary can be blamed (§4.4).
+  /// The oldest waiting request that a correct primary could get executed, and so may start the
+  /// view-change timer (§4.4).
   @inline(__always)
   var oldestExecutable: Request? {
     if settings.outstanding == 1 { return waiting.first?.request }
@@ -56,13 +62,16 @@ extension Replica {
     }?.request
   }
 
-  /// Whether waiting requests are a reason to send STATUS.
+  /// Whether the waiting requests are a reason to send STATUS.
   ///
-  /// A request behind a gap is one for three periods: others may have executed the missing one.
+  /// A request whose predecessor is missing counts for three resend periods, because other replicas
+  /// may have executed the predecessor.
   @inline(__always)
   var waitsForRequests: Bool { !waiting.isEmpty && (periodsInVain < 3 || !oldestExecutable.isNil) }
 
-  /// As primary: whether one of several outstanding requests may get a number, because the one before it has one.
+  /// Returns whether the primary may assign a sequence number to a pipelined request.
+  ///
+  /// If timestamp order is kept, the client's previous request must already have a sequence number.
   func mayPropose(_ request: Request) -> Bool {
     assert(settings.outstanding > 1)
     guard settings.keepsOrder, isOn(.clientOrder) else {
@@ -76,13 +85,17 @@ extension Replica {
       }
   }
 
-  /// Whether n has been executed, so that a request that was postponed there needs another number.
+  /// Returns whether n has been executed, so that a request postponed at n needs a new sequence
+  /// number.
   func isUsedUp(_ n: SequenceNumber) -> Bool {
     settings.outstanding > 1 && n <= lastExecuted
       && !settings.restores(.waitingOnUnexecutableRequests)
   }
 
-  /// Its turn has not come: n does nothing for it, at all replicas alike, and it waits for another number.
+  /// Requeues a request that was ordered ahead of its client's earlier requests, so that it gets a
+  /// new sequence number.
+  ///
+  /// All replicas skip the request at the same point.
   mutating func postpone(_ request: Request) {
     enqueue(request)
     for index in waiting.indices where waiting[index].request == request {
@@ -100,7 +113,9 @@ extension Replica {
 }
 
 extension Settings {
-  /// A Byzantine client may name any timestamp, so the sum may overflow.
+  /// Returns whether `timestamp` is at most `outstanding` above `last`.
+  ///
+  /// A Byzantine client may use any timestamp, so the sum may overflow.
   fileprivate func isWithinReach(_ timestamp: Timestamp, of last: Timestamp) -> Bool {
     let (most, isBeyond) = last.number.addingReportingOverflow(outstanding)
     return isBeyond || timestamp.number <= most

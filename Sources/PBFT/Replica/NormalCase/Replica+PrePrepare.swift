@@ -58,8 +58,8 @@ extension Replica {
       log[at: n].add(batch, whateverItsDigest: isOff(.digestMatches))
       for request in batch.requests { enqueue(request) }
     }
-    // If m was not attached, the backup fetches it before it votes (added here). Otherwise a
-    // certificate could bind later views to a batch that nobody has.
+    // If m was not attached, the backup fetches it before voting (not in the paper). Otherwise a
+    // certificate could bind later views to a batch that no replica has.
     if log[at: n].hasBatch {
       sendPrepare(for: n, &effects)
     } else {

@@ -31,7 +31,7 @@ extension Replica {
     if log[at: n].hasVote(from: i, in: round), let result = checkSecondVote(vote, in: round) {
       return result
     }
-    // A vote may overtake its PRE-PREPARE. It stays in the log until that arrives.
+    // A vote may arrive before its PRE-PREPARE, and stays in the log until the PRE-PREPARE arrives.
     if isOff(.voteBeforeProposal), log[at: n].prePrepare.isNil { return .earlyVoteDropped(n) }
     log[at: n].add(vote, in: round, settings)
     guard let held = log[at: n].prePrepare?.digest else {
@@ -44,7 +44,9 @@ extension Replica {
     return .counted(round, n, have: have, need: round == .prepare ? needs.prepares : needs.quorum)
   }
 
-  /// Only a sender's first vote counts; if backups may accept two PRE-PREPAREs, they may vote for each.
+  /// Rejects a sender's second vote, or returns nil if the vote may count.
+  ///
+  /// With the rule `one-pre-prepare` disabled, a sender may vote once for each digest.
   private mutating func checkSecondVote(_ vote: Vote, in round: Round) -> RuleResult? {
     let earlier: Vote? = log[at: vote.sequence][round].first {
       $0.replica == vote.replica && (isOn(.onePrePrepare) || $0.digest == vote.digest)
@@ -69,12 +71,14 @@ extension Replica {
       if settings.executesTentatively { reportTentativeGap(below: n, &effects) }
     }
     guard phase == .committed else { return advancePhase(of: n, &effects) }
-    // When committed-local(m, v, n, i) becomes true, it executes m in its turn (§4.2).
+    // When committed-local(m, v, n, i) becomes true, the replica executes m in sequence order
+    // (§4.2).
     execute(&effects)
     reportGap(below: n, &effects)
   }
 
-  /// Does the same for the whole log, from which a stable checkpoint may meanwhile remove slots.
+  /// Advances the phase of every slot, skipping slots that a stable checkpoint removes along the
+  /// way.
   mutating func advanceAllPhases(_ effects: inout [Effect]) {
     for n in log.numbers where log.hasSlot(n) { advancePhase(of: n, &effects) }
   }

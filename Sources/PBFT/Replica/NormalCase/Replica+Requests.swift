@@ -40,7 +40,8 @@ extension Replica {
     return resultOfProposing(request)
   }
 
-  /// A request that arrives during a view change waits for the new view (added here).
+  /// Queues a request that arrives during a view change until the new view starts (not in the
+  /// paper).
   private mutating func keepForNewView(_ request: Request, _ effects: inout [Effect]) -> RuleResult
   {
     let v: View = view
@@ -50,7 +51,7 @@ extension Replica {
     return .requestBuffered(changingTo: v)
   }
 
-  /// Adds a request to the pending ones, replacing an older one of the same client.
+  /// Adds a request to the waiting queue, replacing an older request from the same client.
   mutating func enqueue(_ request: Request, evenIfExecuted: Bool = false) {
     if state.replies.hasExecuted(request), !evenIfExecuted { return }
     if isBeforeFirst(request) { return }
@@ -73,9 +74,10 @@ extension Replica {
 
   /// The primary assigns sequence numbers to the waiting requests, as far as flow control allows (§4.2).
   mutating func propose(_ effects: inout [Effect]) {
-    // It proposes nothing while it fetches a state (added here).
+    // The primary proposes nothing during a state transfer (not in the paper).
     guard isActive, isPrimary, transfer.isNil, isOn(.requestAtPrimary) else { return }
-    // A batch that is still being fetched may hold the requests that wait here.
+    // Wait for re-proposed batches that are still being fetched, because they may already contain
+    // the waiting requests.
     guard !waiting.isEmpty || isFillingEpoch, !isFetchingReproposals else { return }
     while mayAssign(nextNumber), let batch = takeNextBatch() ?? nullRequestToFillEpoch(&effects) {
       assign(nextNumber, to: batch, &effects)
@@ -97,10 +99,11 @@ extension Replica {
   @inline(__always)
   var nextNumber: SequenceNumber { max(lastAssigned, low).next }
 
-  /// A number is given only up to min(H, last executed + W).
+  /// Returns whether the primary may assign n, which must not exceed H or the last executed
+  /// sequence number plus `assignAhead`.
   @inline(__always)
   func mayAssign(_ n: SequenceNumber) -> Bool {
-    // Beyond the highest number there is none to give.
+    // Sequence numbers saturate at `Int.max`, where n no longer exceeds `lastAssigned`.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
     return n <= lastExecuted + settings.assignAhead && (settings.isWindowOpen || n <= high)

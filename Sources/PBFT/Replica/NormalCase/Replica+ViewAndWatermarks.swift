@@ -19,11 +19,13 @@ extension Replica {
     return checkEndOfEpoch(n)
   }
 
-  /// The primary of the view that its slots and votes belong to: its own, or the one that it is leaving.
+  /// The primary of the view that the logged votes belong to: the current view, or the last view
+  /// entered during a view change.
   @inline(__always)
   var votingPrimary: ReplicaID { settings.primary(of: isActive ? view : enteredView) }
 
-  /// Buffers a message that has overtaken its NEW-VIEW, up to a limit for each sender (added here).
+  /// Buffers a message that arrived before its view's NEW-VIEW, up to a limit per sender (not in
+  /// the paper).
   mutating func buffer(_ message: Message, for v: View, from i: ReplicaID) -> RuleResult {
     assert(canEnter(v))
     guard isOn(.higherViewKept) else { return .laterViewDropped(v, own: view) }

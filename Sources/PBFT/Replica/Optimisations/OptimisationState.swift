@@ -1,14 +1,16 @@
-/// What a replica keeps for tentative execution, read-only requests and decision forwarding.
+/// A replica's state for tentative execution, read-only requests and decision forwarding.
 struct OptimisationState: EmptyByDefault {
   var tentative: TentativeExecution?
   /// The state after ``tentative``; the replica's own state stays the committed one.
   var tentativeState: Snapshot?
   var rolledBack: TentativeExecution?
-  /// The highest sequence number for which it may have sent a reply that its state no longer reflects.
+  /// The sequence number that must execute before READs are answered, because a reply for it may
+  /// have been sent and then rolled back.
   var readFloor: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
   var decisions: [Decided] = []
-  /// The batches executed above h, in order, where decisions are forwarded.
+  /// The batches executed above the low watermark h, in order; kept only if decision forwarding is
+  /// on.
   var executed: [ExecutedBatch] = []
 
   struct ExecutedBatch: Hashable, Sendable {
@@ -21,12 +23,13 @@ struct OptimisationState: EmptyByDefault {
 
 /// The execution of a batch that has prepared but not committed (§5.1).
 public struct TentativeExecution: Hashable, Sendable {
-  /// What one request of the batch returned.
+  /// The result of one request in the batch.
   public struct Outcome: Hashable, Sendable {
     public let request: Request
-    /// Nil if an earlier request of its client is missing, so that it was postponed.
+    /// The result, or nil if the request was postponed because an earlier request of its client is
+    /// missing.
     public let result: String?
-    /// Whether it had been executed before, so that the stored result was returned.
+    /// Whether the request had already been executed, so that its stored result was returned.
     public let isSkipped: Bool
   }
 
@@ -48,13 +51,13 @@ extension Replica {
   /// The last tentative execution that was undone, until its sequence number is executed again.
   public var rolledBack: TentativeExecution? { optimisations.rolledBack }
 
-  /// The READs that it cannot answer yet, the newest of each client.
+  /// The READs that the replica cannot answer yet, only the newest from each client.
   public var pendingReads: [ReadRequest] { optimisations.pendingReads }
 
-  /// The DECIDED messages for sequence numbers that it has not executed.
+  /// The DECIDED messages for sequence numbers that the replica has not executed.
   public var decisions: [Decided] { optimisations.decisions }
 
-  /// Does what an event has made possible under MACs and the optimisations of section 5.
+  /// Retries, after each event, the work that MACs and the optimisations of §5 have deferred.
   @inline(never)
   mutating func continueOptimisations(_ effects: inout [Effect]) {
     if !epochState.macs.isEmpty {
@@ -66,13 +69,15 @@ extension Replica {
     if settings.executesTentatively { executeTentatively(&effects) }
   }
 
-  /// Gives up what holds only within the view that it is leaving.
+  /// Rolls back any tentative execution and drops unverified requests when the replica leaves its
+  /// view.
   mutating func abandonView(_ effects: inout [Effect]) {
     rollBack(&effects)
     if settings.usesMACs { dropUnverifiedRequests() }
   }
 
-  /// Drops what it kept for sequence numbers that it has now executed or discarded.
+  /// Drops the optimisation state for sequence numbers that have been executed or
+  /// garbage-collected.
   mutating func trimOptimisations() {
     let (low, lastExecuted): (SequenceNumber, SequenceNumber) = (low, lastExecuted)
     var kept: OptimisationState = optimisations

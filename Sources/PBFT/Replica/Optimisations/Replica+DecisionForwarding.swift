@@ -6,7 +6,8 @@ extension Replica {
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
     for executed in optimisations.executed {
       let isNew: Bool = executed.sequence > status.lastExecuted
-      // The other replica may need this one's votes after all, so it completes that slot too.
+      // The lagging replica may need this replica's votes for the slot, so ask for the messages
+      // needed to commit it here too.
       if executed.wasForwarded, log[executed.sequence]?.handledPhase ?? .committed < .committed,
         isNew || status.lacks.contains(where: { $0.sequence == executed.sequence })
       {
@@ -56,9 +57,10 @@ extension Replica {
     }
   }
 
-  /// Executes the next batch if f + 1 replicas have: one of them is correct, so it has committed.
+  /// Executes the next batch if f + 1 replicas report having executed it, and returns whether it
+  /// did.
   ///
-  /// Returns whether it did.
+  /// One of those replicas is correct, so the batch has committed.
   mutating func executeForwardedDecision(_ effects: inout [Effect]) -> Bool {
     let n: SequenceNumber = lastExecuted.next
     guard n <= epochEnd,
@@ -73,7 +75,7 @@ extension Replica {
     return true
   }
 
-  /// Whether a slot has not committed, other than one that it executed through DECIDED.
+  /// Whether any slot is uncommitted, ignoring slots executed through DECIDED messages.
   var lacksVotes: Bool {
     @inline(never) get {
       log.slots.contains {
@@ -82,7 +84,8 @@ extension Replica {
     }
   }
 
-  /// Whether it executed a sequence number on the word of others, so that it needs no votes for it.
+  /// Returns whether n was executed through DECIDED messages, so that the replica needs no votes
+  /// for it.
   package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions
       && optimisations.executed.contains { $0.sequence == n && $0.wasForwarded }

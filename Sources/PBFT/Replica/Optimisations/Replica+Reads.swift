@@ -24,11 +24,11 @@ extension Replica {
 
   /// Why this replica cannot answer a READ now, or nil.
   public var readObstacle: RuleResult? {
-    // The next members may already have accepted writes that this replica will never see.
+    // The next epoch's members may already have accepted writes that this replica will never see.
     if let end = pendingMembers?.since, lastExecuted >= end, isOn(.noReadsAtChange) {
       return .kept(.noReadsAtChange, Values(.n, end.number))
     }
-    // It answers only from committed state (§5.1).
+    // A replica answers a READ only from committed state (§5.1).
     if let tentative, isOn(.readCommitted) {
       return .kept(
         .readCommitted, Values(.n, tentative.sequence.number, .executed, lastExecuted.number))
@@ -63,7 +63,7 @@ extension Replica {
     let request: Request = read.request
     var store: KeyValueStore = (optimisations.tentativeState ?? state).store
     let result: String = store.execute(request.operation)
-    // Only without the rule `only-reads` does a READ change anything.
+    // A READ can change the state only if the rule `only-reads` is disabled.
     if !request.operation.isReadOnly {
       _ = state.store.execute(request.operation)
       optimisations.tentativeState?.store = store

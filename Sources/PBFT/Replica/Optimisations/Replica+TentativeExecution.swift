@@ -1,6 +1,7 @@
 /// Tentative execution: replying after the prepare phase, and undoing that in a view change (§5.1).
 extension Replica {
-  /// Executes the next batch on a copy of the state, if it has prepared and all below it has committed (§5.1).
+  /// Executes the next batch on a copy of the state, if it has prepared and all earlier batches
+  /// have committed (§5.1).
   mutating func executeTentatively(_ effects: inout [Effect]) {
     let n: SequenceNumber = lastExecuted.next
     guard isActive, transfer.isNil, n <= epochEnd, isOn(.executeInOrder),
@@ -31,7 +32,10 @@ extension Replica {
     }
   }
 
-  /// A reconfiguration changes more than the state, and a null request has nobody waiting for it.
+  /// Returns whether a batch may execute tentatively.
+  ///
+  /// Reconfigurations are excluded because they change more than the state, and null requests
+  /// because no client waits for them.
   private func canBeUndone(_ batch: Batch) -> Bool {
     !batch.isNull
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
@@ -66,7 +70,7 @@ extension Replica {
         continue
       }
       finish(outcome.request, n, index: index, (result, outcome.isSkipped), &effects)
-      // The other requests have had their tentative reply.
+      // Only skipped requests need a reply here; the rest already got a tentative reply.
       if outcome.isSkipped { reply(to: outcome.request, with: (result, true), &effects) }
     }
     report(.phases, .executedBatch(n, batch.digest), &effects)

@@ -1,6 +1,7 @@
-/// Everything that a replica counts, or has been promised, in one epoch.
+/// The part of a replica's state that belongs to one epoch (the period between two
+/// reconfigurations).
 ///
-/// A new epoch replaces this value whole. The design note "Members change at a checkpoint" lists the
+/// A new epoch replaces the whole value. The design note "Members change at a checkpoint" lists the
 /// fields of ``Replica`` that outlive an epoch.
 struct EpochState: Hashable, Sendable {
   var view: View
@@ -13,15 +14,17 @@ struct EpochState: Hashable, Sendable {
   var newView: NewView?
   var timeoutsInVain: Int = 0
   var successors: ReplicaSet?
-  /// Bit i: replica i has sent a vote above H since h last moved.
+  /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark since
+  /// the watermarks last moved.
   var aheadOfWindow: UInt16 = 0
-  /// Proofs of later epochs, which the replica follows unless it completes this epoch in time.
+  /// Proofs of later epochs, which the replica applies if it does not finish the current epoch by
+  /// itself in time.
   var deferredProofs: [EpochProof] = []
-  /// The replicas that it has asked for such proofs since its resend timer last fired.
+  /// The replicas that have been asked for epoch proofs since the resend timer last fired.
   var askedForProofs: ReplicaSet = ReplicaSet()
   var macs: Boxed<MACState> = .empty
 
-  /// View 0 of these members, with an empty log above `low`.
+  /// Creates the state for view 0 of a membership, with an empty log above `low`.
   init(_ members: Membership, low: SequenceNumber, window: Int) {
     view = View(0, in: members.epoch)
     enteredView = view
@@ -33,19 +36,19 @@ struct EpochState: Hashable, Sendable {
 
 /// The fields of ``EpochState``, under the names that the paper and the public API use.
 extension Replica {
-  /// *v*: the view it is in, or is changing to.
+  /// *v*, the view that the replica is in or is changing to.
   public internal(set) var view: View {
     @inline(__always) get { epochState.view }
     @inline(__always) _modify { yield &epochState.view }
   }
 
-  /// False between its VIEW-CHANGE and the NEW-VIEW.
+  /// Whether the replica is operating in `view`; false from its VIEW-CHANGE until the NEW-VIEW.
   public internal(set) var isActive: Bool {
     @inline(__always) get { epochState.isActive }
     @inline(__always) _modify { yield &epochState.isActive }
   }
 
-  /// The view that it entered last: that of its slots and votes.
+  /// The last view that the replica entered, to which its logged votes belong.
   public internal(set) var enteredView: View {
     @inline(__always) get { epochState.enteredView }
     @inline(__always) _modify { yield &epochState.enteredView }
@@ -57,20 +60,20 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.log }
   }
 
-  /// As primary: the highest number that has been given away in this view.
+  /// The highest sequence number that this replica has assigned as primary of the current view.
   public internal(set) var lastAssigned: SequenceNumber {
     @inline(__always) get { epochState.lastAssigned }
     @inline(__always) _modify { yield &epochState.lastAssigned }
   }
 
-  /// The CHECKPOINTs received above h, the own ones among them, in order of arrival.
+  /// The CHECKPOINTs above the low watermark h, including the replica's own, in order of arrival.
   public internal(set) var checkpoints: [Checkpoint] {
     @inline(__always) _read { yield epochState.checkpoints }
     @inline(__always) _modify { yield &epochState.checkpoints }
   }
 
-  /// The latest valid VIEW-CHANGE of each sender for a view to come, the own one among them, in order of
-  /// arrival.
+  /// Each sender's latest valid VIEW-CHANGE for a view not yet entered, including the replica's
+  /// own, in order of arrival.
   public internal(set) var viewChanges: [ViewChange] {
     @inline(__always) _read { yield epochState.viewChanges }
     @inline(__always) _modify { yield &epochState.viewChanges }
@@ -82,15 +85,16 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.newView }
   }
 
-  /// How many views it has left in a row with nothing new executed, for the back-off (§4.5.2).
+  /// The number of consecutive views that the replica has left without executing a new request,
+  /// used for back-off (§4.5.2).
   ///
-  /// Its own timeouts count, and the first view change that it joins.
+  /// The count includes the replica's own timeouts and the first view change that it joins.
   public internal(set) var timeoutsInVain: Int {
     @inline(__always) get { epochState.timeoutsInVain }
     @inline(__always) _modify { yield &epochState.timeoutsInVain }
   }
 
-  /// Of one that has left: the new members that hold the state, until they are a quorum.
+  /// At a removed replica, the new members known to hold the state; nil once they form a quorum.
   public internal(set) var successors: ReplicaSet? {
     @inline(__always) get { epochState.successors }
     @inline(__always) _modify { yield &epochState.successors }

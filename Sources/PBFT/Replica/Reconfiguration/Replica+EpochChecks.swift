@@ -8,7 +8,7 @@ extension Replica {
       ? .refused(.sameEpoch, Values(.replica, sender.index)) : .unknownSender(sender)
   }
 
-  /// Whether a replica may send such a message.
+  /// Returns whether `sender` has the membership status required to send this message.
   private func mayBeSent(_ message: Message, by sender: ReplicaID) -> Bool {
     // Only the members that decide a sequence number may vote on it.
     switch message {
@@ -18,7 +18,7 @@ extension Replica {
     case .checkpoint(let vote): return members(at: vote.sequence).contains(sender)
     default:
       if settings.members.contains(sender) { return true }
-      // A machine that is not a member may ask, and help others to catch up.
+      // A non-member may only exchange catch-up messages and keys.
       let isHelp: Bool = [.status, .fetch, .data, .epoch, .newKey].contains(message.kind)
       return isHelp && sender.index < settings.machineCount
     }
@@ -48,14 +48,15 @@ extension Replica {
     return v > view ? buffer(message, for: v, from: sender) : .otherEpoch(v, own: view)
   }
 
-  /// Only the epoch that decides a sequence number has a vote on the state after it.
+  /// Rejects a CHECKPOINT unless it comes from the epoch to which its sequence number belongs.
   @inline(__always)
   func checkEpoch(of checkpoint: Checkpoint) -> RuleResult? {
     satisfies(.oldVotesVoid, checkpoint.epoch == members(at: checkpoint.sequence).epoch)
       ? nil : .otherEpoch(View(0, in: checkpoint.epoch), own: view)
   }
 
-  /// The next members decide the sequence numbers above the last checkpoint of this epoch.
+  /// Rejects a sequence number above this epoch's last checkpoint, which only the next epoch's
+  /// members may order.
   @inline(__always)
   func checkEndOfEpoch(_ n: SequenceNumber) -> RuleResult? {
     n <= epochEnd ? nil : .refused(.oldVotesVoid, Values(.n, n.number, .high, epochEnd.number))

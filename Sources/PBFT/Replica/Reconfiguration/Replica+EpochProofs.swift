@@ -1,42 +1,46 @@
-/// How a replica learns of a later epoch, and proves its own to others (added here).
+/// How a replica learns of a later epoch and proves its own epoch to others (not in the paper).
 extension Replica {
-  /// Where it is, with the proofs.
+  /// An EPOCH message with this replica's current epoch and its proofs.
   var epoch: Message {
     .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
   }
 
-  /// Announces that it holds the initial state of the epoch, so that others can rely on it from now
-  /// on.
+  /// Broadcasts an EPOCH message once this replica holds the epoch's initial state, so that others
+  /// can rely on it for that state.
   func announceEpoch(_ effects: inout [Effect]) {
     if canServeEpoch { effects.append(.broadcast(epoch)) }
   }
 
-  /// The next epoch, if it holds its proof and still tries to complete its own.
+  /// The next epoch's membership, if the replica holds its proof but is still trying to finish the
+  /// current epoch.
   package var provenMembers: Membership? {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
 
-  /// Whether it holds the proof of its epoch and the state that the epoch begins with.
+  /// Whether the replica holds the proof and the initial state of its epoch.
   var canServeEpoch: Bool {
     epochProofs.count == view.epoch && holdsState(at: settings.members.since)
   }
 
-  /// Asks the sender of a message of a later epoch for the proof.
+  /// Requests the epoch proofs from the sender of a message that belongs to a later epoch.
   ///
-  /// Between members of its own epoch STATUS does that. The members that it knows may all be gone.
+  /// Members of the same epoch use STATUS instead, but all the members that this replica knows may
+  /// have left.
   mutating func askIfOfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
     guard settings.isReconfigurable, !settings.restores(.noRecoveryAcrossEpochs),
       let number = message.keyEpoch, number > view.epoch, message.isAuthentic(for: id),
       case .replica(let sender) = message.author, sender != id,
       !isMember || !settings.members.contains(sender)
     else { return }
-    // Once a period, or a Byzantine sender that answers with more such messages could multiply them without end.
+    // Ask each sender once per resend period. Otherwise a Byzantine sender could answer with more
+    // later-epoch messages and multiply the traffic without limit.
     guard !epochState.askedForProofs.contains(sender) else { return }
     epochState.askedForProofs.insert(sender)
     _ = reconcileEpoch(number, of: message.author, &effects)
   }
 
-  /// Notes that it may have missed messages, so that it sends its STATUS in each epoch that it enters.
+  /// Records that the replica may have missed messages, so that it sends a STATUS in each epoch
+  /// that it enters.
   mutating func noteAsking() {
     if settings.isReconfigurable, !settings.restores(.noRecoveryAcrossEpochs) {
       hasAskedForHelp = true
@@ -68,7 +72,7 @@ extension Replica {
       ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
   }
 
-  /// Goes from epoch to epoch by these proofs; returns why it stops before the last.
+  /// Advances one epoch per proof, and returns the reason if a proof is rejected or deferred.
   mutating func follow(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
     for proof in proofs where proof.members.epoch == view.epoch + 1 {
       guard let finding = follow(proof, &effects) else { continue }
@@ -80,7 +84,8 @@ extension Replica {
     return nil
   }
 
-  /// Goes over to the next epoch by its proof alone; returns why it does not.
+  /// Enters the next epoch using only its proof, or returns the reason why the proof is rejected or
+  /// deferred.
   private mutating func follow(_ proof: EpochProof, _ effects: inout [Effect]) -> RuleResult? {
     let earlier = laterMembers.prefix(view.epoch)
     let have = proof.signers(among: settings.members, after: earlier)
@@ -88,7 +93,8 @@ extension Replica {
       .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have, have,
       .need, needs.stable)
     guard have >= needs.stable else { return .refused(.epochProof, values) }
-    // A member that can still complete the checkpoint itself does so, until its resend timer fires.
+    // A member that may still reach the epoch's last checkpoint by itself defers the proof until
+    // its resend timer fires.
     guard lastExecuted >= proof.members.since || !isMember || periodsInVain > 0 else {
       isBehind = true
       return .kept(.epochProof, values)

@@ -1,8 +1,9 @@
-/// How one epoch hands over to the next (added here).
+/// The hand-over from one membership epoch to the next (not in the paper).
 extension Replica {
-  /// The next epoch begins where the checkpoint before it is stable, and its proof is made.
+  /// Builds the next epoch's proof and begins that epoch, once the current epoch's last checkpoint
+  /// is stable.
   ///
-  /// Until then this replica is a full member of the epoch that ends.
+  /// Until then, this replica remains a full member of the current epoch.
   mutating func handOver(_ effects: inout [Effect]) {
     if let next = pendingMembers {
       let isAtOnce = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
@@ -10,7 +11,7 @@ extension Replica {
       // The proof needs the state of the checkpoint, which may still be on its way.
       if next.since <= lastExecuted, isAtOnce || (next.since <= low && holdsState(at: next.since)) {
         effects.report(.accepted(.stableHandOver, values))
-        // On its disk before anything that is said in the new epoch.
+        // Write the proof to disk before sending any message in the new epoch.
         prove(next, &effects)
         begin(next, from: nil, &effects)
         announceEpoch(&effects)
@@ -20,14 +21,16 @@ extension Replica {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, next.since.number)), &effects)
       }
     }
-    // Without these rules the proof comes later than the epoch.
+    // With the hand-over rules disabled, the epoch began before its proof existed, so try to build
+    // the proof here.
     if epochProofs.count < view.epoch, prove(settings.members, &effects) { announceEpoch(&effects) }
     if isOff(.stayUntilTakenOver), successors != nil { halt() }
   }
 
-  /// Begins an epoch in its view 0, as a member or from outside.
+  /// Begins an epoch in view 0, whether or not this replica is a member.
   ///
-  /// A member adopts `checkpoint`, the last one of the previous epoch, before it proposes or votes.
+  /// A member adopts `checkpoint`, the previous epoch's last checkpoint, before it proposes or
+  /// votes.
   mutating func begin(_ next: Membership, from checkpoint: StableProof?, _ effects: inout [Effect])
   {
     let servesState: Bool = isMember || !successors.isNil
@@ -44,16 +47,18 @@ extension Replica {
     effects.observe(.epoch(next))
     guard isMember else {
       for entry in waiting { relay(entry.request, &effects) }
-      // It assigns nothing, but sessions of format 1 have hashed this value.
+      // A non-member assigns no sequence numbers, but this value is part of the fingerprints in
+      // format 1 session files.
       lastAssigned = max(low, min(lastExecuted, next.since))
       waiting.removeAll()
       future.removeAll()
-      // It votes no more, and serves the state until the new members hold it.
+      // A removed replica stops voting, but serves the state until the new members hold it.
       if servesState { successors = ReplicaSet() }
       return
     }
     if settings.restores(.keepingSlotsAcrossEpochs) {
-      // Release 0.2 sent its FETCH last. That order is safe once no message names an old number.
+      // Release 0.2 fetched the state last. That order is safe once buffered messages for the old
+      // epoch's sequence numbers are dropped.
       future.removeAll { $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since }
     } else if let checkpoint {
       adopt(checkpoint, &effects)
@@ -62,13 +67,14 @@ extension Replica {
     receiveBufferedMessages(&effects)
     propose(&effects)
     if settings.restores(.keepingSlotsAcrossEpochs), let checkpoint { adopt(checkpoint, &effects) }
-    // A question from an earlier epoch is answered with the proof alone, so it asks again.
+    // A STATUS sent in an earlier epoch is answered only with epoch proofs, so send another.
     if hasAskedForHelp { effects.append(.broadcast(.status(status))) }
   }
 
-  /// Requests that were proposed above the end of an epoch wait again; their votes are void.
+  /// Requeues the requests proposed above the end of an epoch, and discards their votes.
   ///
-  /// Nobody has executed them, because execution is in order. Open slots survive only where a rule is off.
+  /// No replica has executed those requests, because execution is in order. Their slots survive
+  /// only if a rule is disabled.
   private mutating func carryOver(
     from ended: EpochState, endingAt end: SequenceNumber, _ effects: inout [Effect]
   ) {
@@ -87,12 +93,14 @@ extension Replica {
     effects.report(.accepted(.oldVotesVoid, Values(.n, end.number, .have, above.count)))
   }
 
-  /// Whether it has reached the state at n, and is not replacing that state.
+  /// Returns whether the replica has executed up to n and is not replacing that state by a
+  /// transfer.
   func holdsState(at n: SequenceNumber) -> Bool {
     lastExecuted >= n && (transfer.map { $0.sequence > n } ?? true)
   }
 
-  /// Makes the proof of an epoch, if the checkpoint before it is stable here; returns whether it is.
+  /// Builds and stores an epoch's proof if the preceding checkpoint is stable at this replica, and
+  /// returns whether it did.
   @discardableResult
   private mutating func prove(_ members: Membership, _ effects: inout [Effect]) -> Bool {
     guard stable.sequence == members.since,
@@ -123,7 +131,10 @@ extension Replica {
     return .null
   }
 
-  /// A change of the members that is pending waits like a request, for one number after the other (added here).
+  /// Starts the view-change timer for a pending reconfiguration, as for a waiting request (not in
+  /// the paper).
+  ///
+  /// The timer restarts after each execution.
   mutating func startTimerOnChange(_ effects: inout [Effect]) {
     startTimer(
       .change,
@@ -131,7 +142,10 @@ extension Replica {
         .pendingWaits, Values(.n, epochEnd.number, .duration, timeout.microseconds)), &effects)
   }
 
-  /// The CHECKPOINTs that end an epoch are signed even with MACs: they prove the next epoch to anybody.
+  /// The signer for the next CHECKPOINT.
+  ///
+  /// An epoch's last CHECKPOINT is signed even with MACs, because it must prove the next epoch to
+  /// third parties.
   var checkpointSigner: Signer {
     state.epochs.last?.since == lastExecuted ? signer.signing : signer
   }

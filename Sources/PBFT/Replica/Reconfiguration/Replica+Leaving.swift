@@ -1,4 +1,5 @@
-/// What a machine does that is not a member: it serves the state until its successors hold it (added here).
+/// The behaviour of a non-member, which after its removal serves the state until the new members
+/// hold it (not in the paper).
 extension Replica {
   mutating func halt() {
     successors = nil
@@ -19,7 +20,8 @@ extension Replica {
     halt()
   }
 
-  /// Who has left tells the new members again that do not hold the state yet.
+  /// Makes a removed replica notify again the new members that have not confirmed that they hold
+  /// the state.
   func callSuccessors(_ effects: inout [Effect]) {
     guard let successors else { return }
     for member in settings.members.replicas where !successors.contains(member) {
@@ -40,13 +42,14 @@ extension Replica {
     }
   }
 
-  /// What a machine that is no member makes of a message; nil where it makes of it what members do.
+  /// Rejects a message that a non-member must not process, or returns nil if the normal handler
+  /// applies.
   mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
     switch message {
     case .epoch, .status, .fetch, .data, .newKey: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil
     case .request, .read:
-      // The client does not know yet who the members are.
+      // The client's membership is out of date, so send it the epoch proofs.
       if view.epoch > 0 { _ = reconcileEpoch(0, of: message.author, &effects) }
     default: break
     }

@@ -1,18 +1,20 @@
-/// Who the members are: a part of the state, since it may be changed like everything else that all agree on (added here).
+/// The cluster's membership, which is part of the replicated state and changes by agreement (not in
+/// the paper).
 extension Replica {
-  /// Whether it takes part in its epoch; otherwise it stands by, or has left.
+  /// Whether the replica is a member of its current epoch, rather than a spare or a removed
+  /// replica.
   public var isMember: Bool { @inline(__always) get { settings.members.contains(id) } }
 
-  /// The members who will follow: their change has been executed, and their epoch has not begun.
+  /// The next membership, if a reconfiguration has been executed but its epoch has not begun.
   public var pendingMembers: Membership? {
     state.epochs.last.flatMap { $0.epoch > view.epoch ? $0 : nil }
   }
 
-  /// Whether it knows of no change of the members.
+  /// Whether the replica knows of no reconfiguration.
   @inline(__always)
   var hasOnlyFounders: Bool { state.epochs.isEmpty && epochProofs.isEmpty }
 
-  /// Those who decide on a number.
+  /// Returns the membership that orders sequence number n.
   @inline(__always)
   public func members(at n: SequenceNumber) -> Membership {
     hasOnlyFounders ? settings.members : earlierMembers(at: n)
@@ -22,7 +24,7 @@ extension Replica {
     laterMembers.last { n > $0.since } ?? settings.founders
   }
 
-  /// Those whose votes count in a view, whatever number they are for: of an epoch that is not known here, those of now.
+  /// Returns the membership of a view's epoch, or the current membership if that epoch is unknown.
   func members(of view: View) -> Membership {
     if view.epoch == self.view.epoch { return settings.members }
     let later = laterMembers
@@ -31,7 +33,8 @@ extension Replica {
       : later.indices.contains(view.epoch - 1) ? later[view.epoch - 1] : settings.members
   }
 
-  /// Those after the founders, as far as they have been executed or proved.
+  /// The membership after each reconfiguration that this replica has executed or holds a proof of,
+  /// oldest first.
   var laterMembers: [Membership] {
     let known: [Membership] =
       state.epochs.count >= epochProofs.count ? state.epochs : epochProofs.map(\.members)
@@ -41,18 +44,20 @@ extension Replica {
     return (1...view.epoch).map { epoch in all.first { $0.epoch == epoch } ?? settings.members }
   }
 
-  /// How many of them each step takes.
+  /// Returns the vote thresholds of the membership that orders sequence number n.
   @inline(__always)
   func needs(at n: SequenceNumber) -> Thresholds {
     hasOnlyFounders ? needs : Thresholds(earlierMembers(at: n).cluster, without: settings.rulesOff)
   }
 
-  /// Goes by the members of its epoch: votes are counted again where these are others.
+  /// Updates `epochEnd` and the membership for the current epoch, and recounts the votes if the
+  /// members have changed.
   mutating func followEpoch() {
     epochEnd =
       isOff(.oldVotesVoid) ? SequenceNumber(.max) : pendingMembers?.since ?? SequenceNumber(.max)
     if epochEnd.number < .max {
-      // CHECKPOINTs above the end of an epoch are void, like its other votes there.
+      // CHECKPOINTs above the end of an epoch do not count, like all other votes from that epoch
+      // above its end.
       checkpoints.removeAll { [epochEnd] in $0.sequence > epochEnd }
     }
     let members = view.epoch == 0 ? settings.founders : laterMembers[view.epoch - 1]
@@ -61,9 +66,10 @@ extension Replica {
     for place in log.slots.indices { log.slots[place].countAgain(in: settings) }
   }
 
-  /// Executes a change of the members, of which every replica makes the same.
+  /// Executes a reconfiguration request, with the same outcome at every replica.
   ///
-  /// Returns the reply: from which number on there are other members, or why not.
+  /// Returns the reply text: the sequence number after which the new epoch begins, or the reason
+  /// for rejection.
   mutating func change(
     _ change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> String {
@@ -72,7 +78,8 @@ extension Replica {
       reportDetail(finding, &effects)
       return "refused: \(reason)"
     }
-    // The next checkpoint is the same number everywhere, and never outside the window: K divides no more than L.
+    // The next checkpoint is the same at every replica, and is within the watermarks because the
+    // log size L is a multiple of the interval K.
     let interval = settings.checkpointInterval
     let checkpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
     let next = members.after(change, since: isOff(.changeAtCheckpoint) ? n : checkpoint)

@@ -1,6 +1,8 @@
-/// Finding the requests for a digest among those that a replica holds, so that it fetches only what it misses (§4.4).
+/// Rebuilding a batch from requests that the replica already holds, so that it fetches only missing
+/// batches (§4.4).
 extension Replica {
-  /// How many batches of several waiting requests it tries before it fetches instead.
+  /// The maximum number of multi-request batches to try against a digest before fetching the batch
+  /// instead.
   private static let mostArrangements: Int = 400
 
   /// The batch with this digest, if it is in the log or consists of waiting requests.
@@ -27,7 +29,7 @@ extension Replica {
     return nil
   }
 
-  /// Continues with each accepted PRE-PREPARE whose requests have arrived since.
+  /// Resumes each accepted PRE-PREPARE whose missing requests have since arrived.
   mutating func completeBatches(_ effects: inout [Effect]) {
     for n in log.numbers {
       guard log.hasSlot(n), let accepted = log[at: n].prePrepare,

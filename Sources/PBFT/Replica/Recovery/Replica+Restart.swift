@@ -1,8 +1,9 @@
-/// Starting again from what is on the disk.
+/// Restoring a replica from its disk after a crash.
 extension Replica {
-  /// A replica that has crashed and knows again what is on its disk, and nothing else.
+  /// Restores a crashed replica from its disk alone.
   ///
-  /// Views never go back: it is active in no view that it has left, and repeats the votes that the disk backs.
+  /// The replica never becomes active in a view that it has left, and repeats the votes recorded on
+  /// the disk.
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions = .everything
@@ -28,8 +29,8 @@ extension Replica {
       low, newView?.prePrepares.last?.sequence ?? low, macs.startingCheckpoint?.sequence ?? low,
       log.slots.last { $0.prePrepare != nil }?.sequence ?? low)
     resumeWaiting()
-    // A checkpoint below which it has not executed everything is fetched, as it was before the crash.
-    // So is one that differs from its own state.
+    // Resume fetching the stable checkpoint if the replica has not executed up to it, or if its own
+    // state has a different digest.
     if lastExecuted < low || holdsWrongState, let digest = stable.digest {
       let others = stable.checkpoints.map(\.replica).filter { $0 != id }
       if !others.isEmpty, isOn(.stateTransfer) {
@@ -43,13 +44,13 @@ extension Replica {
       && ownCheckpoints.contains { $0.sequence == low && $0.digest != stable.digest }
   }
 
-  /// The last state written, and on it everything executed since, in order.
+  /// Loads the last checkpoint on the disk and re-executes the later batches in order.
   private mutating func repeatExecution(from disk: StableStorage) {
     if let last = disk.checkpoints.last {
       state = last.snapshot
       lastExecuted = last.sequence
     }
-    // What follows from it has been told already.
+    // These effects were already reported before the crash.
     var told: [Effect] = []
     while let batch = disk[lastExecuted.next]?.executed, lastExecuted.next > lastExecuted {
       lastExecuted = lastExecuted.next
@@ -58,7 +59,7 @@ extension Replica {
     }
   }
 
-  /// It had begun every epoch whose first checkpoint is stable on its disk.
+  /// Re-enters the latest epoch whose starting checkpoint is stable on the disk.
   private mutating func resumeEpoch() {
     if let last = state.epochs.last(where: { $0.since <= stable.sequence }), last.epoch > view.epoch
     {
@@ -71,8 +72,8 @@ extension Replica {
     followEpoch()
   }
 
-  /// What the disk holds about a number: the proposal of this view with the own votes, or the proof that
-  /// something prepared in an earlier one.
+  /// Rebuilds a log slot from the disk: the current view's PRE-PREPARE and votes, or an earlier
+  /// view's prepared certificate.
   private mutating func restore(_ entry: StableStorage.Entry) {
     let n: SequenceNumber = entry.sequence
     log.addSlotIfMissing(n)
@@ -108,8 +109,9 @@ extension Replica {
     log[at: n].handledPhase = .committed
   }
 
-  /// A request inside an accepted PRE-PREPARE is a request received; those that only waited are forgotten,
-  /// and their clients ask again (§4.1).
+  /// Requeues the unexecuted requests of accepted PRE-PREPAREs.
+  ///
+  /// Requests that were only queued are lost in a crash, and their clients retransmit them (§4.1).
   private mutating func resumeWaiting() {
     for slot in log.slots where slot.sequence > lastExecuted {
       for request in slot.batch?.requests ?? [] {
@@ -123,7 +125,8 @@ extension Replica {
 }
 
 extension StableStorage {
-  /// The promises in a replica's memory at a crash that this disk does not back.
+  /// Returns a failed rule result for each view, vote, checkpoint or execution that a crashing
+  /// replica has not written to this disk.
   public func forgotten(by replica: Replica) -> [RuleResult] {
     var findings: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {
@@ -171,14 +174,15 @@ extension StableStorage {
 }
 
 extension Replica {
-  /// Writes to the disk what the next message depends on, where a disk is kept.
+  /// Writes a record that the next message depends on, if disk writes are simulated and `rule` is
+  /// enabled.
   @inline(__always)
   func write(_ rule: Rule, _ record: @autoclosure () -> StableRecord?, _ effects: inout [Effect]) {
     guard tells.contains(.writes), !isOff(rule), let record = record() else { return }
     effects.append(.write(record))
   }
 
-  /// A fault of its memory: a value of the service changes by itself.
+  /// Simulates memory corruption by altering one value in the service state.
   public mutating func corruptState() {
     let key = state.store.entries.first?.key ?? "bogus"
     _ = state.store.execute(.append(key: key, value: "?"))

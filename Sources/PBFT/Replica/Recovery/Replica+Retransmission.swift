@@ -1,6 +1,7 @@
-/// Repairing losses: what is missing is asked for with STATUS, what others lack is sent again.
+/// Recovery from message loss: a replica reports missing messages in a STATUS, and the other
+/// replicas resend them.
 extension Replica {
-  /// Whether something is missing that others can send.
+  /// Whether the replica is waiting for messages or state that other replicas can send.
   @inline(__always)
   var isSomethingMissing: Bool {
     if epochState.askedForProofs.mask != 0 { return true }
@@ -9,7 +10,8 @@ extension Replica {
       return true
     }
     if let last = ownCheckpoints.last, last.sequence > low { return true }
-    // What it executed in an earlier view counts too: others may need its votes in this one.
+    // Slots executed in an earlier view count too, because other replicas may need this replica's
+    // votes in the current view.
     if log.slots.contains(where: { [low] in $0.sequence > low && $0.handledPhase < .committed }),
       !settings.forwardsDecisions || lacksVotes
     {
@@ -18,21 +20,23 @@ extension Replica {
     return checkpointAhead != nil
   }
 
-  /// The resend timer runs while something is missing, and restarts with each progress: whatever the replica asks for
-  /// has been missing for a whole period, and an idle cluster comes to rest.
+  /// Keeps the resend timer running while messages are missing, and restarts it on progress.
+  ///
+  /// The replica therefore asks only after a full period without progress, and an idle cluster has
+  /// no timer running.
   @inline(__always)
   mutating func updateResendTimer(_ effects: inout [Effect]) {
     if mark == resendMark, !resendToken.isNil { return }
     restartResendTimer(&effects)
   }
 
-  /// Whether it has got anywhere since it last set the resend timer.
+  /// Whether the replica has made progress since it last set the resend timer.
   @inline(__always)
   var hasProgressed: Bool { mark != resendMark }
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { periodsInVain = 0 }
-    // The usual reason comes first, because a call of `isSomethingMissing` copies the replica.
+    // Test the common case first, because calling `isSomethingMissing` copies the replica.
     if (isMember && !waiting.isEmpty && periodsInVain == 0) || isSomethingMissing {
       setResendTimer(&effects)
     } else if resendToken != nil {
@@ -60,14 +64,15 @@ extension Replica {
     let values = Values(.executed, lastExecuted.number, .low, low.number, .view, view.number)
     guard isSomethingMissing else {
       effects.report(.notYet(.resend, values))
-      // A user who fires it by hand wants its STATUS sent: others may know more.
+      // If the user fired the timer manually, send a STATUS anyway, because other replicas may be
+      // further ahead.
       if token == Self.forcedToken, !settings.restores(.noStatusOnForcedResend) {
         noteAsking()
         effects.append(.broadcast(.status(status)))
       }
       return
     }
-    // What it waits for has been missing since the last progress, a whole period ago.
+    // Messages are still missing after a full period without progress.
     effects.report(.accepted(.resend, values))
     askAgain(&effects)
   }
@@ -87,7 +92,8 @@ extension Replica {
     if !isActive, let own = renewedViewChange { effects.append(.broadcast(own)) }
     if isActive, !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
     effects.append(.broadcast(.status(status)))
-    // The replicas that it asks may have discarded the checkpoint for a later one by now.
+    // Prefer a later checkpoint, because the sources may have discarded the checkpoint being
+    // fetched.
     if let (n, digest) = checkpointAhead, n > transfer?.sequence ?? .zero {
       if !settings.restores(.askingOneSourceAtATime) { transfer?.attempt += 1 }
       startTransfer(n, digest, &effects)
@@ -98,14 +104,14 @@ extension Replica {
     }
     completeBatches(&effects)
     fetchMissingBatches(&effects)
-    // A new primary fetches the batches that its NEW-VIEW waits for again.
+    // A new primary retries fetching the batches that it needs for its NEW-VIEW.
     if settings.usesMACs { sendNewView(&effects) }
   }
 
-  /// Sends a STATUS over a link that works again, as each end of a new connection would.
+  /// Sends a STATUS over a restored link, as each end of a new connection would (not in the paper).
   ///
-  /// This is not in the paper. Nobody may be waiting for what was lost meanwhile, so the loss would
-  /// otherwise never be detected.
+  /// If no replica is waiting for the messages lost during the outage, the loss would otherwise go
+  /// undetected.
   mutating func handleReconnection(_ other: ReplicaID, isWhole: Bool, _ effects: inout [Effect]) {
     guard isOn(.reconnect) else { return }
     let values = Values(.replica, other.index)
@@ -116,14 +122,16 @@ extension Replica {
     effects.append(.send(.status(status), to: .replica(other)))
   }
 
-  /// Others speak of numbers above H: f + 1 of them, and one is correct, so this replica has been left behind.
+  /// Records that `sender` has voted above the high watermark H.
+  ///
+  /// Any f + 1 such senders include a correct replica, which shows that this replica is behind.
   mutating func learnAhead(_ sender: ReplicaID) {
     if settings.restores(.ignoringVotesAboveWindow) { return }
     epochState.aheadOfWindow |= 1 << UInt16(sender.index)
     if epochState.aheadOfWindow.nonzeroBitCount >= needs.vouching { isBehind = true }
   }
 
-  /// Where it is and what it lacks.
+  /// A STATUS message with this replica's progress and missing messages.
   var status: Status {
     let lacks: [MissingMessages] = log.slots.filter {
       $0.sequence > low && $0.handledPhase < .committed
@@ -149,7 +157,7 @@ extension Replica {
     if !settings.members.contains(status.replica), view.epoch > 0,
       !settings.restores(.noRecoveryAcrossEpochs)
     {
-      // A former member needs no votes; it asks whether this one holds the state.
+      // A former member needs no votes; its STATUS asks whether this replica holds the state.
       if canServeEpoch { effects.append(.send(epoch, to: to)) }
       return .accepted(
         .statusHelps, Values(.replica, status.replica.index, .have, effects.count - before))
@@ -158,15 +166,15 @@ extension Replica {
       if settings.usesMACs { resendAcknowledgements(to: status.replica, &effects) }
       if isActive {
         if let newView { resend(.newView(newView), to: status.replica, &effects) }
-        // The votes of the view that it has yet to enter go along: it keeps them until it has. Asking for
-        // them only then could take longer than its patience with this view.
+        // Also send the new view's votes, which the receiver buffers. If it asked for them only
+        // after entering the view, its view-change timer could expire first.
         resendVotes(to: status, lacking: [], &effects)
       } else if let own = renewedViewChange {
         effects.append(.send(own, to: to))
       }
     }
-    // A stable checkpoint goes with its whole proof: the log below it is gone, and some of those that made
-    // it stable may never speak again (§4.3).
+    // Send the stable checkpoint's whole proof: the log below it is gone, and some of its signers
+    // may never respond again (§4.3).
     if stable.sequence > status.lowWatermark {
       for checkpoint in stable.checkpoints {
         if checkpoint.isSigned {
@@ -194,11 +202,12 @@ extension Replica {
       Values(.replica, status.replica.index, .have, effects.count - before))
   }
 
-  /// Sends again what it lacks: the own votes first.
+  /// Resends the proposals and votes that the sender of a STATUS is missing.
   ///
-  /// If it has asked in vain before, everybody's, since those who voted then may be gone, or in
-  /// another view; and the PRE-PREPARE of what has been executed here. All of it is signed by its
-  /// authors, so it does not matter who sends it. With MACs it does: see ``resend(_:to:_:)``.
+  /// The first STATUS gets only this replica's own messages. A repeated STATUS also gets other
+  /// replicas' votes, since those voters may be down or in another view, and the PRE-PREPAREs of
+  /// executed batches. Signed messages can be forwarded, but messages with MACs cannot: see
+  /// ``resend(_:to:_:)``.
   private func resendVotes(
     to status: Status, lacking lacks: [MissingMessages], _ effects: inout [Effect]
   ) {
@@ -207,7 +216,7 @@ extension Replica {
     for slot in log.slots {
       let lack = lacks.first { $0.sequence == slot.sequence }
       guard lack != nil || slot.sequence > status.lastExecuted else { continue }
-      // What is undecided only its primary proposes.
+      // Only the primary resends the PRE-PREPARE of a batch that has not been executed.
       if isPrimary || (asksAgain && slot.sequence <= lastExecuted), lack?.hasPrePrepare != true,
         let held = slot.prePrepare, let batch = slot.batch
       {
@@ -225,13 +234,15 @@ extension Replica {
     }
   }
 
-  /// Sends a logged message again; with MACs only its own, since the receiver rejects any other (§5.2).
+  /// Resends a logged message; with MACs, only this replica's own messages, since the receiver
+  /// rejects forwarded MACs (§5.2).
   func resend(_ message: Message, to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !settings.usesMACs || message.author == .replica(id) else { return }
     effects.append(.send(renewed(message, for: receiver), to: .replica(receiver)))
   }
 
-  /// Sends its own messages about everything that it has not executed.
+  /// Resends this replica's messages for the view change in progress, or for all unexecuted
+  /// sequence numbers.
   func resendUndecided(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard isActive else {
       if let own = renewedViewChange { effects.append(.send(own, to: .replica(receiver))) }
@@ -248,14 +259,15 @@ extension Replica {
     }
   }
 
-  /// Whether its view has work to do, has executed none, and has no vote from this backup.
+  /// Returns whether a backup may have missed the NEW-VIEW: work is pending, nothing has executed
+  /// in this view, and the backup has sent no PREPARE.
   private func mayLackNewView(_ backup: ReplicaID) -> Bool {
     isSomethingMissing && lastExecutionView < view && !settings.restores(.recoveringOnlyByTimer)
       && !log.slots.contains { slot in slot.prepares.contains { $0.replica == backup } }
   }
 
-  /// Starts again: every timer is gone, and what was kept for a later view; it says where it is, and goes
-  /// on from there.
+  /// Handles a restart: clears the timers and buffered messages, broadcasts a STATUS and resumes
+  /// pending work.
   mutating func restart(_ effects: inout [Effect]) {
     noteAsking()
     if settings.hasOptimisations {
@@ -269,7 +281,7 @@ extension Replica {
     guard isMember else {
       resendToken = nil
       resumeServing()
-      // Others may have made it a member meanwhile.
+      // A reconfiguration may have added this replica while it was down.
       effects.append(.broadcast(.status(status)))
       return
     }

@@ -1,22 +1,24 @@
-/// Fetching what is known only by its digest: requests, and the state of a checkpoint (§4.3, §4.4).
+/// Fetching batches and checkpoint states that the replica knows only by digest (§4.3, §4.4).
 extension Replica {
-  /// The checkpoint above its last executed number that enough replicas vouch for, so that it can fetch the state; or
-  /// nil.
+  /// The highest checkpoint above `lastExecuted` that enough replicas vouch for to allow a state
+  /// transfer, or nil.
   public var fetchable: SequenceNumber? { checkpointAhead?.0 }
 
-  /// The highest checkpoint above the last executed number that 2f + 1 replicas agree on, or f + 1 where it
-  /// lies above H or decisions are forwarded; nil if there is none.
+  /// The highest checkpoint above `lastExecuted` that 2f + 1 replicas agree on, or nil.
+  ///
+  /// f + 1 replicas suffice if the checkpoint is above the high watermark or decision forwarding is
+  /// on.
   @inline(__always)
   var checkpointAhead: (SequenceNumber, Digest)? {
     var best: (SequenceNumber, Digest)?
-    // What it has executed upon a state that it discards is no better than that.
+    // Executions on top of a state that is being replaced by a transfer do not count.
     let known = min(lastExecuted, transfer?.sequence ?? lastExecuted)
     for held in checkpoints
     where held.sequence > known && held.sequence > best?.0 ?? .zero {
-      // f + 1: at least one of them is correct (TOCS 2002, §4.4; the 1999 proof has 2f + 1).
+      // Any f + 1 senders include a correct replica (TOCS 2002, §4.4; the 1999 proof has 2f + 1).
       let needs = needs(at: held.sequence)
-      // Where decisions are forwarded, f + 1 always do: MACs prove no stable checkpoint to others, and
-      // a replica that got its state by transfer has no batches to send in DECIDED.
+      // With decision forwarding, f + 1 always suffice: MACs cannot prove a stable checkpoint to
+      // others, and a replica that got its state by transfer has no batches to send in DECIDED.
       let needed =
         isOutOfReach(held.sequence) || settings.forwardsDecisions ? needs.vouching : needs.stable
       if votes(for: held.sequence, held.digest) >= needed { best = (held.sequence, held.digest) }
@@ -24,13 +26,14 @@ extension Replica {
     return best
   }
 
-  /// Whether a checkpoint lies above H.
+  /// Returns whether n is above the high watermark H and that limit is enforced.
   @inline(__always)
   private func isOutOfReach(_ n: SequenceNumber) -> Bool { n > high && !settings.isWindowOpen }
 
-  /// f + 1 replicas vouch for a checkpoint above H: this log can never be completed (TOCS 2002, §6.2.2).
+  /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above H, which the log can
+  /// never reach (TOCS 2002, §6.2.2).
   ///
-  /// `checkpoint` has just arrived; `have` replicas have now sent an equal one.
+  /// `checkpoint` has just arrived, and `voteCount` replicas have sent a matching CHECKPOINT.
   mutating func fetchStateIfBehind(
     _ checkpoint: Checkpoint, votes have: Int, _ effects: inout [Effect]
   ) {
@@ -39,7 +42,8 @@ extension Replica {
         .have, have, .need, needs.vouching, .n, checkpoint.sequence.number, .high, high.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
-    // A key change loses messages in a healthy cluster, and a second period would end in a view change.
+    // With MACs, fetch after one resend period: key changes lose messages even in a healthy
+    // cluster, and waiting a second period would cause a view change.
     let hasWaited: Bool = settings.usesMACs && periodsInVain > 0
     guard let (n, digest) = checkpointAhead, isOutOfReach(n) || hasWaited else { return }
     startTransfer(n, digest, &effects)
@@ -60,7 +64,8 @@ extension Replica {
     // would be the only one asked.
     let attempt: Int = settings.restores(.askingOneSourceAtATime) ? 0 : transfer?.attempt ?? 0
     transfer = Transfer(sequence: n, digest: digest, sources: others, attempt: attempt)
-    // It waits for no request while it fetches (added here); the wait for a NEW-VIEW goes on (§4.4).
+    // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
+    // running (§4.4).
     if isActive { stopTimer(&effects) }
     effects.report(
       .accepted(
@@ -70,7 +75,8 @@ extension Replica {
     fetchState(&effects)
   }
 
-  /// Sends the FETCH for its transfer, if it has one; with `receiver`, only the copy for that replica.
+  /// Sends the FETCH for the state transfer in progress, if any; a non-nil `receiver` limits it to
+  /// that source.
   func fetchState(onlyFrom receiver: ReplicaID? = nil, _ effects: inout [Effect]) {
     guard let transfer else { return }
     for source in transfer.asked(under: settings) where receiver == nil || receiver == source {
@@ -80,8 +86,8 @@ extension Replica {
     }
   }
 
-  /// Asks for the requests of every PRE-PREPARE that is known by its digest only: of those that vouched for
-  /// it, all that signed its certificate or the new view.
+  /// Fetches the batch of every PRE-PREPARE known only by digest, from the replicas that proposed,
+  /// certified or voted for it.
   func fetchMissingBatches(_ effects: inout [Effect]) {
     for slot in log.slots where slot.prePrepare != nil && !slot.hasBatch {
       fetchBatch(at: slot.sequence, from: vouching(for: slot), &effects)
@@ -90,7 +96,8 @@ extension Replica {
 
   private func vouching(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
-    // Claims do not show who holds the batch, and the correct holder may be outside V.
+    // With MACs, ask all members: VIEW-CHANGEs do not show which replica holds the batch, and the
+    // correct holder may be outside V.
     if settings.usesMACs, isTakenOver(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {
@@ -100,7 +107,7 @@ extension Replica {
         replicas += proof.prepares.map(\.replica)
       }
     }
-    // A replica that proposed it or voted for it vouches for it too.
+    // Also ask the primary and the replicas that have voted for the batch.
     replicas += [primary]
     replicas += slot.prepares.filter { $0.digest == digest }.map(\.replica)
     replicas += slot.commits.filter { $0.digest == digest }.map(\.replica)
@@ -109,7 +116,7 @@ extension Replica {
 
   func fetchBatch(at n: SequenceNumber, from sources: [ReplicaID], _ effects: inout [Effect]) {
     guard let accepted = log[at: n].prePrepare else { return }
-    // Without m in the log it is not pre-prepared (§4.2).
+    // The slot is not pre-prepared until its batch m is in the log (§4.2).
     reportDetail(
       .notYet(.prePrepared, Values(.n, accepted.sequence.number, .view, accepted.view.number)),
       &effects)
@@ -131,7 +138,8 @@ extension Replica {
         .map { .state($0.snapshot) }
     }
     guard let content else {
-      // It has discarded this. Its CHECKPOINT leads the other replica to a later state (§4.4).
+      // If the data has been garbage-collected, this replica's CHECKPOINT points the requester to a
+      // later state (§4.4).
       if let own = ownCheckpoints.first, own.sequence >= fetch.item.sequence {
         resend(.checkpoint(own.message), to: fetch.replica, &effects)
       }
@@ -156,14 +164,15 @@ extension Replica {
         return unwanted(n, isHeld: log[n]?.batches.contains(batch) ?? (n <= low))
       }
       guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigest(data) }
-      // The requests are signed by their clients, by whatever way they come (§4.2).
+      // Fetched requests must be signed by their clients, like all other requests (§4.2).
       for request in batch.requests
       where !request.isAuthentic(for: id) && isOn(.requestsAuthentic)
         && !isBelieved(request, in: batch, at: n, &effects)
       {
         return .forgedRequest(request)
       }
-      // A proposal that has come without its requests is held against the clock with them.
+      // The clock reading is part of the batch, so it could not be checked when the PRE-PREPARE
+      // arrived alone.
       if isOn(.clockNear), !isTakenOver(log[at: n]), !isClockSettled(of: batch, at: n),
         let finding = rejectionOfClock(in: batch)
       {
@@ -182,7 +191,8 @@ extension Replica {
     }
   }
 
-  /// Only an answer to what was asked for is taken, and of several the first.
+  /// Returns the result for DATA that is not awaited: ignored if the replica already has the data,
+  /// otherwise rejected.
   private func unwanted(_ n: SequenceNumber, isHeld: Bool) -> RuleResult {
     RuleResult(.dataWanted, isHeld ? .nothingNew : .refused, Values(.n, n.number))
   }
@@ -195,7 +205,8 @@ extension Replica {
         data.content.digest.number))
   }
 
-  /// The requests of an accepted PRE-PREPARE have come after it.
+  /// Stores a batch that arrived after its PRE-PREPARE was accepted, and resumes agreement on that
+  /// slot.
   mutating func installed(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -206,7 +217,7 @@ extension Replica {
         waiting[index].isAssigned = true
       }
     }
-    // While its view changes it votes for nothing that was proposed before (§4.4).
+    // During a view change, the replica does not vote on proposals from the previous view (§4.4).
     if isActive || isOff(.active) {
       if votingPrimary != id { sendPrepare(for: n, &effects) }
       advancePhase(of: n, &effects)
@@ -216,7 +227,8 @@ extension Replica {
     return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.number))
   }
 
-  /// Takes over the state of a checkpoint: brings state, not activity.
+  /// Installs a fetched checkpoint state and resumes execution, without ending any view change in
+  /// progress.
   private mutating func install(
     _ snapshot: Snapshot, _ n: SequenceNumber, _ digest: Digest, _ effects: inout [Effect]
   ) {
@@ -225,7 +237,7 @@ extension Replica {
     followEpoch()
     lastExecuted = n
     if settings.hasOptimisations { trimOptimisations() }
-    // What others have executed is progress: the wait starts again at its base.
+    // A state transfer counts as progress, so reset the timeout back-off.
     timeoutsInVain = 0
     effects.observe(.transferred(n, digest))
     for entry in snapshot.replies.all { dropAnswered(entry.client) }
@@ -238,13 +250,14 @@ extension Replica {
     execute(&effects)
     updateTimer(&effects)
     propose(&effects)
-    // It has rejected what the others decided above its old window, so it asks for that now.
+    // The replica rejected messages above its old high watermark, so it asks for them again.
     if isMember, !settings.restores(.recoveringOnlyByTimer) {
       effects.append(.broadcast(.status(status)))
     }
   }
 
-  /// Fetches the state at n again if the own one differs from the quorum's, or rests on one that did (added here).
+  /// Fetches the state at n if this replica lacks it, disagrees with the quorum's digest, or built
+  /// on a corrupt state (not in the paper).
   mutating func repairState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]?, _ effects: inout [Effect]
   ) {
@@ -257,7 +270,8 @@ extension Replica {
     startTransfer(n, digest, from: sources, &effects)
   }
 
-  /// Checks the state at n, which it has executed, against the digest of a stable checkpoint.
+  /// Checks the replica's own state at n against a stable checkpoint's digest, and repairs the
+  /// state if they differ.
   mutating func verifyState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID], _ effects: inout [Effect]
   ) {

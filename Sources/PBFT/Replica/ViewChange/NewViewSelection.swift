@@ -1,17 +1,16 @@
-/// What a new view takes over: *O*, computed from *V* (§4.4).
+/// The batches that a new view re-proposes: the set *O*, computed from the VIEW-CHANGEs *V* (§4.4).
 ///
-/// The new primary computes it to propose, and every backup computes it again to check: one function for
-/// both.
+/// The new primary and the backups that check its NEW-VIEW share this computation.
 public struct Selection: Hashable, Sendable {
-  /// Why a number carries its digest into the new view.
+  /// The reason why a digest was chosen for a sequence number.
   public enum Reason: Hashable, Sendable {
-    /// A proof of this view, held by these members of V, was the one of the highest view.
+    /// The digest has the prepared certificate with the highest view, reported by these replicas.
     case proof(View, from: [ReplicaID])
-    /// No member of V proves anything for this number.
+    /// No VIEW-CHANGE in V has a certificate for the sequence number, so it gets the null request.
     case null
   }
 
-  /// One number of O.
+  /// The digest chosen for one sequence number in O.
   public struct Row: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest
@@ -20,28 +19,28 @@ public struct Selection: Hashable, Sendable {
 
   /// *min-s*: the latest stable checkpoint in V.
   public let minS: SequenceNumber
-  /// *max-s*: the highest number with a proof in V.
+  /// *max-s*: the highest sequence number with a prepared certificate in V.
   public let maxS: SequenceNumber
   /// The proof of the checkpoint at min-s.
   public let stable: StableProof
-  /// A row for each number above min-s up to max-s.
+  /// A row for each sequence number above min-s up to max-s.
   public let rows: [Row]
-  /// How many numbers up to max-s have no row, because there would be more than `mostRows`.
+  /// The count of sequence numbers up to max-s that have no row because of the `maxRows` limit.
   public let omitted: Int
-  /// *O* as the NEW-VIEW had it with which the view was entered, where that does not follow from V; nil where it does.
+  /// The accepted NEW-VIEW's set *O* if it differs from the set computed from V, otherwise nil.
   ///
-  /// Only without the rule `new-view-computed` is it ever taken.
+  /// Such a NEW-VIEW is accepted only with the rule `new-view-computed` disabled.
   public internal(set) var believed: [PrePrepare]?
 
-  /// What the view begins with: each number and its digest.
+  /// The sequence numbers and digests that the new view actually starts with.
   public var taken: [(sequence: SequenceNumber, digest: Digest)] {
     believed?.map { ($0.sequence, $0.digest) } ?? rows.map { ($0.sequence, $0.digest) }
   }
 
-  /// As many rows as the largest window can hold.
+  /// The maximum number of rows, equal to the largest allowed log size.
   ///
-  /// With watermarks there are never more; without them one PRE-PREPARE for n = 1,000,000 makes an O of a million, so
-  /// the number of rows is limited.
+  /// The limit matters only with the watermarks disabled, when one PRE-PREPARE for n = 1,000,000
+  /// would produce a million rows.
   public static let mostRows = 4_000
 
   /// Computes O from V.
@@ -60,7 +59,8 @@ public struct Selection: Hashable, Sendable {
     let last = min(maxS, minS + Self.mostRows)
     for number in minS.number..<last.number {
       let n = SequenceNumber(number + 1)
-      // Of several proofs for n the one of the highest view is taken; without one, null (§4.4).
+      // Choose the certificate for n with the highest view, or the null request if there is none
+      // (§4.4).
       let candidates: [Report] = proofs[n] ?? []
       var chosen: Report? = candidates.filter { $0.view >= View(0) }.max { $0.view < $1.view }
       if rulesOff.contains(.highestView) {
@@ -87,11 +87,11 @@ public struct Selection: Hashable, Sendable {
 }
 
 extension Selection {
-  /// A prepared certificate, as far as the choice depends on it.
+  /// The parts of a prepared certificate that the selection depends on.
   private struct Report {
     let view: View
     let digest: Digest
-    /// The index of its VIEW-CHANGE in V.
+    /// The index in V of the VIEW-CHANGE that contains the certificate.
     let source: Int
   }
 
@@ -107,13 +107,14 @@ extension Selection {
     return reports
   }
 
-  /// What claims have settled.
+  /// Creates a selection from the outcome of a ``ClaimDecision``, for the view change with MACs.
   init(minS: SequenceNumber, maxS: SequenceNumber, stable: StableProof, rows: [Row]) {
     (self.minS, self.maxS, self.stable, self.rows) = (minS, maxS, stable, rows)
     omitted = 0
   }
 
-  /// The rules that made O, row by row: which proof won and which lost, and which numbers are filled with null.
+  /// Returns rule results that explain each row of O: the chosen and superseded certificates, or
+  /// the use of a null request.
   static func ruleResults(
     on viewChanges: [ViewChange], _ selection: Selection, _ off: RuleSet
   ) -> [RuleResult] {
@@ -135,26 +136,27 @@ extension Selection {
   }
 }
 
-/// Whether the VIEW-CHANGEs that there are settle what the new view takes over.
+/// Deciding whether the VIEW-CHANGEs received so far determine the new view's re-proposals.
 extension Selection {
   public enum Choice: Hashable, Sendable {
     case decided(Selection)
-    /// It takes more VIEW-CHANGEs.
+    /// More VIEW-CHANGEs are needed.
     case waits(Shortage)
   }
 
-  /// What is missing: VIEW-CHANGEs, a checkpoint that enough members hold, or members who say that nothing prepared at a
-  /// number.
+  /// A shortfall that prevents a decision: too few VIEW-CHANGEs, holders of a checkpoint, or
+  /// replicas that report a sequence number as unprepared.
   public struct Shortage: Hashable, Sendable {
-    /// Nil where there is no checkpoint to start from.
+    /// The undecided sequence number, or nil if no starting checkpoint has been chosen yet.
     public let sequence: SequenceNumber?
     public let have: Int
     public let need: Int
   }
 
-  /// What the new view takes over, from VIEW-CHANGEs with either proofs or claims.
+  /// Chooses the new view's re-proposals from VIEW-CHANGEs that have already been validated.
   ///
-  /// Proofs settle it at once: the VIEW-CHANGEs must have been found valid. Claims are weighed against each other.
+  /// Signed certificates always give a decision. Unproven claims, used with MACs, are compared with
+  /// each other and may not suffice.
   public static func choose(
     from viewChanges: [ViewChange], by members: Membership, logSize: Int, rulesOff: RuleSet
   ) -> Choice {

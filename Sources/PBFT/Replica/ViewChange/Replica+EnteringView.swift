@@ -1,4 +1,4 @@
-/// What the primary and the backups do with a valid NEW-VIEW (§4.4).
+/// How the primary and the backups enter a view with a valid NEW-VIEW (§4.4).
 extension Replica {
   mutating func enter(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
     let previous: View = view
@@ -9,10 +9,10 @@ extension Replica {
     } else {
       adopt(selection.stable, &effects)
     }
-    // That checkpoint may have ended the epoch, and this view with it.
+    // Adopting the checkpoint may have ended the epoch, and with it this view.
     guard view == newView.view else { return }
     // The replicas redo the three phases for the PRE-PREPAREs of O, from min-s to max-s. A replica
-    // skips those outside its own watermarks (added here).
+    // skips any outside its own watermarks (not in the paper).
     lastAssigned = max(selection.maxS, low)
     for prePrepare in newView.prePrepares
     where prePrepare.view == view && admits(prePrepare.sequence) {
@@ -54,7 +54,7 @@ extension Replica {
     let sources: [ReplicaID] = proof.checkpoints.map(\.replica)
     if lastExecuted >= n { verifyState(at: n, digest, from: sources, &effects) }
     moveWatermarks(proof, &effects)
-    // It gets a missing state from a replica that has certified it.
+    // Fetch a missing state from a replica that has certified the checkpoint.
     if lastExecuted < n { startTransfer(n, digest, from: sources, &effects) }
   }
 
@@ -71,7 +71,10 @@ extension Replica {
     if isPrimary, settings.usesMACs { recordPrePrepared(prePrepare) }
   }
 
-  /// The new primary will propose what waits and is not in O; a backup relays it and waits (added here).
+  /// Resumes the waiting requests in a new view (not in the paper).
+  ///
+  /// The primary marks the requests outside O for proposal; a backup relays its requests and starts
+  /// its timer.
   mutating func resumeRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
     let pending: [Request] = log.slots.filter { !isUsedUp($0.sequence) }.flatMap {

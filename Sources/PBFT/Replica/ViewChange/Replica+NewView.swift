@@ -7,7 +7,7 @@ extension Replica {
     guard received.count >= needs.newView, let own = received.first(where: { $0.replica == id })
     else { return }
     if settings.usesMACs { return sendNewViewFromClaims(&effects) }
-    // V has those VIEW-CHANGEs, and `Selection` computes O from V.
+    // The chosen VIEW-CHANGEs form V, from which `Selection` computes O.
     let chosen: [ViewChange] =
       [own] + received.filter { $0.replica != id }.prefix(needs.newView - 1)
     multicastNewView(chosen, Selection(from: chosen, rulesOff: settings.rulesOff), &effects)
@@ -35,7 +35,7 @@ extension Replica {
     let (v, i) = (newView.view, newView.replica)
     // Another replica may forward the primary's own NEW-VIEW to it.
     if i == id, newView == self.newView { return .oldNewView(v, own: view, isKnown: true) }
-    // The primary of v has signed it.
+    // The NEW-VIEW must come from the primary of v.
     guard v > View(0), i != id, satisfies(.newViewFromPrimary, i == settings.primary(of: v)) else {
       return .notFromNewPrimary(i, of: v)
     }

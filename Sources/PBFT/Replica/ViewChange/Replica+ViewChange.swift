@@ -1,6 +1,6 @@
 /// Leaving a view: sending and receiving VIEW-CHANGEs (§4.4), and joining a view change (§4.5.2).
 extension Replica {
-  /// Stops accepting the messages of its view, and multicasts ⟨VIEW-CHANGE, v, n, C, P, i⟩ (§4.4).
+  /// Leaves the current view, and multicasts ⟨VIEW-CHANGE, v, n, C, P, i⟩ (§4.4).
   mutating func startViewChange(to v: View, _ effects: inout [Effect]) {
     assert(v >= view, "a view change never goes back")
     let previous: View = view
@@ -22,7 +22,7 @@ extension Replica {
   /// Stops working in the current view; every move to another view of the epoch begins here.
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {
     if settings.hasOptimisations { abandonView(&effects) }
-    // It saves what has prepared in the view that it leaves.
+    // Save the prepared certificates of the view that is ending.
     if satisfies(.active, isActive) { log.keepCertificates(in: settings) }
     view = v
     isActive = false
@@ -59,7 +59,7 @@ extension Replica {
       return .secondViewChange(
         from: i, v, held: held.view, isKnown: held.view > v || held == viewChange)
     }
-    // C and P are valid.
+    // The checkpoint proof C and the prepared certificates P must be valid.
     if let result = rejection(of: viewChange) { return result }
     if settings.usesMACs { acknowledge(viewChange, &effects) }
     store(viewChange)

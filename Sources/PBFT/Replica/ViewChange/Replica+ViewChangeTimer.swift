@@ -1,14 +1,18 @@
-/// The view-change timer: on requests, and on the NEW-VIEW, with back-off (§4.4, §4.5.2).
+/// The view-change timer, which waits for a request to execute or for a NEW-VIEW, with exponential
+/// back-off (§4.4, §4.5.2).
 extension Replica {
-  /// *T · 2^(k − 1)* in the k-th view change without progress (§4.5.2).
+  /// The current view-change timeout: *T · 2^(k − 1)* in the k-th view change without progress
+  /// (§4.5.2).
   ///
-  /// It returns to T with a new execution, a fetched state, or a view that others have started without it.
+  /// The timeout returns to T after a new execution, a state transfer, or entering a view that
+  /// started without this replica.
   @inline(__always)
   public var timeout: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViews - 1)
   }
 
-  /// *k*: its timeouts in a row; a view change that it has joined counts like a first timeout (§4.5.2).
+  /// *k*, the number of consecutive timeouts; joining a view change counts as a first timeout
+  /// (§4.5.2).
   @inline(__always)
   var failedViews: Int {
     if settings.restores(.backOffByViews) { return view.number - lastExecutionView.number }
@@ -19,12 +23,13 @@ extension Replica {
     settings.restores(.noBackOffAfterJoining) ? timeoutsInVain : max(timeoutsInVain, 1)
   }
 
-  /// Keeps the current timeout for the view that it enters or asks for next.
+  /// Carries the current back-off over to the next view that the replica enters or requests.
   mutating func keepBackOff() {
     if !isActive { timeoutsInVain = timeoutsDuringViewChange }
   }
 
-  /// Sets the timer on the oldest request that waits, unless it runs or ``reasonNotToStartTimer`` says why it need not (§4.4).
+  /// Starts the view-change timer for the oldest waiting request, unless it is already running or
+  /// ``reasonNotToStartTimer`` applies (§4.4).
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
     guard let oldest = isOff(.timerOnRequest) ? firstProposed : oldestExecutable else {
@@ -60,7 +65,8 @@ extension Replica {
     effects.append(.stopTimer(.viewChange))
   }
 
-  /// After an execution: stops if what it waited for is done, and starts again if others wait (§4.4).
+  /// Stops the view-change timer once its request has executed, and restarts it if other requests
+  /// are waiting (§4.4).
   mutating func updateTimer(_ effects: inout [Effect]) {
     guard isActive else { return }
     if case .request(let request) = viewChangeTimer?.purpose, isOn(.timerStops) {

@@ -1,4 +1,4 @@
-/// What makes a VIEW-CHANGE valid, alone or inside a NEW-VIEW (§4.4).
+/// Validation of a VIEW-CHANGE, received alone or inside a NEW-VIEW (§4.4).
 extension Replica {
   /// Returns why ⟨VIEW-CHANGE, v, n, C, P, i⟩ is invalid, or nil.
   func rejection(of viewChange: ViewChange) -> RuleResult? {
@@ -51,7 +51,8 @@ extension Replica {
       && validPrepares(in: proof) >= needs.prepares
   }
 
-  /// The PREPAREs are signed by different backups, and match the view, sequence number and digest.
+  /// Counts the certificate's PREPAREs that are signed by different backups and match its view,
+  /// sequence number and digest.
   private func validPrepares(in proof: PreparedProof) -> Int {
     guard proof.view >= View(0) else { return 0 }
     let members: Membership = members(of: proof.view)

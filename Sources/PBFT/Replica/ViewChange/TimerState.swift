@@ -1,42 +1,49 @@
-/// Whether a replica's view-change timer runs, and on what; otherwise why it does not.
+/// The state of a replica's view-change timer: running for a purpose, or stopped for a reason.
 ///
-/// A replica knows no clock: when the timer runs out, its world knows.
+/// Only the simulation knows the expiry time.
 public enum TimerState: Hashable, Sendable {
+  /// The timer is running.
   case runs(Replica.RunningTimer.Purpose)
+  /// The timer is stopped.
   case rests(InactiveReason)
 
   /// The reason why the view-change timer is not running.
   public enum InactiveReason: Hashable, Sendable {
-    /// It leads its view, and fewer than f others have asked for a higher one.
+    /// The replica is the primary, and fewer than f other replicas have requested a higher view.
     case leads
-    /// No request waits here.
+    /// No request is waiting to execute.
     case nothingWaits
-    /// Requests wait here, but the primary has proposed none of them: the rule `timer-on-request` is off.
+    /// The rule `timer-on-request` is disabled, and the primary has proposed none of the waiting
+    /// requests.
     case nothingProposed
-    /// It fetches the state of a checkpoint.
+    /// A state transfer is in progress.
     case transfers
-    /// It holds only `have` VIEW-CHANGEs for the view that it is changing to, or for higher ones.
+    /// The replica has too few VIEW-CHANGEs for the view that it is changing to, or for higher
+    /// views.
     case fewViewChanges(have: Int, need: VoteRequirement)
-    /// Nothing has set it since a rule was switched, or since it ran out while the rule `timeout` was off.
+    /// The timer has not been started since a rule was toggled, or since it expired with the rule
+    /// `timeout` disabled.
     case unset
-    /// Each waiting request follows one of its client that has not arrived.
+    /// Every waiting request is blocked by an earlier request from the same client that has not
+    /// arrived.
     case earlierRequestMissing
   }
 }
 
 extension Replica {
-  /// Whether its view-change timer runs, and on what; otherwise why not.
+  /// The purpose of the running view-change timer, or the reason why the timer is stopped.
   public var timerState: TimerState {
     viewChangeTimer.map { .runs($0.purpose) } ?? .rests(reasonNotToStartTimer ?? .unset)
   }
 
-  /// How long it would wait in the next view, should its timer run out now (§4.5.2).
+  /// The timeout that the replica would use in the next view if its timer expired now (§4.5.2).
   public var nextTimeout: Duration {
     isOff(.backOff)
       ? timeout : settings.viewChangeTimeout.doubled(failedViews)
   }
 
-  /// What keeps the view-change timer from being set, or nil: whatever sets it asks this first.
+  /// The reason not to start the view-change timer, or nil if it may start; checked before every
+  /// start.
   @inline(__always)
   var reasonNotToStartTimer: TimerState.InactiveReason? {
     guard isActive else {
@@ -46,10 +53,12 @@ extension Replica {
       return have >= need.now || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: have, need: need)
     }
-    // A backup's timer runs (§4.4). The primary's runs only once f others have asked for a higher view
-    // (added here): the remaining backups may have executed the request and never time out.
+    // A backup's timer runs (§4.4). The primary's runs only once f others have requested a higher
+    // view (not in the paper): the remaining backups may have executed the request and never time
+    // out.
     if isPrimary, !isLeftByOthers { return .leads }
-    // The primary is not to blame while this replica fetches a state (added here).
+    // A delay caused by this replica's own state transfer is not the primary's fault (not in the
+    // paper).
     if !transfer.isNil { return .transfers }
     if epochEnd.number < .max, lastExecuted < epochEnd, isOn(.pendingWaits) { return nil }
     // The timer runs while a request that the replica has received waits to execute (§4.4).
@@ -58,7 +67,7 @@ extension Replica {
     return isOff(.timerOnRequest) && firstProposed == nil ? .nothingProposed : nil
   }
 
-  /// f others have asked for a view above this one.
+  /// Whether at least f other replicas have requested a higher view.
   @inline(__always)
   private var isLeftByOthers: Bool {
     viewChanges.count { [id, view] in $0.replica != id && $0.view > view }
