@@ -5,7 +5,7 @@ extension CrashTolerantReplica {
   /// How long a leader that has executed something waits for the next request before it sends a COMMIT.
   private static var commitDelay: Duration { .milliseconds(100) }
 
-  /// How often a leader repeats a COMMIT to replicas that lag.
+  /// The maximum number of times that a leader repeats a COMMIT to lagging replicas.
   private static var reminderLimit: Int { 6 }
 
   /// Starts the timers that are needed and stops the others; called after every event.
@@ -17,7 +17,7 @@ extension CrashTolerantReplica {
     replicaTimers = timers
   }
 
-  /// The time until it resends; nil if there is nothing to resend.
+  /// The delay before the replica resends messages, or nil if there is nothing to resend.
   private var resendPeriod: Duration? {
     if isOff(.resend) { return nil }
     if awaitsAnswer { return settings.resendPeriod }
@@ -60,7 +60,7 @@ extension CrashTolerantReplica {
 }
 
 extension Settings {
-  /// Who comes after a replica in turn, oneself left out.
+  /// Returns the next replica in round-robin order, skipping `excluded`.
   func replica(after replica: ReplicaID, butNot own: ReplicaID) -> ReplicaID {
     let count = cluster.replicaCount
     let next = ReplicaID((replica.index + 1) % count)

@@ -1,24 +1,27 @@
 internal import PBFT
 
-/// What a replica of VR or Multi-Paxos provides, so that both share their handling of requests and timers.
+/// The interface through which VR and Multi-Paxos replicas share their handling of requests and
+/// timers.
 protocol CrashTolerantReplica {
   /// The messages from the leader that count as a heartbeat.
   static var heartbeatKinds: [Message.Kind] { get }
 
   var executor: RequestExecutor { get set }
   var replicaTimers: ReplicaTimers { get set }
-  /// The highest sequence number that it has announced as committed.
+  /// The highest sequence number that this replica, as leader, has announced as committed.
   var announced: SequenceNumber { get set }
-  /// How often it has repeated that announcement since it last executed something.
+  /// The number of times that the leader has repeated its COMMIT to lagging replicas since its last
+  /// execution.
   var reminders: Int { get set }
 
   var id: ReplicaID { get }
   var settings: Settings { get }
+  /// The last sequence number executed.
   var executed: SequenceNumber { get }
   var leads: Bool { get }
-  /// Its view, or the ballot that it has promised.
+  /// The current VR view, or the highest Paxos ballot that the replica has promised.
   var currentView: View { get }
-  /// The highest sequence number in its log.
+  /// The highest sequence number in the replica's log.
   var end: SequenceNumber { get }
 
   /// Handles a message from another replica whose sender has been checked.
@@ -26,12 +29,13 @@ protocol CrashTolerantReplica {
 
   // MARK: Requests
 
-  /// Why it ignores all requests at present; nil if it handles them.
+  /// The reason why the replica currently ignores all requests, or nil if it handles them.
   var requestRejection: RuleResult? { get }
-  /// The replica to which it relays requests; nil while it knows of no leader.
+  /// The leader to which requests are relayed, or nil if no leader is known.
   var knownLeader: ReplicaID? { get }
 
-  /// Whether the unexecuted part of its log holds this request, or a later one of the same client.
+  /// Returns whether the unexecuted part of the log holds this request or a later request from the
+  /// same client.
   func isOrdered(_ request: Request) -> Bool
 
   /// Proposes a request, and returns its sequence number.
@@ -39,25 +43,25 @@ protocol CrashTolerantReplica {
 
   // MARK: Timers
 
-  /// How long it waits for the leader; nil if it is not waiting.
+  /// How long the replica waits for the leader, or nil if it is not waiting.
   var leaderTimeout: Duration? { get }
-  /// Whether it has sent something that still needs an answer.
+  /// Whether the replica has sent a message that still needs an answer.
   var awaitsAnswer: Bool { get }
 
   /// Whether a replica has yet to acknowledge the last executed sequence number to this leader.
   func isLagging(_ replica: ReplicaID) -> Bool
 
-  /// The view-change timer has expired.
+  /// Handles the expiry of the view-change timer.
   mutating func timeOut(_ effects: inout [Effect])
 
-  /// The resend timer has expired.
+  /// Resends unanswered messages when the resend timer expires.
   mutating func resend(_ effects: inout [Effect])
 }
 
 extension CrashTolerantReplica {
   func isOff(_ rule: Rule) -> Bool { executor.isOff(rule) }
 
-  /// A message in its current view.
+  /// Builds a message from this replica in its current view.
   func makeMessage(_ content: CrashTolerantMessage.Content) -> Message {
     executor.message(content, in: currentView)
   }
@@ -95,7 +99,8 @@ extension CrashTolerantReplica {
     return finding
   }
 
-  /// The leader proposes a new request, and any other replica relays it (VRR 4.1, PMS 3).
+  /// Proposes a new request at the leader, or relays it at any other replica (VR Revisited §4.1,
+  /// Paxos Made Simple §3).
   private mutating func process(
     _ request: Request, _ link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -118,7 +123,7 @@ extension CrashTolerantReplica {
 }
 
 extension RuleResult {
-  /// Whether a view or ballot has the votes that a rule requires.
+  /// Returns `accepted` if a view or ballot has the votes that a rule requires, otherwise `notYet`.
   static func tally(_ rule: Rule, have: Int, need: Int, in view: View) -> RuleResult {
     let values: Values = Values(.have, have, .need, need, .view, view.number)
     return RuleResult(rule, have >= need ? .accepted : .notYet, values)

@@ -1,6 +1,7 @@
 package import PBFT
 
-/// Builds the messages that play the same part in VR and Multi-Paxos, for faults that apply to both.
+/// Builds the equivalent messages of VR and Multi-Paxos, so that the same injected faults work for
+/// both protocols.
 package protocol MessageBuilder {
   /// The leader's proposal of a batch at a sequence number.
   static func proposal(
@@ -44,7 +45,7 @@ extension PaxosReplica: MessageBuilder {
   package static func viewChange(
     to view: View, by replica: ReplicaID, executed: SequenceNumber
   ) -> (content: CrashTolerantMessage.Content, view: View) {
-    // A replica can start only a ballot that it owns (PMS 2.5).
+    // A replica can start only a ballot that it owns (Paxos Made Simple §2.5).
     (.ask(from: executed.next), View(replica.index, in: max(view.epoch, view.place)))
   }
 }

@@ -5,13 +5,13 @@ struct ReplicaTimer: Hashable, Sendable {
   let name: TimerName
   private(set) var isSet = false
   private var token = 0
-  /// What had been seen when it was set.
+  /// The caller's progress counter at the time that the timer was set.
   private var mark = 0
 
   init(_ name: TimerName) { self.name = name }
 
   /// Runs the timer for `duration`, or stops it if that is nil; a running timer restarts when
-  /// `seen` has increased.
+  /// `progress` has increased.
   mutating func update(_ duration: Duration?, seen: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
     guard !isSet || seen > mark else { return }
@@ -33,7 +33,8 @@ struct ReplicaTimer: Hashable, Sendable {
     return true
   }
 
-  /// A crash has stopped it.
+  /// Marks the timer as stopped without emitting an effect, because the crash has already cancelled
+  /// it.
   mutating func forget() { isSet = false }
 }
 
@@ -41,11 +42,11 @@ struct ReplicaTimer: Hashable, Sendable {
 struct ReplicaTimers: Hashable, Sendable {
   /// Runs while the replica waits for the leader, or for the next leader.
   var viewChange = ReplicaTimer(.viewChange)
-  /// What has not been answered is said again.
+  /// Makes the replica resend unanswered messages.
   var again = ReplicaTimer(.resend)
-  /// Makes a leader with nothing to propose announce what is decided.
+  /// Makes an idle leader announce its commit number.
   var idle = ReplicaTimer(.idle)
-  /// How often the leader has been heard of, where it has a heartbeat.
+  /// The number of heartbeats received from the leader, counted only if heartbeats are enabled.
   var heard = 0
 
   mutating func forget() {

@@ -7,10 +7,10 @@ struct RequestExecutor: Hashable, Sendable {
   var settings: Settings
   var signer: Signer
   let tells: ReportingOptions
-  /// *k*: the last executed number.
+  /// *k*, the last executed sequence number.
   private(set) var executed = SequenceNumber.zero
   private(set) var state = Snapshot()
-  /// The newest request of each client that is not executed, in order of receipt.
+  /// The newest unexecuted request of each client, in order of receipt.
   private(set) var waiting: [Request] = []
 
   func isOff(_ rule: Rule) -> Bool { settings.rulesOff.contains(rule) }
@@ -19,22 +19,24 @@ struct RequestExecutor: Hashable, Sendable {
     .benign(CrashTolerantMessage(content, in: view, from: id, by: signer))
   }
 
-  /// Why a message does not count, whatever it says; nil where nothing is wrong with it.
+  /// Returns a rejection if the message's sender is unknown or not authentic, otherwise nil.
   func refusal(of message: CrashTolerantMessage) -> RuleResult? {
     guard message.replica.index < settings.cluster.replicaCount else {
       return .refused(.knownSender, Values(.replica, message.replica.index))
     }
-    // Both papers take it that the network tells who speaks (VRR 2.1): the rule is off unless somebody asks for it.
+    // VR and Paxos assume that the network identifies the sender (VR Revisited §2.1), so the rule
+    // `authentic` is off unless the user enables it.
     return message.signature.isSignedBy(message.replica) || isOff(.authentic)
       ? nil : .refused(.authentic)
   }
 
   // MARK: Requests
 
-  /// Handles a request that is not new and returns the result; returns nil for a new request.
+  /// Handles a forged or already executed request and returns the result, or returns nil for a new
+  /// request.
   ///
-  /// Only the leader answers a new request (VRR 4.1). Unlike in the paper, every replica answers a
-  /// repeated one, because the leader may have crashed without anybody noticing.
+  /// Only the leader answers a new request (VR Revisited §4.1). Unlike in the paper, every replica
+  /// answers a repeated request, because the leader may have crashed unnoticed.
   func checkFreshness(_ request: Request, in view: View, _ effects: inout [Effect]) -> RuleResult? {
     guard request.isAuthentic(for: id) || isOff(.authentic) else { return .refused(.authentic) }
     guard let last = state.replies[request.client], request.timestamp <= last.timestamp else {
@@ -45,16 +47,15 @@ struct RequestExecutor: Hashable, Sendable {
     guard request.timestamp == last.timestamp else {
       return .nothingNew(.requestFresh, values)
     }
-    // The reply may have been lost: it is sent again.
+    // Resend the reply, which may have been lost.
     reply(to: request, last.result, in: view, &effects)
     return .accepted(.requestFresh, values)
   }
 
-  /// Handles a request at a replica that does not order it.
+  /// Queues a request at a non-leader, and forwards it to the leader if one is known.
   ///
-  /// In the paper backups ignore clients (VRR 4.1). Here they keep the newest request of each
-  /// client, so that they notice if it is not executed, and forward it to the leader if they know
-  /// one.
+  /// In the paper, backups ignore clients (VR Revisited §4.1). Here they keep each client's newest
+  /// request, so that they notice if it is never executed.
   mutating func forward(
     _ request: Request, _ link: Principal, to leader: ReplicaID?, in view: View,
     _ effects: inout [Effect]
@@ -73,7 +74,8 @@ struct RequestExecutor: Hashable, Sendable {
     Values(.timestamp, request.timestamp.number, .heldTimestamp, request.timestamp.number)
   }
 
-  /// Keeps a request until it is executed; returns whether it is newer than what it has of that client.
+  /// Queues a request if it is newer than its client's queued request, and returns whether it was
+  /// queued.
   private mutating func keep(_ request: Request) -> Bool {
     if let place = waiting.firstIndex(where: { $0.client == request.client }) {
       guard waiting[place].timestamp < request.timestamp else { return false }
@@ -85,9 +87,10 @@ struct RequestExecutor: Hashable, Sendable {
 
   // MARK: Execution
 
-  /// Executes what is decided at the next number (VRR 4.1).
+  /// Executes the batch decided at the next sequence number (VR Revisited §4.1).
   ///
-  /// A request that has been executed is not executed again: it may stand at two numbers.
+  /// An already executed request is skipped, since a request may be ordered at two sequence
+  /// numbers.
   mutating func execute(
     _ batch: Batch, in view: View, leads: Bool, _ effects: inout [Effect]
   ) {
@@ -124,12 +127,12 @@ struct RequestExecutor: Hashable, Sendable {
     effects.append(.send(.reply(reply), to: .client(request.client)))
   }
 
-  /// A rule that came to hold.
+  /// Reports a rule result, if the reporting options include details.
   func report(_ finding: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
     if tells.contains(.details) { effects.append(.observed(.held(finding()))) }
   }
 
-  /// A number has reached a phase.
+  /// Reports that a sequence number has reached a phase, if the reporting options include phases.
   func report(
     _ phase: Phase, _ view: View, _ n: SequenceNumber, _ batch: Batch, _ finding: RuleResult,
     _ effects: inout [Effect]
@@ -147,7 +150,7 @@ extension RequestExecutor: Fingerprintable {
 }
 
 extension Batch {
-  /// Whether it orders a request, or a later one of the same client.
+  /// Returns whether the batch contains this request or a later request from the same client.
   func orders(_ request: Request) -> Bool {
     requests.contains { $0.client == request.client && $0.timestamp >= request.timestamp }
   }

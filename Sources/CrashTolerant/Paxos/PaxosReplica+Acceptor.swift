@@ -1,20 +1,21 @@
 internal import PBFT
 
-/// What an acceptor promises, and what it accepts (PMS 2.2).
+/// The acceptor role: promising ballots and accepting values (Paxos Made Simple §2.2).
 extension PaxosReplica {
-  /// A PREPARE, phase 1a: one of them covers all numbers from `start` on.
+  /// Handles a PREPARE (phase 1a), which covers all sequence numbers from `start` on.
   mutating func promise(
     from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let ballot = message.view
-    // Each ballot has one owner (PMS 2.5).
+    // Each ballot has one owner (Paxos Made Simple §2.5).
     guard settings.primary(of: ballot) == message.replica else {
       return .refused(.ballotOwner, ownership(message))
     }
     guard ballot >= promised else { return refuse(.promiseHigher, message, &effects) }
     let isNew = ballot > promised
     if isNew { keep(ballot, &effects) }
-    // A PROMISE names everything that has been accepted from there on, each with its ballot (PMS 2.2, 3).
+    // A PROMISE lists every value accepted from `start` on, each with its ballot (Paxos Made Simple
+    // §2.2, §3).
     let held = isOff(.promiseTells) ? [] : Array(entries[firstPlace(from: start)...])
     reportRule(
       RuleResult(
@@ -31,18 +32,19 @@ extension PaxosReplica {
       message.view.number)
   }
 
-  /// It accepts nothing below this ballot any more.
+  /// Promises a ballot, after which the replica accepts nothing in a lower ballot.
   private mutating func keep(_ ballot: View, _ effects: inout [Effect]) {
     stepDown(before: ballot, &effects)
     promised = ballot
     round = max(round, ballot.epoch)
     write(.view(promised, isNormal: true, lastNormal: promised), &effects)
     effects.append(.observed(.view(ballot, active: true, nil)))
-    // Somebody else tries now: its patience with the one before has ended.
+    // A new proposer has taken over, so stop the timer that was waiting for the previous leader.
     replicaTimers.viewChange.stop(&effects)
   }
 
-  /// A rejection names the higher ballot that caused it (PMS 2.2).
+  /// Rejects a message and sends a NACK that names the higher promised ballot (Paxos Made Simple
+  /// §2.2).
   private func refuse(
     _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -50,7 +52,7 @@ extension PaxosReplica {
     return .refused(rule, values(message))
   }
 
-  /// An ACCEPT, phase 2a: numbers may come in any order.
+  /// Handles an ACCEPT (phase 2a); sequence numbers may arrive in any order.
   mutating func accept(
     _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
     _ message: CrashTolerantMessage,
@@ -59,7 +61,7 @@ extension PaxosReplica {
     guard settings.primary(of: message.view) == message.replica else {
       return .refused(.ballotOwner, ownership(message))
     }
-    // What has been promised is not undercut (PMS 2.2).
+    // An acceptor rejects ballots below the ballot that it has promised (Paxos Made Simple §2.2).
     guard message.view >= promised || isOff(.promiseKept) else {
       return refuse(.promiseKept, message, &effects)
     }
@@ -74,12 +76,13 @@ extension PaxosReplica {
       .send(
         executor.message(.accepted(n), in: message.view), to: .replica(message.replica)))
     _ = learn(upTo: committed, message, &effects)
-    // Its owner proposes one value for a number in a ballot; nobody checks it.
+    // Acceptors trust a ballot's owner to propose only one value per sequence number, and do not
+    // check this.
     return isKnown == true
       ? .nothingNew(.oneValuePerBallot, values) : .accepted(.promiseKept, self.values(message))
   }
 
-  /// Accepts a value in a ballot, in place of what it had accepted in a lower one.
+  /// Logs a value accepted in a ballot and writes it to disk, replacing any earlier entry at n.
   mutating func hold(
     _ batch: Batch, at n: SequenceNumber, in ballot: View, isChosen: Bool = false,
     _ effects: inout [Effect]

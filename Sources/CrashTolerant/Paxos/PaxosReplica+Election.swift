@@ -1,10 +1,11 @@
 public import PBFT
 
-/// Phase 1: a replica that has waited in vain takes a higher ballot, and with the promises of q replicas it leads (PMS 2.2,
-/// 2.4).
+/// Phase 1: a replica that times out starts a higher ballot, and becomes leader once a majority has
+/// promised it (Paxos Made Simple §2.2, §2.4).
 extension PaxosReplica {
   mutating func startElection(_ effects: inout [Effect]) {
-    // An owner uses a round once, also after a restart: it has promised its own ballot (PMS 2.5).
+    // A replica never reuses a round, even after a restart, because it promises its own ballot on
+    // disk (Paxos Made Simple §2.5).
     round += 1
     promised = View(id.index, in: round)
     electionsInVain += 1
@@ -24,7 +25,7 @@ extension PaxosReplica {
     effects.append(.broadcast(makeMessage(.ask(from: executed.next))))
   }
 
-  /// A PROMISE, phase 1b.
+  /// Counts a PROMISE (phase 1b), and becomes leader if it completes a majority.
   mutating func count(
     _ held: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -44,20 +45,24 @@ extension PaxosReplica {
     .tally(.majorityPromises, have: promises.count, need: settings.needs.newView, in: promised)
   }
 
-  /// It leads with q promises, its own among them: it proposes again what may have been chosen, then what waits.
+  /// Becomes leader once a majority, including this replica, has promised.
+  ///
+  /// The new leader re-proposes every value that may have been chosen, then proposes the waiting
+  /// requests.
   private mutating func lead(_ effects: inout [Effect]) {
     guard tally.verdict == .accepted else { return }
     role = .leader
     reportRule(tally, &effects)
     effects.append(.observed(.view(promised, active: true, nil)))
-    // What is known to be chosen needs no choice.
+    // Adopt directly the entries that a PROMISE reports as already chosen.
     for entry in promises.flatMap(\.accepted) where entry.isChosen && entry.sequence > executed {
       adopt(entry, &effects)
     }
     let highest = promises.flatMap(\.accepted).map(\.sequence).max() ?? executed
     next = max(highest, end, executed).next
     execute(&effects)
-    // What is chosen already it proposes no more: who lacks it is told soon.
+    // Executed entries are not re-proposed, so announce the commit number again for replicas that
+    // lack them.
     announced = .zero
     var n = executed
     while n.next < next {
@@ -67,8 +72,8 @@ extension PaxosReplica {
     proposeWaiting(&effects)
   }
 
-  /// The value of the highest ballot that its promises report, whoever proposed it (PMS 2.2); where nobody has accepted
-  /// anything, the no-op (PMS 3).
+  /// Re-proposes the value with the highest ballot in the PROMISEs, or a no-op if they report none
+  /// (Paxos Made Simple §2.2, §3).
   private mutating func repropose(_ n: SequenceNumber, _ effects: inout [Effect]) {
     if let choice = choice(at: n) {
       reportRule(
@@ -82,21 +87,23 @@ extension PaxosReplica {
     }
   }
 
-  /// What it proposes at a number: what it knows to be chosen, else what its promises report.
+  /// Returns the entry to re-propose at n: the entry known to be chosen, or else the entry selected
+  /// from the PROMISEs.
   func choice(at n: SequenceNumber) -> AcceptedEntry? {
     self[n].flatMap { $0.isChosen ? $0 : nil } ?? report(at: n)
   }
 
-  /// Which of the values that its promises report for a number counts.
+  /// Returns the entry for n selected from the PROMISEs: a chosen entry, or else the entry with the
+  /// highest ballot.
   public func report(at n: SequenceNumber) -> AcceptedEntry? {
     let held = promises.flatMap(\.accepted).filter { $0.sequence == n }
     if let chosen = held.first(where: \.isChosen) { return chosen }
-    // Without the rule any value will do: that of the lowest ballot.
+    // With the rule `highest-ballot-value` disabled, the leader picks the lowest ballot instead.
     return isOff(.highestBallotValue)
       ? held.min { $0.ballot < $1.ballot } : held.max { $0.ballot < $1.ballot }
   }
 
-  /// A NACK: a higher ballot stands in the way.
+  /// Handles a NACK, stepping down if it names a higher ballot.
   mutating func stepDown(
     for message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -105,7 +112,8 @@ extension PaxosReplica {
     return .accepted(.nackTells, values(message))
   }
 
-  /// Who hears of a higher ballot leads no more (PMS 2.2); it has not promised it.
+  /// Records the round of a higher ballot and steps down, without promising that ballot (Paxos Made
+  /// Simple §2.2).
   mutating func hear(of ballot: View, _ effects: inout [Effect]) {
     round = max(round, ballot.epoch)
     stepDown(before: ballot, &effects)

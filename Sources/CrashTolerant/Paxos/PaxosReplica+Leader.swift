@@ -1,12 +1,14 @@
 public import PBFT
 
-/// Who leads orders requests: a promise for its ballot holds for every later number, and phase 2 alone is enough (PMS 3).
+/// The leader role: ordering requests with phase 2 alone, since a promise covers all later sequence
+/// numbers (Paxos Made Simple §3).
 extension PaxosReplica {
   var requestRejection: RuleResult? { nil }
 
   var knownLeader: ReplicaID? { role == .candidate || leader == id ? nil : leader }
 
-  /// Whether it has accepted it, or a later one of its client, at a number that is not executed.
+  /// Returns whether an unexecuted entry holds this request or a later request from the same
+  /// client.
   func isOrdered(_ request: Request) -> Bool {
     open.contains { $0.batch.orders(request) }
   }
@@ -18,7 +20,7 @@ extension PaxosReplica {
     return n
   }
 
-  /// Accepts it itself, and asks all others to.
+  /// Accepts a batch at n locally, and asks all other replicas to accept it.
   mutating func propose(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     if self[n]?.isChosen != true { hold(batch, at: n, in: promised, &effects) }
     var own = Votes(sequence: n)
@@ -29,24 +31,24 @@ extension PaxosReplica {
     broadcast(batch, at: n, &effects)
   }
 
-  /// With each ACCEPT all hear how far it has executed.
+  /// Broadcasts an ACCEPT, which also announces the leader's last executed sequence number.
   mutating func broadcast(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
     announced = executed
     effects.append(.broadcast(makeMessage(.accept(batch, n, committed: executed))))
   }
 
-  /// An ACCEPTED, phase 2b: it names a ballot and a number, and no value.
+  /// Counts an ACCEPTED (phase 2b), which names a ballot and a sequence number but no value.
   mutating func count(
     _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     guard leads, message.view == promised || isOff(.acceptedByMajority) else {
-      // Votes of different ballots do not add up (PMS 2.2).
+      // Votes from different ballots are not counted together (Paxos Made Simple §2.2).
       return .refused(.acceptedByMajority, values(message))
     }
     guard let place = votes.firstIndex(where: { $0.sequence == n }) else {
       let values = Values(.n, n.number, .executed, executed.number)
       guard n <= executed else { return .refused(.acceptedByMajority, values) }
-      // Who says it again has not heard that it is chosen.
+      // A follower that repeats its ACCEPTED has not learnt that the value is chosen.
       send(.commit(executed), to: message.replica, &effects)
       return .nothingNew(.acceptedByMajority, values)
     }
@@ -63,12 +65,14 @@ extension PaxosReplica {
       .acceptedByMajority, have >= settings.needs.quorum ? .accepted : .notYet, values)
   }
 
-  /// Who has accepted what it has proposed at a number; nil where it does not lead, or nobody is asked any more.
+  /// Returns the replicas that have accepted the proposal at n, or nil if this replica is not the
+  /// leader or no longer tracks n.
   public func votes(for n: SequenceNumber) -> ReplicaSet? {
     leads ? votes.first { $0.sequence == n }?.senders : nil
   }
 
-  /// A value is chosen when q replicas have accepted it in one ballot (PMS 2.2).
+  /// Marks as chosen each value that a majority has accepted in one ballot, then executes in order
+  /// (Paxos Made Simple §2.2).
   mutating func choose(_ effects: inout [Effect]) {
     let need = settings.needs.quorum
     for vote in votes where vote.sequence > executed && vote.senders.count >= need {

@@ -1,10 +1,13 @@
 internal import PBFT
 
-/// How a replica learns what is chosen (PMS 2.3, 3): its leader tells it, and what it lacks it asks for.
+/// The learner role: the leader announces which values are chosen, and a replica fetches any that
+/// it lacks (Paxos Made Simple §2.3, §3).
 extension PaxosReplica {
-  /// COMMIT(b, k): what it has accepted in that ballot up to k is chosen; the rest is fetched.
+  /// Handles COMMIT(b, k): marks the entries up to k accepted in ballot b as chosen, and fetches
+  /// the rest.
   ///
-  /// It names no values: what was accepted in another ballot may be something else (added here).
+  /// A COMMIT carries no values, so an entry accepted in another ballot may not be the chosen value
+  /// (not in the paper).
   mutating func learn(
     upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -44,7 +47,8 @@ extension PaxosReplica {
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, known.count))
   }
 
-  /// A LEARN: these are chosen, whatever it has accepted.
+  /// Handles a LEARN, whose chosen entries replace any values that this replica has merely
+  /// accepted.
   mutating func learn(
     _ entries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -59,7 +63,7 @@ extension PaxosReplica {
       ? .accepted(.commitTold, values) : .nothingNew(.commitTold, values)
   }
 
-  /// Holds what somebody else knows to be chosen.
+  /// Stores an entry that another replica reports as chosen.
   mutating func adopt(_ entry: AcceptedEntry, _ effects: inout [Effect]) {
     guard self[entry.sequence].map({ !$0.isChosen }) ?? true else { return }
     hold(entry.batch, at: entry.sequence, in: entry.ballot, isChosen: true, &effects)
@@ -68,7 +72,7 @@ extension PaxosReplica {
       &effects)
   }
 
-  /// Marks the entry at this position as chosen, for good.
+  /// Permanently marks the entry at this index as chosen.
   mutating func markChosen(at place: Int, _ finding: RuleResult, _ effects: inout [Effect]) {
     entries[place].isChosen = true
     write(.entry(entries[place]), &effects)
@@ -80,7 +84,7 @@ extension PaxosReplica {
     executor.report(.chosen, entry.ballot, entry.sequence, entry.batch, finding, &effects)
   }
 
-  /// Executes what is chosen, as far as there is no gap.
+  /// Executes the chosen entries in order, up to the first gap.
   mutating func execute(_ effects: inout [Effect]) {
     while let entry = self[executed.next], entry.isChosen {
       executor.execute(entry.batch, in: promised, leads: leads, &effects)

@@ -1,18 +1,20 @@
 public import PBFT
 
-/// When a replica of Multi-Paxos waits, and what it does when its timers expire.
+/// The timeouts of a Multi-Paxos replica and the handling of expired timers.
 extension PaxosReplica {
   private var hasUnexecuted: Bool { entries.last.map { $0.sequence > executed } ?? false }
 
-  /// The election timeout: T, and longer after failed elections.
+  /// The election timeout: the view-change timeout, doubled for each election without progress.
   public var wait: Duration {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionsInVain)
   }
 
-  /// How long a follower that knows of something unexecuted waits for its leader; nil where it waits for nothing.
+  /// How long a follower waits for the leader before starting an election, or nil if it is not
+  /// waiting.
   ///
-  /// Proposers that overtake each other would go on for ever: each waits longer after a failed election, and the one
-  /// who comes after the leader waits least (PMS 2.4 leaves open how).
+  /// Competing proposers could pre-empt each other for ever, so the timeout grows after each failed
+  /// election and is shortest for the replica after the leader. Paxos Made Simple §2.4 leaves the
+  /// method open.
   var leaderTimeout: Duration? {
     guard role == .follower, hasUnexecuted || !waiting.isEmpty || settings.heartbeat != nil else {
       return nil
@@ -43,7 +45,8 @@ extension PaxosReplica {
 
   mutating func resend(_ effects: inout [Effect]) {
     switch role {
-    // It never raises its ballot by itself: who overtakes it tells it so.
+    // A candidate repeats its PREPARE without raising its ballot; other replicas notify it if a
+    // higher ballot exists.
     case .candidate: ask(&effects)
     case .leader: tellAgain(&effects)
     case .follower:
@@ -59,7 +62,8 @@ extension PaxosReplica {
     }
   }
 
-  /// What is not chosen is proposed again; who has not acknowledged what is hears of it up to six times more.
+  /// Resends the ACCEPTs of unexecuted entries or, if there are none, repeats the COMMIT to lagging
+  /// replicas (up to six times).
   private mutating func tellAgain(_ effects: inout [Effect]) {
     let open = open
     guard !open.isEmpty else { return remindLagging(&effects) }

@@ -1,14 +1,16 @@
 public import PBFT
 
-/// A replica of Multi-Paxos with a stable leader (Lamport, Paxos Made Simple, cited as PMS): events in, effects out.
+/// A Multi-Paxos replica with a stable leader, as a state machine from events to effects (Lamport,
+/// Paxos Made Simple).
 ///
-/// Every replica proposes, accepts and learns. There is no view that all pass through: each knows the highest ballot that
-/// it has promised, and takes the owner of that one for the leader. A ballot is written as a view: `1.2` is the second
-/// round of R2, counted from zero.
+/// Every replica is a proposer, an acceptor and a learner. Replicas share no common view: each
+/// treats the owner of its highest promised ballot as the leader. A ballot is stored as a view:
+/// `1.2` is round 1 of R2, with rounds counted from zero.
 public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public enum Role: Int, Hashable, Sendable {
     case follower, candidate, leader
 
+    /// The role's name as text.
     public var word: String {
       switch self {
       case .follower: "follower"
@@ -20,32 +22,35 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   var executor: RequestExecutor
 
-  // On its disk
-  /// The highest ballot that it has promised: it accepts nothing in a lower one (PMS 2.2).
+  // Durable state
+  /// The highest ballot that the replica has promised, below which it accepts nothing (Paxos Made
+  /// Simple §2.2).
   public internal(set) var promised = View(0)
-  /// What it has accepted, in order of the numbers; there may be gaps.
+  /// The accepted entries, sorted by sequence number; there may be gaps.
   package internal(set) var entries: SharedList<AcceptedEntry> = SharedList()
-  /// A copy of all that it has accepted.
+  /// A copy of all accepted entries.
   public var accepted: [AcceptedEntry] { Array(entries) }
 
-  // As proposer
+  // Proposer state
   public internal(set) var role = Role.follower
-  /// The highest round that it has heard of.
+  /// The highest ballot round that the replica has seen.
   var round = 0
-  /// The PROMISEs for its ballot, its own among them: one of each sender.
+  /// The PROMISEs for this replica's ballot, one per sender, including its own.
   public internal(set) var promises: [Promise] = []
-  /// Who has accepted what it has proposed in its ballot, by number.
+  /// For each sequence number proposed in this replica's ballot, the replicas that have accepted
+  /// the proposal.
   var votes: [Votes] = []
-  /// The number that it gives to the next request.
+  /// The sequence number that the leader assigns to the next request.
   public internal(set) var next = SequenceNumber(1)
-  /// Up to which number all have been told what is chosen.
+  /// The highest sequence number that the leader has announced as chosen.
   var announced = SequenceNumber.zero
-  /// How often followers have been told again since something was executed.
+  /// The number of times that the leader has repeated its COMMIT to lagging replicas since its last
+  /// execution.
   var reminders = 0
-  /// How many elections of its own have brought nothing new.
+  /// The number of elections that this replica has started since its last execution.
   var electionsInVain = 0
 
-  /// An open CATCH-UP: up to where it is behind, and whom it has asked last.
+  /// The CATCH-UP request that has not been fully answered, if any.
   var question: CatchUpRequest?
   var replicaTimers = ReplicaTimers()
 
@@ -66,7 +71,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     var replica: ReplicaID
   }
 
-  /// A replica that starts with what is on its disk: nothing at first.
+  /// Creates a replica from its disk, which is empty on the first start.
   public init(
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
     telling tells: ReportingOptions
@@ -79,18 +84,19 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     while let entry = self[executed.next], executed < disk.executed {
       executor.execute(entry.batch, in: promised, leads: false, &forgotten)
     }
-    // Ballot 0 is R0's from the start: nobody can have accepted anything earlier. Who has started again needs a higher
-    // one, since it cannot know whether others have promised that since (PMS 2.5).
+    // R0 leads ballot 0 without an election, since nothing can have been accepted earlier. A
+    // restarted replica needs a new ballot, because others may have promised a higher ballot
+    // meanwhile (Paxos Made Simple §2.5).
     if disk == CrashTolerantDisk(), settings.primary(of: promised) == id { role = .leader }
   }
 
   public var id: ReplicaID { executor.id }
   public var settings: Settings { executor.settings }
-  /// *k*: it has executed all up to here.
+  /// *k*, the last executed sequence number.
   public var executed: SequenceNumber { executor.executed }
   public var state: Snapshot { executor.state }
   public var waiting: [Request] { executor.waiting }
-  /// The owner of the ballot that it has promised.
+  /// The presumed leader: the owner of the highest promised ballot.
   public var leader: ReplicaID { settings.primary(of: promised) }
   public var leads: Bool { role == .leader }
 
@@ -98,7 +104,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   var end: SequenceNumber { entries.last?.sequence ?? .zero }
   static var heartbeatKinds: [Message.Kind] { [.accept, .commit] }
 
-  /// What it has accepted at a number, or nil.
+  /// The entry accepted at a sequence number, or nil.
   public subscript(n: SequenceNumber) -> AcceptedEntry? { place(of: n).map { entries[$0] } }
 
   func place(of n: SequenceNumber) -> Int? {
@@ -106,21 +112,22 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     return place < entries.count && entries[place].sequence == n ? place : nil
   }
 
-  /// The place of the first number that is not lower.
+  /// Returns the index of the first entry whose sequence number is at least n.
   package func firstPlace(from n: SequenceNumber) -> Int {
     entries.firstIndex(from: n)
   }
 
-  /// What it has accepted and not executed.
+  /// The entries that have been accepted but not executed.
   package var open: Slice<SharedList<AcceptedEntry>> { entries[firstPlace(from: executed.next)...] }
 
-  /// Whether a number is near enough that a leader could fill what lies below it: without a liar every one is.
+  /// Returns whether n is close enough to `executed` for a leader to fill the gap; only a Byzantine
+  /// sender exceeds the limit.
   func reaches(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
 
-  /// Signs with another key of the same owner from now on.
+  /// Replaces the signer with another signer of the same owner.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
 
-  /// Goes by these settings from now on.
+  /// Replaces the settings, then rechecks the quorums and updates the timers.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
     if leads { choose(&effects) }
@@ -129,7 +136,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // MARK: Events
 
-  /// A message arrives; adds what follows from it, and returns what it made of the message.
+  /// Handles a message, appends the resulting effects and returns the message's rule result.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
@@ -153,7 +160,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     }
   }
 
-  /// Anything else happens.
+  /// Handles one event and appends the resulting effects.
   public mutating func step(_ event: Event, into effects: inout [Effect]) {
     switch event {
     case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
@@ -161,17 +168,19 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     case .restart:
       replicaTimers.forget()
       if role != .follower { resign() }
-      // Whether it has missed anything, nobody may tell it for a long time (added here).
+      // Ask for missed entries, since otherwise the replica might not learn of them for a long time
+      // (not in the paper).
       effects.append(.broadcast(makeMessage(.catchUp(from: executed.next))))
     case .reconnected:
-      // What was lost while the link was down is told again.
+      // Announce the commit number again, in case a COMMIT was lost while the link was down.
       reminders = 0
       if leads { announced = .zero }
     }
     updateTimers(&effects)
   }
 
-  /// What it promises and accepts is on the disk before the answer leaves (PMS 2.5).
+  /// Writes a promise or an accepted value to disk before the answer is sent (Paxos Made Simple
+  /// §2.5).
   func write(_ record: CrashTolerantRecord, _ effects: inout [Effect]) {
     guard !isOff(.promiseDurable) else { return }
     if case .entry(let entry) = record {

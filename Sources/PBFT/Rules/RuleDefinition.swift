@@ -1,9 +1,9 @@
-/// Everything that the catalogue says about one ``Rule``.
+/// The name, description, source and other metadata of one ``Rule``.
 package struct RuleDefinition: Sendable {
-  /// Saved files contain the name, so it never changes.
+  /// The rule's name, which must never change because saved files contain it.
   let name: String
   let title: String
-  /// The source in the first of its protocols.
+  /// The rule's citation for the first protocol in `protocols`.
   package let source: Citation
   let protocols: [ReplicationProtocol]
   package let topic: Topic
@@ -37,12 +37,13 @@ package struct RuleDefinition: Sendable {
     case redundant(because: String)
   }
 
+  /// Whether the user can disable a rule.
   enum Disabling {
     case possible, onlyInPBFT
     case impossible(because: String)
   }
 
-  /// The parts of a record that differ in another protocol or with MACs.
+  /// The parts of a rule's definition that differ in another protocol or with MACs.
   struct Variant {
     enum Scope { case vr, paxos, crashTolerant, macs, requestMACs }
 
@@ -56,7 +57,8 @@ package struct RuleDefinition: Sendable {
     }
   }
 
-  /// One part of the first variant that has it and applies to a cluster.
+  /// Returns a field of the first variant that defines that field and applies to the given protocol
+  /// and settings.
   func variant<Part>(
     _ part: (Variant) -> Part?, in protocol: ReplicationProtocol, under settings: Settings? = nil
   ) -> Part? {

@@ -35,7 +35,7 @@ public struct RuleSet: Hashable, Sendable, ExpressibleByArrayLiteral {
     }
   }
 
-  /// The rules in it, in the order of the catalogue.
+  /// The rules in the set, in declaration order.
   public var rules: [Rule] { Rule.allCases.filter(contains) }
 
   public static func == (one: Self, other: Self) -> Bool { one.bits == other.bits }

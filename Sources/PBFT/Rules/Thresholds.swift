@@ -1,25 +1,28 @@
-/// How many votes each step takes: the only place where this is computed.
+/// The number of votes that each protocol step needs.
 ///
-/// It follows from the cluster and from the rules that are off, and is worked out once whenever these change.
+/// The thresholds are computed only here, whenever the cluster or the set of disabled rules
+/// changes.
 public struct Thresholds: Hashable, Sendable {
-  /// The PREPAREs that, with the PRE-PREPARE, make *prepared*: *2f* (§4.2).
+  /// The number of PREPAREs needed, with the PRE-PREPARE, to become *prepared*: *2f* (§4.2).
   public var prepares: Int { Int(votes.prepares) }
-  /// The votes of a certificate: *2f + 1* (§4).
+  /// The number of votes in a certificate: *2f + 1* (§4).
   public var quorum: Int { Int(votes.quorum) }
-  /// How many votes include at least one from a correct replica: *f + 1*.
+  /// The fewest votes that must include a correct replica's: *f + 1*.
   public var weak: Int { Int(votes.weak) }
-  /// The CHECKPOINTs that make a checkpoint stable (§4.3).
+  /// The number of CHECKPOINTs that make a checkpoint stable (§4.3).
   public var stable: Int { Int(votes.stable) }
-  /// The CHECKPOINTs that vouch for a state to be fetched (TOCS 2002, §4.4).
+  /// The number of matching CHECKPOINTs needed before a replica fetches that state (TOCS 2002,
+  /// §4.4).
   public var vouching: Int { Int(votes.vouching) }
-  /// The VIEW-CHANGEs of others that a replica joins (§4.5.2).
+  /// The number of VIEW-CHANGEs from other replicas that make a replica join a view change
+  /// (§4.5.2).
   public var join: Int { Int(votes.join) }
-  /// The VIEW-CHANGEs that a NEW-VIEW takes (§4.4).
+  /// The number of VIEW-CHANGEs that a NEW-VIEW needs (§4.4).
   public var newView: Int { Int(votes.newView) }
-  /// The equal replies that a client accepts (§4.1).
+  /// The number of matching replies that a client needs to accept a result (§4.1).
   public var replies: Int { Int(votes.replies) }
 
-  /// A byte each, since every replica, slot and client is asked with them at every message.
+  /// The thresholds, stored in one byte each because they are passed around for every message.
   private let votes: Votes
 
   private struct Votes: Hashable, Sendable {
@@ -27,17 +30,19 @@ public struct Thresholds: Hashable, Sendable {
   }
 
   init(_ cluster: Cluster, without off: RuleSet) {
-    // Any two quorums share a correct replica (§4): without the rule they may share a faulty one only.
+    // Any two quorums share a correct replica (§4). Disabling the rule shrinks quorums by one, so
+    // they may share only faulty replicas.
     let isThin = off.contains(.quorum) || off.contains(.majority)
     let quorum = isThin ? cluster.quorum - 1 : cluster.quorum
     // 2f PREPAREs and the PRE-PREPARE are a quorum of 2f + 1 (§4.2).
     let least =
       off.contains(.prepared) || isThin ? cluster.prepares - 1 : cluster.prepares
-    // The PRE-PREPARE is the primary's vote (§4.2): without the rule one PREPARE more stands in for it.
+    // The PRE-PREPARE is the primary's vote (§4.2). With that rule disabled, one more PREPARE is
+    // needed instead.
     let prepares = least + (off.contains(.primaryVotes) ? 1 : 0)
     // 2f + 1 CHECKPOINTs: f + 1 correct replicas hold the state (§4.3).
     let stable = off.contains(.stableCheckpoint) ? cluster.weak : quorum
-    // f + 1: at least one of them is correct (§4.1, §4.5.2; TOCS 2002, §4.4).
+    // Any f + 1 replicas include at least one correct replica (§4.1, §4.5.2; TOCS 2002, §4.4).
     let vouching = off.contains(.checkpointVouched) ? 1 : cluster.weak
     let join = off.contains(.joinWeak) ? cluster.weak - 1 : cluster.weak
     let isThinStart = [Rule.newViewQuorum, .doViewChangeQuorum, .majorityPromises]

@@ -4,20 +4,23 @@
 /// All text that states a required number of votes uses this type, so that a formula is never shown
 /// as equal to a number that a disabled rule has changed.
 public struct VoteRequirement: Hashable, Sendable {
-  /// The steps that take votes, one for each number of ``Thresholds``.
+  /// The protocol steps that need votes, each with a value in ``Thresholds``.
   public enum Step: Hashable, Sendable, CaseIterable {
-    /// PREPAREs for *prepared*, and those in a proof of it (§4.2).
+    /// The PREPAREs needed to become *prepared*, or in a prepared certificate (§4.2).
     case prepares
-    /// COMMITs for *committed-local*, and VIEW-CHANGEs for the wait for the NEW-VIEW (§4.2, §4.5.2).
+    /// The COMMITs needed for *committed-local*, or the VIEW-CHANGEs that start the NEW-VIEW timer
+    /// (§4.2, §4.5.2).
     case quorum
-    /// CHECKPOINTs for a stable one, and for a state to be fetched (§4.3).
+    /// The CHECKPOINTs needed to make a checkpoint stable (`stable`) or to fetch its state
+    /// (`vouching`) (§4.3).
     case stable, vouching
-    /// VIEW-CHANGEs of others to be joined, and those in a NEW-VIEW (§4.4, §4.5.2).
+    /// The VIEW-CHANGEs needed to join a view change (`join`) or to send a NEW-VIEW (`newView`)
+    /// (§4.4, §4.5.2).
     case join, newView
-    /// Equal replies for a result (§4.1).
+    /// The matching replies that a client needs to accept a result (§4.1).
     case replies
 
-    /// The paper's formula, in its letters.
+    /// The paper's formula in terms of f.
     public var formula: String {
       switch self {
       case .prepares: "2f"
@@ -28,17 +31,20 @@ public struct VoteRequirement: Hashable, Sendable {
   }
 
   public let step: Step
-  /// What the formula comes to in this cluster.
+  /// The number of votes needed in this cluster with all rules enabled.
   public let paper: Int
-  /// What it takes now: another number only where a rule is off.
+  /// The number of votes actually needed, which differs from ``standardCount`` only if a rule is
+  /// disabled.
   public let now: Int
 
-  /// Where nobody lies, votes are counted in majorities: *q = n − f*.
+  /// Whether the cluster tolerates only crashes, so that quorums are majorities: *q = n − f*.
   private let isCrashTolerant: Bool
-  /// How many could give such a vote, where the paper's formula does not give the number: n is not 3f + 1.
+  /// The number of replicas that can cast the vote, set only if n exceeds 3f + 1 and the paper's
+  /// formula does not apply.
   private let senders: Int?
 
-  /// `now` is the threshold that a rule result was decided on; it defaults to the paper's.
+  /// Creates the requirement for a step; `now` is the threshold actually in force, and defaults to
+  /// the paper's.
   public init(_ step: Step, in cluster: Cluster, now: Int? = nil) {
     self.step = step
     paper =
@@ -59,7 +65,7 @@ public struct VoteRequirement: Hashable, Sendable {
       }
   }
 
-  /// The formula of the paper, in its letters.
+  /// The formula in terms of f, or of the majority size q for a crash-tolerant protocol.
   private var formula: String {
     guard isCrashTolerant else { return step.formula }
     return switch step {
@@ -69,23 +75,25 @@ public struct VoteRequirement: Hashable, Sendable {
     }
   }
 
-  /// Whether it is what the paper says.
+  /// Whether the threshold is unchanged by disabled rules.
   public var isOfPaper: Bool { now == paper }
 
-  /// `2f + 1 = 3`; `4` where n is not 3f + 1: what stands behind `2 of`.
+  /// The threshold as text to follow a count such as `2 of`: `2f + 1 = 3`, or just `4` if n is not
+  /// 3f + 1.
   public var threshold: String {
     let number = senders == nil ? "\(formula) = \(paper)" : "\(paper)"
     return isOfPaper ? number : "\(now) instead of \(number)"
   }
 
-  /// `2f+1=3`, or nil where another number holds.
+  /// The compact form `2f+1=3`, or nil if the formula does not give the threshold in force.
   public var short: String? {
     isOfPaper && senders == nil ? "\(formula.filter { $0 != " " })=\(paper)" : nil
   }
 }
 
 extension VoteRequirement: CustomStringConvertible {
-  /// `2f + 1 = 3`; where n is not 3f + 1, `4 of 5`; where a rule is off, `2 instead of 2f + 1 = 3`.
+  /// The requirement as text: normally `2f + 1 = 3`, `4 of 5` if n is not 3f + 1, or `2 instead of
+  /// 2f + 1 = 3` if a rule is disabled.
   public var description: String {
     senders.map { isOfPaper ? "\(paper) of \($0)" : threshold } ?? threshold
   }
@@ -106,7 +114,7 @@ extension Thresholds {
 }
 
 extension Settings {
-  /// What a step takes in this cluster, with the rules that are off.
+  /// Returns the votes that a step needs under the current membership and disabled rules.
   @inline(__always)
   public func need(_ step: VoteRequirement.Step) -> VoteRequirement {
     VoteRequirement(step, in: members.cluster, now: needs[step])
@@ -114,7 +122,8 @@ extension Settings {
 }
 
 extension Cluster {
-  /// A sentence that counts votes in the letters of the paper, with the numbers of this cluster where n is not 3f + 1.
+  /// Replaces formulas such as `2f + 1` in a sentence with this cluster's vote counts, if n exceeds
+  /// 3f + 1.
   public func counted(_ sentence: String) -> String {
     guard replicaCount > leastCount, liarsTolerated == faultsTolerated else { return sentence }
     return sentence.replacing("2f + 1", with: "\(quorum) of \(replicaCount)")
