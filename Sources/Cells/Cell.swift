@@ -1,25 +1,27 @@
-/// One column of one row: a character with its marks, or half of one that is two columns wide, and its style.
+/// One position on the screen: a character with its combining marks, or half of a wide character,
+/// and a style.
 ///
-/// The text is in the cell itself, up to five scalars of 21 bits, so that a picture is plain memory and nothing in it
-/// is counted. Both halves of a wide character hold ten, which the longest emoji need.
+/// Up to five 21-bit scalars are stored inline, so cells need no heap storage or reference
+/// counting. The two halves of a wide character together hold ten, enough for the longest emoji.
 package struct Cell: Hashable, Sendable {
-  /// What of a character stands in the cell.
+  /// Whether a cell holds a whole character or one half of a wide character.
   enum Part: UInt64 {
     case whole
     case left
-    /// Has only what did not fit into the left half.
+    /// The right half, which stores only the scalars that do not fit in the left half.
     case right
   }
 
-  /// The most scalars in one cell.
+  /// The maximum number of Unicode scalars in one cell.
   static let most = 5
 
-  /// Three scalars, the first lowest; 0 where there is none.
+  /// The first three scalars, 21 bits each from the lowest bit; unused slots are 0.
   private let low: UInt64
-  /// Two scalars; then from bit 42 the part, from 44 whether terminals disagree, from 48 role and emphasis.
+  /// The last two scalars, then `part` at bit 42, `hasAmbiguousWidth` at bit 44 and the style from
+  /// bit 48.
   private var high: UInt64
 
-  /// A cell; a glyph that is not one column wide everywhere becomes `?`.
+  /// Creates a cell, substituting `?` for a glyph that is not one column wide on every terminal.
   package init(_ glyph: Unicode.Scalar, _ style: Style = .plain) {
     self.init(whole: glyph.isOneColumnWide ? glyph : "?", style)
   }
@@ -30,7 +32,7 @@ package struct Cell: Hashable, Sendable {
     high = style.bits << 48
   }
 
-  /// A cell with as many of these scalars as it has room for.
+  /// Creates a cell from the first five of these scalars.
   init(
     _ scalars: some Sequence<Unicode.Scalar>, _ part: Part, isDisputed: Bool, _ style: Style
   ) {
@@ -43,7 +45,7 @@ package struct Cell: Hashable, Sendable {
     self.high = high | part.rawValue << 42 | (isDisputed ? 1 : 0) << 44 | style.bits << 48
   }
 
-  /// Nothing, on the ordinary background.
+  /// A space in the plain style.
   package static let blank = Cell(" ")
 
   package var style: Style {
@@ -51,12 +53,12 @@ package struct Cell: Hashable, Sendable {
     set { high = high & (1 << 48 - 1) | newValue.bits << 48 }
   }
 
-  /// The character without its marks; a blank in the right half of a wide one.
+  /// The base character without combining marks; a space for the right half of a wide character.
   package var glyph: Unicode.Scalar {
     isRightHalf ? " " : Unicode.Scalar(UInt32(low & 0x1F_FFFF)) ?? "?"
   }
 
-  /// The scalar at a place from 0 to 4; nil where there are no more.
+  /// The scalar at an index from 0 to 4; nil if the cell has fewer scalars.
   package subscript(place: Int) -> Unicode.Scalar? {
     let value = place < 3 ? low >> (21 * place) : high >> (21 * (place - 3))
     let scalar = UInt32(value & 0x1F_FFFF)
@@ -65,25 +67,26 @@ package struct Cell: Hashable, Sendable {
 
   var part: Part { Part(rawValue: high >> 42 & 3) ?? .whole }
 
-  /// Whether it is the beginning of a character that is two columns wide.
+  /// Whether the cell is the first half of a character that is two columns wide.
   package var isLeftHalf: Bool { high >> 42 & 3 == Part.left.rawValue }
 
-  /// Whether it belongs to the character that begins in the cell before it.
+  /// Whether the cell is the second half of a character that is two columns wide.
   package var isRightHalf: Bool { high >> 42 & 3 == Part.right.rawValue }
 
-  /// Whether terminals show the character in different widths; ``CellBuffer/portable`` has what they agree on.
+  /// Whether terminals disagree on the character's width; ``CellBuffer/portable`` replaces such
+  /// characters.
   package var isDisputed: Bool { high >> 44 & 1 == 1 }
 
-  /// Whether there is nothing but the background.
+  /// Whether the cell holds just a space, in any style.
   package var isBlank: Bool { low == 0x20 && high & (1 << 48 - 1) == 0 }
 
-  /// Whether there is more than one scalar.
+  /// Whether the cell holds more than one scalar.
   package var hasMarks: Bool { low >> 21 != 0 }
 
-  /// Whether there is one character below 128.
+  /// Whether the cell holds a single ASCII character.
   var isASCII: Bool { low < 0x80 && part == .whole }
 
-  /// Adds what is written in the cell to a text.
+  /// Appends the cell's scalars to a string.
   package func write(to text: inout String.UnicodeScalarView) {
     var place = 0
     while place < Self.most, let scalar = self[place] {

@@ -1,5 +1,5 @@
 extension CellBuffer {
-  /// Draws `length` cells to the right of `position`.
+  /// Draws a line of `length` cells rightwards from `position`.
   package mutating func horizontalLine(
     at position: Position, length: Int, glyph: Unicode.Scalar, style: Style = .plain
   ) {
@@ -15,17 +15,18 @@ extension CellBuffer {
     fill(Region(x: position.x, y: position.y, columns: 1, rows: length), with: cell)
   }
 
-  /// Draws a frame along the inside of a region, with a title in its top edge.
+  /// Draws a border along the edge of a region, with a title in its top edge.
   ///
-  /// The inside is left as it was. A region one row high is a line, one column wide a post.
+  /// The interior is left unchanged. A region that is one row high or one column wide becomes a
+  /// single line.
   ///
   /// - Parameters:
-  ///   - region: The frame's outside.
-  ///   - title: Begins one column after the corner and is cut before the other one.
-  ///   - lines: Which pieces: ``Glyphs/light``, or ``Glyphs/heavy`` for what has the focus.
-  ///   - style: How the frame looks; the title brings its own.
-  ///   - ellipsis: Ends a title that does not fit.
-  /// - Returns: The inside.
+  ///   - region: The outer bounds of the border.
+  ///   - title: The title, which starts one column after the left corner and is truncated to fit.
+  ///   - lines: The line glyphs: ``Glyphs/light``, or ``Glyphs/heavy`` for a focused box.
+  ///   - style: The style of the border; the title keeps its own styles.
+  ///   - ellipsis: The character that ends a truncated title.
+  /// - Returns: The region inside the border.
   @discardableResult
   package mutating func box(
     _ region: Region, title: [Span] = [], lines: LineGlyphs, style: Style = .plain,

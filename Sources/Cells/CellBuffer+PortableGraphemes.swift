@@ -1,8 +1,8 @@
 extension CellBuffer {
-  /// The picture as every terminal shows it, in the same columns.
+  /// A copy of the buffer that has the same column layout on every terminal.
   ///
-  /// Terminals give different widths to flags, keycaps, emoji of several parts and syllables in pieces. In their
-  /// place stands what all agree on: two letters, the digit, the first emoji, question marks.
+  /// Terminals disagree on the width of some characters. So a flag becomes two letters, a keycap
+  /// its digit, an emoji sequence its first emoji, and decomposed Hangul question marks.
   package var portable: CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].isDisputed {
@@ -20,7 +20,7 @@ extension CellBuffer {
 extension Cell {
   private var scalars: [Unicode.Scalar] { (0..<Self.most).compactMap { self[$0] } }
 
-  /// The marks that are seen.
+  /// The cell's visible combining marks, without the keycap mark.
   private var marks: [Unicode.Scalar] {
     scalars.dropFirst().filter {
       $0.isMark && !$0.properties.isDefaultIgnorableCodePoint && $0.value != 0x20E3

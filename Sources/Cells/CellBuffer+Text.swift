@@ -1,16 +1,16 @@
 extension CellBuffer {
   /// Writes text on one row, from `position` rightwards.
   ///
-  /// A letter stands in one cell with its marks; Chinese, Japanese and Korean characters and emoji take two. What is
-  /// no character (a control, a mark without a letter) becomes `?`, so that no text can garble the grid.
+  /// A letter and its combining marks take one cell; CJK characters and emoji take two. Control
+  /// characters and stray marks become `?`, so that no text can garble the grid.
   ///
   /// - Parameters:
-  ///   - text: What is written; there are no line breaks.
-  ///   - position: Where it begins; what falls outside the buffer is clipped.
-  ///   - style: How it looks.
-  ///   - maxWidth: The most columns it may take.
-  ///   - ellipsis: Stands in the last column when the text does not fit; without one it is cut.
-  /// - Returns: The columns used, so that the next text can begin after them.
+  ///   - text: The text, without line breaks.
+  ///   - position: The first cell; anything outside the buffer is clipped.
+  ///   - style: The style of the text.
+  ///   - maxWidth: The maximum number of columns.
+  ///   - ellipsis: The character that ends truncated text, if any.
+  /// - Returns: The number of columns used.
   @discardableResult
   package mutating func put(
     _ text: String, at position: Position, style: Style = .plain, maxWidth: Int = .max,
@@ -23,10 +23,10 @@ extension CellBuffer {
   ///
   /// - Parameters:
   ///   - spans: The runs, left to right.
-  ///   - position: Where they begin; what falls outside the buffer is clipped.
-  ///   - maxWidth: The most columns they may take together.
-  ///   - ellipsis: Stands in the last column when they do not fit; without one they are cut.
-  /// - Returns: The columns used.
+  ///   - position: The first cell; anything outside the buffer is clipped.
+  ///   - maxWidth: The maximum total number of columns.
+  ///   - ellipsis: The character that ends truncated text, if any.
+  /// - Returns: The number of columns used.
   @discardableResult
   package mutating func put(
     _ spans: [Span], at position: Position, maxWidth: Int = .max, ellipsis: Unicode.Scalar? = nil
@@ -48,21 +48,21 @@ extension CellBuffer {
     return used
   }
 
-  /// Puts an ellipsis in the place of the last character, which ends in this column.
+  /// Replaces the character that ends in column `x` with an ellipsis.
   private mutating func end(with ellipsis: Unicode.Scalar, _ x: Int, _ y: Int) {
     let start = self[x, y].isRightHalf ? x - 1 : x
     self[start, y] = Cell(ellipsis, self[start, y].style)
   }
 
-  /// Writes runs of styled text on one row so that they end just before a column.
+  /// Writes runs of styled text on one row, right-aligned.
   ///
   /// - Parameters:
   ///   - spans: The runs, left to right.
-  ///   - endX: The first column after them.
+  ///   - endX: The first column after the text.
   ///   - y: The row.
-  ///   - maxWidth: The most columns they may take.
-  ///   - ellipsis: Stands in the last column when they do not fit.
-  /// - Returns: The columns used.
+  ///   - maxWidth: The maximum total number of columns.
+  ///   - ellipsis: The character that ends truncated text, if any.
+  /// - Returns: The number of columns used.
   @discardableResult
   package mutating func put(
     _ spans: [Span], endingAt endX: Int, y: Int, maxWidth: Int = .max,

@@ -1,11 +1,11 @@
-/// A grid of character cells: every tab draws into one, and it is what is displayed, printed,
-/// compared and exported.
+/// A grid of character cells that tabs draw into, and that can be displayed, printed, compared or
+/// exported.
 ///
-/// All drawing is clipped and nothing traps, at any size, 0x0 included.
+/// All drawing is clipped and never traps, at any size including 0x0.
 package struct CellBuffer: Hashable, Sendable {
   package let size: Size
 
-  /// Row by row; always `size.columns * size.rows` cells.
+  /// The cells in row-major order; there are always `size.columns * size.rows` of them.
   package internal(set) var cells: [Cell]
 
   package init(size: Size, filledWith cell: Cell = .blank) {
@@ -13,13 +13,13 @@ package struct CellBuffer: Hashable, Sendable {
     cells = Array(repeating: cell, count: size.columns * size.rows)
   }
 
-  /// All of it.
+  /// The region that covers the whole buffer.
   package var region: Region { Region(size: size) }
 
-  /// The cell at column `x` of row `y`; outside it reads as blank, and what is written is lost.
+  /// The cell at column `x` of row `y`; outside the buffer, reads return a blank and writes are
+  /// ignored.
   ///
-  /// Half a character cannot stand alone: written here it is a blank, and what is written over one half of a wide
-  /// character blanks the other.
+  /// Assigning half of a wide character stores a blank, and overwriting one half blanks the other.
   package subscript(x: Int, y: Int) -> Cell {
     get { contains(x, y) ? cells[y * size.columns + x] : .blank }
     set {
@@ -40,7 +40,7 @@ package struct CellBuffer: Hashable, Sendable {
     x >= 0 && y >= 0 && x < size.columns && y < size.rows
   }
 
-  /// Writes one character where there is room for all of it.
+  /// Writes one character, or blanks if a wide character does not fit in the buffer.
   mutating func write(_ grapheme: Grapheme, _ x: Int, _ y: Int) {
     guard let right = grapheme.right else {
       self[x, y] = grapheme.left
@@ -55,7 +55,8 @@ package struct CellBuffer: Hashable, Sendable {
     cells[y * size.columns + x + 1] = right
   }
 
-  /// Makes blanks of the wide characters that lie across the ends of some columns, which are about to change.
+  /// Blanks any wide character that straddles either end of a range of columns that is about to be
+  /// overwritten.
   private mutating func cut(_ columns: Range<Int>, _ y: Int) {
     let row = y * size.columns
     for x in [columns.lowerBound, columns.upperBound]
@@ -69,7 +70,7 @@ package struct CellBuffer: Hashable, Sendable {
 // MARK: - Areas
 
 extension CellBuffer {
-  /// Makes every cell of a region the given one.
+  /// Fills a region with copies of a cell.
   package mutating func fill(_ region: Region, with cell: Cell = .blank) {
     let visible = region.intersection(self.region)
     guard !visible.isEmpty else { return }
@@ -80,9 +81,9 @@ extension CellBuffer {
     }
   }
 
-  /// Changes how a region looks, not what is written in it: a selected row, a pane in the background.
+  /// Changes the style of a region without changing its text, as for a selected row.
   ///
-  /// A wide character that lies across its edge changes as a whole.
+  /// A wide character that straddles the region's edge is restyled as a whole.
   package mutating func restyle(_ region: Region, _ change: (Style) -> Style) {
     let visible = region.intersection(self.region)
     guard !visible.isEmpty else { return }
@@ -94,7 +95,8 @@ extension CellBuffer {
     }
   }
 
-  /// Makes `?` of all that is not ASCII, one for each column: names and values may hold any character.
+  /// Replaces every non-ASCII cell with `?`, since user-supplied names and values may contain any
+  /// character.
   package mutating func keepASCII() {
     for index in cells.indices where !cells[index].isASCII {
       cells[index] = Cell("?", cells[index].style)
@@ -103,7 +105,7 @@ extension CellBuffer {
 }
 
 extension CellBuffer {
-  /// A picture of some of the rows.
+  /// Returns a new buffer with a copy of the given rows.
   package func rows(_ range: Range<Int>) -> CellBuffer {
     var part: CellBuffer = CellBuffer(size: Size(columns: size.columns, rows: range.count))
     part.cells = range.flatMap(row)

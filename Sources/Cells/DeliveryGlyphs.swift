@@ -1,34 +1,34 @@
-/// The marks for what happened to a message: the same on every tab, and at the end of its arrow in
-/// the sequence diagram.
+/// The symbols for a message's delivery status, shared by all tabs and by the arrows of the
+/// sequence diagram.
 ///
-/// Each has its own shape, so that nothing depends on colour.
+/// Each symbol has its own shape, so that nothing depends on colour.
 package struct DeliveryGlyphs: Hashable, Sendable {
-  /// Arrived, and it counts.
+  /// The message arrived and was counted.
   package var counts: Unicode.Scalar
-  /// Arrived, and kept for later or for something else.
+  /// The message arrived and was stored, but does not count at present.
   package var kept: Unicode.Scalar
-  /// Arrived when it did not matter any more, or told nothing new.
+  /// The message arrived too late to matter, or contained nothing new.
   package var late: Unicode.Scalar
-  /// Arrived, and a rule refused it.
+  /// The message arrived and was rejected by a rule.
   package var refused: Unicode.Scalar
-  /// Lost on its way.
+  /// The message was lost in transit.
   package var lost: Unicode.Scalar
-  /// A faulty sender kept it back; it never left.
+  /// A faulty sender withheld the message, so it was never sent.
   package var withheld: Unicode.Scalar
-  /// Held on its link.
+  /// The message is being held back on its link.
   package var held: Unicode.Scalar
-  /// On its way, to the right and to the left.
+  /// The arrowhead of a message in flight to the right.
   package var comingRight: Unicode.Scalar
   package var comingLeft: Unicode.Scalar
-  /// Where on its way it is by now.
+  /// The current position of a message in flight along its arrow.
   package var travelling: Unicode.Scalar
-  /// What became of it has not been looked up yet.
+  /// The message's delivery status has not been looked up yet.
   package var unknown: Unicode.Scalar
-  /// The start of a second copy that the network has made.
+  /// The start of the arrow for a message that the network duplicated.
   package var copied: Unicode.Scalar
-  /// The path of such a copy.
+  /// The line of the arrow for a message that the network duplicated.
   package var copiedPath: Unicode.Scalar
-  /// Before the head of a copy that was overtaken by one that was sent later on the same link.
+  /// The mark before the arrowhead of a message that a later message on the same link overtook.
   package var overtakenRight: Unicode.Scalar
   package var overtakenLeft: Unicode.Scalar
 

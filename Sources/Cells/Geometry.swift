@@ -1,6 +1,6 @@
-/// The farthest a coordinate or a side may be from zero.
+/// The maximum magnitude of a coordinate or a length.
 ///
-/// Everything is clamped to it, so that sums and products of coordinates never overflow, whatever was asked for.
+/// All values are clamped to it, so that sums and products of coordinates never overflow.
 let reach = 1 << 20
 
 func clamped(_ value: Int, from lowest: Int = -reach) -> Int { min(max(value, lowest), reach) }
@@ -10,7 +10,7 @@ package struct Size: Hashable, Sendable {
   package let columns: Int
   package let rows: Int
 
-  /// A size; negative sides become zero.
+  /// Creates a size; negative dimensions become zero.
   package init(columns: Int, rows: Int) {
     self.columns = clamped(columns, from: 0)
     self.rows = clamped(rows, from: 0)
@@ -21,9 +21,9 @@ package struct Size: Hashable, Sendable {
   package var isEmpty: Bool { columns == 0 || rows == 0 }
 }
 
-/// A cell's place: `x` columns from the left, `y` rows from the top, both counted from zero.
+/// The zero-based coordinates of a cell: `x` columns from the left and `y` rows from the top.
 ///
-/// A position may lie outside a buffer, to its left or above it too; what is put there is clipped.
+/// A position may be outside a buffer, even negative; drawing there is clipped.
 package struct Position: Hashable, Sendable {
   package let x: Int
   package let y: Int

@@ -1,4 +1,4 @@
-/// The pieces of frames, rules and trees, in one weight.
+/// The box-drawing characters for borders, separators and trees, in one line weight.
 package struct LineGlyphs: Hashable, Sendable {
   package var horizontal: Unicode.Scalar
   package var vertical: Unicode.Scalar
@@ -6,11 +6,11 @@ package struct LineGlyphs: Hashable, Sendable {
   package var topRight: Unicode.Scalar
   package var bottomLeft: Unicode.Scalar
   package var bottomRight: Unicode.Scalar
-  /// A line that goes on to the right from a vertical one: `├`.
+  /// A vertical line with a branch to the right: `├`.
   package var teeRight: Unicode.Scalar
-  /// A line that goes on to the left from a vertical one: `┤`.
+  /// A vertical line with a branch to the left: `┤`.
   package var teeLeft: Unicode.Scalar
-  /// A line that goes on downwards from a horizontal one: `┬`.
+  /// A horizontal line with a branch downwards: `┬`.
   package var teeDown: Unicode.Scalar
 
   static let light = LineGlyphs("─│┌┐└┘├┤┬")
@@ -18,7 +18,7 @@ package struct LineGlyphs: Hashable, Sendable {
   static let ascii = LineGlyphs("-|+++++++")
   static let asciiHeavy = LineGlyphs("=|#######")
 
-  /// Nine pieces in the order of the properties above.
+  /// Creates a set from nine characters, in the order in which the properties are declared.
   private init(_ pieces: StaticString) {
     let all = Array(pieces.description.unicodeScalars)
     precondition(all.count == 9, "a set of line pieces has 9, not \(all.count)")
@@ -28,59 +28,60 @@ package struct LineGlyphs: Hashable, Sendable {
   }
 }
 
-/// Every special character the program draws, by what it stands for.
+/// The special characters that the program draws, named by their meaning.
 ///
-/// Code that draws takes its glyphs from a value of this type and never writes one itself, so the
-/// whole program can be drawn with plain ASCII: for the Linux console, for locale C, and for terminals
-/// set up for Chinese, Japanese or Korean, which show box drawing and dots two columns wide.
+/// Drawing code takes its glyphs from this type instead of using literals, so the whole interface
+/// can be drawn in ASCII. That is needed for the Linux console, the C locale, and CJK terminals,
+/// which show box-drawing characters and dots two columns wide.
 ///
-/// The Unicode set has only what is in the common fonts of terminals and what no terminal takes for an
-/// emoji. That rules out the skull, the warning sign, the heavy check mark, the lightning, and the
-/// triangles of media players. Slanted lines are braille (``Segment``), which terminals take from a fallback font.
+/// The Unicode set uses only characters that common terminal fonts have and that no terminal shows
+/// as emoji. That rules out the skull, the warning sign, the heavy check mark, the lightning bolt
+/// and the media-player triangles. Slanted lines use braille (``Segment``), which terminals take
+/// from a fallback font.
 package struct Glyphs: Hashable, Sendable {
-  /// Whether every glyph is below 128.
+  /// Whether every glyph is an ASCII character.
   package var isASCII: Bool
 
   package var light: LineGlyphs
-  /// For what has the focus.
+  /// The thick lines for the border of the focused element.
   package var heavy: LineGlyphs
 
   // MARK: Votes and phases
 
-  /// There: a proposal, a quorum; on the ladder, the sender.
+  /// Marks a received proposal or a complete quorum, and the sender in the sequence diagram.
   package var received: Unicode.Scalar
-  /// There in part: some of a quorum, a proposal without its requests.
+  /// Marks something incomplete: a partial quorum, or a proposal whose requests are missing.
   package var kept: Unicode.Scalar
-  /// Nothing yet.
+  /// Marks a vote or a phase that has not been received or reached yet.
   package var empty: Unicode.Scalar
-  /// Refused by a rule.
+  /// Marks a message that a rule rejected.
   package var refused: Unicode.Scalar
-  /// Executed, accepted, fulfilled.
+  /// Marks success, such as an executed request, an accepted result or a met condition.
   package var done: Unicode.Scalar
 
   // MARK: Replicas
 
-  /// The leader of the view.
+  /// Marks the primary of the view.
   package var primary: Unicode.Scalar
-  /// Stopped, and answering nothing.
+  /// Marks a crashed replica.
   package var crashed: Unicode.Scalar
-  /// Under an adversary's control.
+  /// Marks a Byzantine replica.
   package var faulty: Unicode.Scalar
 
   // MARK: Messages
 
-  /// Sent to the right; on a ladder, the head of an arrow.
+  /// A right-pointing arrowhead, as for a message in the sequence diagram.
   package var arrowRight: Unicode.Scalar
-  /// Sent to the left.
+  /// A left-pointing arrowhead.
   package var arrowLeft: Unicode.Scalar
-  /// In a log.
+  /// Marks a sent message in a log.
   package var sent: Unicode.Scalar { isASCII ? ">" : "→" }
   package var got: Unicode.Scalar { isASCII ? "<" : "←" }
-  /// The time that a timer has left.
+  /// One unit of the bar that shows a timer's remaining time.
   package var time: Unicode.Scalar { isASCII ? "#" : "■" }
   package var arrowUp: Unicode.Scalar
   package var arrowDown: Unicode.Scalar
-  /// Held on a link until somebody releases it.
+  /// Marks a message that is held on a link until it is released.
   package var held: Unicode.Scalar
   /// The path of a message where the link is cut or slow.
   package var dashed: Unicode.Scalar
@@ -91,31 +92,31 @@ package struct Glyphs: Hashable, Sendable {
 
   package var running: Unicode.Scalar
   package var paused: Unicode.Scalar
-  /// Here is the present, or the point one is looking at.
+  /// Marks the current step, or the position being viewed.
   package var here: Unicode.Scalar
-  /// Another moment worth going to.
+  /// Marks a notable step other than the current one.
   package var mark: Unicode.Scalar
 
-  // MARK: Writing
+  // MARK: Text and bars
 
-  /// Is not what it is on the other side.
+  /// Marks a value that differs between the two sides of a comparison.
   package var differs: Unicode.Scalar
-  /// Stands for text that was cut off.
+  /// Marks truncated text.
   package var ellipsis: Unicode.Scalar
-  /// The place where typed text goes.
+  /// The text cursor in an input line.
   package var cursor: Unicode.Scalar
-  /// The left edge of what a lesson says.
+  /// The bar along the left edge of a lesson's text.
   package var margin: Unicode.Scalar
   /// The filled part of a bar.
   package var full: Unicode.Scalar
   /// The part of a bar that is not filled yet.
   package var shade: Unicode.Scalar
-  /// One of several that are counted off.
+  /// One unit in a row of counted items, such as executed sequence numbers.
   package var tick: Unicode.Scalar
 }
 
 extension Glyphs {
-  /// For terminals that speak UTF-8.
+  /// The glyphs for UTF-8 terminals.
   package static let unicode = Glyphs(
     isASCII: false, light: .light, heavy: .heavy,
     received: "●", kept: "○", empty: "·", refused: "✗", done: "✓",
@@ -126,7 +127,7 @@ extension Glyphs {
     differs: "≠",
     ellipsis: "…", cursor: "█", margin: "▌", full: "█", shade: "░", tick: "▐")
 
-  /// For all others; every glyph is below 128.
+  /// The glyphs for terminals that can only show ASCII reliably.
   package static let ascii = Glyphs(
     isASCII: true, light: .ascii, heavy: .asciiHeavy,
     received: "*", kept: "o", empty: ".", refused: "x", done: "+",

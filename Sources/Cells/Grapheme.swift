@@ -1,12 +1,12 @@
-/// What a reader takes for one character, as it stands in a picture: in one cell, or in two.
+/// A user-perceived character, stored in one cell or, if it is wide, in two.
 struct Grapheme {
   let left: Cell
-  /// The second half of what is two columns wide.
+  /// The second cell of a wide character; nil for a narrow one.
   let right: Cell?
 
   var columns: Int { right == nil ? 1 : 2 }
 
-  /// A scalar on its own.
+  /// Creates a grapheme from a single scalar.
   init(_ scalar: Unicode.Scalar, _ style: Style) {
     switch scalar.width {
     case .one: self.init(whole: Cell(whole: scalar, style))
@@ -33,9 +33,9 @@ struct Graphemes: Sequence, IteratorProtocol {
   private let text: String
   private let style: Style
   private var scalars: String.UnicodeScalarView.Iterator
-  /// Where the next one begins, in bytes of UTF-8.
+  /// The UTF-8 offset of the next grapheme.
   private var offset = 0
-  /// The scalar there, and whether it stands alone.
+  /// The scalar at `offset`; nil at the end of the text.
   private var ahead: Unicode.Scalar?
   private var isAlone = true
 
@@ -45,7 +45,7 @@ struct Graphemes: Sequence, IteratorProtocol {
     look()
   }
 
-  /// Where the next one begins.
+  /// The string index of the next grapheme.
   var index: String.Index { text.utf8.index(text.startIndex, offsetBy: offset) }
 
   mutating func next() -> Grapheme? {
@@ -73,7 +73,7 @@ struct Graphemes: Sequence, IteratorProtocol {
     isAlone = ahead?.standsAlone ?? true
   }
 
-  /// An emoji of several scalars; nil if what begins here is none.
+  /// Reads a multi-scalar emoji at the UTF-8 offset `start`, or returns nil if there is none.
   private mutating func picture(from start: Int) -> Grapheme? {
     let start = text.utf8.index(text.startIndex, offsetBy: start)
     let emoji = text.unicodeScalars[start..<text.index(after: start)]
@@ -84,7 +84,8 @@ struct Graphemes: Sequence, IteratorProtocol {
     return Grapheme(wide: kept, isDisputed: true, style)
   }
 
-  /// A letter with its marks.
+  /// Reads the combining marks or Hangul jamo that follow `first`, and returns the combined
+  /// grapheme.
   private mutating func marked(
     _ first: Unicode.Scalar, _ width: Unicode.Scalar.Width, isSyllable: Bool
   ) -> Grapheme {
@@ -127,7 +128,7 @@ extension String {
     return String(self[graphemes.index...])
   }
 
-  /// The text, or its beginning and an ellipsis where it is wider than a number of columns.
+  /// Truncates the text to a number of columns, ending it with an ellipsis if it does not fit.
   package func cut(columns: Int, ellipsis: String) -> String {
     self.columns <= columns ? self : prefix(columns: columns - ellipsis.columns) + ellipsis
   }

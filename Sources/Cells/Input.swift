@@ -2,18 +2,18 @@
 package enum Input: Hashable, Sendable {
   case key(Key)
   case mouse(Mouse)
-  /// The screen has this size now.
+  /// The terminal was resized to this size.
   case resize(Size)
   /// Text that was pasted, not typed; lines are separated by `\n`.
   case paste(String)
   /// The terminal has reported its background colour: a light one, or a dark one.
   case background(isLight: Bool)
-  /// The time that was asked for has passed.
+  /// The timeout for waiting for input has expired.
   case tick
-  /// The system asks the program to end; it may still save first.
+  /// A signal asks the program to quit; the program may still save first.
   case quit(QuitReason)
 
-  /// The bytes of a paste after which the rest is dropped.
+  /// The maximum size of a paste; the rest is dropped.
   package static let longestPaste: Int = 1_000_000
 }
 
@@ -22,20 +22,20 @@ package enum Key: Hashable, Sendable {
   case character(Character)
   /// Ctrl and a key; letters are lower case.
   case control(Character)
-  /// F1 is 1.
+  /// A function key by its number, such as 1 for F1.
   case function(Int)
   case enter, escape, tab, backTab, backspace, delete
   case up, down, left, right
   case home, end, pageUp, pageDown
 }
 
-/// A button of the mouse pressed, released or held while the pointer moves, or its wheel turned by a notch.
+/// A mouse event: a button press, release or drag, or one notch of the wheel.
 package struct Mouse: Hashable, Sendable {
   package enum Button: Hashable, Sendable {
     case left, middle, right
-    /// The wheel turned away from the user, who wants to see what is above; it is only ever pressed.
+    /// The wheel scrolled up; its action is always `press`.
     case wheelUp
-    /// The wheel turned towards the user; it is only ever pressed.
+    /// The wheel scrolled down; its action is always `press`.
     case wheelDown
   }
 
@@ -60,9 +60,9 @@ package struct Mouse: Hashable, Sendable {
 package enum QuitReason: Hashable, Sendable {
   /// Ctrl-C, SIGINT.
   case interrupt
-  /// SIGTERM.
+  /// Another process asked the program to end with SIGTERM.
   case terminate
-  /// The terminal has gone, SIGHUP.
+  /// The terminal was closed or disconnected (SIGHUP).
   case hangUp
   /// Ctrl-\, SIGQUIT.
   case quit

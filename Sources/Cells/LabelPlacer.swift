@@ -11,13 +11,13 @@ package struct LabelPlacer: Sendable {
     (self.region, taken, self.gap) = (region, obstacles, gap)
   }
 
-  /// Takes a free place that includes a cell.
+  /// Finds and reserves a free position for a label that covers a cell.
   ///
   /// - Parameters:
-  ///   - width: The columns of the label.
-  ///   - cell: What it labels.
-  ///   - lead: The share of the label that should lie left of the cell.
-  /// - Returns: The place; nil if there is none.
+  ///   - width: The label's width in columns.
+  ///   - cell: The cell that the label must cover.
+  ///   - lead: The preferred fraction of the label to the left of the cell.
+  /// - Returns: The label's region, or nil if there is no free position.
   package mutating func claim(width: Int, over cell: Position, lead: Double) -> Region? {
     let wanted: Int = Int((Double(width - 1) * lead).rounded())
     let blocked: [Region] = taken.filter { ($0.y..<$0.endY).contains(cell.y) }

@@ -1,4 +1,4 @@
-/// A colour as light: red, green and blue, each 0 to 255.
+/// A colour with red, green and blue components from 0 to 255.
 package struct RGB: Hashable, Sendable {
   package let red: UInt8
   package let green: UInt8
@@ -13,10 +13,10 @@ package struct RGB: Hashable, Sendable {
   /// The 24 bits in one number, `0xRRGGBB`.
   package var packed: UInt32 { UInt32(red) << 16 | UInt32(green) << 8 | UInt32(blue) }
 
-  /// The colour at a place in the palette of 256.
+  /// Creates the colour for an index in the 256-colour palette.
   ///
-  /// From 16 up it is the same everywhere: a cube with six steps a side, then 24 greys. The first sixteen
-  /// are the user's; these are xterm's.
+  /// Indices from 16 up are standard: a 6x6x6 colour cube, then 24 greys. The first sixteen are
+  /// user-configurable, so xterm's defaults are used.
   package init(paletteIndex index: UInt8) {
     switch index {
     case 0..<16: self = Self.firstSixteen[Int(index)]

@@ -1,14 +1,14 @@
 /// A rectangle of cells; it may be empty, and may lie partly or wholly outside a buffer.
 ///
-/// Whatever is cut off a region is at most what it has, so a layout written for a large screen
-/// degrades to empty regions on a small one instead of going wrong.
+/// Splits and insets are clamped to the region's size, so a layout for a large screen degrades to
+/// empty regions on a small one.
 package struct Region: Hashable, Sendable {
   package let x: Int
   package let y: Int
   package let columns: Int
   package let rows: Int
 
-  /// A region; negative sides become zero.
+  /// Creates a region; negative dimensions become zero.
   package init(x: Int, y: Int, columns: Int, rows: Int) {
     self.x = clamped(x)
     self.y = clamped(y)
@@ -34,7 +34,7 @@ package struct Region: Hashable, Sendable {
     (x..<endX).contains(position.x) && (y..<endY).contains(position.y)
   }
 
-  /// What two regions share; empty if that is nothing.
+  /// Returns the overlap of two regions, which may be empty.
   package func intersection(_ other: Region) -> Region {
     let left = max(x, other.x)
     let top = max(y, other.y)
@@ -42,15 +42,16 @@ package struct Region: Hashable, Sendable {
       x: left, y: top, columns: min(endX, other.endX) - left, rows: min(endY, other.endY) - top)
   }
 
-  /// The region without some cells at every side.
+  /// Returns the region shrunk by the same margin on all sides.
   package func inset(by margin: Int) -> Region { inset(horizontally: margin, vertically: margin) }
 
-  /// The region without some cells at both sides, and at top and bottom.
+  /// Returns the region shrunk by one margin on the left and right, and another at the top and
+  /// bottom.
   package func inset(horizontally: Int = 0, vertically: Int = 0) -> Region {
     inset(left: horizontally, top: vertically, right: horizontally, bottom: vertically)
   }
 
-  /// The region without some cells at each side.
+  /// Returns the region shrunk by a separate margin on each side.
   package func inset(left: Int = 0, top: Int = 0, right: Int = 0, bottom: Int = 0) -> Region {
     split(left: left).rest.split(right: right).rest.split(top: top).rest.split(bottom: bottom).rest
   }
@@ -101,24 +102,24 @@ extension Region {
     return (halves.rest, halves.top)
   }
 
-  /// Regions side by side, of equal width but for the remainder, which the leftmost share.
+  /// Splits the region into columns of equal width; the leftmost ones share any remainder.
   ///
   /// - Parameters:
-  ///   - count: How many; nothing comes of fewer than one.
-  ///   - gap: The columns left empty between two neighbours.
-  /// - Returns: As many regions as asked for, left to right; some are empty where there is no room.
+  ///   - count: The number of regions; less than 1 gives an empty array.
+  ///   - gap: The number of empty columns between two regions.
+  /// - Returns: The regions from left to right; some are empty if there is too little space.
   package func columns(_ count: Int, gap: Int = 0) -> [Region] {
     shares(of: columns, among: count, gap: gap).map {
       Region(x: x + $0.start, y: y, columns: $0.length, rows: rows)
     }
   }
 
-  /// Regions one below the other, of equal height but for the remainder, which the topmost share.
+  /// Splits the region into rows of equal height; the topmost ones share any remainder.
   ///
   /// - Parameters:
-  ///   - count: How many; nothing comes of fewer than one.
-  ///   - gap: The rows left empty between two neighbours.
-  /// - Returns: As many regions as asked for, top to bottom; some are empty where there is no room.
+  ///   - count: The number of regions; less than 1 gives an empty array.
+  ///   - gap: The number of empty rows between two regions.
+  /// - Returns: The regions from top to bottom; some are empty if there is too little space.
   package func rows(_ count: Int, gap: Int = 0) -> [Region] {
     shares(of: rows, among: count, gap: gap).map {
       Region(x: x, y: y + $0.start, columns: columns, rows: $0.length)

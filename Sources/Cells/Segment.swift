@@ -16,7 +16,7 @@ package struct Segment: Hashable, Sendable {
     return Position(x: x >> 1, y: y >> 2)
   }
 
-  /// Some of its cells around a fraction of the way, the nearest first.
+  /// Returns cells sampled along the segment within `distance` of `fraction`, the nearest first.
   package func cells(near fraction: Double, within distance: Double) -> [Position] {
     let tenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
     let offsets: [Double] = tenths.map { Double($0) / 10 }
@@ -25,21 +25,22 @@ package struct Segment: Hashable, Sendable {
     }
   }
 
-  /// The part that lies outside two regions around its ends; nil if nothing does.
+  /// Returns the part of the segment outside the regions around its two ends, or nil if they cover
+  /// all of it.
   package func between(_ one: Region, and other: Region) -> Segment? {
     let cells: [Position] = cells.filter { !one.contains($0) && !other.contains($0) }
     guard let first = cells.first, let last = cells.last else { return nil }
     return Segment(from: first, to: last)
   }
 
-  /// Whether it passes through a cell, or the one to its left or right.
+  /// Whether the segment passes through a cell or its left or right neighbour.
   package func passes(_ position: Position) -> Bool {
     cells.contains { $0.y == position.y && abs($0.x - position.x) <= 1 }
   }
 
   private var cells: [Position] { (0...dotCount).map { cell(at: Double($0) / Double(dotCount)) } }
 
-  /// A braille cell has two columns and four rows of dots.
+  /// The segment's length in braille dots, of which a cell has two columns and four rows.
   fileprivate var dotCount: Int { max(2 * abs(end.x - start.x), 4 * abs(end.y - start.y), 1) }
 
   fileprivate func dot(at fraction: Double) -> (x: Int, y: Int) {
@@ -61,7 +62,8 @@ package enum Braille {
 }
 
 extension CellBuffer {
-  /// Draws a part of a line in braille dots, which add to those that are there, or else in ASCII.
+  /// Draws part of a line in braille dots, merged with any existing dots, or in ASCII characters if
+  /// `isASCII` is set.
   package mutating func draw(
     _ segment: Segment, part: ClosedRange<Double> = 0...1, _ pattern: Segment.Pattern, style: Style,
     isASCII: Bool
@@ -89,7 +91,7 @@ extension CellBuffer {
     let isSteep: Bool = abs(width) <= 2 * abs(height)
     let count: Int = max(isSteep ? abs(height) : abs(width), 1)
     let slant: Unicode.Scalar = 2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
-    // A flat line climbs through a row by the height of these characters.
+    // For a shallow line, these characters show its height within a row, from top to bottom.
     let levels: [Unicode.Scalar] = ["'", "-", "-", "."]
     for index in 0...count where part.contains(Double(index) / Double(count)) {
       let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(count))

@@ -1,10 +1,7 @@
-/// What a cell means, such as "a vote that counts" or "selected": an index into a ``Theme``.
+/// The meaning of a cell, such as "a PREPARE" or "selected", used as an index into a ``Theme``.
 ///
-/// Cells says only what is plain. Whoever draws gives the other meanings their names, by extension:
-///
-/// ```swift
-/// extension Role { static let prepare = Role(7) }
-/// ```
+/// This module defines only ``plain``. Drawing code adds its own roles in an extension, as in
+/// `static let prepare = Role(7)`.
 package struct Role: RawRepresentable, Hashable, Sendable {
   package let rawValue: UInt8
 
@@ -25,11 +22,11 @@ package struct Emphasis: OptionSet, Hashable, Sendable {
   package static let bold = Emphasis(rawValue: 1)
   package static let reverse = Emphasis(rawValue: 2)
   package static let underline = Emphasis(rawValue: 4)
-  /// Something about it is new; it keeps its colours, and themes show it as ``underline``.
+  /// Marks recently changed content, which keeps its colours and is drawn with ``underline``.
   package static let fresh = Emphasis(rawValue: 8)
 }
 
-/// How a cell is to look: what it means, and what is emphasised beyond that.
+/// The appearance of a cell: a role, which the theme maps to colours, and any extra emphasis.
 package struct Style: Hashable, Sendable {
   package var role: Role
   package var emphasis: Emphasis
@@ -60,7 +57,7 @@ package struct Span: Hashable, Sendable {
     self.style = style
   }
 
-  /// The columns it takes.
+  /// The width of the text in columns.
   package var columns: Int { text.columns }
 }
 
@@ -69,7 +66,7 @@ extension Span: ExpressibleByStringLiteral {
 }
 
 extension [Span] {
-  /// The columns all of them take, side by side.
+  /// The total width of the spans in columns.
   package var columns: Int { reduce(0) { $0 + $1.columns } }
 
   /// The text without its styles.

@@ -1,11 +1,11 @@
 extension [Span] {
-  /// The text broken into lines of at most `width` columns, between words where that is possible.
+  /// Wraps the text into lines of at most `width` columns, breaking between words where possible.
   ///
-  /// A word longer than a line is cut; Chinese and Japanese break between characters. The blank at a break is dropped; others are kept, so that what is
-  /// indented stays so. Styles go with the text.
+  /// A word longer than a line is split, and Chinese and Japanese break between characters. The
+  /// space at a break is dropped; other spaces, such as indentation, and all styles are kept.
   ///
-  /// - Parameter width: The columns of a line; nothing fits into fewer than one.
-  /// - Returns: The lines, top to bottom; none for no text.
+  /// - Parameter width: The maximum line width; less than 1 gives no lines.
+  /// - Returns: The lines from top to bottom; empty for empty text.
   package func wrapped(width: Int) -> [[Span]] {
     guard width > 0 else { return [] }
     var lines: [[Span]] = []
@@ -29,7 +29,8 @@ extension [Span] {
       end += 1
     }
     guard end < graphemes.endIndex else { return (graphemes.count, 0) }
-    // Between words, or before or after a wide character, which is a word of its own.
+    // Search backwards for a break: at a space, or next to a wide character, which counts as a
+    // word.
     var place = end
     var inFormula: Int?
     while place > start {
@@ -45,7 +46,7 @@ extension [Span] {
       place -= 1
     }
     if let inFormula { return (inFormula - start, 1) }
-    // Something stands in every line, be it cut by its edge.
+    // Take at least one character per line, even if it is wider than the line.
     return (Swift.max(end - start, 1), 0)
   }
 
@@ -62,10 +63,10 @@ extension [Span] {
     return isOperator(place - 1) || isOperator(place + 1)
   }
 
-  /// Whether a line may end between two characters without a blank.
+  /// Whether a line may break between two characters that have no space between them.
   ///
-  /// Chinese and Japanese have none between words; only what closes a phrase may not begin a line, nor what opens one
-  /// end it.
+  /// Chinese and Japanese may break anywhere, except before closing punctuation or after opening
+  /// punctuation.
   private static func canBreak(_ one: Grapheme, _ other: Grapheme) -> Bool {
     guard one.columns == 2 || other.columns == 2 else { return false }
     return !one.left.glyph.opensPhrase && !other.left.glyph.closesPhrase

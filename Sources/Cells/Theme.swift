@@ -4,13 +4,13 @@ package enum ColourDepth: Int, Comparable, CaseIterable, Sendable {
   case none
   /// The eight or sixteen colours that users set to their own taste.
   case sixteen
-  /// The 256 of which all from 16 up look the same everywhere.
+  /// The 256-colour palette, whose entries from 16 up are the same on all terminals.
   case indexed256
 
   package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 }
 
-/// A place in the palette of 256 colours, or whatever the terminal's own colour is.
+/// The terminal's default colour, or an index into the 256-colour palette.
 package enum Colour: Hashable, Sendable {
   case standard
   case index(UInt8)
@@ -30,14 +30,14 @@ package struct TextAttributes: Hashable, Sendable {
     self.emphasis = emphasis
   }
 
-  /// The terminal's own colours.
+  /// The terminal's default colours, without emphasis.
   package static let standard = TextAttributes()
 }
 
-/// What each role looks like, at each depth of colour.
+/// Maps each role to text attributes, with one table for each colour depth.
 ///
-/// The mechanism only: the tables come from whoever names the roles. A role without an entry looks as
-/// ``Role/plain`` does, and an empty table is the terminal's own colours.
+/// The module that defines the roles supplies the tables. A role without an entry looks like
+/// ``Role/plain``, and an empty table gives the terminal's default colours.
 package struct Theme: Hashable, Sendable {
   package let name: String
 
@@ -45,13 +45,14 @@ package struct Theme: Hashable, Sendable {
   private let sixteen: [TextAttributes]
   private let monochrome: [TextAttributes]
 
-  /// A theme; each table is indexed by ``Role/rawValue``.
+  /// Creates a theme from tables that are indexed by ``Role/rawValue``.
   ///
   /// - Parameters:
-  ///   - name: As the user calls it.
-  ///   - indexed256: For 256 colours; should paint the background too, with indices from 16.
-  ///   - sixteen: For eight or sixteen; should leave the background to the user.
-  ///   - monochrome: For none.
+  ///   - name: The name by which the user selects the theme.
+  ///   - indexed256: The table for 256 colours, which should set the background too and use indices
+  ///     from 16 up.
+  ///   - sixteen: The table for 8 or 16 colours, which should keep the terminal's background.
+  ///   - monochrome: The table for terminals without colour.
   package init(
     name: String, indexed256: [TextAttributes] = [], sixteen: [TextAttributes] = [],
     monochrome: [Emphasis] = []
@@ -62,10 +63,10 @@ package struct Theme: Hashable, Sendable {
     self.monochrome = monochrome.map { TextAttributes(emphasis: $0) }
   }
 
-  /// What a style looks like.
+  /// Returns the text attributes for a style at a colour depth.
   ///
-  /// Emphasis adds to the role's own, but reversing what is reversed already sets it upright: what is
-  /// selected stands out from its surroundings either way.
+  /// The style's emphasis is added to the role's, except that two reverses cancel out, so that a
+  /// selection stands out even in reversed text.
   package func attributes(for style: Style, depth: ColourDepth) -> TextAttributes {
     let table =
       switch depth {

@@ -3,10 +3,10 @@ internal import Cells
 
 /// Maps `TextAttributes` to the colour numbers of a terminal with a limited number of colours.
 struct AttributeTable {
-  /// How many the terminal has; 0 for none.
+  /// The number of colours that the terminal supports; 0 if it is monochrome.
   let colours: Int
 
-  /// The table of a theme that is to be used.
+  /// The colour depth that selects which of a theme's tables to use.
   var depth: ColourDepth {
     switch colours {
     case 256...: .indexed256
@@ -15,10 +15,10 @@ struct AttributeTable {
     }
   }
 
-  /// A cell with this ink and no glyph yet.
+  /// Returns a blank terminal cell with these attributes.
   func cell(_ ink: TextAttributes) -> CTCell {
     var emphasis = ink.emphasis
-    // Eight colours are made sixteen by bold.
+    // An eight-colour terminal shows the bright colours 8 to 15 as bold versions of 0 to 7.
     if case .index(8..<16) = ink.foreground, (8..<16).contains(colours) { emphasis.insert(.bold) }
     return CTCell(
       glyph: 32, marks: (0, 0, 0, 0), isWide: false, foreground: number(of: ink.foreground),
@@ -27,7 +27,7 @@ struct AttributeTable {
 
   private func number(of colour: Colour) -> Int32 {
     guard case .index(let index) = colour, colours >= 8 else { return -1 }
-    // Where colours are given as light, index 234 would be a blue.
+    // A direct-colour terminal takes RGB values, and would show the palette index 234 as blue.
     if colours > 256 { return Int32(bitPattern: RGB(paletteIndex: index).packed) }
     if Int(index) < colours { return Int32(index) }
     return index < 16 ? Int32(index) - 8 : -1

@@ -5,24 +5,24 @@ internal import Cells
 /// Bytes that form no character are skipped: a terminal may use the wrong encoding, or send an Alt
 /// key as a byte with the highest bit set.
 struct CharacterDecoder {
-  /// Every byte is a letter, as its own number; otherwise the encoding is UTF-8, which terminals send in most other
-  /// locales, too.
+  /// Whether each byte is one Latin-1 character; otherwise input is decoded as UTF-8, whatever the
+  /// locale.
   let isLatin1: Bool
-  /// The bytes of a letter that is not whole.
+  /// The bytes of an incomplete UTF-8 sequence.
   private var begun: [UInt8] = []
 
   init(isLatin1: Bool) { self.isLatin1 = isLatin1 }
 
-  /// What has begun will not be finished.
+  /// Discards an incomplete UTF-8 sequence.
   mutating func forget() { begun = [] }
 
-  /// The next byte; returns the letter that it ends, if it ends one.
+  /// Consumes the next byte, and returns the character that it completes, if any.
   mutating func take(_ byte: UInt8) -> Unicode.Scalar? {
     guard byte >= 0x80 else {
       begun = []
       return Unicode.Scalar(byte)
     }
-    // The controls from 0x80 to 0x9F are no letters in any encoding.
+    // The codes 0x80 to 0x9F are control codes, not printable characters.
     if isLatin1 { return byte >= 0xA0 ? Unicode.Scalar(byte) : nil }
     if byte >= 0xC0 { begun = [] } else if begun.isEmpty { return nil }
     begun.append(byte)

@@ -1,42 +1,37 @@
 internal import CTerminal
 package import Cells
 
-/// The terminal, taken over: pictures go out, inputs come in.
+/// Full-screen control of the terminal: displays frames and reads input.
 ///
-/// It is given back as it was, whatever happens: when the value's life ends, when the process exits, and
-/// when it crashes. What the program writes to standard error meanwhile is kept and printed after that.
-/// There is one terminal, so there may be one console at a time, and it belongs to the main thread.
+/// The terminal is restored when the console is destroyed, and when the process exits or crashes.
+/// Output to standard error is held back until then. Only one console may exist at a time, and only
+/// the main thread may use it.
 ///
-/// ```swift
-/// var console = try Console()
-/// while true {
-///   console.present(draw(model, console.size), theme: theme)
-///   for input in console.wait() { model.update(input) }
-/// }
-/// ```
+/// A typical loop calls ``present(_:theme:)`` and then handles the inputs that
+/// ``wait(milliseconds:)`` returns.
 package struct Console: ~Copyable {
-  /// How many colours can be shown; none if none were wanted.
+  /// The terminal's colour depth; `.none` if colour was turned off.
   package let depth: ColourDepth
 
-  /// The set the terminal can show: ASCII outside UTF-8, and on Linux's own console, whose font is small.
+  /// The glyphs that the terminal can show: ASCII in a non-UTF-8 locale or on the Linux console,
+  /// whose font is limited.
   package let glyphs: Glyphs
 
   private let inks: AttributeTable
   private var shown: Frame?
   private var row: [CTCell] = []
   private var decoder: InputDecoder
-  /// When what has begun to come is taken for whole.
+  /// The time at which to stop waiting for the rest of an unfinished escape sequence or paste.
   private var patience: ContinuousClock.Instant?
 
-  /// Takes the terminal over.
+  /// Takes control of the terminal.
   ///
-  /// The picture goes to the terminal the process was started from, so input and output may be pipes.
+  /// Frames go to the process's controlling terminal, so stdin and stdout may be pipes.
   ///
   /// - Parameters:
-  ///   - mouse: Whether the mouse is ours. While it is, the user selects text with Shift held down.
-  ///   - colour: Without it nothing but bold, reverse and underline is ever sent.
-  /// - Throws: If there is no terminal, or none that a picture can be drawn on. Nothing has been written to
-  ///   it then.
+  ///   - mouse: Whether to capture the mouse. The user then holds Shift to select text.
+  ///   - colour: Whether to use colour. If false, only bold, reverse and underline are used.
+  /// - Throws: `ConsoleError` if there is no usable terminal, before anything is written to it.
   package init(mouse: Bool = true, colour: Bool = true) throws(ConsoleError) {
     if let error = ConsoleError(ct_start(mouse, colour)) { throw error }
     let info = ct_info()
@@ -48,7 +43,7 @@ package struct Console: ~Copyable {
 
   deinit { ct_stop() }
 
-  /// The size it has now, as far as ``wait(milliseconds:)`` has told.
+  /// The terminal's size, as of the last resize that ``wait(milliseconds:)`` reported.
   package var size: Size {
     let info = ct_info()
     return Size(columns: Int(info.columns), rows: Int(info.rows))
@@ -57,49 +52,52 @@ package struct Console: ~Copyable {
   /// Switches the mouse on or off.
   package func setMouse(_ on: Bool) { ct_set_mouse(on) }
 
-  /// Asks the terminal for its background colour.
+  /// Asks the terminal for its background colour, without waiting for the reply.
   ///
-  /// Nobody waits for the answer: it is an ``Input/background(isLight:)`` among the others, or never comes. Where there
-  /// are only a few colours it makes no difference, and nothing is asked.
+  /// The reply, if any, arrives as an ``Input/background(isLight:)``. Terminals with fewer than 256
+  /// colours are not asked.
   package func askForBackground() { if depth == .indexed256 { ct_query_background() } }
 
-  /// The answer to that, if it has come by now; other inputs stay where they are.
+  /// Returns the reply to `askForBackground()` if it has arrived, leaving other inputs queued.
   package mutating func takeBackground() -> Input? {
     if read() { patience = decoder.sequenceTimeout.map { ContinuousClock.now + $0 } }
     return decoder.takeBackground()
   }
 
-  /// Has the next picture sent whole, whatever is believed to be on the screen (Ctrl-L).
+  /// Makes the next frame repaint the whole screen, as for Ctrl-L.
   package mutating func redraw() { shown = nil }
 
-  /// Gives the terminal back.
+  /// Restores the terminal to its original state.
   package consuming func close() {}
 }
 
 extension QuitReason {
-  /// Ends the process by the signal that asked for it, so that the shell sees 130 for Ctrl-C and 143 for SIGTERM.
+  /// Ends the process with the original signal, so that the shell sees 130 for Ctrl-C and 143 for
+  /// SIGTERM.
   ///
-  /// The terminal is to be given back before.
+  /// Close the console before calling this.
   package func die() -> Never { ct_die(signal) }
 }
 
-// MARK: - Out
+// MARK: - Output
 
 extension Console {
-  /// What is on the screen.
+  /// The cells and theme of a frame that has been sent to the terminal.
   private struct Frame {
     var buffer: CellBuffer
     var theme: Theme
   }
 
-  /// Shows a picture: what has changed since the last one is sent, at once.
+  /// Displays a frame, sending only the rows that changed since the previous one.
   ///
-  /// A picture larger than the screen is clipped, and one that is smaller leaves the rest blank. A terminal that takes
-  /// nothing gets none; ``Input/resize(_:)`` tells when it takes pictures again.
+  /// A frame larger than the screen is clipped, and a smaller one leaves the rest blank. While the
+  /// terminal accepts no output, frames are dropped; ``Input/resize(_:)`` signals when it accepts
+  /// output again.
   package mutating func present(_ picture: borrowing CellBuffer, theme: Theme) {
     guard ct_accepts_output() else { return }
     let buffer = picture.portable
-    // The terminal may have had another size in between, and have thrown away what did not fit.
+    // Repaint everything after a resize, because the terminal may have discarded content that did
+    // not fit.
     if shown?.buffer.size != buffer.size { ct_clear() }
     let before = shown?.theme == theme && shown?.buffer.size == buffer.size ? shown : nil
     for y in 0..<buffer.size.rows {
@@ -112,7 +110,7 @@ extension Console {
 
   private mutating func send(_ cells: ArraySlice<Cell>, theme: Theme, row y: Int) {
     row.removeAll(keepingCapacity: true)
-    // Neighbours mostly look the same, so the ink is looked up once for a run.
+    // Adjacent cells mostly share a style, so look up the attributes only when the style changes.
     var style = Style.plain
     var cell = inks.cell(theme.attributes(for: style, depth: depth))
     for next in cells {
@@ -130,17 +128,17 @@ extension Console {
   }
 }
 
-// MARK: - In
+// MARK: - Input
 
 extension Console {
-  /// Sleeps until there is input, and returns what there is.
+  /// Blocks until there is input, and returns the pending inputs.
   ///
-  /// A held key and a window that is being resized thus cost one picture for a burst, not one for each. Of thousands
-  /// of keys it returns some at a time, so that signals are heard in between.
-  /// Ctrl-Z is dealt with here: it returns when the program is continued.
+  /// Batching lets a burst of key repeats or resizes cost only one frame. A very large burst is
+  /// split over several calls, so that signals are handled in between. Ctrl-Z suspends the program
+  /// inside this call.
   ///
-  /// - Parameter milliseconds: The longest to sleep; without it, for ever, and nothing is burnt meanwhile.
-  /// - Returns: The inputs in order; ``Input/tick`` is the last if the time has passed.
+  /// - Parameter milliseconds: The timeout; nil waits indefinitely, without using the CPU.
+  /// - Returns: The inputs in order, followed by ``Input/tick`` if the timeout has passed.
   package mutating func wait(milliseconds: Int? = nil) -> [Input] {
     let deadline = milliseconds.map { ContinuousClock.now + .milliseconds(Int32(clamping: $0)) }
     while true {
@@ -152,21 +150,21 @@ extension Console {
     }
   }
 
-  /// How long to sleep: for ever without an end, and else not so short that one wakes before it.
+  /// Returns the milliseconds until `end`, rounded up to avoid waking early, or -1 for no timeout.
   private static func milliseconds(until end: ContinuousClock.Instant?) -> Int32 {
     guard let end else { return -1 }
     let left = ContinuousClock.now.duration(to: end) / .milliseconds(1)
     return Int32(min(max(left.rounded(.up), 0), 1_000_000_000))
   }
 
-  /// More inputs than these are not returned at once.
+  /// The maximum number of decoded inputs that one call of `wait` returns.
   private static let mostInputs = 500
 
-  /// What has come, in order.
+  /// Returns the pending inputs in order, including any resize or quit signal.
   private mutating func drain() -> [Input] {
     let news = ct_take_events()
     if decoder.hasInputs {
-      // First those that have come already.
+      // Return the already decoded inputs before reading more bytes.
     } else if read() {
       patience = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
     } else if let patience, ContinuousClock.now >= patience {
@@ -182,9 +180,9 @@ extension Console {
     return inputs
   }
 
-  /// Takes the bytes that have come; whether there were any.
+  /// Feeds the available bytes to the decoder, and returns whether there were any.
   ///
-  /// Of a terminal that never stops sending it takes so many, so that there is a picture now and then.
+  /// It reads at most 64 KiB, so that endless input cannot prevent frames from being drawn.
   private mutating func read() -> Bool {
     for piece in 0..<16 {
       var count = 0

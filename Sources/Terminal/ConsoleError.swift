@@ -8,21 +8,21 @@ internal import CTerminal
   internal import Glibc
 #endif
 
-/// Why no picture can be drawn, and what to try instead.
+/// The reason why the terminal cannot show the full-screen interface.
 package enum ConsoleError: Error, Hashable, Sendable {
   /// The process belongs to no terminal, as under cron or in a container without one.
   case noTerminal
   /// TERM is unset or empty.
   case noName
-  /// The system knows no terminal of this name.
+  /// The system has no terminfo entry for this value of TERM.
   case unknownName(String)
   /// The terminal cannot place its cursor or clear its screen.
   case dumb(String)
-  /// The system refused something; its reason.
+  /// A system call failed, with this error message.
   case refused(String)
 
   init?(_ result: CTStart) {
-    // Before anything else is called, which might change it.
+    // Save `errno` before another call can change it.
     let reason = errno
     let name = String(cString: ct_term())
     switch result {
@@ -37,7 +37,7 @@ package enum ConsoleError: Error, Hashable, Sendable {
 }
 
 extension ConsoleError: CustomStringConvertible {
-  /// What is wrong, and on the next line what to try.
+  /// The error message, followed in most cases by a suggestion on a second line.
   package var description: String {
     let anotherName = "try: TERM=xterm-256color pbftscope"
     return switch self {

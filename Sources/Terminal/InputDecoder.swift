@@ -7,70 +7,73 @@ internal import Cells
 /// always starts a new sequence, so that earlier bytes cannot swallow a later key. The grammar is
 /// that of ECMA-48, with xterm's reports and markers.
 struct InputDecoder {
-  /// The inputs that nobody has taken yet.
+  /// The decoded inputs that have not been returned yet.
   private var inputs: [Input] = []
   private var state = State.text
   private var letters: CharacterDecoder
-  /// The next letter belongs to an Alt key; such keys mean nothing here.
+  /// Whether the next character is part of an Alt key combination, which is ignored.
   private var isAlternate = false
-  /// What has come of a paste that has not ended.
+  /// The text received so far in a bracketed paste; nil outside a paste.
   private var pasted: String?
   private var mouse = MouseDecoder()
-  /// The beginning of the answer that comes; nothing outside one.
+  /// The first bytes of the terminal reply that is being received; empty outside a reply.
   private var answer: [UInt8] = []
-  /// The terminal has been asked something: what begins now is more likely the answer than a key.
+  /// Whether a query to the terminal is unanswered, so that an ESC more likely starts the reply
+  /// than is a key press.
   var awaitsAnswer = false
 
   private enum State {
     case text
-    /// After an Escape.
+    /// The last byte was ESC.
     case escape
-    /// After ESC [: the parameters so far.
+    /// Inside a control sequence (`ESC [`), with the parameter bytes received so far.
     case control([UInt8])
-    /// After ESC O.
+    /// After `ESC O`, which is followed by one byte that names a key.
     case shift
-    /// After ESC [[: function keys of Linux's own console.
+    /// After `ESC [ [`, which starts a function key on the Linux console.
     case console
-    /// After ESC [ M: the button, column and row so far, each in a byte.
+    /// Inside a legacy mouse report (`ESC [ M`), with the button, column and row bytes received so
+    /// far.
     case mouse([UInt8])
-    /// Within an answer of the terminal, or a string meant for another program; so long.
+    /// Inside a control string, such as a terminal reply, with its length so far.
     case string(Int)
   }
 
-  /// More of a sequence than this is no sequence.
+  /// The maximum length of an escape sequence; a longer one is abandoned.
   private static let longest = 4_096
-  /// No answer that is understood is as long.
+  /// The number of bytes kept of a terminal reply; all recognised replies are shorter.
   private static let longestAnswer = 64
 
   init(isLatin1: Bool = false) { letters = CharacterDecoder(isLatin1: isLatin1) }
 
-  /// The inputs that nobody has taken yet, in order, up to a limit.
+  /// Removes and returns the oldest decoded inputs, up to a limit.
   mutating func take(most: Int = .max) -> [Input] {
     defer { inputs.removeFirst(min(most, inputs.count)) }
     return Array(inputs.prefix(most))
   }
 
-  /// The background colour that the terminal has reported, ahead of the inputs that nobody has taken yet.
+  /// Removes and returns the latest background colour report, leaving other inputs queued.
   mutating func takeBackground() -> Input? {
     let place = inputs.lastIndex { if case .background = $0 { true } else { false } }
     return place.map { inputs.remove(at: $0) }
   }
 
-  /// Whether there are inputs that nobody has taken yet.
+  /// Whether any decoded inputs are queued.
   var hasInputs: Bool { !inputs.isEmpty }
 
   /// How long to wait for the next byte before an unfinished sequence counts as complete; nil if
   /// none is unfinished.
   var sequenceTimeout: Duration? {
-    // What comes after a pause may still belong to it, and must not be taken for keys.
+    // Wait long during a paste, so that delayed pasted text is not mistaken for key presses.
     if pasted != nil { return .seconds(10) }
-    // An Escape typed by hand comes alone; what belongs to a sequence comes at once, or after a hiccup of the line.
+    // The Escape key sends ESC alone, whereas the rest of a sequence follows at once or after a
+    // short network delay.
     if isKeyEscape { return .milliseconds(awaitsAnswer ? 500 : 50) }
     if case .text = state { return nil }
     return awaitsAnswer ? .seconds(3) : .milliseconds(500)
   }
 
-  /// Nothing has come for that long.
+  /// Ends any unfinished sequence or paste, after no byte has arrived for `sequenceTimeout`.
   mutating func pause() {
     if isKeyEscape { add(.escape) }
     state = .text
@@ -107,7 +110,8 @@ struct InputDecoder {
 
   private static let escape: UInt8 = 27
 
-  /// What has come last is an Escape, and not the one with which an answer ends.
+  /// Whether the last byte was an ESC that may be the Escape key, rather than the end of a terminal
+  /// reply.
   private var isKeyEscape: Bool { if case .escape = state { answer.isEmpty } else { false } }
 
   // MARK: Text
@@ -130,14 +134,14 @@ struct InputDecoder {
     pasted = nil
   }
 
-  /// A key; within a paste there are none.
+  /// Queues a key press, unless a paste is in progress.
   private mutating func add(_ key: Key?) {
     if let key, pasted == nil { inputs.append(.key(key)) }
   }
 
   // MARK: Sequences
 
-  /// What an Escape is followed by says what it begins.
+  /// Handles the byte after ESC, which determines the kind of sequence.
   private mutating func begin(_ byte: UInt8) {
     if byte != UInt8(ascii: "\\") { answer = [] }
     switch byte {
@@ -146,20 +150,21 @@ struct InputDecoder {
     case UInt8(ascii: "\\"):
       state = .text
       endAnswer()
-    // Answers to questions that somebody has asked, and what programs tell each other: OSC, DCS, APC, PM, SOS.
+    // These bytes start the control strings OSC, DCS, APC, PM and SOS, which include terminal
+    // replies.
     case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"),
       UInt8(ascii: "X"):
       state = .string(0)
       answer = [byte]
     default:
-      // Alt and a letter must not close one thing and trigger another.
+      // Ignore Alt plus a character, so that it does not act as Escape followed by that key.
       state = .text
       isAlternate = true
       takeText(byte)
     }
   }
 
-  /// BEL ends it, and so does ESC \.
+  /// Handles a byte of a control string, which ends with BEL or `ESC \`.
   private mutating func takeString(_ byte: UInt8, _ length: Int) {
     if byte == 7 {
       state = .text
@@ -190,13 +195,14 @@ struct InputDecoder {
       state = .text
       finish(byte, parameters)
     default:
-      // No sequence has such a byte: this one was cut off.
+      // This byte cannot occur in a control sequence, so the sequence was truncated; treat the byte
+      // as text.
       state = .text
       takeText(byte)
     }
   }
 
-  /// A whole sequence.
+  /// Handles a complete control sequence, given its final byte and its parameters.
   private mutating func finish(_ last: UInt8, _ parameters: [UInt8]) {
     if parameters.first == UInt8(ascii: "<") {
       let numbers = Self.numbers(parameters.dropFirst())
@@ -214,7 +220,7 @@ struct InputDecoder {
   }
 
   private mutating func takeMouse(_ byte: UInt8, _ bytes: [UInt8]) {
-    // Each is 32 more than it says.
+    // Each byte of a legacy mouse report is its value plus 32.
     guard byte >= 32 else {
       state = .text
       takeText(byte)
@@ -229,7 +235,7 @@ struct InputDecoder {
     if pasted == nil, let event = mouse.event(numbers) { inputs.append(.mouse(event)) }
   }
 
-  /// The numbers between semicolons; -1 where there is none.
+  /// Parses semicolon-separated parameters, using -1 for an empty or invalid one.
   private static func numbers(_ parameters: ArraySlice<UInt8>) -> [Int] {
     parameters.split(separator: UInt8(ascii: ";"), omittingEmptySubsequences: false).map {
       Int(String(decoding: $0, as: UTF8.self)) ?? -1
@@ -237,12 +243,13 @@ struct InputDecoder {
   }
 }
 
-/// The answer of a terminal about its background colour.
+/// Parses the terminal's reply to the background colour query.
 extension InputDecoder {
-  /// Whether the colour is a light one; nil for what is no such answer, or not a whole one.
+  /// Returns whether the reported background colour is light, or nil if the reply is not a complete
+  /// colour report.
   ///
-  /// `]11;rgb:ffff/ffff/ffff`: red, green and blue in one to four digits each. Some put `rgba` before it, and how
-  /// opaque it is behind it.
+  /// A report looks like `]11;rgb:ffff/ffff/ffff`, with one to four hex digits per channel. Some
+  /// terminals send `rgba` and a fourth, alpha channel.
   static func isLightBackground(_ answer: [UInt8]) -> Bool? {
     let parts = String(decoding: answer, as: UTF8.self)
       .split(separator: ":", omittingEmptySubsequences: false)
@@ -250,12 +257,12 @@ extension InputDecoder {
     guard parts.count == 2, let count = counts[String(parts[0])] else { return nil }
     let shares = parts[1].split(separator: "/", omittingEmptySubsequences: false).map(share)
     guard shares.count == count, !shares.contains(nil) else { return nil }
-    // The eye takes green for brighter than red, and red for brighter than blue.
+    // Weight the channels by perceived brightness: green most, then red, then blue.
     let light = zip(shares, [299, 587, 114]).reduce(0) { $0 + ($1.0 ?? 0) * $1.1 }
     return light > 500 * 1_000
   }
 
-  /// How much of a colour there is, in thousandths.
+  /// Converts the hex digits of a colour channel to an intensity from 0 to 1,000.
   private static func share(_ digits: Substring) -> Int? {
     guard (1...4).contains(digits.utf8.count), digits.allSatisfy(\.isHexDigit),
       let number = Int(digits, radix: 16)

@@ -1,8 +1,8 @@
 internal import Cells
 
-/// What keys send.
+/// Maps the bytes and escape sequences that a terminal sends to keys.
 extension Key {
-  /// A character, or Ctrl and the character whose code is 64 or 96 higher.
+  /// Creates the key for a typed character; most control codes become Ctrl plus a character.
   init(typed scalar: Unicode.Scalar) {
     switch scalar.value {
     case 8, 127: self = .backspace
@@ -15,7 +15,7 @@ extension Key {
     }
   }
 
-  /// After ESC O; nil for what has no use here.
+  /// Creates the key for the byte that follows `ESC O`; nil for an unsupported key.
   init?(shifted byte: UInt8) {
     switch byte {
     case UInt8(ascii: "M"): self = .enter
@@ -24,10 +24,11 @@ extension Key {
     }
   }
 
-  /// After ESC [: the last byte and the numbers before it; nil for what has no use here.
+  /// Creates the key for a control sequence (`ESC [`) from its final byte and parameters; nil if
+  /// unsupported.
   ///
-  /// The second number is 1 more than the sum of 1 for Shift, 2 for Alt and 4 for Ctrl. Shift changes nothing; other
-  /// keys that are held make another key.
+  /// The second parameter encodes the modifiers: 1, plus 1 for Shift, 2 for Alt and 4 for Ctrl.
+  /// Shift is ignored, and any other modifier gives nil.
   init?(control last: UInt8, _ numbers: [Int]) {
     guard numbers.count < 3, numbers.count < 2 || numbers[1] == 1 || numbers[1] == 2 else {
       return nil
@@ -38,7 +39,7 @@ extension Key {
     } else if last == UInt8(ascii: "Z") {
       self = .backTab
     } else {
-      // Before a letter there is no number, or a 1.
+      // A key sequence that ends in a letter has no first parameter, or the parameter 1.
       guard number == -1 || number == 1 else { return nil }
       self.init(letter: last)
     }
@@ -63,7 +64,7 @@ extension Key {
     case 3: self = .delete
     case 5: self = .pageUp
     case 6: self = .pageDown
-    // The numbers have gaps where the first keyboards had none.
+    // The function key codes skip 16 and 22 for historical reasons.
     case 11...15: self = .function(number - 10)
     case 17...21: self = .function(number - 11)
     case 23, 24: self = .function(number - 12)

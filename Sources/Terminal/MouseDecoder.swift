@@ -1,13 +1,14 @@
 internal import Cells
 
-/// Understands what a terminal reports of the mouse.
+/// Decodes a terminal's mouse reports into `Mouse` events.
 struct MouseDecoder {
-  /// The button that was pressed last: old reports of a release do not say which one it was.
+  /// The last pressed button, kept because legacy reports do not say which button was released.
   private var held = Mouse.Button.left
 
-  /// Button, column and row as xterm numbers them; nil for what has no use here.
+  /// Decodes xterm's button code, column and row; returns nil for an unsupported event.
   ///
-  /// Whether it is a release a new report says by itself; an old one, with nil, by its button.
+  /// SGR reports supply `isRelease`. For legacy reports it is nil, and button code 3 means a
+  /// release.
   mutating func event(_ numbers: [Int], isRelease: Bool? = nil) -> Mouse? {
     guard numbers.count == 3, numbers.allSatisfy({ $0 >= 0 }), numbers[0] < 128 else { return nil }
     let position = Position(x: numbers[1] - 1, y: numbers[2] - 1)

@@ -9,7 +9,7 @@ internal import Cells
 #endif
 
 extension QuitReason {
-  /// The number of the signal that has this meaning.
+  /// The number of the signal that corresponds to this reason.
   var signal: Int32 {
     switch self {
     case .interrupt: SIGINT
@@ -20,7 +20,7 @@ extension QuitReason {
     }
   }
 
-  /// The meaning of a signal that asks the program to end.
+  /// Creates the quit reason that corresponds to a signal number.
   init(signal: Int32) {
     switch signal {
     case SIGINT: self = .interrupt

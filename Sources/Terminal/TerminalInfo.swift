@@ -8,24 +8,24 @@ package struct TerminalInfo: Sendable {
     case utf8 = "UTF-8", latin1 = "Latin-1", ascii = "ASCII"
   }
 
-  /// What TERM says; empty where it says nothing.
+  /// The value of TERM; empty if it is not set.
   package let name: String
-  /// The terminal that it is drawn on as, where its own name is not known here.
+  /// The related terminal type that is used instead if TERM is unknown; otherwise nil.
   package let relative: String?
-  /// The description is one that the program carries, for the system has none.
+  /// Whether the program uses a built-in terminal description because the system has none.
   package let isCarried: Bool
-  /// Why no picture can be drawn on it; nil where one can.
+  /// The reason why the terminal cannot show the full-screen interface; nil if it can.
   package let error: ConsoleError?
-  /// Its columns and rows; none where it does not tell.
+  /// The terminal's size; zero if the terminal does not report it.
   package let size: Size
-  /// How many colours its description has.
+  /// The number of colours in the terminal's description.
   package let colours: Int
-  /// How it is written to, as the locale says.
+  /// The output encoding, taken from the locale.
   package let letters: Encoding
-  /// Whether it is asked to report the mouse.
+  /// Whether the terminal supports mouse reporting.
   package let hasMouse: Bool
 
-  /// Looks at the terminal that the process was started from.
+  /// Inspects the process's controlling terminal.
   package init() {
     let name = String(cString: ct_term())
     let survey = ct_capabilities()

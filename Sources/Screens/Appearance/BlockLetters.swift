@@ -1,9 +1,9 @@
 internal import Cells
 
-/// Letters five rows high, made of full blocks: what can be read from the back row.
+/// Large text drawn from block characters, five dots high, to be readable from the back of a
+/// lecture room.
 ///
-/// A terminal has one size of letters; these are drawn. Where there is room each dot is several cells wide and
-/// high, about as wide as it is high.
+/// If there is enough space, each dot is scaled up to a roughly square group of cells.
 struct BlockLetters {
   /// The rows of the text from top to bottom; a dot that is set is `true`.
   let rows: [[Bool]]
@@ -16,18 +16,20 @@ struct BlockLetters {
     }
   }
 
-  /// The rows of every letter.
+  /// The height of every letter in dots.
   static let height = 5
 
-  /// How many dots it is wide.
+  /// The width of the text in dots.
   var width: Int { rows.first?.count ?? 0 }
 
-  /// How many cells a dot takes for a text this many dots wide; nil if it does not fit.
+  /// Returns the largest dot size in cells at which a text `width` dots wide fits, or nil if none
+  /// does.
   static func scale(in size: Size, width: Int) -> (columns: Int, rows: Int)? {
     scales.last { width * $0.columns <= size.columns && height * $0.rows <= size.rows }
   }
 
-  /// A cell is about twice as high as it is wide; more than eight columns a dot tell nothing more.
+  /// The possible dot sizes; a cell is about twice as high as wide, and dots over eight columns
+  /// gain nothing.
   private static let scales: [(columns: Int, rows: Int)] = [
     (1, 1), (2, 1), (3, 2), (4, 2), (6, 3), (8, 4),
   ]

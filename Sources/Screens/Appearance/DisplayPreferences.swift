@@ -6,20 +6,21 @@ package import Language
 package struct DisplayPreferences: Sendable {
   /// The colour theme; if none is set, it matches the terminal's light or dark background.
   package var theme: Theme?
-  /// Only plain ASCII characters.
+  /// Whether to draw with ASCII characters only.
   package var ascii: Bool?
-  /// Messages and timer bars move between events.
+  /// Whether messages and timer bars are animated between events.
   package var motion: Bool?
-  /// The program hears the mouse; otherwise the terminal selects text with it.
+  /// Whether the program captures the mouse; otherwise the terminal uses it to select text.
   package var mouse: Bool?
-  /// How fast runs go at first.
+  /// The initial playback speed.
   package var pace: Speed?
-  /// The keys of the table, with those that were given to something else.
+  /// The standard key bindings, with the user's changes applied.
   package private(set) var keys = KeyMap.standard
-  /// What is wrong in the settings file, in the order of its lines.
+  /// The errors in the settings file, in line order.
   package private(set) var parseErrors: [LanguageError] = []
 
-  /// Reads a settings file; a line with a mistake takes nothing from the others.
+  /// Parses a settings file; an invalid line is recorded as an error, and the other lines still
+  /// apply.
   package init(parsing text: String) {
     let names = PreferenceList.Names(
       themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.word),
@@ -50,7 +51,7 @@ package struct DisplayPreferences: Sendable {
         }
       }
     }
-    // Only now: what one line takes from something, a later one may have given back.
+    // Check for actions without a key only at the end, because a later line may bind them again.
     for (key, line, column) in given { tellOrphans(of: key, line, column) }
     parseErrors.sort { ($0.line, $0.column) < ($1.line, $1.column) }
   }
@@ -68,7 +69,8 @@ package struct DisplayPreferences: Sendable {
     return key
   }
 
-  /// Reports every action that has lost its only key, with a line that gives it another.
+  /// Records an error if rebinding `key` has left actions without any key, and suggests a line that
+  /// fixes it.
   private mutating func tellOrphans(of key: Key, _ line: Int, _ column: Int) {
     let names = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = names.first else { return }

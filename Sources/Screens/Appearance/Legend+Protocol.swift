@@ -3,7 +3,7 @@ internal import Explanations
 internal import Language
 internal import PBFT
 
-/// The chapters of the legend that depend on the protocol.
+/// The sections of the legend that depend on the protocol.
 extension LegendDrawing {
   /// The messages of the running protocol, each with its purpose.
   var kindLetters: [(mark: Span, meaning: String)] {
@@ -13,7 +13,8 @@ extension LegendDrawing {
     }
   }
 
-  /// What a message is for, and in PBFT how many of them are needed.
+  /// Describes the purpose of a kind of message and, for PBFT's COMMIT and REPLY, how many are
+  /// needed.
   private func purpose(of kind: Message.Kind) -> String {
     let purpose: String = formatter.purpose(of: kind)
     guard settings.protocol.hasCertificates else { return purpose }

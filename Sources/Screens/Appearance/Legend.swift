@@ -1,12 +1,12 @@
 internal import Cells
 
-/// A part of the legend: marks and letters, each with what it stands for.
+/// A titled section of the legend, listing symbols and their meanings.
 struct LegendChapter {
   let title: String
   let lines: [(mark: Span, meaning: String)]
 }
 
-/// Every symbol and letter: first those of each tab, then those that all tabs share.
+/// Builds the legend: first the symbols of each tab, then those that all tabs share.
 struct LegendDrawing: Drawing {
   let scene: Scene
 

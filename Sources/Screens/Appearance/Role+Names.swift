@@ -1,44 +1,44 @@
 package import Cells
 package import PBFT
 
-/// What a cell can mean on the pages.
+/// The roles that the tabs draw with; a theme maps each role to colours.
 extension Role {
-  /// What is there but says nothing new.
+  /// Dimmed text of secondary importance.
   package static let quiet = Role(1)
   package static let header = Role(2)
-  /// Something in the header that must not be missed.
+  /// An urgent warning in the header.
   package static let alarm = Role(3)
   package static let frame = Role(4)
-  /// The frame of what has the focus.
+  /// The border of the focused element.
   package static let focus = Role(5)
   package static let prePrepare = Role(6)
   package static let prepare = Role(7)
   package static let commit = Role(8)
   package static let viewChange = Role(9)
   package static let fault = Role(10)
-  /// Requests and replies.
+  /// Client requests and replies.
   package static let client = Role(11)
-  /// Checkpoints, and what helps others to catch up.
+  /// Checkpoints, and the messages that help lagging replicas catch up.
   package static let upkeep = Role(12)
-  /// Executed, accepted, fulfilled.
+  /// Success, such as an executed request, an accepted result or a met condition.
   package static let done = Role(13)
-  /// The replica that leads.
+  /// The primary or leader.
   package static let leader = Role(14)
-  /// The small words that name a line.
+  /// The caption at the start of a row.
   package static let label = Role(15)
   /// A key that can be pressed.
   package static let key = Role(16)
-  /// What a lesson says.
+  /// The text of a lesson.
   package static let lesson = Role(17)
-  /// What the program answers to a key or a command.
+  /// The program's response to a key press or a command.
   package static let notice = Role(18)
-  /// Requests, in the order of their letters; the fifth looks like the first.
+  /// The first of four colours that requests A, B, C, … take in rotation.
   package static let digestA = Role(19)
   package static let digestB = Role(20)
   package static let digestC = Role(21)
   package static let digestD = Role(22)
 
-  /// The colour of a request, by the place of its letter; plain if it has none.
+  /// Creates the role for the request whose label has this index (0 for A), or `plain` for nil.
   package init(request index: Int?) {
     self = index.map { [.digestA, .digestB, .digestC, .digestD][$0 % 4] } ?? .plain
   }

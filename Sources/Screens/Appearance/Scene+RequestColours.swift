@@ -4,9 +4,10 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// A request has one letter and one colour on every tab.
+/// Gives each request the same label and colour on every tab.
 extension Scene {
-  /// The colour of a request; a digest without a letter is coloured by its place in `others`, if it has one.
+  /// Returns the colour role of a request; a digest without a label is coloured by its index in
+  /// `others`, if listed.
   func role(of digest: Digest?, among others: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.digests.firstIndex(of: digest) ?? others.firstIndex(of: digest)
@@ -14,7 +15,7 @@ extension Scene {
     return Role(request: index)
   }
 
-  /// The letter on the request's colour; empty without a digest.
+  /// Returns a request's label on a background of the request's colour; empty if `digest` is nil.
   func badge(_ digest: Digest?, padded: Bool = true) -> Span {
     guard let digest else { return Span("") }
     let name: String = letter(digest)
@@ -22,7 +23,7 @@ extension Scene {
       padded && name.utf8.count < 3 ? " \(name) " : name, Style(role(of: digest), .reverse))
   }
 
-  /// Colours the letters of these requests in a text that the program itself has written.
+  /// Colours the labels of these requests wherever they occur in a program-generated text.
   func colouring(_ digests: [Digest], in span: Span) -> [Span] {
     guard !digests.isEmpty else { return [span] }
     let names: [String] = digests.map(letter)
@@ -31,7 +32,8 @@ extension Scene {
     while let first = rest.first {
       let run: Substring = rest.prefix { $0.isUppercase == first.isUppercase }
       rest = rest[run.endIndex...]
-      // R1 is a replica, even when there is a request R.
+      // A letter followed by a digit, such as R1, names a replica even if a request has the label
+      // R.
       let index: Int? = rest.first?.isNumber == true ? nil : names.firstIndex { $0 == run }
       spans.append(
         Span(
@@ -41,7 +43,8 @@ extension Scene {
     return spans
   }
 
-  /// The same for a description of a message, leaving out its name and the names of its sets.
+  /// Colours the request labels in a message's description, skipping the message's name and set
+  /// names such as P.
   func colouring(_ message: Message, in span: Span) -> [Span] {
     let (digests, separator): ([Digest], Character) =
       switch message {

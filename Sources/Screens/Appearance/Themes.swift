@@ -1,18 +1,19 @@
 package import Cells
 
-/// The looks that `t` goes through.
+/// The built-in themes, which the `t` key cycles through.
 ///
-/// The colours of the phases were chosen by measurement: far apart for every kind of colour blindness, and
-/// in good contrast with their background. Nothing is told by colour alone.
+/// The phase colours were measured to be distinguishable with every kind of colour blindness and to
+/// contrast well with the background. No information is conveyed by colour alone.
 package enum Themes {
   package static let all = [dark, light, highContrast, mono]
 
   /// The theme with this name, or nil.
   package static func named(_ name: String) -> Theme? { all.first { $0.name == name } }
 
-  /// The theme for what a terminal says of itself in `COLORFGBG`.
+  /// Returns the light or dark theme that matches the value of `COLORFGBG`.
   ///
-  /// That is the numbers of two of its first sixteen colours: `0;15` is black on white. Without one it is taken for dark.
+  /// The value holds the foreground and background colour numbers; `0;15` is black on white. The
+  /// default is dark.
   package static func fitting(_ colours: String?) -> Theme {
     let paper = colours?.split(separator: ";").last.flatMap { Int($0) } ?? 0
     return paper == 7 || (9...15).contains(paper) ? light : dark
@@ -51,21 +52,22 @@ package enum Themes {
         digests: [51, 178, 141, 230])),
     sixteen: sixteenOnDark, monochrome: monochrome)
 
-  /// No colour at all, whatever the screen has.
+  /// A theme without colour, even on a colour terminal.
   package static let mono = Theme(
     name: "mono", indexed256: monochrome.map { TextAttributes(emphasis: $0) },
     sixteen: monochrome.map { TextAttributes(emphasis: $0) }, monochrome: monochrome)
 
-  /// Places in the palette of 256, all from 16 up, which are the same everywhere.
+  /// A theme's colours as indices into the 256-colour palette; all are 16 or above, so the same on
+  /// every terminal.
   private struct Colours {
     let plain, quiet, headerText, headerPaper, frame, focus: UInt8
     let prePrepare, prepare, commit, viewChange, fault, client: UInt8
     let upkeep, leader, label, key, lesson: UInt8
-    /// Four, which requests take in turn.
+    /// The four colours that requests take in rotation.
     let digests: [UInt8]
   }
 
-  /// The inks in the order of the roles.
+  /// Builds a theme's table of text attributes, indexed by `Role.rawValue`.
   private static func table(paper: UInt8, _ colours: Colours) -> [TextAttributes] {
     func ink(_ colour: UInt8, _ emphasis: Emphasis = []) -> TextAttributes {
       TextAttributes(.index(colour), on: .index(paper), emphasis: emphasis)
@@ -83,7 +85,7 @@ package enum Themes {
     ] + colours.digests.map { ink($0, .bold) }
   }
 
-  /// For eight or sixteen colours on a dark background, which stays the user's.
+  /// The table for dark terminals with 8 or 16 colours; it keeps the terminal's own background.
   private static let sixteenOnDark: [TextAttributes] = [
     TextAttributes(), TextAttributes(), TextAttributes(emphasis: [.reverse, .bold]),
     TextAttributes(.index(1), emphasis: [.reverse, .bold]),
@@ -100,7 +102,8 @@ package enum Themes {
     TextAttributes(.index(5), emphasis: .bold), TextAttributes(.index(2), emphasis: .bold),
   ]
 
-  /// The same on a light background, where only red, blue and magenta are dark enough to read.
+  /// The table for light terminals with 8 or 16 colours, where only red, blue and magenta are dark
+  /// enough to read.
   ///
   /// Many terminals brighten bold text, so few coloured roles are bold.
   private static let sixteenOnLight: [TextAttributes] = {
@@ -120,7 +123,7 @@ package enum Themes {
     return (0...Role.digestD.rawValue).map { inks[Role($0)] ?? .standard }
   }()
 
-  /// Without colour: phases are told apart by letters and shapes.
+  /// The emphasis of each role without colour; phases are then distinguished by letters and shapes.
   private static let monochrome: [Emphasis] = [
     [], [], [.reverse, .bold], [.reverse, .bold, .underline], [], .bold,
     [], [], [], [], .bold, [], [], [], .bold, .underline, .bold, .bold, .bold,

@@ -21,7 +21,7 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let first: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: first)
-    // At the prompt, the name of a key's action comes before an alias.
+    // At the full-screen prompt, the name of a key's action takes precedence over a command alias.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let entry = keyEntry(named: topic),
       entry.command == nil || guide == nil
@@ -44,7 +44,8 @@ extension Model {
     "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
   }
 
-  /// The line of the key table on this tab that has this hint, or this name in the settings file.
+  /// Returns the key binding available on the current tab whose hint text or settings-file name
+  /// matches `words`.
   func keyEntry(named words: String) -> KeyBinding? {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")

@@ -19,7 +19,8 @@ extension Model {
     }
   }
 
-  /// Does what a key does, and says what to type if its name could mean something else.
+  /// Performs a key binding whose name was typed, adding a hint if the user may have meant another
+  /// command.
   private mutating func perform(_ entry: KeyBinding, typed line: String) -> UpdateEffect {
     let response: UpdateEffect = performTyped(entry.action)
     if let other = Self.otherMeanings[line.lowercased().filter(\.isLetter)] {
@@ -44,7 +45,7 @@ extension Model {
       echo(commands)
       return response
     } catch {
-      // The name that the settings file has for a key, such as `run back`.
+      // Fall back to the name that a key binding has in the settings file, such as `run back`.
       if let entry = keyEntry(named: String(line.trimmingPrefix("toggle "))),
         entry.command == nil || entry.group == .time
       {
@@ -84,7 +85,7 @@ extension Model {
       do throws(LanguageError) {
         let response: UpdateEffect = try execute(command)
         overlay = nil
-        // Outside an exercise there is only the run to reset.
+        // If `reset` was rejected because no exercise is active, restart the run instead.
         guard command == .reset, notice?.isRefusal == true, tab != .start else { return response }
         notice = nil
         return execute(FileCommand.openAgain)
@@ -95,7 +96,8 @@ extension Model {
     return .none
   }
 
-  /// A question: about a cell of the grid in the window that is there for it, others in their own.
+  /// Opens the window that answers a query: the Why window for a phase at one replica, otherwise a
+  /// query window.
   private mutating func ask(_ query: Query) {
     if case .cell(let asked, let milestone, let n) = query, asked.index < world.machines.count {
       cursor.replica = asked
@@ -105,7 +107,8 @@ extension Model {
     }
   }
 
-  /// A line as in a file: a command is carried out, an expectation answered.
+  /// Executes a scenario statement typed at the prompt; an `expect` reports whether its condition
+  /// holds.
   private mutating func execute(_ statement: Scenario.Statement) -> UpdateEffect {
     switch statement {
     case .command(let command):
@@ -137,7 +140,7 @@ extension Model {
     return .none
   }
 
-  /// Closes the prompt, and does what a key does.
+  /// Closes the prompt, and performs an action as if its key had been pressed.
   mutating func performTyped(_ action: Action) -> UpdateEffect {
     overlay = nil
     return perform(action)
@@ -160,7 +163,8 @@ extension Model {
       : commands.map(\.text).joined(separator: "; ")
   }
 
-  /// Puts the canonical form before the answer, unless the answer has it already.
+  /// Prefixes the notice or error with the canonical text of the commands, to show how the line was
+  /// understood.
   private mutating func echo(_ commands: [PromptCommand]) {
     if case .statement(.expect) = commands[0] { return }
     let text: String = Self.canonicalText(of: commands)
@@ -210,7 +214,8 @@ extension Model {
     case .play: return performTyped(.runOrPause)
     case .pause: (overlay, notice, isRunning) = (nil, Notice("paused"), false)
     case .whereAmI:
-      // The next event and what is awaited could give away the answer to a question.
+      // Hide the last two lines, the next event and the wait reason, which could reveal the answer
+      // to an open question.
       let hidden: Int = activeQuestion?.isRevealed == false ? 2 : 0
       window = TextWindow(title: "where", lines: commentary.whereLines.dropLast(hidden))
     case .saveAndQuit where !library.isAutosaved:
@@ -238,7 +243,8 @@ extension Model {
     selectReplica(replica)
   }
 
-  /// Closes the prompt and switches to a tab, unless it has nothing to show.
+  /// Closes the prompt and switches to a tab, or shows an error if the tab or the selected message
+  /// is unavailable.
   mutating func turn(to tabSelection: TabSelection) {
     if case .message(let reference?) = tabSelection,
       let absence = HighlightTarget.message(reference).whyMissing(in: world)

@@ -1,14 +1,14 @@
 internal import Cells
 internal import Language
 
-/// Lines pasted after `:`; each is done as if it had been typed.
+/// Lines pasted at the `:` prompt; each runs as if it had been typed.
 struct PastedLines: Hashable, Sendable {
   let count: Int
-  /// How many were entered.
+  /// The number of lines that have been entered so far.
   fileprivate(set) var done = 0
   fileprivate var rest: ArraySlice<String>
 
-  /// The lines of a text that say something.
+  /// Splits a text into its non-blank lines.
   init(_ text: String) {
     rest =
       TextLines(text).filter { !TextLines.isBlank($0) }.map { Typography.tidied($0).trimmed }[...]
@@ -17,11 +17,12 @@ struct PastedLines: Hashable, Sendable {
 }
 
 extension Model {
-  /// Pasted text: one line goes into the line that is typed, several are done one by one.
+  /// Handles pasted text: a single line is inserted at the prompt, and several lines are run in
+  /// order.
   ///
-  /// Within quotation marks it is a text, whatever it says.
+  /// Inside an open quotation the text is always inserted, never run.
   mutating func paste(_ text: String) -> UpdateEffect {
-    // The terminal has cut off the rest, perhaps in the middle of a command.
+    // A paste of this length has been truncated, perhaps in the middle of a command.
     guard text.utf8.count < Input.longestPaste else {
       prompt.refusal = "the pasted text is too long; paste less than 1 MB, or open it as a file"
       return .none
@@ -36,7 +37,8 @@ extension Model {
     return pending.runsWorkInSlices ? .none : enterPasted()
   }
 
-  /// Enters lines until one takes longer, cannot be done, or leaves something to the program.
+  /// Runs pasted lines until one starts long-running work, fails, or returns an effect for the
+  /// event loop.
   mutating func enterPasted() -> UpdateEffect {
     while pending.work == nil, pending.search == nil, var lines = pending.pasted {
       if lines.done > 0, let trouble = trouble {
@@ -66,7 +68,8 @@ extension Model {
     return .none
   }
 
-  /// What was wrong with the line that was entered last.
+  /// The error from the last entered line: nil if there was none, and empty for a parse error in
+  /// `prompt.error`.
   private var trouble: String? {
     if isPromptOpen {
       if prompt.error != nil { return "" }
@@ -75,7 +78,8 @@ extension Model {
     return notice.flatMap { $0.isRefusal ? $0.text : nil }
   }
 
-  /// The line that cannot be done stays in the prompt, and says what became of the others.
+  /// Stops running pasted lines, leaves the failed line in the prompt, and reports how many ran or
+  /// were skipped.
   private mutating func tell(_ refusal: String, at lines: PastedLines) {
     pending.pasted = nil
     overlay = .prompt
@@ -87,7 +91,7 @@ extension Model {
       + (rest == 0 ? "" : "; skipped the remaining \(rest)")
   }
 
-  /// Nothing more is done of what was pasted.
+  /// Discards the remaining pasted lines, and reports how many were skipped.
   mutating func forgetPasted() {
     guard let lines = pending.pasted else { return }
     pending.pasted = nil

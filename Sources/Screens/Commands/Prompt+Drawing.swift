@@ -18,7 +18,7 @@ struct PromptDrawing: Drawing {
     let keys = choices.prefix { if case .key = $0 { true } else { false } }
     let words = choices.dropFirst(keys.count)
     let longer = max(keys.count, words.count)
-    // All of what is wrong: what helps stands at its end.
+    // Wrap an error message instead of truncating it, because its advice comes at the end.
     let message = [message(choices.count)].wrapped(width: region.columns - 4)
       .prefix(max(region.rows - 4, 1))
     let rows = min(longer, max(min(region.rows - message.count - 4, 12), 0))
@@ -42,7 +42,7 @@ struct PromptDrawing: Drawing {
       maxWidth: inside.columns - 1)
   }
 
-  /// One column of choices, scrolled so that the chosen one is seen.
+  /// Draws one column of choices, scrolled so that the selected choice is visible.
   private func drawChoices(
     _ buffer: inout CellBuffer, _ region: Region, _ choices: ArraySlice<PaletteItem>, hasRoom: Bool
   ) {
@@ -83,7 +83,7 @@ struct PromptDrawing: Drawing {
     }
   }
 
-  /// What was wrong with the line, or how the palette is used.
+  /// Returns the text above the input line: an error, a preview of a reconfiguration, or key hints.
   private func message(_ count: Int) -> Span {
     let remark = prompt.remark.map { " (\($0))" } ?? ""
     if let error = prompt.error {

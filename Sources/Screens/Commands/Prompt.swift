@@ -7,17 +7,18 @@ internal import Simulation
 /// The state of the `:` prompt: the typed text, the selected completion and the last error.
 package struct Prompt: Hashable, Sendable {
   package internal(set) var text = ""
-  /// The choice taken with the arrows; nil while typing.
+  /// The index of the palette item selected with the arrow keys; nil while typing.
   package internal(set) var choice: Int?
-  /// What was wrong with the line when it was entered.
+  /// The parse error of the last entered line.
   package internal(set) var error: LanguageError?
-  /// Why the world would not do it.
+  /// The reason why the entered line was rejected, other than a parse error.
   package internal(set) var refusal: String?
-  /// What became of the lines that were pasted with this one.
+  /// A note on how many pasted lines ran or were skipped when this line failed.
   package internal(set) var remark: String?
 
-  /// Room for the longest note, and the word and the quotes around it, in bytes of UTF-8: one character can have
-  /// any number of marks.
+  /// The maximum line length, which fits the longest note with its `note` keyword and quotes.
+  ///
+  /// It is counted in UTF-8 bytes, because one character can have any number of combining marks.
   static let longest = Note.longestText + 8
 
   mutating func insert(_ text: String) {
@@ -28,7 +29,8 @@ package struct Prompt: Hashable, Sendable {
     changed()
   }
 
-  /// Text that does not fit is not cut: what is left of it could mean something else.
+  /// Inserts pasted text, or rejects it if it is too long, because a truncated command could mean
+  /// something else.
   mutating func insert(pasted text: String) {
     let length = self.text.utf8.count + text.utf8.count
     guard length <= Self.longest else {
@@ -64,7 +66,7 @@ enum PaletteItem: Hashable, Sendable {
 }
 
 extension Model {
-  /// What could follow what is typed.
+  /// The completions for the text at the prompt.
   var candidates: [Completion] {
     let formatter = EventFormatter(world)
     let context = CompletionContext(
@@ -79,10 +81,10 @@ extension Model {
     return completions(for: prompt.text, in: context)
   }
 
-  /// What the palette offers: what keys do as well, then the words that could follow.
+  /// The items in the command palette: the matching key bindings, followed by the completions.
   var choices: [PaletteItem] { keyEntries.map(PaletteItem.key) + candidates.map(PaletteItem.word) }
 
-  /// The lines of the key table that have to do with what is typed, those that begin with it first.
+  /// The key bindings that match the typed text, starting with those whose hint begins with it.
   private var keyEntries: [KeyBinding] {
     let typed = prompt.text.lowercased()
     guard !typed.contains(" ") else { return [] }
@@ -99,7 +101,8 @@ extension Model {
     return named + told
   }
 
-  /// The command that does the same as a key, for what is focused and selected.
+  /// Returns the command equivalent to a key binding, filled in with the selected replica and
+  /// message.
   func command(of entry: KeyBinding) -> String? {
     if entry.action == .onTab(RulesAction.switchOver) {
       return tabs[RulesTab.self].switchCommand(in: Scene(self))?.text
@@ -109,7 +112,8 @@ extension Model {
       "#1", with: "#\(id ?? 1)")
   }
 
-  /// What other members would mean, while the line asks for them.
+  /// A description of the cluster that the `members` command at the prompt would produce; nil for
+  /// other lines.
   var membersTold: String? {
     guard prompt.text.contains("members"),
       let command = try? Command(parsing: prompt.text, in: Vocabulary(world.configuration)),
@@ -118,10 +122,11 @@ extension Model {
     return world.numbers(after: change)
   }
 
-  /// Puts a completion in the place of the unfinished word.
+  /// Replaces the unfinished last word with a completion.
   private mutating func complete(with completion: Completion) {
     let kept = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
-    // What ends so goes on with a value: `alice/1>` with replicas, `seed=` with a number.
+    // Add no space if a value must follow directly, such as replicas after `alice/1>` or a number
+    // after `seed=`.
     let isOpen = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
     prompt.replace(with: kept + completion.text + (isOpen ? "" : " "))
   }
@@ -135,7 +140,8 @@ extension Model {
     case .down: choose(1)
     case .left: chooseColumn(ofKeys: true)
     case .right: chooseColumn(ofKeys: false)
-    // Where nothing is typed it does nothing: who holds it down a moment too long stays here.
+    // Backspace on an empty line does not close the prompt, in case the user holds the key too
+    // long.
     case .backspace: if !prompt.text.isEmpty { prompt.deleteLast() }
     case .control("u"): prompt.replace(with: "")
     case .control("w"):
@@ -148,7 +154,7 @@ extension Model {
     return .none
   }
 
-  /// Takes the words of the choice into the line; without a choice, the first that could follow.
+  /// Completes the line with the selected item or, if none is selected, with the first completion.
   private mutating func complete() {
     let choices = choices
     let first = choices.first { if case .word = $0 { true } else { false } } ?? choices.first
@@ -165,7 +171,7 @@ extension Model {
     }
   }
 
-  /// To the first of the keys, or of the words beside them.
+  /// Selects the first item in the column of key bindings, or in the column of completions.
   private mutating func chooseColumn(ofKeys isKeys: Bool) {
     let choices = choices
     let index = choices.firstIndex { if case .key = $0 { isKeys } else { !isKeys } }
@@ -179,13 +185,13 @@ extension Model {
     prompt.choice = (start + distance + count) % count
   }
 
-  /// A sentence that goes on to the end of the line need not be closed.
+  /// Returns the line with a missing closing quotation mark added.
   private static func closed(_ line: String) -> String {
     let endsCurly: Bool = line.hasSuffix("”") && !line.contains("“")
     return isQuotationOpen(line) && !endsCurly ? line + "\"" : line
   }
 
-  /// Whether what comes next would still be of a text in quotation marks.
+  /// Whether the line ends inside a quoted string.
   static func isQuotationOpen(_ line: String) -> Bool {
     var isOpen = false
     var isEscaped = false
@@ -215,7 +221,8 @@ extension Model {
     return execute(line: typed)
   }
 
-  /// The line of the key table with this hint, if the language has no words for what it does.
+  /// Returns the key binding whose hint equals the typed text, if that binding has no equivalent
+  /// command.
   func wordlessEntry(_ typed: String) -> KeyBinding? {
     let word = typed.trimmed.lowercased()
     return keyEntries.first { $0.hint.lowercased() == word && command(of: $0) == nil }

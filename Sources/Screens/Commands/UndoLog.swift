@@ -5,7 +5,7 @@ struct UndoLog: Sendable {
   private struct Entry {
     let start: Int
     let end: Int
-    /// The lasting number of the branch that has the last step.
+    /// The stable ID of the branch that contains the step `end`.
     let branch: Int
   }
 
@@ -21,10 +21,12 @@ struct UndoLog: Sendable {
       Entry(start: start, end: history.step, branch: Self.branch(at: history.step, in: history)))
   }
 
-  /// The steps of the command that led to the present step, or one if no command did.
+  /// Returns how many steps `undo` goes back: those of the command that ended at the current step,
+  /// or else 1.
   func stepsBack(in history: History) -> Int { steps(in: history) { $0.end == history.step } }
 
-  /// The steps of the command that led on from the present step, or one if no command did.
+  /// Returns how many steps `redo` goes forward: those of the command that began at the current
+  /// step, or else 1.
   func stepsForward(in history: History) -> Int { steps(in: history) { $0.start == history.step } }
 
   private func steps(in history: History, where isMatch: (Entry) -> Bool) -> Int {

@@ -1,8 +1,8 @@
 package import Cells
 
-/// The picture of a model at a size.
+/// Draws the whole screen for a model.
 ///
-/// Right at every size; nothing traps.
+/// Any size is safe, including an empty one.
 package func draw(_ model: Model, _ size: Size) -> CellBuffer {
   let model = model.shown(at: size)
   var buffer = CellBuffer(size: size)
@@ -26,7 +26,8 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   guard model.display.hasRoom else { return [] }
   let selection: SelectedItem = model.selection
   let scene: Scene = Scene(model, highlightsReplica: selection == .replica(model.replica))
-  // Another protocol may be shown in full. The lesson and the timeline remain those of the main one.
+  // The Compare tab can show another protocol in full, but the lesson and timeline stay those of
+  // the main protocol.
   let compared: CompareTab? = model.tabs[model.tab] as? CompareTab
   let shown: Scene = compared?.openedScene(in: scene) ?? scene
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
@@ -57,17 +58,18 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
     + (model.overlay == nil ? [] : [overlay])
 }
 
-/// The least room for which a page makes sense.
+/// The smallest screen on which the tabs are usable in the normal layout.
 package let leastSize = Size(columns: 60, rows: 18)
 
-/// The same where fewer things are shown, larger: a projector of 1024x768 at 28 points.
+/// The smallest screen for big mode, which shows less detail; it fits a 1024x768 projector at 28
+/// points.
 package let leastBigSize = Size(columns: 44, rows: 16)
 
 extension Model {
-  /// The text about the present moment.
+  /// The commentary that describes the current step.
   var commentary: CommentaryDrawing { CommentaryDrawing(scene: Scene(self), notice: notice) }
 
-  /// The same on a screen of this size.
+  /// Returns a copy of the model with this screen size.
   func shown(at size: Size) -> Model {
     var model = self
     model.display.size = size

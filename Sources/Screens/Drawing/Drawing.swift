@@ -3,7 +3,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The drawing code of one part of the screen; it has the scene, and the state of that part only.
+/// A type that draws one part of the screen from the shared scene and that part's own state.
 protocol Drawing {
   var scene: Scene { get }
 }

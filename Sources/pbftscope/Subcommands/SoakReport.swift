@@ -14,7 +14,7 @@ struct SoakReport {
   private let rulesOff: [Rule]
   /// The failure after it was minimised.
   var shortest: WalkOutcome?
-  /// The file in which that was saved.
+  /// The path of the file in which the minimised failure was saved.
   var path: String?
 
   init(_ campaign: Campaign, firstSeed: UInt64, shard: Shard, seconds: Double, rulesOff: [Rule]) {
@@ -24,7 +24,7 @@ struct SoakReport {
     )
   }
 
-  /// A heading, and one line for each figure.
+  /// The summary lines: a heading, and one line for each statistic.
   var statistics: [String] {
     var figures: [(String, String)] = []
     if !rulesOff.isEmpty {
@@ -51,7 +51,8 @@ struct SoakReport {
       + figures.map { $0.padded(width) + $1 }
   }
 
-  /// What went wrong and where it is saved; empty if nothing did.
+  /// The lines that describe the failure and name its saved scenario; empty if no simulation
+  /// failed.
   var failureLines: [String] {
     guard let failure, let shortest else { return [] }
     let size: String =

@@ -11,7 +11,7 @@ extension WalkOutcome {
     return violations.map { formatter.sentence($0) } + [unsettled].compactMap { $0 }
   }
 
-  /// The run as a scenario, whose last line fails if the run did.
+  /// The run as a scenario, whose final `expect` line fails if the run failed.
   var scenario: Scenario {
     let result: String =
       violations.first.map { "violates \($0.invariant.name)" }

@@ -14,12 +14,12 @@ enum InterruptHandler {
     return signals
   }
 
-  /// Does something that can be asked to stop.
+  /// Runs `body` with Ctrl-C blocked, so that `body` can poll `isPending()` and stop early.
   static func wait<Result>(during body: () -> Result) -> Result {
     var (ours, before) = (signals, sigset_t())
     pthread_sigmask(SIG_BLOCK, &ours, &before)
     defer {
-      // It has done what it came for.
+      // Consume a pending Ctrl-C, so that it does not end the program once it is unblocked.
       var number: Int32 = 0
       if isWaiting() { sigwait(&ours, &number) }
       pthread_sigmask(SIG_SETMASK, &before, nil)
@@ -33,7 +33,7 @@ enum InterruptHandler {
     return sigpending(&signals) == 0 && sigismember(&signals, SIGINT) == 1
   }
 
-  /// Reads a session unless that is stopped.
+  /// Reads a session to its end; returns false if the user cancels with Ctrl-C.
   static func read(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
     while !(try reader.proceed(for: 1_000)) { if isWaiting() { return false } }
     return true

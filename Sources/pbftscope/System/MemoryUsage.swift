@@ -2,7 +2,7 @@ internal import Platform
 
 /// The memory use of this process.
 enum MemoryUsage {
-  /// The bytes that are resident now; nil where the system does not tell in a file.
+  /// The resident memory in bytes; nil on systems without `/proc/self/status`.
   static var resident: Int? {
     guard let status = try? String(contentsOfFile: "/proc/self/status", encoding: .utf8),
       let line = status.split(separator: "\n").first(where: { $0.hasPrefix("VmRSS:") }),

@@ -6,7 +6,7 @@ struct ProcessLauncher {
   let arguments: [String]
   let environment: [String: String]
 
-  /// This very program, unless another is named.
+  /// Creates a launcher for `program`, or for the running executable if that is nil.
   init(
     _ arguments: [String], of program: String? = nil,
     environment: [String: String] = ProcessInfo.processInfo.environment
@@ -17,7 +17,7 @@ struct ProcessLauncher {
   }
 
   #if os(Linux)
-    /// Its file, even where it has been replaced since it was started.
+    /// The path of the running executable, which stays valid even if its file is replaced.
     private static let thisProgram = "/proc/self/exe"
     typealias FileActions = posix_spawn_file_actions_t
     typealias Attributes = posix_spawnattr_t
@@ -28,7 +28,7 @@ struct ProcessLauncher {
     typealias Attributes = posix_spawnattr_t?
   #endif
 
-  /// Starts it; nil where the system does not.
+  /// Starts the process and returns its ID, or nil if it cannot be started.
   func start(
     _ actions: UnsafePointer<FileActions>? = nil,
     _ attributes: UnsafePointer<Attributes>? = nil

@@ -1,17 +1,19 @@
 internal import Platform
 
 #if os(Linux)
-  /// A program started in a terminal of its own that nobody looks at.
+  /// A child process that runs in its own pseudo-terminal.
   final class PseudoTerminal {
     let master: Int32
     let process: pid_t
-    /// When it was started.
+    /// The time at which the process was started.
     let start = ContinuousClock.now
-    /// It has ended, and somebody has asked how.
+    /// Whether the process has ended and its exit status has been collected.
     var hasEnded = false
 
-    /// Starts a program, this very one unless another is named, with these arguments at a size, journalling into a
-    /// folder; nil where the system has no terminals to give.
+    /// Starts `program`, by default the running executable, in a pseudo-terminal of the given size.
+    ///
+    /// The folder `state` holds its journals and settings. Returns nil if the terminal or the
+    /// process cannot be created.
     init?(
       _ arguments: [String], of program: String? = nil, columns: UInt16, rows: UInt16,
       state: String, environment changes: [String: String] = [:]
@@ -27,14 +29,15 @@ internal import Platform
       var actions = posix_spawn_file_actions_t()
       posix_spawn_file_actions_init(&actions)
       defer { posix_spawn_file_actions_destroy(&actions) }
-      // The first terminal that the leader of a session opens is its own.
+      // The first terminal that a session leader opens becomes its controlling terminal.
       posix_spawn_file_actions_addopen(&actions, 0, name, O_RDWR, 0)
       posix_spawn_file_actions_adddup2(&actions, 0, 1)
       posix_spawn_file_actions_adddup2(&actions, 0, 2)
       var attributes = posix_spawnattr_t()
       posix_spawnattr_init(&attributes)
       defer { posix_spawnattr_destroy(&attributes) }
-      // As at any terminal it hears these, also where this process was told to ignore them (nohup, `&` in a script).
+      // Restore the default handling of these signals in the child, even if this process ignores
+      // them (`nohup`, `&` in a script).
       var heard = sigset_t()
       sigemptyset(&heard)
       for signal in [SIGINT, SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&heard, signal) }
@@ -56,7 +59,8 @@ internal import Platform
       self.process = process
     }
 
-    /// What the headers that Swift sees leave out: TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID, POSIX_SPAWN_SETSIGDEF.
+    /// Constants that Swift does not import: TIOCSPTLCK, TIOCGPTN, POSIX_SPAWN_SETSID and
+    /// POSIX_SPAWN_SETSIGDEF.
     private enum Kernel {
       static let unlock: UInt = 0x4004_5431
       static let number: UInt = 0x8004_5430
@@ -69,7 +73,8 @@ internal import Platform
       close(master)
     }
 
-    /// Takes what it writes for so long, or until these bytes were among it; whether they were.
+    /// Reads the program's output until the time limit or until `wanted` appears; returns whether
+    /// it appeared.
     @discardableResult
     func read(for limit: Duration, until wanted: String? = nil) -> Bool {
       let begin = ContinuousClock.now
@@ -96,7 +101,7 @@ internal import Platform
     /// Sends bytes as the terminal would.
     func send(_ bytes: [UInt8]) { _ = Platform.write(master, bytes, bytes.count) }
 
-    /// The processor time that all its threads have used; nil where the system does not tell.
+    /// The CPU time used by all threads of the process; nil if `/proc` does not report it.
     var processorTime: Duration? {
       let folder = "/proc/\(process)/task"
       guard let tasks = try? FileManager.default.contentsOfDirectory(atPath: folder) else {
@@ -113,7 +118,7 @@ internal import Platform
       return .nanoseconds(nanoseconds)
     }
 
-    /// Ends it, if it has not ended.
+    /// Kills the process and waits for it, unless it has already ended.
     func end() {
       guard !hasEnded else { return }
       hasEnded = true

@@ -4,24 +4,29 @@ internal import Platform
 
 /// Writes messages for the user to the standard streams.
 enum StandardStreams {
-  /// Makes sure that nothing that cannot be written ends the program by itself, and that signals do.
+  /// Sets up signal handling and the standard streams at start-up, whatever state the parent
+  /// process left them in.
   static func prepare() {
-    // Who was started by a thread that takes no signals would take none either.
+    // Unblock all signals, because the signal mask is inherited from the parent process.
     var none = sigset_t()
     sigemptyset(&none)
     sigprocmask(SIG_SETMASK, &none, nil)
-    // Where files may not grow, a write is refused and the program says so.
+    // Exceeding the file size limit should cause a write error that can be reported, not kill the
+    // program.
     signal(SIGXFSZ, SIG_IGN)
-    // Who reads no further ends what is written for him, also where whoever started this ignores the signal.
+    // End the program when the reader of its output pipe exits, even if the parent process ignores
+    // SIGPIPE.
     signal(SIGPIPE, SIG_DFL)
-    // A file that is opened would take the place of a stream that was closed, and what is said would go there.
-    // What stands there instead refuses to be used, as a closed stream does.
+    // Occupy any closed standard stream, or the next opened file would get its descriptor and
+    // receive messages. `/dev/null` is opened in the wrong direction, so using the stream still
+    // fails.
     for stream in STDIN_FILENO...STDERR_FILENO where fcntl(stream, F_GETFD) < 0 {
       _ = open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY)
     }
   }
 
-  /// Says something in one line or several; where it cannot be said, all else goes on, and the reason is returned.
+  /// Writes a message with control characters escaped and overlong lines shortened; returns the
+  /// error if that fails.
   @discardableResult
   static func writeMessage(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     guard !text.isEmpty else { return nil }
@@ -29,10 +34,12 @@ enum StandardStreams {
     return send(lines.map { readable(String($0)).visible + "\n" }.joined(), on: stream)
   }
 
-  /// Writes what may steer a terminal, such as a line that is written over.
+  /// Writes text without escaping, so it may contain terminal control sequences; returns the error
+  /// if that fails.
   @discardableResult
   static func send(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
-    // Whoever does not listen to errors does not change how the program ends.
+    // Ignore SIGPIPE during the write, so that a closed pipe does not change the program's exit
+    // status.
     var before = sigaction()
     sigaction(SIGPIPE, nil, &before)
     signal(SIGPIPE, SIG_IGN)
@@ -40,16 +47,16 @@ enum StandardStreams {
     return write(Array(text.utf8), to: stream)
   }
 
-  /// A line that is too long to be read, without its middle.
+  /// Shortens an overlong line by replacing its middle with an ellipsis.
   static func readable(_ line: String) -> String {
     let (start, end) = (700, 300)
     guard line.utf8.count > start + end else { return line }
-    // Not by characters: of accents one may have a million.
+    // Count Unicode scalars, because a single character can have any number of combining marks.
     return String(line.unicodeScalars.prefix(start)) + " … "
       + String(line.unicodeScalars.suffix(end))
   }
 
-  /// Writes everything to a descriptor; returns the reason where it cannot be.
+  /// Writes all bytes to a descriptor, and returns the error message if that fails.
   static func write(_ bytes: [UInt8], to descriptor: Int32) -> String? {
     bytes.withUnsafeBytes { bytes in
       var done = 0
@@ -59,7 +66,7 @@ enum StandardStreams {
         if count > 0 {
           done += count
         } else if count < 0, errno == EAGAIN {
-          // Somebody else has made it a stream that does not wait.
+          // Another process has made the stream non-blocking, so wait briefly and retry.
           usleep(1_000)
         } else if count == 0 || errno != EINTR {
           return lastSystemError
@@ -70,7 +77,7 @@ enum StandardStreams {
   }
 }
 
-/// Says in one line on stderr what is wrong; the exit code is 2.
+/// Prints an error message to stderr, and returns exit code 2 for the caller to throw.
 func fail(_ line: String) -> ExitCode {
   StandardStreams.writeMessage("pbftscope: \(line)")
   return ExitCode(2)
