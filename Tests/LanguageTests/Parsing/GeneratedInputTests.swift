@@ -94,7 +94,7 @@ import Testing
   @Test(arguments: clusters)
   func `random lesson statements work or are rejected with a sentence`(cluster: String) throws {
     var (generator, played) = (try model(cluster).1, Set<String>())
-    // `show`, `point` and `answer` have many forms of their own.
+    // `show`, `point` and `answer` are repeated, because each has many variants.
     let forms = (0..<5).flatMap { _ in
       Array(0..<SyntaxGenerator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }
