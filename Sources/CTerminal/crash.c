@@ -15,21 +15,21 @@ static size_t reset_length;
 static char spare_stack[64 * 1024];
 static stack_t stack_before;
 
-// Swift's own handler prints a backtrace, but on a terminal it then asks questions and keeps the
-// shell waiting for half a minute. Whoever sets this variable wants it.
+// Whether SWIFT_BACKTRACE is set. Only then is Swift's own crash handler called, because after its backtrace it prompts
+// for input and keeps the shell waiting for half a minute.
 static bool wants_backtrace;
 
 typedef struct {
   int number;
-  struct sigaction before;
-} Fatal;
+  struct sigaction previous;
+} FatalSignal;
 
-static Fatal all[] = {{SIGSEGV}, {SIGBUS}, {SIGILL}, {SIGTRAP}, {SIGFPE}, {SIGABRT}};
-enum { count = sizeof all / sizeof all[0] };
+static FatalSignal fatal_signals[] = {{SIGSEGV}, {SIGBUS}, {SIGILL}, {SIGTRAP}, {SIGFPE}, {SIGABRT}};
+enum { fatal_signal_count = sizeof fatal_signals / sizeof fatal_signals[0] };
 
 static void append(const char *bytes) {
   while (*bytes != '\0' && reset_length < sizeof reset_sequence) {
-    // Terminfo may ask for a pause, $<5>, which no terminal of today needs.
+    // Skip terminfo's padding delays, such as $<5>, which modern terminals do not need.
     if (bytes[0] == '$' && bytes[1] == '<' && strchr(bytes, '>') != NULL) {
       bytes = strchr(bytes, '>') + 1;
     } else {
@@ -62,12 +62,12 @@ void crash_restore(void) {
 static void on_crash(int number, siginfo_t *info, void *context) {
   (void)context;
   crash_restore();
-  // One that was sent by somebody has no fault to come back to, and whoever writes backtraces
-  // would let the program go on.
+  // A signal sent with kill does not recur when its handler returns, as a real fault does. Swift's backtrace handler
+  // would therefore let the program continue.
   bool is_fault = info->si_code != SI_USER;
-  for (int i = 0; i < count; i++) {
-    if (all[i].number != number || !wants_backtrace || !is_fault) continue;
-    sigaction(number, &all[i].before, NULL);
+  for (int i = 0; i < fatal_signal_count; i++) {
+    if (fatal_signals[i].number != number || !wants_backtrace || !is_fault) continue;
+    sigaction(number, &fatal_signals[i].previous, NULL);
     raise(number);
     return;
   }
@@ -80,12 +80,12 @@ void crash_begin(void) {
   wants_backtrace = setting != NULL && *setting != '\0';
   stack_t spare = {.ss_sp = spare_stack, .ss_size = sizeof spare_stack};
   sigaltstack(&spare, &stack_before);
-  struct sigaction ours = {.sa_sigaction = on_crash, .sa_flags = SA_ONSTACK | SA_SIGINFO};
-  sigemptyset(&ours.sa_mask);
-  for (int i = 0; i < count; i++) sigaction(all[i].number, &ours, &all[i].before);
+  struct sigaction action = {.sa_sigaction = on_crash, .sa_flags = SA_ONSTACK | SA_SIGINFO};
+  sigemptyset(&action.sa_mask);
+  for (int i = 0; i < fatal_signal_count; i++) sigaction(fatal_signals[i].number, &action, &fatal_signals[i].previous);
 }
 
 void crash_end(void) {
-  for (int i = 0; i < count; i++) sigaction(all[i].number, &all[i].before, NULL);
+  for (int i = 0; i < fatal_signal_count; i++) sigaction(fatal_signals[i].number, &fatal_signals[i].previous, NULL);
   sigaltstack(&stack_before, NULL);
 }

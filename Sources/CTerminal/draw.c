@@ -6,44 +6,44 @@
 #include <string.h>
 #include <wchar.h>
 
-// Which pair of colours has which number. A theme has a few dozen.
-enum { slots = 4096 };
+// A hash table from foreground and background colour to ncurses pair number. A theme uses a few dozen pairs.
+enum { slot_count = 4096 };
 static struct {
   int32_t foreground, background;
   int32_t pair;
-} known[slots];
+} colour_pairs[slot_count];
 static int32_t next_pair = 1;
 
 void reset_colour_pairs(void) {
-  memset(known, 0, sizeof known);
+  memset(colour_pairs, 0, sizeof colour_pairs);
   next_pair = 1;
 }
 
 static int32_t make_pair(int32_t foreground, int32_t background) {
-  if (next_pair >= COLOR_PAIRS || next_pair >= slots / 2) return 0;
+  if (next_pair >= COLOR_PAIRS || next_pair >= slot_count / 2) return 0;
 #if HAVE_EXTENDED_PAIRS
-  int made = init_extended_pair(next_pair, foreground, background);
+  int status = init_extended_pair(next_pair, foreground, background);
 #else
-  int made = init_pair((short)next_pair, (short)foreground, (short)background);
+  int status = init_pair((short)next_pair, (short)foreground, (short)background);
 #endif
-  return made == ERR ? 0 : next_pair++;
+  return status == ERR ? 0 : next_pair++;
 }
 
-// Pair 0 is the terminal's own colours, and stands in when there are no pairs left.
+// Pair 0 has the terminal's default colours, and is also returned when no pair numbers are left.
 static int32_t pair_for(int32_t foreground, int32_t background) {
   if (terminal.colours == 0 || (foreground < 0 && background < 0)) return 0;
   uint32_t hash = (uint32_t)foreground * 2654435761u ^ (uint32_t)background * 2246822519u;
   for (uint32_t i = hash >> 20;; i++) {
-    i %= slots;
-    if (known[i].pair == 0) {
+    i %= slot_count;
+    if (colour_pairs[i].pair == 0) {
       int32_t pair = make_pair(foreground, background);
       if (pair == 0) return 0;
-      known[i].foreground = foreground;
-      known[i].background = background;
-      known[i].pair = pair;
+      colour_pairs[i].foreground = foreground;
+      colour_pairs[i].background = background;
+      colour_pairs[i].pair = pair;
     }
-    if (known[i].foreground == foreground && known[i].background == background) {
-      return known[i].pair;
+    if (colour_pairs[i].foreground == foreground && colour_pairs[i].background == background) {
+      return colour_pairs[i].pair;
     }
   }
 }
@@ -56,15 +56,15 @@ static attr_t attributes(uint32_t emphasis) {
   return result;
 }
 
-// Whether the C library, and with it ncurses, gives a glyph the columns that it has in the picture.
-static bool is_known(const CTCell *cell) {
+// Whether the C library, and therefore ncurses, agrees with the cell about the width of its glyph.
+static bool has_expected_width(const CTCell *cell) {
   if (cell->glyph >= 32 && cell->glyph <= 126) return !cell->isWide;
   return terminal.utf8 && wcwidth((wchar_t)cell->glyph) == (cell->isWide ? 2 : 1);
 }
 
 static void make_cell(cchar_t *target, const CTCell *cell, int32_t pair, attr_t attrs) {
   wchar_t text[6] = {L'?'};
-  if (is_known(cell)) {
+  if (has_expected_width(cell)) {
     text[0] = (wchar_t)cell->glyph;
     int length = 1;
     for (int i = 0; i < 4 && cell->marks[i] != 0; i++) {
@@ -80,7 +80,7 @@ static void make_cell(cchar_t *target, const CTCell *cell, int32_t pair, attr_t 
 #endif
 }
 
-// ncurses compares with what it believes to be on the screen, and writes the difference.
+// Makes ncurses write the changes since the last refresh, and buffers that output.
 static void refresh_screen(void) {
   wnoutrefresh(stdscr);
   doupdate();
@@ -88,29 +88,29 @@ static void refresh_screen(void) {
 }
 
 static void put_cells(int32_t y, int32_t x, const cchar_t *cells, int32_t count) {
-  // Never wraps, and never moves the cursor.
+  // This call never wraps to the next row, and never moves the cursor.
   mvadd_wchnstr(y, x, cells, count);
   refresh_screen();
 }
 
 void ct_put_row(int32_t y, const CTCell *cells, int32_t count) {
   static cchar_t *line;
-  static int32_t room;
+  static int32_t capacity;
   if (!terminal.running || y < 0 || y >= LINES) return;
   if (count > COLS) count = COLS;
   if (cells == NULL || count <= 0) return;
-  if (count > room) {
-    cchar_t *more = realloc(line, (size_t)count * sizeof *line);
-    if (more == NULL) return;
-    line = more;
-    room = count;
+  if (count > capacity) {
+    cchar_t *larger = realloc(line, (size_t)count * sizeof *line);
+    if (larger == NULL) return;
+    line = larger;
+    capacity = count;
   }
-  // Neighbours mostly look the same, so pair and attributes are looked up once for a run.
+  // Adjacent cells usually share a style, so the colour pair and attributes are looked up only when it changes.
   const CTCell *last = NULL;
   int32_t pair = 0;
   attr_t attrs = A_NORMAL;
-  // A row is sent in pieces if it is longer than the way to the terminal holds.
-  int32_t most = spool_columns(), start = 0, length = 0;
+  // A row is written in pieces if its output could fill the pipe that ncurses writes to.
+  int32_t max_columns = spool_columns(), start = 0, length = 0;
   for (int32_t x = 0; x < count; x++) {
     const CTCell *cell = &cells[x];
     if (last == NULL || cell->foreground != last->foreground ||
@@ -119,10 +119,10 @@ void ct_put_row(int32_t y, const CTCell *cells, int32_t count) {
       attrs = attributes(cell->emphasis);
       last = cell;
     }
-    // ncurses gives a wide character its second column itself. Where there is none, or the character is replaced,
-    // this column has a cell of its own.
-    if (cell->glyph == 0 && x > 0 && is_known(&cells[x - 1])) continue;
-    if (x - start >= most) {
+    // Skip the second cell of a wide character, which ncurses fills itself. That cell is drawn only if it starts the
+    // row, or if the wide character was replaced by '?'.
+    if (cell->glyph == 0 && x > 0 && has_expected_width(&cells[x - 1])) continue;
+    if (x - start >= max_columns) {
       put_cells(y, start, line, length);
       start = x;
       length = 0;

@@ -8,22 +8,22 @@
 static bool hung_up;
 
 void ct_wait(int32_t milliseconds) {
-  // A signal may have been noted while a picture was sent.
+  // A signal may have been read from the pipe while a frame was being written.
   if (!terminal.running || signals_are_pending()) return;
-  // A picture that could not be sent is made again as soon as the terminal takes it.
-  int found = poll_terminal(READABLE | (is_stalled() ? WRITABLE : 0), milliseconds);
+  // If the last frame could not be written, request a redraw as soon as the terminal accepts output.
+  int ready = poll_terminal(READABLE | (is_stalled() ? WRITABLE : 0), milliseconds);
   signals_drain();
-  if (found & WRITABLE) pending_signals.resized = true;
+  if (ready & WRITABLE) pending_signals.resized = true;
 }
 
-int32_t ct_read(uint8_t *bytes, int32_t room) {
-  // What is typed to the shell is not for us; a program in the background that reads it is stopped.
+int32_t ct_read(uint8_t *bytes, int32_t capacity) {
+  // In the background, input belongs to the shell, and reading it would stop this process.
   if (!terminal.running || !is_in_foreground() || hung_up) return 0;
   ssize_t count;
   do {
-    count = read(terminal.fd, bytes, (size_t)room);
+    count = read(terminal.fd, bytes, (size_t)capacity);
   } while (count < 0 && errno == EINTR);
-  // Only this means that nobody is at the other end any more: readable, and yet there is nothing to read.
+  // End of file or a read error means that the terminal has hung up. EAGAIN means only that no input is waiting.
   if (count == 0 || (count < 0 && errno != EAGAIN)) hung_up = true;
   scan_for_reply(bytes, count);
   return count > 0 ? (int32_t)count : 0;
@@ -36,9 +36,9 @@ CTEvents ct_take_events(void) {
     if (pending_signals.stopped && !terminal.suspended) suspend(); else resume();
     signals_drain();
     pending_signals.stopped = false;
-    // Told something in the background that was not the end, it goes on waiting for the terminal.
+    // If a signal woke the process in the background and it does not quit, the next call waits for the terminal again.
     pending_signals.continued = !is_in_foreground();
-    // A window may have changed its size while nobody was listening.
+    // The window may have been resized while the process was stopped.
     pending_signals.resized = true;
   }
   if (pending_signals.resized && !terminal.suspended) {

@@ -92,8 +92,9 @@ bool signals_are_pending(void);
 void signals_acknowledge_quit(void);
 // Stops the process as an uncaught SIGTSTP would, and returns when it is continued.
 void stop_by_default(void);
-// Likewise, unless `may_go_on` returns true. A SIGCONT that arrives during the check is not lost.
-void stop_unless(bool (*may_go_on)(void));
+// Stops the process like stop_by_default, unless `may_continue` returns true. A SIGCONT that arrives during the check
+// is not lost.
+void stop_unless(bool (*may_continue)(void));
 // Raises a signal with its default action. Signal handlers call this.
 void raise_by_default(int signal);
 

@@ -9,10 +9,11 @@
 #include <sys/select.h>
 #include <unistd.h>
 
-// Else a file that is opened takes the number of one that is closed, and gets what is written for people.
+// Opens /dev/null for a closed stdin, stdout or stderr. Otherwise the next file opened would get that descriptor, and
+// receive messages meant for the user.
 static void fill_standard_descriptors(void) {
   for (int fd = 0; fd <= 2; fd++) {
-    // The lowest number that is free is taken.
+    // open returns the lowest free descriptor, which is `fd`.
     if (fcntl(fd, F_GETFD) < 0) open("/dev/null", fd == 0 ? O_RDONLY : O_WRONLY);
   }
 }
@@ -34,11 +35,11 @@ static void block_sigttou(bool blocked) {
   sigprocmask(blocked ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
 }
 
-// How the line was set up last for the program.
-static struct termios ours;
+// The line settings that enter_cbreak_mode last applied.
+static struct termios applied_modes;
 
-// Bytes come as they were typed, and go out as they are; only Ctrl-C, Ctrl-\ and Ctrl-Z are signals, so that a
-// program that is busy hears them. Ctrl-S does not stop the line.
+// Turns off line editing, echo, Ctrl-S flow control and the translation of input and output. Ctrl-C, Ctrl-\ and Ctrl-Z
+// still raise signals, so that they work while the program is busy.
 static void enter_cbreak_mode(void) {
   struct termios modes = terminal.saved;
   modes.c_iflag &= ~(tcflag_t)(IXON | IXOFF | ICRNL | INLCR | IGNCR | ISTRIP | PARMRK);
@@ -47,21 +48,22 @@ static void enter_cbreak_mode(void) {
   modes.c_cc[VMIN] = 1;
   modes.c_cc[VTIME] = 0;
   set_termios(&modes);
-  tcgetattr(terminal.fd, &ours);
+  tcgetattr(terminal.fd, &applied_modes);
 }
 
-// A shell that has the terminal while the program is stopped may have set the line up for itself.
-static bool is_line_ours(void) {
+// Whether this program may restore the line settings. In the background, the shell may have applied its own.
+static bool owns_line_settings(void) {
   struct termios now;
   return is_in_foreground() ||
-         (tcgetattr(terminal.fd, &now) == 0 && now.c_iflag == ours.c_iflag &&
-          now.c_oflag == ours.c_oflag && now.c_lflag == ours.c_lflag);
+         (tcgetattr(terminal.fd, &now) == 0 && now.c_iflag == applied_modes.c_iflag &&
+          now.c_oflag == applied_modes.c_oflag && now.c_lflag == applied_modes.c_lflag);
 }
 
 // MARK: Mouse reporting and bracketed paste
 
-// Reports of presses, releases and drags, by numbers and not by characters, which end at column 223; and marks
-// around what is pasted, so that a pasted `q` does not quit. Terminals that do not know one of these ignore it.
+// These sequences switch on and off the reports of mouse presses, releases and drags, in SGR encoding because the
+// default one ends at column 223. Bracketed paste keeps a pasted `q` from quitting. Terminals ignore the modes that
+// they do not support.
 static const char mouse_on[] = "\033[?1000h\033[?1002h\033[?1006h";
 static const char mouse_off[] = "\033[?1006l\033[?1002l\033[?1000l";
 static const char paste_on[] = "\033[?2004h", paste_off[] = "\033[?2004l";
@@ -75,18 +77,18 @@ void ct_set_mouse(bool on) {
 // MARK: Starting and stopping
 
 void update_size(void) {
-  // More than any screen has: a line can be told any size, and pictures are made for it.
-  enum { most_columns = 1000, most_rows = 500 };
+  // A terminal can report any size, and frames are allocated for it. These limits exceed every real screen.
+  enum { max_columns = 1000, max_rows = 500 };
   struct winsize size;
   if (ioctl(terminal.fd, TIOCGWINSZ, &size) != 0 || size.ws_row == 0 || size.ws_col == 0) return;
-  resizeterm(size.ws_row < most_rows ? size.ws_row : most_rows,
-             size.ws_col < most_columns ? size.ws_col : most_columns);
+  resizeterm(size.ws_row < max_rows ? size.ws_row : max_rows,
+             size.ws_col < max_columns ? size.ws_col : max_columns);
 }
 
 static void enter_screen(void) {
   enter_cbreak_mode();
   update_size();
-  // Whatever had the terminal has left its own text.
+  // Remove the text that the shell or another program left on the screen.
   ct_clear();
   spool_send();
   write_control_sequence(paste_on);
@@ -96,21 +98,21 @@ static void enter_screen(void) {
 static void leave_screen(void) {
   if (terminal.mouse) write_control_sequence(mouse_off);
   write_control_sequence(paste_off);
-  // Where a window has grown since, some terminals would leave parts of the picture among what was there before.
+  // If the window has grown, some terminals would otherwise leave parts of the last frame on the shell's screen.
   ct_clear();
   endwin();
   spool_collect();
   spool_send();
-  if (!is_line_ours()) return;
+  if (!owns_line_settings()) return;
   if (is_in_foreground()) discard_pending_replies();
   set_termios(&terminal.saved);
-  // A wheel that is still turning would be typed into the shell.
+  // Discard unread mouse reports, such as those of a turning wheel, so that the shell does not receive them.
   if (terminal.mouse) tcflush(terminal.fd, TCIFLUSH);
 }
 
 static void set_modes(bool colour) {
   nonl();
-  // Pictures are sent whole, whatever has been typed meanwhile.
+  // Pending input must not interrupt the drawing of a frame.
   typeahead(-1);
   curs_set(0);
   leaveok(stdscr, TRUE);
@@ -135,28 +137,29 @@ CTStart ct_start(bool mouse, bool colour) {
   }
   choose_encoding();
   FILE *spool = spool_begin();
-  // Started in the background it is stopped here until it has the terminal, and can be ended like any program.
+  // In the background, tcflow stops the process until it is in the foreground. No signal handlers are installed yet, so
+  // it can be killed as usual meanwhile.
   if (spool == NULL || tcflow(terminal.fd, TCOON) != 0 ||
       tcgetattr(terminal.fd, &terminal.saved) != 0 || !signals_begin(crash_restore)) {
-    int reason = errno;
+    int saved_errno = errno;
     release();
-    errno = reason;
+    errno = saved_errno;
     return CTStartFailed;
   }
   if (!registered) registered = atexit(ct_stop) == 0;
 
-  // The size is the terminal's own, whatever LINES and COLUMNS say; it is found out by update_size.
+  // Ignore the variables LINES and COLUMNS, because update_size asks the terminal for its size.
   use_env(FALSE);
 #if defined(NCURSES_VERSION_PATCH) && NCURSES_VERSION_PATCH >= 20120421
-  // Else a description without a size is refused.
+  // Without this call, ncurses rejects a terminfo entry that gives no size.
   use_tioctl(TRUE);
 #endif
   if (!capture_begin() || (terminal.screen = newterm(NULL, spool, spool)) == NULL) {
-    int reason = errno;
+    int saved_errno = errno;
     capture_end();
     signals_end();
     release();
-    errno = reason;
+    errno = saved_errno;
     return CTStartFailed;
   }
   block_sigttou(true);
@@ -190,17 +193,17 @@ void ct_die(int32_t number) {
 
 // MARK: Job control
 
-static bool may_go_on(void) {
+static bool may_continue(void) {
   signals_drain();
   return pending_signals.quit != 0 || is_in_foreground();
 }
 
-// Stops until the program has the terminal in the foreground again, or is told to end.
+// Stops the process until it is in the foreground again, or a signal asks it to quit.
 static void wait_for_foreground(void) {
   while (!is_in_foreground()) {
-    stop_unless(may_go_on);
+    stop_unless(may_continue);
     if (pending_signals.quit != 0) return;
-    // A process that no shell looks after any more is not stopped: it waits for the end of its terminal.
+    // SIGTSTP does not stop an orphaned process group, so sleep between checks until the terminal hangs up.
     if (!is_in_foreground()) select(0, NULL, NULL, NULL, &(struct timeval){.tv_usec = 100000});
   }
   terminal.suspended = false;
@@ -215,5 +218,5 @@ void suspend(void) {
   wait_for_foreground();
 }
 
-// Continued after it was stopped from outside: the shell, or whatever had the terminal, has left its own modes.
+// After another process has stopped and continued this one, the terminal may have the shell's settings.
 void resume(void) { wait_for_foreground(); }

@@ -8,7 +8,7 @@
 
 #include <sys/select.h>
 
-// Not poll: on macOS it does not work with terminals.
+// This uses select, because poll does not work with terminals on macOS.
 int poll_terminal(int wanted, int milliseconds) {
   int pipe = signals_fd(), highest = pipe > terminal.fd ? pipe : terminal.fd;
   fd_set in, out;
@@ -28,18 +28,18 @@ int poll_terminal(int wanted, int milliseconds) {
 
 #include <poll.h>
 
-// Not select: whoever starts us may have left a thousand files open, and it knows no higher numbers.
+// This uses poll, because select cannot handle descriptors above 1023, and the parent may have left that many open.
 int poll_terminal(int wanted, int milliseconds) {
-  struct pollfd places[2] = {{.fd = signals_fd(), .events = POLLIN}, {.fd = terminal.fd}};
-  if (wanted & READABLE) places[1].events |= POLLIN;
-  if (wanted & WRITABLE) places[1].events |= POLLOUT;
-  int ready = poll(places, 2, milliseconds);
+  struct pollfd descriptors[2] = {{.fd = signals_fd(), .events = POLLIN}, {.fd = terminal.fd}};
+  if (wanted & READABLE) descriptors[1].events |= POLLIN;
+  if (wanted & WRITABLE) descriptors[1].events |= POLLOUT;
+  int ready = poll(descriptors, 2, milliseconds);
   if (ready < 0) return errno == EINTR ? SIGNALLED : 0;
-  // A terminal that has gone is readable: that is how it is noticed.
-  bool gone = places[1].revents & (POLLHUP | POLLERR | POLLNVAL);
-  return (places[0].revents != 0 ? SIGNALLED : 0) |
-         (places[1].revents & POLLIN || gone ? READABLE & wanted : 0) |
-         (places[1].revents & POLLOUT || gone ? WRITABLE & wanted : 0);
+  // A terminal that has hung up is reported as ready, so that the next read detects the hang-up.
+  bool hung_up = descriptors[1].revents & (POLLHUP | POLLERR | POLLNVAL);
+  return (descriptors[0].revents != 0 ? SIGNALLED : 0) |
+         (descriptors[1].revents & POLLIN || hung_up ? READABLE & wanted : 0) |
+         (descriptors[1].revents & POLLOUT || hung_up ? WRITABLE & wanted : 0);
 }
 
 #endif

@@ -16,8 +16,8 @@ static const char queries[] = "\033]11;?\033\\\033[c";
 enum { reply_timeout_ms = 1000 };
 
 // Whether the reply to the second query is outstanding, and when the query was sent.
-static bool awaited;
-static int64_t asked;
+static bool reply_pending;
+static int64_t query_time_ms;
 
 static int64_t now(void) {
   struct timespec time;
@@ -26,39 +26,39 @@ static int64_t now(void) {
 }
 
 void ct_query_background(void) {
-  // Linux's own console is dark, and some of them print the question.
+  // The Linux console is dark, and some versions would print the query as text.
   if (!terminal.running || terminal.suspended || strcmp(ct_term(), "linux") == 0) return;
   if (!write_control_sequence(queries)) return;
-  awaited = true;
-  asked = now();
+  reply_pending = true;
+  query_time_ms = now();
 }
 
 void scan_for_reply(const uint8_t *bytes, ssize_t count) {
-  // How much has come of ESC [ ? and numbers; c ends it.
-  static int come;
+  // The reply is ESC [ ?, then numbers, then c. This counts how many of its first three bytes have arrived.
+  static int matched_bytes;
   for (ssize_t i = 0; i < count; i++) {
     uint8_t byte = bytes[i];
-    if (byte == 27) come = 1;
-    else if (come == 1) come = byte == '[' ? 2 : 0;
-    else if (come == 2) come = byte == '?' ? 3 : 0;
-    else if (come == 3 && byte == 'c') awaited = false, come = 0;
-    else if (come == 3 && byte != ';' && (byte < '0' || byte > '9')) come = 0;
+    if (byte == 27) matched_bytes = 1;
+    else if (matched_bytes == 1) matched_bytes = byte == '[' ? 2 : 0;
+    else if (matched_bytes == 2) matched_bytes = byte == '?' ? 3 : 0;
+    else if (matched_bytes == 3 && byte == 'c') reply_pending = false, matched_bytes = 0;
+    else if (matched_bytes == 3 && byte != ';' && (byte < '0' || byte > '9')) matched_bytes = 0;
   }
 }
 
-bool ct_awaits_reply(void) { return awaited && now() < asked + reply_timeout_ms; }
+bool ct_awaits_reply(void) { return reply_pending && now() < query_time_ms + reply_timeout_ms; }
 
 void discard_pending_replies(void) {
-  while (awaited) {
-    int64_t left = asked + reply_timeout_ms - now();
-    int found = left > 0 ? poll_terminal(READABLE, (int)left) : 0;
-    if (found & SIGNALLED) signals_drain();
-    if (found == 0) break;
-    if (!(found & READABLE)) continue;
+  while (reply_pending) {
+    int64_t remaining_ms = query_time_ms + reply_timeout_ms - now();
+    int ready = remaining_ms > 0 ? poll_terminal(READABLE, (int)remaining_ms) : 0;
+    if (ready & SIGNALLED) signals_drain();
+    if (ready == 0) break;
+    if (!(ready & READABLE)) continue;
     uint8_t bytes[256];
     ssize_t count = read(terminal.fd, bytes, sizeof bytes);
     if (count == 0 || (count < 0 && errno != EINTR)) break;
     scan_for_reply(bytes, count);
   }
-  awaited = false;
+  reply_pending = false;
 }

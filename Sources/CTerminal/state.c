@@ -12,7 +12,7 @@
 Terminal terminal = {.fd = -1};
 
 void set_termios(const struct termios *modes) {
-  // Not TCSADRAIN: a line that is stopped never drains.
+  // TCSADRAIN would block for ever if the terminal's output is stopped.
   while (tcsetattr(terminal.fd, TCSANOW, modes) != 0 && errno == EINTR) continue;
 }
 
@@ -36,8 +36,8 @@ void choose_encoding(void) {
   const char *wanted = wanted_locale();
   // Containers and remote logins often have no locale, or one that is not installed.
   if (wanted == NULL || (setlocale(LC_CTYPE, "") == NULL && strcasestr(wanted, "utf"))) {
-    static const char *const any[] = {"C.UTF-8", "UTF-8", "en_US.UTF-8"};
-    for (size_t i = 0; i < 3 && setlocale(LC_CTYPE, any[i]) == NULL; i++) continue;
+    static const char *const utf8_locales[] = {"C.UTF-8", "UTF-8", "en_US.UTF-8"};
+    for (size_t i = 0; i < 3 && setlocale(LC_CTYPE, utf8_locales[i]) == NULL; i++) continue;
   }
   const char *codeset = nl_langinfo(CODESET);
   terminal.utf8 = strcmp(codeset, "UTF-8") == 0;

@@ -10,8 +10,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-static int kept = -1;
-static int original = -1;
+static int buffer_fd = -1;
+static int original_fd = -1;
 
 static int anonymous_file(void) {
 #if defined(__linux__)
@@ -26,33 +26,34 @@ static int anonymous_file(void) {
 }
 
 bool capture_begin(void) {
-  // Redirected to a file, a pipe or another terminal, it does not disturb the picture.
+  // If stderr is a file, a pipe or another terminal, it cannot disturb the screen.
   if (tcgetpgrp(STDERR_FILENO) < 0) return true;
-  kept = anonymous_file();
-  original = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 3);
-  if (kept < 0 || original < 0 || dup2(kept, STDERR_FILENO) < 0) {
-    int reason = errno;
-    if (kept >= 0) close(kept);
-    if (original >= 0) close(original);
-    kept = original = -1;
-    errno = reason;
+  buffer_fd = anonymous_file();
+  original_fd = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 3);
+  if (buffer_fd < 0 || original_fd < 0 || dup2(buffer_fd, STDERR_FILENO) < 0) {
+    int saved_errno = errno;
+    if (buffer_fd >= 0) close(buffer_fd);
+    if (original_fd >= 0) close(original_fd);
+    buffer_fd = original_fd = -1;
+    errno = saved_errno;
     return false;
   }
   return true;
 }
 
-// Called by signal handlers too. A terminal that takes nothing must not keep the last words, nor the program with them.
+// Signal handlers also call this. It writes with a timeout, so that a stalled terminal cannot keep the program from
+// exiting.
 void capture_end(void) {
-  if (original < 0) return;
-  dup2(original, STDERR_FILENO);
+  if (original_fd < 0) return;
+  dup2(original_fd, STDERR_FILENO);
   char bytes[4096];
-  off_t from = 0;
+  off_t offset = 0;
   ssize_t count;
-  while ((count = pread(kept, bytes, sizeof bytes, from)) > 0) {
+  while ((count = pread(buffer_fd, bytes, sizeof bytes, offset)) > 0) {
     if (!write_bytes(bytes, (size_t)count)) break;
-    from += count;
+    offset += count;
   }
-  close(kept);
-  close(original);
-  kept = original = -1;
+  close(buffer_fd);
+  close(original_fd);
+  buffer_fd = original_fd = -1;
 }

@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 #include <string.h>
-// Last, and only here: it defines hundreds of lower-case macros.
+// This header is included last, and only in this file, because it defines hundreds of lower-case macros.
 #include <term.h>
 
 bool terminfo_has(const char *capability) {
@@ -26,10 +26,10 @@ static CTStart look_up(const char *name, int fd) {
   return result;
 }
 
-// Newer terminals have names that older systems have not heard of, and understand what one of these does.
+// Returns a compatible terminfo name or NULL, because older systems have no entries for newer terminals.
 static const char *fallback_for(const char *name) {
   static const struct {
-    const char *part, *relative;
+    const char *part, *fallback;
   } families[] = {
       {"screen", "screen-256color"}, {"tmux", "screen-256color"},     {"xterm", "xterm-256color"},
       {"256color", "xterm-256color"}, {"alacritty", "xterm-256color"}, {"foot", "xterm-256color"},
@@ -38,26 +38,26 @@ static const char *fallback_for(const char *name) {
       {"vt2", "vt100"},
   };
   for (size_t i = 0; i < sizeof families / sizeof *families; i++) {
-    if (strstr(name, families[i].part) != NULL) return families[i].relative;
+    if (strstr(name, families[i].part) != NULL) return families[i].fallback;
   }
   return NULL;
 }
 
-// The description in use is the program's own.
+// Whether the current terminfo entry comes from builtin_terminfo.
 static bool is_builtin;
 
-// Where a system has no descriptions, as in a small container, those that the program carries are used.
+// Loads a built-in entry, for systems without a terminfo database, such as small containers.
 static CTStart look_up_builtin(const char *name, int fd) {
   for (const BuiltinTerminfo *term = builtin_terminfo; term->name != NULL; term++) {
     if (strcmp(term->name, name) != 0) continue;
-    const char *own = getenv("TERMINFO");
-    char *before = own != NULL ? strdup(own) : NULL;
+    const char *current = getenv("TERMINFO");
+    char *previous = current != NULL ? strdup(current) : NULL;
     setenv("TERMINFO", term->description, 1);
     CTStart result = look_up(name, fd);
     is_builtin = result == CTStartRunning;
-    if (result != CTStartRunning && before != NULL) setenv("TERMINFO", before, 1);
-    if (result != CTStartRunning && before == NULL) unsetenv("TERMINFO");
-    free(before);
+    if (result != CTStartRunning && previous != NULL) setenv("TERMINFO", previous, 1);
+    if (result != CTStartRunning && previous == NULL) unsetenv("TERMINFO");
+    free(previous);
     return result;
   }
   return CTStartUnknownName;
@@ -67,12 +67,12 @@ CTStart terminfo_probe(int fd) {
   const char *name = getenv("TERM");
   if (name == NULL || *name == '\0') return CTStartNoName;
   CTStart result = look_up(name, fd);
-  const char *relative = result == CTStartUnknownName ? fallback_for(name) : NULL;
-  if (relative == NULL) return result;
-  if (look_up(relative, fd) != CTStartRunning && look_up_builtin(relative, fd) != CTStartRunning) {
+  const char *fallback = result == CTStartUnknownName ? fallback_for(name) : NULL;
+  if (fallback == NULL) return result;
+  if (look_up(fallback, fd) != CTStartRunning && look_up_builtin(fallback, fd) != CTStartRunning) {
     return result;
   }
-  setenv("TERM", relative, 1);
+  setenv("TERM", fallback, 1);
   return CTStartRunning;
 }
 

@@ -14,61 +14,61 @@
 // How long the terminal may accept no output before the rest of a frame is discarded.
 enum { stall_timeout_ms = 500 };
 
-static int ends[2] = {-1, -1};
+static int pipe_fds[2] = {-1, -1};
 static FILE *spool;
-static char *taken;
-static size_t length, room;
+static char *buffer;
+static size_t length, capacity;
 static bool stalled;
 
 FILE *spool_begin(void) {
-  if (pipe(ends) != 0) return NULL;
-  for (int i = 0; i < 2; i++) fcntl(ends[i], F_SETFD, FD_CLOEXEC);
-  fcntl(ends[0], F_SETFL, O_NONBLOCK);
+  if (pipe(pipe_fds) != 0) return NULL;
+  for (int i = 0; i < 2; i++) fcntl(pipe_fds[i], F_SETFD, FD_CLOEXEC);
+  fcntl(pipe_fds[0], F_SETFL, O_NONBLOCK);
   length = 0;
   stalled = false;
-  spool = fdopen(ends[1], "w");
+  spool = fdopen(pipe_fds[1], "w");
   return spool;
 }
 
 void spool_end(void) {
   if (spool != NULL) fclose(spool);
-  if (ends[0] >= 0) close(ends[0]);
+  if (pipe_fds[0] >= 0) close(pipe_fds[0]);
   spool = NULL;
-  ends[0] = ends[1] = -1;
+  pipe_fds[0] = pipe_fds[1] = -1;
 }
 
 int32_t spool_columns(void) {
-  // A cell with all its colours, emphasis and accents is shorter than this.
-  enum { longest_cell = 96 };
+  // An upper bound on the bytes written for one cell, with its colours, emphasis and combining marks.
+  enum { max_cell_bytes = 96 };
 #if defined(F_GETPIPE_SZ)
-  int size = fcntl(ends[0], F_GETPIPE_SZ);
-  if (size > 0) return size / longest_cell;
+  int size = fcntl(pipe_fds[0], F_GETPIPE_SZ);
+  if (size > 0) return size / max_cell_bytes;
 #endif
-  // What a pipe holds everywhere.
-  return 4096 / longest_cell;
+  // A pipe holds at least 4096 bytes on every supported system.
+  return 4096 / max_cell_bytes;
 }
 
 void spool_collect(void) {
   for (;;) {
-    if (room - length < 4096) {
-      size_t more = 2 * room + 64 * 1024;
-      char *larger = realloc(taken, more);
-      // Without memory the picture is sent in pieces.
-      if (larger == NULL) spool_send(); else taken = larger, room = more;
-      if (room - length < 4096) return;
+    if (capacity - length < 4096) {
+      size_t new_capacity = 2 * capacity + 64 * 1024;
+      char *larger = realloc(buffer, new_capacity);
+      // If the buffer cannot grow, the frame is sent in pieces.
+      if (larger == NULL) spool_send(); else buffer = larger, capacity = new_capacity;
+      if (capacity - length < 4096) return;
     }
-    ssize_t count = read(ends[0], taken + length, room - length);
+    ssize_t count = read(pipe_fds[0], buffer + length, capacity - length);
     if (count <= 0) return;
     length += (size_t)count;
   }
 }
 
-// Whether the terminal takes something, or does so within a time; a signal that asks for the end is heard.
+// Waits until the terminal accepts output. Returns false on timeout, or if a signal asks the program to quit.
 static bool wait_until_writable(int milliseconds) {
   for (;;) {
-    int found = poll_terminal(WRITABLE, milliseconds);
-    if (found & WRITABLE) return true;
-    if (found == 0) return false;
+    int ready = poll_terminal(WRITABLE, milliseconds);
+    if (ready & WRITABLE) return true;
+    if (ready == 0) return false;
     signals_drain();
     if (pending_signals.quit != 0) return false;
   }
@@ -94,7 +94,7 @@ bool write_control_sequence(const char *sequence) {
 }
 
 bool spool_send(void) {
-  stalled = !write_bytes(taken, length);
+  stalled = !write_bytes(buffer, length);
   length = 0;
   return !stalled;
 }

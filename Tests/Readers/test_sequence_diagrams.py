@@ -85,7 +85,7 @@ class PlantUMLTest(ReaderTest):
             texts.append("".join(text.text or "" for text in root.iter("{http://www.w3.org/2000/svg}text")))
             self.assertNotIn("error", texts[-1].lower(), path)
             with Image.open(drawn.with_suffix(".png")) as picture:
-                # A side of 4096 pixels is one that PlantUML has cut off.
+                # PlantUML cuts a picture off at 4096 pixels, so each side must be shorter.
                 self.assertLess(max(picture.size), 4096, path)
         return texts[0]
 

@@ -22,23 +22,23 @@ typedef CT_ENUM(CTStart) {
   CTStartUnknownName,
   // The terminal cannot place its cursor or clear its screen.
   CTStartDumb,
-  // The system refused something; errno says what.
+  // A system call failed, and errno gives the reason.
   CTStartFailed,
 } CTStart;
 
 // Events other than input bytes.
 typedef struct {
-  // The terminal has another size, has been given back by the shell, or takes pictures again: everything is to be
-  // drawn from the start.
+  // Whether the whole screen must be redrawn, because the terminal was resized, was returned by the shell, or accepts
+  // output again after a stall.
   bool resized;
-  // The signal that asks the program to end, SIGHUP too if the terminal has gone; or 0.
+  // The signal that asks the program to quit, or 0. It is SIGHUP if the terminal has hung up.
   int32_t quit;
 } CTEvents;
 
-// A cell as it is sent. A colour is an index, or 0xRRGGBB if there are more than 256, or -1 for the
-// terminal's own. Emphasis: 1 bold, 2 reverse, 4 underline.
+// A cell to draw. A colour is a palette index, 0xRRGGBB on a terminal with more than 256 colours, or -1 for the
+// default. The bits of `emphasis` are 1 for bold, 2 for reverse and 4 for underline.
 //
-// `glyph` is 0 in the second cell of what is two columns wide. `marks` are written into the glyph; 0 ends them.
+// `glyph` is 0 in the second cell of a wide character. `marks` holds its combining marks, up to the first 0.
 typedef struct {
   uint32_t glyph;
   uint32_t marks[4];
@@ -49,9 +49,9 @@ typedef struct {
 
 typedef struct {
   int32_t columns, rows;
-  // How many colours there are; 0 for none, or none wanted.
+  // The number of colours, or 0 if colour is unsupported or turned off.
   int32_t colours;
-  // The locale's encoding is UTF-8, or Latin-1.
+  // Whether the locale's encoding is UTF-8, and whether it is Latin-1.
   bool utf8, latin1;
 } CTInfo;
 
@@ -59,12 +59,12 @@ typedef struct {
 typedef struct {
   CTStart start;
   int32_t columns, rows;
-  // How many colours its description has; 0 for none.
+  // The number of colours in the terminfo entry, or 0.
   int32_t colours;
   bool utf8, latin1;
-  // It is asked to report the mouse.
+  // Whether the terminfo entry supports mouse reports.
   bool mouse;
-  // The system has no description of it, and the program's own is used.
+  // Whether a built-in terminfo entry is used because the system has none.
   bool builtin;
 } CTCapabilities;
 
@@ -72,24 +72,24 @@ CTCapabilities ct_capabilities(void);
 
 // Takes the terminal over. It is given back by ct_stop, at exit, and when the program crashes.
 CTStart ct_start(bool mouse, bool colour);
-// The name the terminal goes by, TERM; empty if it has none.
+// Returns the value of TERM, or an empty string if it is unset.
 const char *_Nonnull ct_term(void);
 CTInfo ct_info(void);
 void ct_set_mouse(bool on);
 // Queries the background colour. The reply, if any, arrives among the input bytes.
 void ct_query_background(void);
-// Whether that reply may still arrive.
+// Whether the reply to ct_query_background may still arrive.
 bool ct_awaits_reply(void);
 
 // Gives the terminal back as it was, then prints what went to stderr meanwhile. Harmless if not started.
 void ct_stop(void);
 
-// Stops, then ends the process by a signal, so that the parent learns the true reason.
+// Restores the terminal, then ends the process with the signal, so that the parent sees that signal as the cause.
 _Noreturn void ct_die(int32_t signal);
 
 // Whether the terminal accepts output at the moment. If not, a frame drawn now might never arrive.
 bool ct_accepts_output(void);
-// Empties the whole screen, whatever is believed to be on it.
+// Clears the whole screen, including text that ncurses did not draw.
 void ct_clear(void);
 // Draws cells from the left of a row. Nothing is sent before ct_flush.
 void ct_put_row(int32_t y, const CTCell *_Nullable cells, int32_t count);
@@ -97,11 +97,11 @@ void ct_put_row(int32_t y, const CTCell *_Nullable cells, int32_t count);
 // then unknown, and ct_take_events reports when to redraw.
 bool ct_flush(void);
 
-// Sleeps until something has come, or for so many milliseconds; for ever if negative.
+// Waits for input or a signal, for at most `milliseconds`, or without a limit if that is negative.
 void ct_wait(int32_t milliseconds);
-// Takes bytes that have come, as many as there is room for; returns how many.
-int32_t ct_read(uint8_t *_Nonnull bytes, int32_t room);
+// Reads up to `capacity` input bytes without blocking, and returns their count.
+int32_t ct_read(uint8_t *_Nonnull bytes, int32_t capacity);
 // Returns the events since the last call.
 //
-// Ctrl-Z is dealt with here: it returns when the program has the terminal again.
+// After Ctrl-Z, this call stops the process, and returns once it is in the foreground again.
 CTEvents ct_take_events(void);

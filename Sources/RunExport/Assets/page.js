@@ -358,7 +358,7 @@ function show(index) {
   byId("event").textContent =
     (views.length > 1 ? document.querySelector(".heading span").textContent : "") +
     text(frame.event);
-  // What is awaited could give away the answer.
+  // The text about what the cluster is waiting for could reveal the answer.
   byId("awaited").textContent = isQuestionOpen() ? "" : text(frame.awaited);
   const branch = data.parts.some((part) => part.branch !== data.parts[0].branch)
     ? ` on ${data.parts[frame.part].branch}`
