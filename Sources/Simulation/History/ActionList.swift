@@ -1,11 +1,10 @@
 internal import PBFT
 
-/// What was done on a branch, step by step.
+/// The action taken at each step of a branch.
 ///
-/// Hardly anything but one event after the other happens in a long history, so only what is something else takes
-/// room.
+/// Almost every action in a long history is `.step`, so only the other actions are stored.
 struct ActionList: Sendable {
-  /// What was not a single step, in order.
+  /// The actions other than `.step`, sorted by index.
   private var others: [(index: Int, action: History.Action)] = []
   private(set) var count = 0
 

@@ -7,11 +7,11 @@
 struct BackwardSearch: Sendable {
   private let conditions: [Condition]
   private let earliest: Int
-  /// The last step of the stretch that is being searched.
+  /// The last step of the snapshot interval that is being searched.
   private(set) var last: Int
-  /// How far that is: the world there, and what was true in it.
+  /// The simulation and the monitor from which a paused search resumes.
   private var place: (world: World, watch: ConditionMonitor)?
-  /// What was found, once the search is over.
+  /// The matching step and condition, valid once the search has finished.
   private(set) var found: (step: Int, condition: Condition)?
 
   init(_ conditions: [Condition], before limit: Int, from earliest: Int = 0) {
@@ -20,12 +20,13 @@ struct BackwardSearch: Sendable {
     last = limit - 1
   }
 
-  /// The least number of steps that one call searches: to do them again takes half a millisecond.
+  /// The minimum number of steps that one call searches; replaying them takes half a millisecond.
   private static let least = 256
 
-  /// Goes on by about `steps` steps and subtracts them; returns whether the search is over.
+  /// Searches about `steps` more steps, deducts them from `steps`, and returns whether the search
+  /// has finished.
   ///
-  /// The line of the history must be the same each time.
+  /// The history must stay on the same branch between calls.
   mutating func proceed(in history: History, for steps: inout Int) -> Bool {
     while !conditions.isEmpty {
       guard steps > 0 else { return false }

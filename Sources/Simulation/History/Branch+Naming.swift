@@ -1,14 +1,15 @@
 internal import PBFT
 
-/// What a branch may be called.
+/// The rules for branch names.
 extension Branch {
-  /// The most characters of a name.
+  /// The maximum number of characters in a branch name.
   public static let longestName = 24
 
-  /// Words that mean something else where a name could stand: `goto end`, `break off`.
+  /// The keywords that would be ambiguous as branch names, as in `goto end` and `break off`.
   private static let taken = ["start", "end", "of", "off"]
 
-  /// Whether a branch may be called so: letters of any script, digits, `-` and `_`, not only digits.
+  /// Whether the text is a valid branch name: letters of any script, digits, `-` and `_`, but not
+  /// digits alone.
   public static func isName(_ text: String) -> Bool {
     let scalars = text.unicodeScalars
     return (1...longestName).contains(scalars.count)
@@ -28,7 +29,7 @@ extension Branch {
     }
   }
 
-  /// Written into the letter before it: many scripts have vowels so.
+  /// Whether the scalar is a combining mark, which many scripts use for vowels.
   private static func isMark(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .spacingMark: true
@@ -37,7 +38,7 @@ extension Branch {
   }
 }
 
-/// What a branch is called until somebody names it: after what began it.
+/// The default name of a branch comes from the action that started it.
 extension History.Action {
   var word: String {
     switch self {
@@ -50,7 +51,7 @@ extension History.Action {
 }
 
 extension Command {
-  /// `crash-R2`: the first word of the command, and its replica or client.
+  /// The default name of a branch that this command starts, such as `crash-R2`.
   package var branchName: String {
     switch self {
     case .step: "step"

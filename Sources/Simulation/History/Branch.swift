@@ -1,36 +1,41 @@
 public import PBFT
 
-/// One line of events.
+/// One timeline in a history: the steps taken after forking from a parent branch.
 public struct Branch: Sendable {
-  /// Counted from zero in the order in which branches were opened; unlike its place it stays when another
-  /// branch is forgotten.
+  /// The branch's serial number, from zero.
+  ///
+  /// Unlike its array index, it does not change when another branch is deleted.
   public let id: Int
-  /// What it is called; no other branch has the same name.
+  /// The branch's unique name.
   public internal(set) var name: String
-  /// The branch that it parted from, and after which step; nil for the first.
+  /// The index of the branch from which this one forked; nil for the root branch.
   public internal(set) var parent: Int?
+  /// The last step that this branch shares with its parent.
   public let fork: Int
-  /// The sentences attached to its moments, in the order of their steps.
+  /// The notes attached to this branch's steps, in step order.
   public internal(set) var notes: [Note] = []
-  /// What happened at each of its steps, from the one after the fork.
+  /// The kinds of event that occurred at each step after the fork.
   public private(set) var marks: [StepMarks] = []
-  /// The marks of each stretch of the line, so that a long line is drawn without a look at each step.
+  /// The combined marks of each chunk of steps, so that a long timeline can be drawn without
+  /// reading every step.
   private(set) var chunks: [StepMarks] = []
   static let chunk = 64
-  /// How many extra steps a branch counts for: even the shortest one takes 600 bytes.
+  /// The number of extra steps that each branch counts towards the history limit, because even the
+  /// shortest takes 600 bytes.
   public static let weight = 4
-  /// The steps at which a replica was the first to enter a view, in order, with the view.
+  /// The steps at which each view was first entered by any replica, in step order.
   private(set) var entered: [(step: Int, view: View)] = []
 
   private(set) var actions = ActionList()
-  /// The ``EventHash`` after each of its steps.
+  /// The ``EventHash`` after each step of the branch.
   var eventHashes: [UInt64] = []
-  /// The worlds at every multiple of the stride from ``firstSnapshot`` on.
+  /// Copies of the simulation at regular step intervals, starting at ``firstSnapshot``.
   var snapshots: [World]
-  /// What is known of its end; nil while it goes on.
+  /// The cached summary and hash of the branch's last step; cleared when the branch grows.
   var tip: Tip?
 
-  /// What is asked of the end of a branch without going there: the world itself would take 28 kB.
+  /// The summary and state hash at the end of a branch, cached instead of the whole simulation (28
+  /// kB).
   struct Tip: Sendable {
     let summary: BranchSummary
     let hash: StateHash
@@ -38,7 +43,7 @@ public struct Branch: Sendable {
     init(_ world: World) { (summary, hash) = (BranchSummary(world), world.stateHash) }
   }
 
-  /// The step of its first snapshot.
+  /// The step of the branch's first snapshot.
   let firstSnapshot: Int
 
   init(
@@ -52,10 +57,10 @@ public struct Branch: Sendable {
     self.snapshots = snapshots
   }
 
-  /// The last step on it.
+  /// The last step of the branch.
   public var end: Int { fork + actions.count }
 
-  /// What was done, what happened, and the view that was entered, if one was.
+  /// Records one step: its action, its event marks, and the view that it started, if any.
   mutating func append(_ action: History.Action, _ marks: StepMarks, entering view: View?) {
     actions.append(action)
     if self.marks.count % Self.chunk == 0 {
@@ -69,11 +74,13 @@ public struct Branch: Sendable {
   }
 }
 
-/// What one line says of a branch: the facts at its end.
+/// The key figures at the end of a branch, for a one-line summary.
 public struct BranchSummary: Hashable, Sendable {
-  /// The highest view of a correct replica; where there is none, of any; nil for a protocol that may have no views.
+  /// The highest view of a correct replica, or of any replica if none is correct; nil if the
+  /// protocol reports no views.
   public let view: View?
-  /// The highest number that a correct replica has executed, or else any.
+  /// The highest sequence number executed by a correct replica, or by any replica if none is
+  /// correct.
   public let executed: SequenceNumber
   public let violations: Int
   public let time: Instant
@@ -87,14 +94,15 @@ public struct BranchSummary: Hashable, Sendable {
   }
 }
 
-/// The tree.
+/// Navigating and extending the tree of branches.
 extension History {
-  /// The branch on which a step of the present line was first taken.
+  /// Returns the branch that stores a step: the current branch or one of its ancestors.
   ///
-  /// The beginning is on the first.
+  /// Step 0 belongs to the root branch.
   public func owner(of step: Int) -> Int { owner(of: Moment(branch: branch, step: step)) }
 
-  /// The branch on which a moment was first reached.
+  /// Returns the branch that stores a moment's step: the moment's own branch or one of its
+  /// ancestors.
   public func owner(of moment: Moment) -> Int {
     var branch = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].fork {
@@ -103,12 +111,13 @@ extension History {
     return branch
   }
 
-  /// The present moment, on the branch on which it was first reached.
+  /// The current step, with the branch that stores it.
   public var moment: Moment { Moment(branch: owner(of: step), step: step) }
 
-  /// The branch on which this was done at the present moment, if it was on any.
+  /// Returns the existing branch that continues from the current step with this action, if there is
+  /// one.
   func branch(doing action: Action) -> Int? {
-    // Nothing parts from the end of a line: what is done there goes on along it.
+    // No branch forks from the last step, because an action there extends the current branch.
     guard step < end else { return nil }
     let here = owner(of: step)
     if step < branches[here].end, branches[here].actions[step - branches[here].fork] == action {
@@ -128,20 +137,21 @@ extension History {
     branchIndex.add(branches[branch], begunBy: action, at: branch)
   }
 
-  /// Where a branch that parts here keeps its first world.
+  /// Returns the step at which a branch that forks after `step` stores its first snapshot.
   ///
-  /// It shares little with others there, so it must have gone on for half a stride: thousands of short ones keep none.
-  /// But where many part from each other, one after the other, the last known world is never far.
+  /// That snapshot shares little memory with others, so it normally waits for at least half a
+  /// snapshot interval, and short branches store none. The wait is dropped if the previous snapshot
+  /// is far back, as in a long chain of forks.
   private func firstSnapshot(after step: Int) -> Int {
     let isNear = step - snapshot(atOrBefore: step).step < 2 * Self.stride
     let least = isNear ? step + Self.stride / 2 : step + 1
     return (least + Self.stride - 1) / Self.stride * Self.stride
   }
 
-  /// The branch with this name; upper and lower case are the same.
+  /// Returns the index of the branch with this name, ignoring case.
   public func index(named name: String) -> Int? { branchIndex[name] }
 
-  /// The last step that two lines have in common.
+  /// Returns the last step that two branches have in common.
   public func lastCommonStep(_ one: Int, _ other: Int) -> Int {
     var (one, other) = (Moment(branch: one, step: branches[one].end), other)
     var step = min(one.step, branches[other].end)
@@ -149,12 +159,12 @@ extension History {
       one = Moment(branch: owner(of: Moment(branch: one.branch, step: step)), step: step)
       other = owner(of: Moment(branch: other, step: step))
       if one.branch == other { return step }
-      // The one that parted later goes back to where it parted.
+      // Move back to the later of the two fork points.
       step = max(branches[one.branch].fork, branches[other].fork)
     }
   }
 
-  /// The facts at the end of a branch.
+  /// Returns the summary of the state at the end of a branch.
   public func summary(of branch: Int) -> BranchSummary {
     branches[branch].tip?.summary
       ?? BranchSummary(world(at: Moment(branch: branch, step: branches[branch].end)))
@@ -168,15 +178,15 @@ extension History {
     return world(at: moment).stateHash
   }
 
-  /// Keeps what is asked of the end of a branch that is left there.
+  /// Caches the summary and hash of the current branch if the history is at its last step.
   mutating func keepTip() {
     if step == end, branches[branch].tip == nil { branches[branch].tip = Branch.Tip(world) }
   }
 
-  /// What happened at a step of the present line.
+  /// Returns the kinds of event that occurred at a step of the current branch.
   public func marks(of step: Int) -> StepMarks {
     guard step >= 1, step <= end else { return [] }
-    // Read where they lie: a copy of a branch would hold on to its last world.
+    // Read the marks in place, because copying the branch would retain its snapshots.
     let owner = owner(of: step)
     return branches[owner].marks[step - branches[owner].fork - 1]
   }

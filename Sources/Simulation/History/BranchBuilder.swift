@@ -1,8 +1,8 @@
 package import PBFT
 
-/// Performs prepared commands on a new branch, in increments and in a copy of a history.
+/// Performs a list of commands incrementally in a copy of a history, to build a new branch.
 ///
-/// It follows the steps that the history already has, and branches where the commands first differ.
+/// It follows the recorded steps, and forks where the commands first differ from them.
 package struct BranchBuilder: Sendable {
   package private(set) var history: History
 
@@ -10,12 +10,12 @@ package struct BranchBuilder: Sendable {
   private let notes: [StepNote]
   private let name: String
   private let branchCount: Int
-  /// The step before each command that has been started.
+  /// The step at which each command started.
   private var starts: [Int] = []
   private var index: Int = 0
   private var operation: ResumableOperation?
 
-  /// The wait by which a branch without pending events is extended.
+  /// The length of the wait that extends a branch that has no pending events.
   package static let idleStep: Duration = .milliseconds(1)
 
   /// A note for a step, counted from the start of one of the commands.
@@ -29,7 +29,9 @@ package struct BranchBuilder: Sendable {
     }
   }
 
-  /// Starts at a step of the present line; a number is added to the name if it is taken.
+  /// Creates a builder that starts at a step of the current branch.
+  ///
+  /// The new branch's name gets a numeric suffix if it is already in use.
   package init(
     _ commands: [Command], notes: [StepNote] = [], named name: String, from step: Int,
     of history: History
@@ -61,7 +63,8 @@ package struct BranchBuilder: Sendable {
     return true
   }
 
-  /// Notes for one step are joined, and a step that has a note already keeps it.
+  /// Attaches the notes, joining those for the same step and keeping any note that a step already
+  /// has.
   private mutating func addNotes() {
     let last: Int = history.step
     let texts: [Int: String] = Dictionary(
@@ -82,7 +85,7 @@ package struct BranchBuilder: Sendable {
     case .step, .run, .runUntil: return
     default: guard !hasBranched, history.step == history.end else { return }
     }
-    // A branch can only start where another continues, so the old one gets one more step.
+    // A branch cannot fork from its parent's last step, so extend the parent by one step first.
     let (step, now): (Int, Instant) = (history.step, history.world.now)
     _ = try history.performAndRecord(
       history.world.nextDue == nil ? .wait(from: now, to: now + Self.idleStep) : .step)

@@ -1,8 +1,8 @@
-/// Finds a branch among many by its name, or by what began it.
+/// An index of branches by name and by the action that started them.
 ///
-/// It is only for look-ups and never walked: the order of a table decides nothing.
+/// The dictionaries are never iterated, so their order cannot affect a run.
 struct BranchIndex: Sendable {
-  /// What was done where, so that a branch began.
+  /// The fork point and first action of a branch.
   struct Opening: Hashable, Sendable {
     let parent: Int
     let fork: Int
@@ -10,9 +10,9 @@ struct BranchIndex: Sendable {
   }
 
   private var openings: [Opening: Int] = [:]
-  /// By the name in lower case.
+  /// The index of each branch, keyed by its lowercased name.
   private var names: [String: Int] = [:]
-  /// The numbers below these have been given to branches of the same name.
+  /// The next numeric suffix to try for each base name.
   private var numbers: [String: Int] = [:]
 
   init(_ branches: [Branch]) {
@@ -31,17 +31,17 @@ struct BranchIndex: Sendable {
   mutating func rename(_ old: String, to new: String, at place: Int) {
     names[old.lowercased()] = nil
     names[new.lowercased()] = place
-    // A number may be free again.
+    // The rename may have freed a numeric suffix.
     numbers = [:]
   }
 
-  /// The branch that this has begun.
+  /// The index of the branch with this fork point and first action.
   subscript(opening: Opening) -> Int? { openings[opening] }
 
-  /// The branch with this name; upper and lower case are the same.
+  /// The index of the branch with this name, ignoring case.
   subscript(name: String) -> Int? { names[name.lowercased()] }
 
-  /// The name, or the name with the first number that no branch has yet; cut to what a name may have.
+  /// Returns an unused branch name, truncating `name` and adding a numeric suffix as needed.
   mutating func free(_ name: String) -> String {
     let short = String(name.prefix(Branch.longestName))
     guard self[short] != nil else { return short }

@@ -1,32 +1,32 @@
 public import PBFT
 
-/// Two moments side by side: what is the same, and what differs.
+/// A side-by-side comparison of the cluster's state at two moments of a history.
 public struct Comparison: Hashable, Sendable {
-  /// The moments on their lines.
+  /// The branch and step shown on the left.
   public let left: Moment
   public let right: Moment
-  /// The last step that both lines have in common.
+  /// The last step that both branches have in common.
   public let parting: Int
   public let summaries: Side<BranchSummary>
-  /// The digests that are named A, B, … at each of them.
+  /// The digests that are labelled A, B and so on at each of the two moments.
   public let letters: Side<DigestList>
-  /// By replica, in order.
+  /// The state of each replica at both moments, by replica index.
   public let replicas: [Side<ReplicaFacts>]
-  /// By client, in order.
+  /// The state of each client at both moments, by client index.
   public let clients: [Side<ClientFacts>]
 
-  /// The same thing at both moments.
+  /// A pair of values, one from each of the compared moments.
   public struct Side<Facts: Hashable & Sendable>: Hashable, Sendable {
     public let left: Facts
     public let right: Facts
 
-    /// Whether it differs in this.
+    /// Whether the selected property differs between the two moments.
     public func differs<Value: Equatable>(_ fact: (Facts) -> Value) -> Bool {
       fact(left) != fact(right)
     }
   }
 
-  /// Two moments of a history.
+  /// Compares two moments of a history.
   public init(_ history: History, _ left: Moment, _ right: Moment) {
     (self.left, self.right) = (left, right)
     parting = history.lastCommonStep(left.branch, right.branch)
@@ -41,9 +41,10 @@ public struct Comparison: Hashable, Sendable {
     }
   }
 
-  /// The moments `steps` steps after two branches parted, or at their ends, whichever comes first.
+  /// Returns the moment on each branch that is `steps` steps after their fork, or the branch's end
+  /// if that comes first.
   ///
-  /// Nil steps are at their ends.
+  /// If `steps` is nil, returns the ends of both branches.
   public static func moments(
     _ history: History, branches left: Int, _ right: Int, after steps: Int?
   ) -> (left: Moment, right: Moment) {
@@ -56,40 +57,42 @@ public struct Comparison: Hashable, Sendable {
     return (moment(left), moment(right))
   }
 
-  /// Whether nothing that is compared differs.
+  /// Whether all compared values are equal.
   public var isEqual: Bool {
     summaries.left == summaries.right && replicas.allSatisfy { $0.left == $0.right }
       && clients.allSatisfy { $0.left == $0.right }
   }
 }
 
-/// What is compared of a replica.
+/// The parts of a replica's state that a ``Comparison`` shows.
 public struct ReplicaFacts: Hashable, Sendable {
   public let id: ReplicaID
   public let isCrashed: Bool
   public let isFaulty: Bool
-  /// Whether it leads the view that it is in.
+  /// Whether the replica is running and is the primary or leader of its view.
   public let leads: Bool
   public let view: View
-  /// Whether it is in its view; otherwise it is changing to it.
+  /// Whether the replica is active in `view`, rather than still changing to it.
   public let isActive: Bool
   public let executed: SequenceNumber
   /// The watermarks and the stable checkpoint; zero in a protocol without checkpoints.
   public let low: SequenceNumber
   public let high: SequenceNumber
   public let stable: SequenceNumber
-  /// The numbers with a proposal, in order; the last 200 of a log that is never truncated.
+  /// The log slots that hold a proposal, in order; only the last 200 if the protocol never
+  /// truncates its log.
   public let numbers: [Number]
   public let values: [Entry]
-  /// Of all that it would answer clients with.
+  /// The digest of the replica's service state.
   public let state: Digest
 
-  /// How far a number has come.
+  /// The proposal and phase of one sequence number.
   public struct Number: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest
     public let phase: Phase
-    /// What it accepts for the number is what it has executed there.
+    /// Whether the replica has executed this proposal, rather than another batch or none, at this
+    /// sequence number.
     public let isExecuted: Bool
   }
 
@@ -125,17 +128,17 @@ public struct ReplicaFacts: Hashable, Sendable {
   }
 }
 
-/// What is compared of a client.
+/// The parts of a client's state that a ``Comparison`` shows.
 public struct ClientFacts: Hashable, Sendable {
   public let id: ClientID
-  /// The request that it waits for.
+  /// The request for which the client is awaiting a result.
   public let outstanding: Request?
-  /// How often it has been sent again.
+  /// The number of retransmissions of the outstanding request.
   public let retries: Int
-  /// The last request with a result, and the result.
+  /// The timestamp of the last request whose result the client accepted.
   public let accepted: Timestamp?
   public let result: String?
-  /// How many requests of the client wait after it.
+  /// The number of requests queued behind the outstanding one.
   public let queued: Int
 
   init(_ client: Client) {

@@ -1,26 +1,26 @@
 internal import PBFT
 
-/// Searches the future of a history for a moment.
+/// Runs a history forward in search of an event, a condition or a change of value.
 ///
-/// It runs on a copy of the history, so a search that finds nothing leaves the branch and its
+/// It works on a copy of the history, so a search that finds nothing leaves the branch and its
 /// memory use unchanged.
 struct ForwardSearch: Sendable {
   /// The kind of moment that the search looks for.
   private enum Criterion: Sendable {
     case landmark(NavigationTarget)
-    /// Where one of several conditions becomes true.
+    /// One of several conditions becomes true.
     case condition(ConditionMonitor)
-    /// The value of a watch expression differs from this one.
+    /// The value of a watch expression differs from its starting value.
     case change(WatchExpression, from: WatchExpression.Value)
   }
 
   private var sought: Criterion
-  /// Where it has come to.
+  /// The copy of the history, positioned at the step that the search has reached.
   private(set) var history: History
-  /// It goes no further.
+  /// The step at which the search gives up.
   private let last: Int
 
-  /// On from the end of what is known.
+  /// Creates a search for a kind of event, starting after the last recorded step.
   init(for landmark: NavigationTarget, from history: History) {
     sought = .landmark(landmark)
     self.history = history
@@ -28,21 +28,22 @@ struct ForwardSearch: Sendable {
     last = history.end + TimeCommand.farthest
   }
 
-  /// On from the present moment, as far as known and then on.
+  /// Creates a search for the first step after the current one at which a condition becomes true.
   init(for conditions: [Condition], from history: History) {
     sought = .condition(ConditionMonitor(conditions, history.world))
     self.history = history
     last = history.step + TimeCommand.farthest
   }
 
-  /// The same for a value that is to change.
+  /// Creates a search for the next change of a watch expression's value.
   init(forChangeOf watchExpression: WatchExpression, from history: History) {
     sought = .change(watchExpression, from: history.world.value(of: watchExpression))
     self.history = history
     last = history.step + TimeCommand.farthest
   }
 
-  /// Goes on by at most `steps` steps and subtracts them; returns whether it has reached such a moment.
+  /// Advances by at most `steps` steps, deducts them from `steps`, and returns whether a match was
+  /// found.
   mutating func proceed(for steps: inout Int) throws(CommandError) -> Bool {
     while history.step < last {
       guard steps > 0 else { return false }

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// What is kept with a history: names, notes and breakpoints, and which branches.
+/// Renaming and deleting branches, and editing notes and breakpoints.
 extension History {
   // MARK: Branches
 
@@ -27,7 +27,7 @@ extension History {
         "the first branch cannot be deleted because it contains the start of the run")
     }
     var gone = Set([target])
-    // Those that parted from a branch come after it.
+    // Children come after their parents in the array, so one pass finds all descendants.
     for index in branches.indices {
       if let parent = branches[index].parent, gone.contains(parent) { gone.insert(index) }
     }
@@ -53,7 +53,7 @@ extension History {
 
   // MARK: Notes
 
-  /// The sentence attached to a step of the present line.
+  /// Returns the note attached to a step of the current branch.
   public func note(at step: Int) -> String? {
     branches[owner(of: step)].notes.first { $0.step == step }?.text
   }

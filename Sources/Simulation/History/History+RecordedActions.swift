@@ -3,9 +3,9 @@ public import PBFT
 /// An action recorded on a branch, in the form in which a session stores it: a number of steps, a
 /// wait, or a command.
 public enum RecordedAction: Hashable, Sendable {
-  /// So many events happened, one after the other.
+  /// This many consecutive events were processed.
   case steps(Int)
-  /// Time passed without an event: how a run ends.
+  /// Time passed without an event, as at the end of a `run` command.
   case wait(Duration)
   case command(Command)
   /// A command of a saved session that no longer applied when it was replayed.
@@ -14,8 +14,9 @@ public enum RecordedAction: Hashable, Sendable {
 
 /// A history as a list of recorded actions, for replay.
 extension History {
-  /// The actions recorded on a branch after one step and up to another; both steps must belong to
-  /// that branch.
+  /// Returns the actions recorded on a branch after step `first`, up to step `last`.
+  ///
+  /// Both steps must belong to that branch.
   public func recordedActions(of branch: Int, after first: Int, upTo last: Int) -> [RecordedAction]
   {
     let branch = branches[branch]
@@ -30,14 +31,16 @@ extension History {
     return recorded
   }
 
-  /// The actions on the present line after one step and up to another.
+  /// Returns the actions of the current branch and its ancestors after step `first`, up to step
+  /// `last`.
   package func recordedActions(after first: Int = 0, upTo last: Int) -> [RecordedAction] {
     line(of: branch).filter { max($0.first, first + 1) <= min($0.last, last) }.flatMap {
       recordedActions(of: $0.branch, after: max($0.first - 1, first), upTo: min($0.last, last))
     }
   }
 
-  /// The commands on the present line up to a step, each with the step that it led to.
+  /// Returns the commands of the current branch and its ancestors up to step `last`, each with its
+  /// step.
   package func recordedCommands(upTo last: Int) -> [(step: Int, command: Command)] {
     var (step, commands): (Int, [(step: Int, command: Command)]) = (0, [])
     for action in recordedActions(upTo: last) {
@@ -47,12 +50,12 @@ extension History {
     return commands
   }
 
-  /// The command that was given next on this line; nil if an event follows, or nothing.
+  /// The command recorded right after the current step; nil if the next action is not a command.
   package var nextCommand: Command? {
     if case .command(let command)? = nextRecordedAction { command } else { nil }
   }
 
-  /// What was done next on this line; nil at its end.
+  /// The action recorded after the current step; nil at the end of the branch.
   public var nextRecordedAction: RecordedAction? { recordedAction(after: step) }
 
   /// The command that a replay skipped at a step because it no longer applied; nil at any other step.
@@ -63,7 +66,7 @@ extension History {
     return command
   }
 
-  /// What was done after a step of this line; nil at its end.
+  /// Returns the action recorded after a step of the current branch; nil at the end of the branch.
   public func recordedAction(after step: Int) -> RecordedAction? {
     (0..<end).contains(step) ? RecordedAction(action(after: step)) : nil
   }

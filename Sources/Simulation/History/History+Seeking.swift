@@ -1,8 +1,8 @@
 internal import PBFT
 
-/// Any moment of a history, from the nearest snapshot.
+/// Moving to any step of a history by replaying from the nearest snapshot.
 extension History {
-  /// Goes to a moment of this branch; beyond its ends, to the end.
+  /// Moves to a step of the current branch, clamped to the recorded range.
   public mutating func seek(_ target: Int) {
     let target = max(start, min(target, end))
     if target == step { return }
@@ -13,7 +13,7 @@ extension History {
     leave(for: branch, target)
   }
 
-  /// Goes to a moment on another branch; its end, unless a step is named.
+  /// Moves to a step of another branch, or to that branch's end if `step` is nil.
   public mutating func go(to branch: Int, step: Int? = nil) {
     guard branches.indices.contains(branch) else { return }
     leave(for: branch, max(0, min(step ?? branches[branch].end, branches[branch].end)))
@@ -30,9 +30,9 @@ extension History {
     isReplayed = true
   }
 
-  /// One step back.
+  /// Moves back one step.
   ///
-  /// Returns false at the beginning.
+  /// Returns false if the history is already at its first step.
   @discardableResult
   public mutating func back() -> Bool {
     guard step > start else { return false }
@@ -82,13 +82,13 @@ extension History {
     }
   }
 
-  /// The world at a moment of this branch.
+  /// Returns the simulation's state at a step of the current branch.
   public func world(at step: Int) -> World {
     let step = max(start, min(step, end))
     return step == self.step ? world : replay(to: step, keeping: 0).world
   }
 
-  /// The world at a moment of some branch.
+  /// Returns the simulation's state at a step of any branch.
   public func world(at moment: Moment) -> World {
     if moment.branch == branch { return world(at: moment.step) }
     var other = self
@@ -96,7 +96,8 @@ extension History {
     return other.replay(to: max(0, min(moment.step, other.end)), keeping: 0).world
   }
 
-  /// Does again what led to a moment, from the nearest snapshot far enough before it.
+  /// Replays to `target` from a snapshot, and returns the state there with the trace events of the
+  /// last `traceStepCount` steps.
   private func replay(
     to target: Int, keeping kept: Int
   ) -> (world: World, traceEvents: [[TraceEvent]]) {
@@ -107,20 +108,22 @@ extension History {
     return (world, traceEvents)
   }
 
-  /// Passes through every moment from the snapshot at or before one step to another, and tells of each.
+  /// Replays from the snapshot at or before `start` up to `target`, calling `visit` after each
+  /// step.
   func walk(
     from start: Int, to target: Int, _ visit: (World, [TraceEvent]) -> Void
   ) -> World {
     var world = snapshot(atOrBefore: start)
-    // Who signs is known without a key: nothing that follows depends on the bytes of a signature.
+    // Replay with simulated signatures, because no behaviour depends on the bytes of a signature.
     world.use(.ideal)
     walk(&world, to: target, visit)
     return world
   }
 
-  /// Passes on from a moment of this line to another.
+  /// Replays the current branch in `world` up to step `target`, calling `visit` after each step.
   func walk(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
-    // Stretch by stretch: to ask at every step whose it is would climb the tree each time.
+    // Compute the segments once, because finding each step's branch would climb the tree every
+    // time.
     let line = line(of: branch)
     var place = 0
     while world.step < target {

@@ -1,24 +1,25 @@
 public import PBFT
 
-/// A part of a path through the history: the steps that were first taken on one branch.
+/// The part of a path through the history tree whose steps are stored on one branch.
 public struct BranchSegment: Hashable, Sendable {
   public let branch: Int
-  /// The first and the last step; the last is less than the first where there is none.
+  /// The first step of the segment, which is greater than `last` if the segment is empty.
   public let first: Int
   public let last: Int
 
-  /// Those of `steps` that lie in this stretch, if any.
+  /// Returns the part of `steps` that is within this segment, if any.
   fileprivate func overlap(with steps: ClosedRange<Int>) -> ClosedRange<Int>? {
     let (lower, upper): (Int, Int) = (max(steps.lowerBound, first), min(steps.upperBound, last))
     return lower <= upper ? lower...upper : nil
   }
 }
 
-/// What lies along a line of events.
+/// Queries along a path, which is a branch together with the steps of its ancestors that lead to
+/// it.
 ///
-/// A line is a branch with all that led to it. What is asked here costs little however long the line is.
+/// The queries are cheap even on a long path.
 extension History {
-  /// The stretches of the line that ends with a branch, the earliest first.
+  /// Returns the segments of the path from step 0 to the end of a branch, earliest first.
   public func line(of branch: Int) -> [BranchSegment] {
     var stretches: [BranchSegment] = []
     var (next, last): (Int?, Int) = (branch, branches[branch].end)
@@ -31,7 +32,7 @@ extension History {
     return stretches.reversed()
   }
 
-  /// All that happened at some of the steps of a line.
+  /// Returns the kinds of event that occurred in a range of steps along a path.
   public func marks(in steps: ClosedRange<Int>, along line: [BranchSegment]) -> StepMarks {
     line.reduce(into: []) { marks, stretch in
       guard let steps = stretch.overlap(with: steps) else { return }
@@ -39,7 +40,7 @@ extension History {
     }
   }
 
-  /// Whether a command of this kind was given at one of these steps of a line.
+  /// Whether a command that satisfies `predicate` was performed in a range of steps along a path.
   package func hasCommand(
     in steps: ClosedRange<Int>, along line: [BranchSegment], where fits: (Command) -> Bool
   ) -> Bool {
@@ -52,7 +53,7 @@ extension History {
     }
   }
 
-  /// The last view that was entered at some of the steps of a line.
+  /// Returns the last view entered in a range of steps along a path.
   public func viewEntered(in steps: ClosedRange<Int>, along line: [BranchSegment]) -> View? {
     for stretch in line.reversed() {
       guard let steps = stretch.overlap(with: steps) else { continue }
@@ -61,7 +62,7 @@ extension History {
     return nil
   }
 
-  /// The notes of a line, in the order of their steps.
+  /// Returns the notes along a path, in step order.
   public func notes(along line: [BranchSegment]) -> [Note] {
     line.flatMap { stretch in
       branches[stretch.branch].notes.filter {
@@ -70,7 +71,7 @@ extension History {
     }
   }
 
-  /// The steps of a line after which another line goes elsewhere, in order.
+  /// Returns the steps after which another branch leaves the path, in ascending order.
   public func forks(along line: [BranchSegment]) -> [Int] {
     var last: [Int: Int] = [:]
     for stretch in line { last[stretch.branch] = stretch.last }
@@ -84,7 +85,7 @@ extension History {
     return forks.sorted()
   }
 
-  /// How many such moments lie before and after the present one on its line.
+  /// Counts the steps that match each target, before and after the current step.
   public func count(_ landmarks: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let line = line(of: branch)
     let masks = landmarks.map(StepMarks.of)
@@ -109,12 +110,12 @@ extension History {
 }
 
 extension Branch {
-  /// All that happened at some of the steps that were first gone here.
+  /// Returns the kinds of event that occurred in a range of this branch's own steps.
   fileprivate func marks(in steps: ClosedRange<Int>) -> StepMarks {
     let (first, last) = (steps.lowerBound - fork - 1, steps.upperBound - fork - 1)
     var (union, index): (StepMarks, Int) = ([], first)
     while index <= last {
-      // Whole chunks at once, and one by one at the ends.
+      // Use the cached union for each whole chunk, and single steps at the ends of the range.
       if index % Self.chunk == 0, index + Self.chunk <= last + 1 {
         union.formUnion(chunks[index / Self.chunk])
         index += Self.chunk

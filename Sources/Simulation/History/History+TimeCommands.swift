@@ -1,21 +1,22 @@
 package import PBFT
 
-/// The verbs that move along a history.
+/// The commands that navigate and annotate a history.
 extension History {
-  /// Carries out what concerns the history itself.
+  /// Performs a command that navigates or annotates the history.
   ///
-  /// - Throws: `CommandError`. The present moment is then as it was, except where `step 12` came to the end of what can
-  ///   happen.
-  ///   - A moment is refused that is not there: before the start, after the end of a branch, or one that never comes.
-  ///   - A branch, breakpoint or watched value is refused that nobody knows, and a name that is taken or is none.
-  ///   - Neither the first branch nor the present one can be forgotten.
-  ///   - What looks back is refused where the history keeps nothing of the past.
+  /// - Throws: `CommandError` in the following cases. The current step is then unchanged, unless a
+  ///   command such as `step 12` ran out of events.
+  ///   - The target step is before the start, after the end of the branch, or never reached.
+  ///   - The branch, breakpoint or watched value does not exist, or a new name is invalid or in
+  ///     use.
+  ///   - The command would delete the root branch or the current branch.
+  ///   - The command needs earlier steps, and this history does not record them.
   public mutating func perform(_ command: TimeCommand) throws(CommandError) {
     var resumableOperation = ResumableOperation(command)
     try resumableOperation.finish(in: &self)
   }
 
-  /// Carries out what takes no longer than a jump to one moment.
+  /// Performs a command that needs at most one seek, and therefore need not run incrementally.
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
@@ -37,10 +38,9 @@ extension History {
 
   // MARK: Steps and time
 
-  /// One event forward: what is known already, or something new.
+  /// Moves forward one step, replaying it if it is recorded, and returns its trace events.
   ///
-  /// Returns what happened.
-  /// - Throws: `CommandError` when nothing more happens by itself, or the history is full.
+  /// - Throws: `CommandError` if no event is pending or the history is full.
   @discardableResult
   public mutating func advance() throws(CommandError) -> [TraceEvent] {
     var watch = ConditionMonitor(breakpoints, world)
@@ -62,14 +62,14 @@ extension History {
     if step == 0 { throw CommandError("already at the first step") }
   }
 
-  /// The last step of this line at or before an instant.
+  /// Returns the last step, up to the current one, whose time is not after `instant`.
   package func latestStep(notAfter instant: Instant) -> Int {
-    // Time never goes back, so the snapshot before it can be searched for by halves.
+    // Time is monotonic, so a binary search finds the last snapshot not after `instant`.
     let low: Int =
       (1..<step / Self.stride + 1).partitionPoint {
         snapshot(atOrBefore: $0 * Self.stride).now > instant
       } - 1
-    // A young branch keeps none yet: the one before may lie further back.
+    // A short branch has no snapshot of its own, so the nearest one may be further back.
     var found = snapshot(atOrBefore: low * Self.stride).step
     _ = walk(from: found, to: min((low + 1) * Self.stride, step)) { world, _ in
       if world.now <= instant { found = world.step }
@@ -79,8 +79,9 @@ extension History {
 
   // MARK: Conditions
 
-  /// The latest moment before a step of this line, and not before another, at which one of these became true:
-  /// it is true there, and was not one step before; or it is true at the beginning.
+  /// Returns the latest step in `earliest..<limit` at which one of the conditions became true.
+  ///
+  /// A condition that holds at step 0 counts as becoming true there.
   public func latestMoment(
     becoming conditions: [Condition], before limit: Int, from earliest: Int = 0
   ) -> (step: Int, condition: Condition)? {
@@ -90,7 +91,7 @@ extension History {
     return search.found
   }
 
-  // MARK: Landmarks
+  // MARK: Navigation targets
 
   private mutating func previous(_ landmark: NavigationTarget) throws(CommandError) {
     try checkPast()
@@ -111,7 +112,8 @@ extension History {
     }
   }
 
-  /// The first such moment among some steps of the present line, or the last.
+  /// Returns the first step in the range that matches the target, or the last such step if `isLast`
+  /// is true.
   func find(_ landmark: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
     let line = line(of: branch)
     if landmark == .note {
@@ -132,7 +134,7 @@ extension History {
     return nil
   }
 
-  // MARK: Anywhere
+  // MARK: The `goto` command
 
   private mutating func go(_ step: Int?, _ name: String?) throws(CommandError) {
     let target = try name.map { name throws(CommandError) in try known(name) } ?? branch
@@ -146,9 +148,9 @@ extension History {
 
   private mutating func go(to instant: Instant) throws(CommandError) {
     let present = step
-    // Where it lies is looked for backwards from the end.
+    // `latestStep(notAfter:)` searches only up to the current step, so move to the end first.
     seek(end)
-    // A user who types the last time on the screen means the end.
+    // The screen shows rounded times, so accept the rounded end time as the end.
     guard instant <= world.now || instant.rounded == world.now.rounded else {
       let last = world.now
       seek(present)
@@ -159,7 +161,7 @@ extension History {
     seek(latestStep(notAfter: instant))
   }
 
-  /// The branch with this name, which must be there.
+  /// Returns the index of the branch with this name, or throws if there is none.
   func known(_ name: String) throws(CommandError) -> Int {
     if let index = index(named: name) { return index }
     throw CommandError(

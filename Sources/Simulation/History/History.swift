@@ -6,40 +6,42 @@ internal import PBFT
 /// nearest snapshot. Acting in the past opens a branch and keeps the old future. Repeating an
 /// action already taken at that moment follows the existing branch.
 public struct History: Sendable {
-  /// The present moment.
+  /// The simulation's state at the current step.
   public internal(set) var world: World
-  /// Which branch the present moment is on; 0 is the first.
+  /// The index of the current branch; 0 is the root branch.
   public internal(set) var branch = 0
   public internal(set) var branches: [Branch]
   /// The trace events of the latest steps up to now, oldest first; enough for one screen.
   public internal(set) var recent: [[TraceEvent]] = []
-  /// Runs stop where one of these becomes true.
+  /// The conditions that stop a run when they become true.
   public internal(set) var breakpoints: [Condition] = []
   /// The breakpoint at which the last run stopped, if one did.
   public internal(set) var stoppedAt: Condition?
-  /// The watched values.
+  /// The expressions that the user is watching.
   public internal(set) var watched: [WatchExpression] = []
-  /// How many values can be watched at most.
+  /// The maximum number of watch expressions.
   public static let mostWatched = 4
-  /// How many steps all branches together may have; each branch counts as ``Branch/weight`` more.
+  /// The maximum number of steps over all branches.
+  ///
+  /// Each additional branch also counts as ``Branch/overheadInSteps`` steps.
   public let limit: Int
-  /// How many they have.
+  /// The total number of steps recorded on all branches.
   public internal(set) var stepCount = 0
 
-  /// Whether it knows its past, and can go back there.
+  /// Whether the history records earlier steps and can return to them.
   public let keepsPast: Bool
 
   var branchIndex: BranchIndex
-  /// How many branches there have ever been.
+  /// The number of branches ever created, including deleted ones.
   var openedBranches = 1
-  /// The step of the first of `recent`.
+  /// The step to which the first element of `recentEvents` belongs.
   package var recentStart = 1
-  /// Whether the world signs ideally, because it was reached by a replay.
+  /// Whether the current state was reached by replay, and therefore uses simulated signatures.
   var isReplayed = false
 
-  /// What was done at one step.
+  /// The action taken at one step.
   enum Action: Hashable, Sendable {
-    /// The next event happened.
+    /// The next pending event was processed.
     case step
     /// Time passed from an instant up to another without an event.
     case wait(from: Instant, to: Instant)
@@ -50,17 +52,17 @@ public struct History: Sendable {
 
   /// The number of steps between two snapshots.
   ///
-  /// A snapshot takes 200 kB, including the disks and the invariant checker, and replaying a stride
+  /// A snapshot takes 200 kB, including the disks and the invariant checker. Replaying one interval
   /// takes 2 ms.
   public static let stride = 1_024
   /// The number of steps before the current one whose trace events are cached.
   static let kept = 256
-  /// How many steps are kept unless something else is asked for: about 145 MB of four replicas.
+  /// The default step limit, which takes about 145 MB with four replicas.
   public static let ordinaryLimit = 1_000_000
 
-  /// The beginning of a history that keeps at most `limit` steps.
+  /// Creates a history that records at most `limit` steps.
   ///
-  /// Its replicas follow PBFT, or the protocol that is named.
+  /// The replicas run `nodeType` if it is given, and otherwise the configured protocol.
   public init(
     _ configuration: Configuration, limit: Int = ordinaryLimit,
     playedBy guest: (any Node.Type)? = nil
@@ -72,9 +74,10 @@ public struct History: Sendable {
     keepsPast = true
   }
 
-  /// A history that knows only its present moment: there is no way back, and no limit to how far it goes.
+  /// Creates a history that keeps only the current state, so it cannot go back and has no step
+  /// limit.
   ///
-  /// Its memory is that of the world, with all that is observed there.
+  /// It uses only the memory of the simulation and of the records selected by `observing`.
   public init(withoutPast configuration: Configuration, observing: World.Records = .everything) {
     world = World(configuration, observing: observing)
     branches = [Branch(id: 0, name: "main", parent: nil, fork: 0, snapshots: [])]
@@ -83,18 +86,16 @@ public struct History: Sendable {
     keepsPast = false
   }
 
-  /// Counts events.
-  ///
-  /// Zero is the beginning.
+  /// The number of the current step; 0 is the initial state.
   public var step: Int { world.step }
 
-  /// The first step that is known.
+  /// The earliest step that the history can return to.
   public var start: Int { keepsPast ? 0 : step }
 
-  /// The last step of this branch.
+  /// The last step of the current branch.
   public var end: Int { keepsPast ? branches[branch].end : step }
 
-  /// Whether it has reached its limit of steps.
+  /// Whether the history has reached its step limit.
   package var isFull: Bool { stepCount + (branches.count - 1) * Branch.weight >= limit }
 
   /// Records a command as an empty step, without carrying it out.
@@ -102,12 +103,12 @@ public struct History: Sendable {
     _ = try performAndRecord(.skipped(command))
   }
 
-  /// Carries out a command at the present moment and returns what happened.
+  /// Performs a command at the current step and returns the resulting trace events.
   ///
-  /// In the past it opens a branch, unless it is what was done there before. A run goes along what is known
-  /// to the end of it, and stops at a breakpoint.
-  /// - Throws: `CommandError` for whatever ``World/perform(_:)`` refuses, and where the history is full. The present moment
-  ///   is then as it was, except after a run: one whose condition did not become true, or that filled the history.
+  /// At an earlier step this opens a new branch, unless the same command is already recorded there.
+  /// A run follows the recorded steps first, and stops at a breakpoint.
+  /// - Throws: `CommandError` if ``World/perform(_:)`` rejects the command or the history is full.
+  ///   The current step is then unchanged, except after a run that timed out or filled the history.
   @discardableResult
   public mutating func perform(_ command: Command) throws(CommandError) -> [TraceEvent] {
     var traceEvents: [TraceEvent] = []
@@ -115,9 +116,11 @@ public struct History: Sendable {
     return traceEvents
   }
 
-  /// The same, but tells what happens step by step: nobody need hold all that happens in a long run.
+  /// Performs a command, passing each step's trace events to `onEvents` so that a long run need not
+  /// store them all.
   ///
-  /// - Throws: `CommandError` for the same; what happened before it has been told.
+  /// - Throws: `CommandError` if the command fails or the history is full. Events before the error
+  ///   have already been reported.
   public mutating func perform(
     _ command: Command, _ tell: ([TraceEvent]) -> Void
   ) throws(CommandError) {
@@ -136,12 +139,11 @@ public struct History: Sendable {
     }
   }
 
-  /// What happens next on a run up to an instant, if anything does.
+  /// Returns the next action of a run that ends at `end`, or nil if there is none.
   ///
-  /// In the past that is what is known, commands included: a run goes along it, as single steps do, and does
-  /// something new only at its end.
-  ///
-  /// On a way of its own it passes over commands, which then stay on their branch.
+  /// A run replays the recorded actions, including commands, before it processes new events. With
+  /// `ignoringRecordedCommands` it only processes events, and the recorded commands stay on their
+  /// branch.
   mutating func next(until end: Instant, onOwnWay: Bool) -> Action? {
     if step < self.end, !onOwnWay {
       switch action(after: step) {
@@ -174,10 +176,10 @@ public struct History: Sendable {
       world.use(world.configuration.scheme)
       isReplayed = false
     }
-    // A command that is refused has changed nothing.
+    // A rejected command throws before changing any state, so no rollback is needed.
     let before = step
     let traceEvents = try Self.apply(action, on: &world)
-    // The past is not rewritten: what is done now begins a branch, the old future stays.
+    // Acting at an earlier step opens a new branch, and keeps the recorded steps intact.
     if before < end { openBranch(after: before, with: action) }
     let marks = StepMarks(traceEvents, in: world)
     branches[branch].append(
@@ -199,7 +201,7 @@ public struct History: Sendable {
     switch action {
     case .step: try world.performOne(.step, &traceEvents)
     case .wait(_, to: let instant):
-      // A moment of its own, which can be gone back to.
+      // A wait counts as a step, so that the user can return to it.
       world.step += 1
       world.wait(until: instant)
     case .skipped: world.step += 1
@@ -208,13 +210,14 @@ public struct History: Sendable {
     return traceEvents
   }
 
-  /// What was done after a step of this branch.
+  /// Returns the action recorded after a step of the current branch.
   func action(after step: Int) -> Action {
     let owner = owner(of: step + 1)
     return branches[owner].actions[step - branches[owner].fork]
   }
 
-  /// Appends the trace events of a step to `recent`, and discards the oldest when it is full.
+  /// Appends the trace events of a step to `recentEvents`, and discards the oldest when that cache
+  /// is full.
   mutating func appendToRecent(_ traceEvents: [TraceEvent]) {
     recent.append(traceEvents)
     if recent.count > 3 * Self.kept {
@@ -236,7 +239,7 @@ struct ConditionMonitor: Sendable {
     held = conditions.map { world.holds($0, &counts) }
   }
 
-  /// The first that is true now and was not when this was asked before.
+  /// Returns the first condition that has become true since the previous check.
   mutating func becomesTrue(in world: World) -> Condition? {
     guard !conditions.isEmpty else { return nil }
     let before = held

@@ -4,33 +4,38 @@ internal import PBFT
 ///
 /// With it, a caller can keep its results for the part of the path that has not changed.
 public struct HistoryCursor: Sendable {
-  /// Each stretch by the lasting number of its branch.
+  /// The visited step ranges, each with the stable ID of its branch.
   private var known: [(id: Int, first: Int, last: Int)] = []
 
   public init() {}
 
-  /// Turns to the present line, also after the present moment; returns the last step that was of it before.
+  /// Marks the history's whole current path as visited, and returns the last step that it shares
+  /// with the previously visited path.
   ///
-  /// For callers that look up parts of a line where they need them.
+  /// This suits callers that look up steps on demand. The path includes the steps after the current
+  /// one.
   public mutating func turn(to history: History) -> Int {
     let line = line(of: history)
     defer { known = line }
     return common(with: line)
   }
 
-  /// The last visited step that is still on the present line.
+  /// Returns the last visited step that is still on the history's current path.
   package func common(with history: History) -> Int { common(with: line(of: history)) }
 
-  /// Visits the new steps up to the present moment, in order, by at most `parts` strides between snapshots.
+  /// Passes the trace events of each unvisited step, up to the current one, to `body`.
   ///
-  /// Callers first forget what they know after ``common(with:)``.
+  /// One call covers at most `intervals` snapshot intervals. Callers must first discard their
+  /// results for the steps after ``lastCommonStep(with:)``.
   package mutating func follow(
     _ history: History, atMost parts: Int?, _ body: ([TraceEvent]) -> Void
   ) {
     go(along: history, atMost: parts) { history.visit($0, body) }
   }
 
-  /// The same for callers that visit these steps in another way.
+  /// Passes the range of unvisited steps, up to the current one, to `visit`.
+  ///
+  /// One call covers at most `intervals` snapshot intervals.
   mutating func go(along history: History, atMost parts: Int?, _ visit: (ClosedRange<Int>) -> Void)
   {
     let line = line(of: history)

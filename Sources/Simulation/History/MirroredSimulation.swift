@@ -7,17 +7,17 @@ public import PBFT
 /// branches restores it as it was.
 public struct MirroredSimulation: Sendable {
   public let configuration: Configuration
-  /// Its present moment is that of the history beside it.
+  /// The mirror's own history, kept at the same simulated time as the history that it follows.
   public private(set) var history: History
-  /// The commands that mean nothing in it, and why.
+  /// The commands that could not be performed in this simulation, with their errors.
   public private(set) var foreign: [InapplicableCommand] = []
-  /// How often it has started again because the history that it follows went back.
+  /// The number of times that the mirror has restarted because the followed history moved back.
   package private(set) var restarts: Int = 0
   private var trail = HistoryCursor()
 
   /// A command that could not be performed in the mirrored simulation, with its step and its error.
   public struct InapplicableCommand: Hashable, Sendable {
-    /// The step of the history at which it was given.
+    /// The step of the followed history at which the command was given.
     public let step: Int
     public let command: Command
     public let refusal: CommandError
@@ -30,16 +30,18 @@ public struct MirroredSimulation: Sendable {
 
   public var world: World { history.world }
 
-  /// The world of the same seed, clients and links whose replicas go by another protocol and stand as many faults.
+  /// Creates a mirror that runs another protocol with the same seed, clients, latencies and fault
+  /// tolerance.
   public init(of protocol: ReplicationProtocol, beside configuration: Configuration) {
     self.init(configuration.playing(`protocol`))
   }
 
   public var `protocol`: ReplicationProtocol { configuration.settings.protocol }
 
-  /// Goes to the present moment of a history.
+  /// Brings the mirror to the current time of `history`.
   ///
-  /// What has been done since it did so last is done here too; where the history has gone back, it begins once more.
+  /// It performs the commands given since the last call, and restarts from the beginning if the
+  /// history has moved back.
   public mutating func follow(_ history: History) {
     let known = min(trail.common(with: history), history.step)
     if known < last || world.now > history.world.now { begin() }
@@ -56,7 +58,7 @@ public struct MirroredSimulation: Sendable {
     pass(until: history.world.now)
   }
 
-  /// The step of the last command that it knows of.
+  /// The step, in the followed history, of the last mirrored command.
   private var last = 0
 
   private mutating func begin() {
@@ -73,7 +75,7 @@ public struct MirroredSimulation: Sendable {
 
   private mutating func perform(_ command: Command, at step: Int) {
     do throws(CommandError) {
-      // A number names a copy of another world.
+      // Message IDs differ between simulations, so a command that uses one cannot be mirrored.
       if case .number? = command.reference {
         throw CommandError(
           "the message number belongs to another cluster",
@@ -87,12 +89,13 @@ public struct MirroredSimulation: Sendable {
 }
 
 extension Configuration {
-  /// The same for replicas that go by another protocol and stand as many faults.
+  /// Returns an equivalent configuration for another protocol, sized to tolerate the same number of
+  /// faults.
   public func playing(_ protocol: ReplicationProtocol) -> Configuration {
     guard `protocol` != settings.protocol else { return self }
     let faults = settings.cluster.faultsTolerated
     var own = Settings(of: `protocol`, like: settings)
-    // Protocols that allow the same sizes tolerate the same number of faults at each.
+    // Protocols with the same allowed cluster sizes need the same number of replicas for a given f.
     let isAlike = settings.protocol.sizes == `protocol`.sizes
     own.cluster =
       isAlike

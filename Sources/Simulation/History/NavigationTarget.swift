@@ -2,10 +2,10 @@ public import PBFT
 
 /// A kind of moment that `next` and `back` can jump to.
 public enum NavigationTarget: Hashable, Sendable {
-  /// A number reaches a phase that it had reached nowhere, is executed for the first time, or a client
-  /// accepts.
+  /// A replica is the first to reach a phase for a sequence number or to execute it, or a client
+  /// accepts a result.
   case phase
-  /// Any of the following but a note and what happens at one replica.
+  /// A view change, refusal, violation, checkpoint, fault or timeout.
   case event
   /// A replica is the first to enter a view.
   case view
@@ -13,25 +13,25 @@ public enum NavigationTarget: Hashable, Sendable {
   case refusal
   /// An invariant is violated.
   case violation
-  /// A checkpoint becomes stable, or a state is taken over.
+  /// A checkpoint becomes stable, or a state transfer completes.
   case checkpoint
-  /// Something is broken or mended by hand: replicas, links, rules.
+  /// The user injects or repairs a fault in a replica, link or rule.
   case fault
-  /// A view-change timer runs out.
+  /// A view-change timer expires.
   case timeout
-  /// Something happens at this replica.
+  /// Any event occurs at this replica.
   case at(ReplicaID)
-  /// A note is attached.
+  /// The step has a note.
   case note
-  /// A value changes.
+  /// The value of a watch expression changes.
   case change(WatchExpression)
 
-  /// Those that name nothing, in the order in which they are offered.
+  /// The targets that take no argument, in menu order.
   public static let general: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
 
-  /// The word for it: `next view`.
+  /// The target's name in a command, such as `view` in `next view`.
   public var word: String {
     switch self {
     case .phase: "phase"
@@ -49,7 +49,8 @@ public enum NavigationTarget: Hashable, Sendable {
   }
 }
 
-/// What happened at one step, in a few bits: enough to find it again and to paint it on a line of time.
+/// Flags for the kinds of event that occurred at one step, used to search the history and to draw
+/// the timeline.
 public struct StepMarks: OptionSet, Hashable, Sendable {
   public let rawValue: UInt32
 
@@ -68,19 +69,21 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   public static let timeout = StepMarks(rawValue: 128)
   /// A timer other than the view-change timer fires.
   public static let otherTimer: StepMarks = StepMarks(rawValue: 256)
-  /// A state is taken over.
+  /// A state transfer completes.
   public static let transfer = StepMarks(rawValue: 512)
 
   private static let event: StepMarks = [
     .viewChange, .refusal, .violation, .checkpoint, .fault, .timeout, .transfer,
   ]
-  /// Bit 16 + i: something happened at replica i.
+  /// The first of the per-replica bits: bit 16 + i marks an event at replica i.
   private static let firstReplica: UInt32 = 16
 
-  /// Whether this is such a moment; notes and values are not kept here.
+  /// Whether these marks match the target.
+  ///
+  /// Notes and value changes have no marks, and never match.
   func isLandmark(_ landmark: NavigationTarget) -> Bool { !isDisjoint(with: Self.of(landmark)) }
 
-  /// The marks that it looks for: one is enough; none for notes and changes of a value.
+  /// Returns the marks that match a target; empty for notes and value changes.
   static func of(_ landmark: NavigationTarget) -> StepMarks {
     switch landmark {
     case .phase: .phase
@@ -96,7 +99,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
     }
   }
 
-  /// The marks of what has just happened in this world.
+  /// Computes the marks for the trace events of the step that `world` has just taken.
   init(_ traceEvents: [TraceEvent], in world: World) {
     var marks: StepMarks = []
     for traceEvent in traceEvents {
@@ -133,7 +136,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
 }
 
 extension World {
-  /// The highest view that a replica is in.
+  /// The highest view in which any replica is active.
   var latestView: View {
     machines.compactMap(viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
   }

@@ -9,10 +9,10 @@ public struct Replay: Sendable {
     self.history.seek(0)
   }
 
-  /// How many steps the line has.
+  /// The total number of steps to replay.
   public var steps: Int { history.end }
 
-  /// What happens next; nil at the end of the line.
+  /// Returns the next trace event, or nil at the end of the branch.
   public mutating func next() -> TraceEvent? {
     while position == traceEvents.count {
       guard history.step < history.end else { return nil }

@@ -6,16 +6,19 @@ public import PBFT
 /// consistent: it can be displayed, described and saved, and stopping there is the same as having
 /// asked for a shorter run.
 public struct ResumableOperation: Sendable {
-  /// How far it goes.
+  /// The destination of a run, or the progress of a search.
   public enum Goal: Hashable, Sendable {
-    /// On to this instant, unless it is over before.
+    /// The operation runs until this instant, unless it finishes earlier.
     case time(Instant)
-    /// On to this step, unless it is over before.
+    /// The operation advances to this step, unless it finishes earlier.
     case step(Int)
-    /// Back through the line, which has been looked through down to this step, or up to it from the beginning; the
-    /// present moment stays meanwhile.
+    /// A search of earlier steps has reached this step.
+    ///
+    /// The history's current step does not move during the search.
     case past(Int)
-    /// On through what would follow, which has been looked through up to this step; the present moment stays meanwhile.
+    /// A search of later steps has reached this step.
+    ///
+    /// The history's current step does not move during the search.
     case future(Int)
   }
 
@@ -23,27 +26,33 @@ public struct ResumableOperation: Sendable {
     case command(Command), again(Command), time(TimeCommand)
     case running(RunOperation)
     case stepping(to: Int, ConditionMonitor)
-    /// From the present moment to where the search has led, or else to a step; without one there is no way back.
+    /// Searching earlier steps.
+    ///
+    /// Without a match, the history moves to the fallback step, or the operation fails if that is
+    /// nil.
     case lookingBack(else: Int?)
-    /// On to where the search leads; without a moment there nothing has happened.
+    /// Searching later steps.
+    ///
+    /// Without a match, the history stays unchanged.
     case lookingAhead
-    /// Back to where a value changed last.
+    /// Searching for the previous change of a watched value.
     case tracing
   }
 
   private var stage: Stage
-  /// The search of `lookingBack`.
   private var hindsight = BackwardSearch([], before: 0)
-  /// The search of `lookingAhead`.
   private var outlook: ForwardSearch?
-  /// What is known of the value of `tracing`.
+  /// The values of the watch expression collected in the `findingPreviousChange` stage.
   private var course = WatchHistory()
 
-  /// Breakpoints that do not stop it.
+  /// The breakpoints that do not stop this operation.
   private var ignored: [Condition] = []
   private var isOnOwnWay = false
 
-  /// A command; a run may go its own way, past what somebody has done here by hand.
+  /// Creates an operation that performs a command.
+  ///
+  /// If `onOwnWay` is true, a run ignores the commands recorded ahead of it instead of replaying
+  /// them.
   public init(
     _ command: Command, ignoring breakpoints: [Condition] = [], onOwnWay: Bool = false
   ) {
@@ -57,25 +66,28 @@ public struct ResumableOperation: Sendable {
     ignored = breakpoints
   }
 
-  /// What a session tells of.
+  /// Creates an operation that replays a command from a saved session.
   ///
-  /// A run in which nothing happens is one wait. Else it would not part from a line that goes on with the next event;
-  /// here it did, or it would not be told.
+  /// A run that contains no event is always recorded as one wait, so that it forks a branch as it
+  /// did originally. An ordinary run would stay on the existing branch.
   public init(again command: Command) { stage = .again(command) }
 
-  /// On to where one of these becomes true, as far as known and then on; where none does, nothing has happened.
+  /// Creates a forward search for a step at which one of the conditions becomes true.
+  ///
+  /// If there is none, the history stays unchanged.
   public init(from history: History, toOneOf conditions: [Condition]) {
     stage = .lookingAhead
     outlook = ForwardSearch(for: conditions, from: history)
   }
 
-  /// So many events forward from the present moment, as far as known and then on, until one of these becomes true.
+  /// Creates an operation that advances `count` steps, and stops early if one of the conditions
+  /// becomes true.
   public init(from history: History, forward count: Int, untilOneOf conditions: [Condition]) {
     let last = history.step + min(count, .max - history.step)
     stage = .stepping(to: last, ConditionMonitor(conditions, history.world))
   }
 
-  /// How far it goes; nil before it has begun.
+  /// The operation's destination or search progress; nil before it has started.
   public var goal: Goal? {
     switch stage {
     case .command, .again, .time: nil
@@ -87,7 +99,7 @@ public struct ResumableOperation: Sendable {
     }
   }
 
-  /// Does it to its end.
+  /// Runs the operation to completion.
   public mutating func finish(
     in history: inout History, _ tell: ([TraceEvent]) -> Void = { _ in }
   ) throws(CommandError) {
@@ -95,9 +107,11 @@ public struct ResumableOperation: Sendable {
     while !(try proceed(in: &history, for: &steps, tell)) {}
   }
 
-  /// Goes on by at most `steps` steps, subtracts them, and reports what happens.
+  /// Advances by at most `steps` steps, deducts them from `steps`, and passes their trace events to
+  /// `onEvents`.
   ///
-  /// Returns whether it is done. Nothing but this may happen to the history meanwhile.
+  /// Returns whether the operation has finished. No other code may change the history between
+  /// calls.
   /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
     in history: inout History, for steps: inout Int, _ tell: ([TraceEvent]) -> Void = { _ in }
@@ -132,7 +146,7 @@ public struct ResumableOperation: Sendable {
       return true
     case .lookingAhead:
       guard var search = outlook else { return true }
-      // Nothing else holds what it has found out, so that nothing is copied.
+      // Drop the stored reference, so that mutating `search` does not copy its history.
       outlook = nil
       guard try search.proceed(for: &steps) else {
         outlook = search
@@ -146,7 +160,7 @@ public struct ResumableOperation: Sendable {
         course.follow(history, atMost: 1)
         steps -= History.stride
       }
-      // What it showed at the beginning has not changed there.
+      // Drop the initial value, which is not a change.
       let changes = course.past(of: 0, in: history).dropLast()
       guard let last = changes.first(where: { $0.step < history.step }) else {
         throw CommandError("the watched value did not change before step \(history.step)")
@@ -156,7 +170,7 @@ public struct ResumableOperation: Sendable {
     }
   }
 
-  /// Begins, and returns whether that was all.
+  /// Starts a command, and returns whether it has already finished.
   private mutating func begin(
     _ command: Command, in history: inout History, _ tell: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
@@ -179,7 +193,7 @@ public struct ResumableOperation: Sendable {
     return false
   }
 
-  /// Those that stop it.
+  /// Returns the history's breakpoints that this operation does not ignore.
   private func breakpoints(of history: History) -> [Condition] {
     history.breakpoints.filter { !ignored.contains($0) }
   }
@@ -199,7 +213,7 @@ public struct ResumableOperation: Sendable {
       try history.checkPast()
       let now = history.world.now.microseconds
       let target = Instant(microseconds: max(0, now - duration.microseconds))
-      // Where time passed without an event, one step is more than was asked for; none would be less.
+      // Go back at least one step, even if that step spans more than the requested time.
       let earliest = min(history.latestStep(notAfter: target), step - 1)
       stage = .lookingBack(else: earliest)
       hindsight = BackwardSearch(breakpoints(of: history), before: step, from: earliest)
@@ -207,7 +221,7 @@ public struct ResumableOperation: Sendable {
       try history.checkPast()
       try history.world.resolve(condition)
       stage = .lookingBack(else: nil)
-      // A breakpoint on the way is stopped at even if the condition lies nowhere behind it, as on the way on.
+      // As in a forward run, stop at a breakpoint even if the condition is never found.
       hindsight = BackwardSearch(breakpoints(of: history) + [condition], before: step)
     case .previous(.change(let watchExpression)):
       try history.checkPast()
@@ -230,9 +244,9 @@ public struct ResumableOperation: Sendable {
   }
 }
 
-/// The verbs that may take long, a piece of each.
+/// The incremental parts of long-running commands.
 extension History {
-  /// Until when a run only waits; nil where something happens in it.
+  /// Returns the end time of a `run` command during which no event is due; nil in all other cases.
   package mutating func endOfWait(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration
@@ -264,14 +278,14 @@ extension History {
     stoppedAt = found.flatMap { breakpoints.contains($0.condition) ? $0.condition : nil }
   }
 
-  /// Goes to the next such moment that is known already; returns whether there is one.
+  /// Moves to the next recorded step that matches the target, and returns whether there was one.
   fileprivate mutating func findNext(_ landmark: NavigationTarget) throws(CommandError) -> Bool {
     try check(landmark)
     if let known = find(landmark, in: (step + 1)..<(end + 1), isLast: false) {
       seek(known)
       return true
     }
-    // Only a person makes these: whatever happened from here on, none of them would come of it.
+    // Only the user creates notes and faults, so simulating further cannot find one.
     if landmark == .note || landmark == .fault {
       throw CommandError(
         "no matching event occurs between here and step \(end)",

@@ -4,15 +4,16 @@ internal import PBFT
 /// then with new ones.
 struct RunOperation: Sendable {
   let end: Instant
-  /// What is waited for, with the time that it was given.
+  /// The condition of a `run until`, with its time limit.
   private let condition: (Condition, limit: Duration?)?
   private let lastStep: Int
-  /// What somebody did here by hand is passed over: it stays on its branch.
+  /// Whether the run ignores the commands recorded ahead of it, which then stay on their own
+  /// branch.
   private let isOnOwnWay: Bool
   private var watch: ConditionMonitor
   private var counts = SentMessageCounts()
 
-  /// What `run 500ms` does.
+  /// Creates the operation for a timed run, such as `run 500ms`.
   init(
     _ history: History, until end: Instant, _ breakpoints: [Condition], onOwnWay: Bool = false
   ) {
@@ -23,7 +24,7 @@ struct RunOperation: Sendable {
     watch = ConditionMonitor(breakpoints, history.world)
   }
 
-  /// What `run until CONDITION` does.
+  /// Creates the operation for `run until CONDITION`.
   init(
     _ history: History, until condition: Condition, within limit: Duration?,
     _ breakpoints: [Condition], onOwnWay: Bool = false
@@ -35,7 +36,8 @@ struct RunOperation: Sendable {
     watch = ConditionMonitor(breakpoints, history.world)
   }
 
-  /// Goes on by at most `steps` steps and subtracts them; returns whether it is over.
+  /// Advances by at most `steps` steps, deducts them from `steps`, and returns whether the run has
+  /// finished.
   mutating func proceed(
     in history: inout History, for steps: inout Int, _ tell: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
@@ -57,11 +59,12 @@ struct RunOperation: Sendable {
     return true
   }
 
-  /// Nothing more happens until the end.
+  /// Advances the clock to the end of the run, once no more events are due before then.
   private mutating func wait(
     in history: inout History, _ tell: ([TraceEvent]) -> Void
   ) throws(CommandError) {
-    // In the past what comes next comes later; waiting for less would only part from what is known.
+    // The next recorded step comes after the end of this run, so a wait would only open a needless
+    // branch.
     if history.step < history.end, !isOnOwnWay { return }
     if history.world.now < end {
       tell(try history.performAndRecord(.wait(from: history.world.now, to: end)))

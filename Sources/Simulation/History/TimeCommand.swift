@@ -1,49 +1,54 @@
 public import PBFT
 
-/// What a person does with a history rather than with its world: one line of the language each.
+/// A command that navigates or annotates a history; each case is one line of the scenario language.
 public indirect enum TimeCommand: Hashable, Sendable {
-  // Forward verbs and their twins
-  /// `step 12`: twelve steps forward, along the known line and then beyond it.
+  // Relative movement
+  /// `step 12`: moves forward twelve steps, replaying recorded steps before simulating new ones.
   case forward(Int)
-  /// `back`, `back 12`: one step back, or twelve.
+  /// `back`, `back 12`: moves back one step, or twelve.
   case back(Int)
-  /// `back 500ms`: to the last moment that is at least this long ago; the twin of `run 500ms`.
+  /// `back 500ms`: moves to the last step that is at least this long ago; the reverse of `run
+  /// 500ms`.
   case backFor(Duration)
-  /// `back until CONDITION`: to the latest earlier moment at which it became true; the twin of `run until`.
+  /// `back until CONDITION`: moves to the latest earlier step at which the condition became true.
   case backUntil(Condition)
-  /// `next view`: on to the next such moment.
+  /// `next view`: moves to the next step that matches the target.
   case next(NavigationTarget)
-  /// `back view`: back to the previous such moment.
+  /// `back view`: moves to the previous step that matches the target.
   case previous(NavigationTarget)
 
-  // Anywhere
-  /// `goto 41`, `goto 41 of crash-R2`: to a moment; nil is the end: `goto end`, `goto crash-R2`.
+  // Absolute movement
+  /// `goto 41`, `goto 41 of crash-R2`: moves to a step.
+  ///
+  /// A nil step means the end of the branch, as in `goto end` and `goto crash-R2`.
   case goTo(step: Int?, branch: String?)
-  /// `goto 3.2s`: to the last moment of this line that is not after that time.
+  /// `goto 3.2s`: moves to the last step of the current branch that is not after that time.
   case goToTime(Instant)
 
-  // What is kept with a history
-  /// `name calm`: the present branch is called so.
+  // Branches, notes, breakpoints and watch expressions
+  /// `name calm`: renames the current branch.
   case name(String)
-  /// `note "…"`: attaches a sentence to the present moment; an empty one takes it away.
+  /// `note "…"`: attaches a note to the current step; empty text removes the note.
   case note(String)
-  /// `break CONDITION`: runs stop, in either direction, where it becomes true.
+  /// `break CONDITION`: adds a breakpoint, which stops forward and backward runs where the
+  /// condition becomes true.
   case breakAt(Condition)
-  /// `break off CONDITION`, `break off` for all (nil).
+  /// `break off CONDITION`: removes a breakpoint; `break off` (nil) removes all of them.
   case breakOff(Condition?)
-  /// `watch R1 view`: shows this value, and since when it holds.
+  /// `watch R1 view`: displays a value and when it last changed.
   case watch(WatchExpression)
-  /// `watch off R1 view`, `watch off` for all (nil).
+  /// `watch off R1 view`: removes a watch expression; `watch off` (nil) removes all of them.
   case watchOff(WatchExpression?)
-  /// `forget crash-R2`: a branch and all that parted from it.
+  /// `forget crash-R2`: deletes a branch and its descendants.
   case forget(String)
 }
 
 extension TimeCommand {
-  /// The most new events that a way to a landmark goes through.
+  /// The maximum number of steps that a forward search takes before it gives up.
   public static let farthest = 3_000
 
-  /// Whether it needs the past, if only to return from where it has looked.
+  /// Whether the command needs a history that records earlier steps, if only to return after a
+  /// search.
   public var needsPast: Bool {
     switch self {
     case .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime, .forget: true
@@ -52,9 +57,9 @@ extension TimeCommand {
   }
 }
 
-/// A sentence attached to a moment.
+/// A text annotation attached to a step of a history.
 public struct Note: Hashable, Sendable {
-  /// The longest text of a note, in bytes of UTF-8.
+  /// The maximum length of a note, in UTF-8 bytes.
   public static let longestText = 1_000
 
   public let step: Int
@@ -66,7 +71,7 @@ public struct Note: Hashable, Sendable {
   }
 }
 
-/// A place in the tree of everything that happened.
+/// A position in a history's tree: a branch and a step.
 public struct Moment: Hashable, Sendable {
   public let branch: Int
   public let step: Int

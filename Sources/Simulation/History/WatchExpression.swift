@@ -3,37 +3,37 @@ public import PBFT
 /// A value of one replica that can be watched over time.
 public struct WatchExpression: Hashable, Sendable {
   public enum Quantity: Hashable, Sendable {
-    /// The view that it is in, or has asked for.
+    /// The view that the replica is in or is changing to.
     case view
     /// The watermarks *h* and *H*.
     case low, high
     /// The last executed sequence number.
     case executed
     case status
-    /// How far a sequence number has come.
+    /// The phase that a sequence number has reached at the replica.
     case phase(SequenceNumber)
-    /// What its state holds under a key.
+    /// The value of a key in the replica's key-value store.
     case value(key: String)
   }
 
   public enum Value: Hashable, Sendable {
     case number(Int)
     case status(Status)
-    /// Nil where nothing has been proposed yet.
+    /// The phase of a sequence number; nil if it has no proposal yet.
     case milestone(Milestone?)
-    /// Nil where the key has none.
+    /// A textual value; nil if there is no value, as for a missing key.
     case text(String?)
   }
 
-  /// What a replica is busy with.
+  /// A replica's current role or activity.
   public enum Status: String, Hashable, Sendable {
     case crashed
-    /// It has asked for a view, and has not entered it yet.
+    /// The replica has requested a view change that has not yet completed.
     case changesView = "view change"
-    /// It fetches the state of a checkpoint.
+    /// The replica is fetching the state of a checkpoint.
     case catchesUp = "catches up"
     case primary, backup
-    /// In VR, after it has lost its disk.
+    /// A VR replica is recovering after losing its disk.
     case recovering
     /// The roles of Multi-Paxos.
     case leader, candidate, follower
@@ -49,7 +49,7 @@ public struct WatchExpression: Hashable, Sendable {
 }
 
 extension World {
-  /// The current value of a watch expression, whose replica must belong to this world.
+  /// Returns the current value of a watch expression, whose replica must exist in this cluster.
   public func value(of watchExpression: WatchExpression) -> WatchExpression.Value {
     let replica: ReplicaSummary = summary(of: watchExpression.replica)
     switch watchExpression.quantity {

@@ -5,7 +5,7 @@ public import PBFT
 ///
 /// Callers update it before they query it; it visits only the steps that it has not seen.
 public struct WatchHistory: Sendable {
-  /// A value from the moment on at which it came to be.
+  /// A new value, with the step and time at which it first appeared.
   public struct Change: Hashable, Sendable {
     public let step: Int
     public let time: Instant
@@ -23,17 +23,18 @@ public struct WatchHistory: Sendable {
     changes = watchExpressions.map { _ in [] }
   }
 
-  /// The values of a watch expression up to the current step of a history that has been followed,
-  /// newest first.
+  /// Returns the values of the watch expression at an index, up to the current step and newest
+  /// first.
   ///
-  /// The last element is its initial value.
+  /// The last element is the initial value. Call ``follow(_:atMost:)`` first.
   public func past(of watchExpression: Int, in history: History) -> [Change] {
     changes[watchExpression].prefix { $0.step <= history.step }.reversed()
   }
 
-  /// Catches up with the history, by at most `parts` strides if that is given.
+  /// Records the values up to the history's current step, covering at most `intervals` snapshot
+  /// intervals if that is given.
   ///
-  /// A part takes as long as a jump to one moment.
+  /// One interval takes as long as one seek.
   public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
     let common = trail.common(with: history)
@@ -48,7 +49,8 @@ public struct WatchHistory: Sendable {
     self.trail = trail
   }
 
-  /// The last step of the present line that has been visited, even after the present moment.
+  /// Returns the last visited step on the history's current path, which may be after the current
+  /// step.
   public func known(of history: History) -> Int { trail.common(with: history) }
 
   private mutating func look(at world: World) {
@@ -61,7 +63,7 @@ public struct WatchHistory: Sendable {
 }
 
 extension History {
-  /// Passes through the worlds at some steps of the present line.
+  /// Calls `body` with the simulation's state at each step in a range of the current branch.
   fileprivate func pass(_ steps: ClosedRange<Int>, _ body: (World) -> Void) {
     if steps == step...step {
       body(world)

@@ -2,38 +2,40 @@ internal import PBFT
 
 /// The requests of one client, with the position and result of each execution at any replica.
 struct ClientRequestLog: Sendable {
-  /// One execution of one request: equal at all replicas, as long as all goes well.
+  /// One execution of a request, shared by all replicas that agree on its position and result.
   struct Entry: Equatable, Sendable {
     let request: Request
-    /// Whether the client has sent it, rather than somebody in its name.
+    /// Whether the client really sent the request; false for a forged request.
     var isAsked: Bool
-    /// Where it was executed: the batch, and its place in it; number zero: nowhere yet.
+    /// The sequence number at which the request was executed; zero if it has not been executed.
     var sequence = SequenceNumber.zero
+    /// The request's position within its batch.
     var index = 0
     var result = ""
-    /// Bit i: replica i executed it there, with this result.
+    /// A bit mask of the replicas that executed the request at this position with this result.
     var replicas: UInt16 = 0
   }
 
   private(set) var entries = ChunkedList<Entry>()
-  /// Where the entries of a timestamp stand.
+  /// The positions in `entries`, indexed by request timestamp.
   private var places = PositionIndex()
-  /// Some request has been executed at two places, with two results, or without having been asked for.
+  /// Whether a request was executed at two positions, with two results, or without the client
+  /// having sent it.
   private(set) var isIrregular = false
-  /// Requests up to this timestamp may have been forgotten.
+  /// The highest timestamp whose entries may have been discarded.
   private(set) var forgotten = Timestamp(0)
   /// Whether requests with equal digests are the same, whatever their authenticators.
   private let comparesDigests: Bool
 
   init(comparesDigests: Bool = false) { self.comparesDigests = comparesDigests }
 
-  /// Whether these are copies of one request.
+  /// Whether two requests are copies of the same client request.
   @inline(__always)
   func areSame(_ one: Request, _ other: Request) -> Bool {
     comparesDigests ? one.digest == other.digest : one == other
   }
 
-  /// The client sends a request.
+  /// Records that the client has sent a request.
   mutating func asked(_ request: Request) {
     append(Entry(request: request, isAsked: true))
   }
@@ -43,12 +45,14 @@ struct ClientRequestLog: Sendable {
     places.append { Self.key(entries[$0].request.timestamp) }
   }
 
-  /// Timestamps follow one another: there is room between them for a second entry.
+  /// Returns a timestamp's hash key.
+  ///
+  /// Doubling leaves a free bucket between consecutive timestamps, for a second entry.
   private static func key(_ timestamp: Timestamp) -> UInt64 {
     UInt64(truncatingIfNeeded: timestamp.number) << 1
   }
 
-  /// The entries for a timestamp, in order.
+  /// Returns the positions of the entries with this timestamp, in order.
   func places(of timestamp: Timestamp) -> [Int] {
     var found: [Int] = []
     _ = places.first(Self.key(timestamp)) { place in
@@ -58,7 +62,8 @@ struct ClientRequestLog: Sendable {
     return found
   }
 
-  /// A replica executed a request; returns which entry tells so, or nil where it has been forgotten.
+  /// Records that a replica executed a request, and returns the entry's position; nil if the
+  /// request's entries have been discarded.
   mutating func executed(
     _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String, _ bit: UInt16
   ) -> Int? {
@@ -88,7 +93,8 @@ struct ClientRequestLog: Sendable {
     return found
   }
 
-  /// Forgets what was executed up to n, and what was asked for before that, once it is worth the trouble.
+  /// Discards the entries up to the last one executed at or below sequence number n, provided that
+  /// there are more than 32.
   mutating func forget(upTo n: Int) {
     guard
       let last = entries.lastIndex(where: { $0.sequence > .zero && $0.sequence.number <= n }),
@@ -102,7 +108,7 @@ struct ClientRequestLog: Sendable {
 }
 
 extension ClientRequestLog: Equatable {
-  /// Where the entries are found follows from them.
+  /// Compares two logs, ignoring the position index, which is derived from the entries.
   static func == (one: ClientRequestLog, other: ClientRequestLog) -> Bool {
     one.entries == other.entries && one.isIrregular == other.isIrregular
       && one.forgotten == other.forgotten

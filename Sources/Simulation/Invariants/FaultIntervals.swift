@@ -7,15 +7,15 @@ internal import PBFT
 struct FaultIntervals: Equatable, Sendable {
   struct Interval: Equatable, Sendable {
     let from: Instant
-    /// When the replica had recovered; nil as long as it has not.
+    /// The time at which the replica recovered; nil while it is still down.
     fileprivate(set) var until: Instant?
   }
 
   /// When each replica first misbehaved.
   private var misbehavingSince: [Instant?]
-  /// When each was down.
+  /// The periods during which each replica was down.
   private var crashes: [[Interval]]
-  /// Bit i: replica i has misbehaved.
+  /// A bit mask of the replicas that have ever been Byzantine.
   private(set) var mask: UInt16 = 0
 
   init(replicas count: Int) {
@@ -23,12 +23,13 @@ struct FaultIntervals: Equatable, Sendable {
     crashes = Array(repeating: [], count: count)
   }
 
-  /// A replica stops.
+  /// Records that a replica has crashed.
   mutating func crash(_ replica: ReplicaID, at now: Instant) {
     crashes[replica.index].append(Interval(from: now))
   }
 
-  /// It runs again, and is correct from then on unless it misbehaves.
+  /// Records that a replica has restarted, which makes it correct again unless it has been
+  /// Byzantine.
   mutating func restart(_ replica: ReplicaID, at now: Instant) {
     guard let last = crashes[replica.index].indices.last,
       crashes[replica.index][last].until == nil
@@ -42,7 +43,7 @@ struct FaultIntervals: Equatable, Sendable {
       || crashes[replica.index].last.map { $0.until == nil } ?? false
   }
 
-  /// A replica misbehaves from now on, unless it does already.
+  /// Records the time at which a replica first becomes Byzantine.
   mutating func begin(_ replica: ReplicaID, at now: Instant) {
     guard misbehavingSince[replica.index] == nil else { return }
     misbehavingSince[replica.index] = now

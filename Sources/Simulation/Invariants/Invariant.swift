@@ -4,11 +4,13 @@ public import PBFT
 ///
 /// The invariant checker evaluates each one incrementally, as the trace events occur.
 public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
-  /// I1: no two correct replicas have different requests prepared in one view at one number.
+  /// No two correct replicas prepare different requests for the same view and sequence number
+  /// (invariant I1).
   case preparedUnique
-  /// I2: what is committed-local at one correct replica is prepared at f + 1 correct ones.
+  /// A request that is committed-local at a correct replica is prepared at f + 1 correct replicas
+  /// (invariant I2).
   case committedMeansPrepared
-  /// I3: what was committed is in every later new view at its number.
+  /// A committed request keeps its sequence number in every later view (invariant I3).
   case committedSurvives
   /// Correct replicas execute the same requests in the same order.
   case agreement
@@ -16,28 +18,30 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   case oneResult
   /// No correct replica executes a request twice.
   case exactlyOnce
-  /// Only what a client has asked for and signed is executed.
+  /// Correct replicas execute only requests that a client has sent and signed.
   case onlyRequested
-  /// The checkpoints that correct replicas take at one number are equal.
+  /// Correct replicas take identical checkpoints at the same sequence number.
   case checkpointsEqual
-  /// What a correct replica calls stable was taken by f + 1 correct ones.
+  /// A checkpoint that is stable at a correct replica was taken by f + 1 correct replicas.
   case stableHeld
-  /// No correct replica takes in or executes a number outside its watermarks.
+  /// No correct replica accepts or executes a sequence number outside its watermarks.
   case withinWindow
-  /// What a correct client accepts is what correct replicas have executed.
+  /// A correct client accepts only results that correct replicas have computed.
   case clientAgrees
-  /// A replica that restarts contradicts nothing that it said before.
+  /// A restarted replica never contradicts a message that it sent before the restart.
   case restartConsistent
-  /// What replicas hold at one number in one view, or have accepted in one ballot, is the same.
+  /// Within one view or ballot, correct replicas hold the same value for each sequence number (VR
+  /// and Multi-Paxos).
   case heldOnce
-  /// What is decided is held by a quorum of correct replicas.
+  /// A decided value is held by a quorum of correct replicas (VR and Multi-Paxos).
   case decidedMeansHeld
-  /// What was decided is in every later view, and proposed in every higher ballot, at its number.
+  /// A decided value keeps its sequence number in every later view or higher ballot (VR and
+  /// Multi-Paxos).
   case decidedSurvives
   /// The results that correct clients accept fit one order of their operations that respects real time.
   case linearizable
 
-  /// The word of the language.
+  /// The invariant's name in the scenario language.
   public var name: String {
     switch self {
     case .preparedUnique: "prepared-unique"
@@ -59,7 +63,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether every replicated service owes it, whatever its protocol.
+  /// Whether the invariant applies to any replicated service, regardless of the protocol.
   public var isOfService: Bool {
     switch self {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .clientAgrees,
@@ -80,27 +84,28 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case .stableHeld, .withinWindow: `protocol`?.hasCheckpoints == true
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .restartConsistent:
       `protocol`?.hasCertificates == true
-    // Their counterparts where only the leader counts votes.
+    // These replace the certificate invariants in protocols in which only the leader counts votes.
     case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
-    // Only PBFT has the settings under which it is reported.
+    // Linearizability is reported only with optimisations that only PBFT has.
     case .linearizable: `protocol` == .pbft
     }
   }
 
-  /// Whether the invariant is checked and reported under the optional features of these settings.
+  /// Whether the invariant is checked and reported with these settings.
   ///
-  /// Only ``linearizable`` depends on them. Without them it follows from ``agreement`` and ``clientAgrees``,
-  /// which are reported instead. A condition that names it is answered under any settings and protocol.
+  /// Only ``linearizable`` depends on the settings. Without optimisations it follows from
+  /// ``agreement`` and ``clientAgrees``, which are reported instead. A `violated linearizable`
+  /// condition still works with any settings and protocol.
   public func isChecked(under settings: Settings) -> Bool {
     self != .linearizable || settings.hasOptimisations
   }
 
-  /// A few words.
+  /// A short title for display.
   public var title: String { entry.title }
-  /// Where the paper promises it.
+  /// The section of the paper that states the invariant.
   public var section: String { source.short }
   package var source: Citation { entry.source }
-  /// What it means, in one plain sentence.
+  /// A one-sentence statement of the invariant.
   public var sentence: String { entry.sentence }
 
   private var entry: (title: String, source: Citation, sentence: String) {

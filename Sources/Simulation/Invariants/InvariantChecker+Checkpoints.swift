@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// What is stable, and what lies between the watermarks.
+/// The invariants on stable checkpoints and watermarks.
 ///
-/// Both are worked out from the CHECKPOINTs that were signed, never from what a replica makes of them.
+/// Both are checked against the signed CHECKPOINTs, never against a replica's own conclusions.
 extension InvariantChecker {
-  /// 2f + 1 different replicas have signed the checkpoint (§4.3).
+  /// Whether 2f + 1 different replicas have signed the checkpoint (§4.3).
   func isProven(_ proof: StableProof) -> Bool {
     let members = history.members(at: proof.sequence)
     var signers = ReplicaSet()
@@ -17,9 +17,11 @@ extension InvariantChecker {
     return members.isQuorum(signers)
   }
 
-  /// The latest checkpoint up to the chosen one that a VIEW-CHANGE claims and a correct replica has taken.
+  /// Returns the latest checkpoint, up to `chosen`, that a VIEW-CHANGE claims and a correct replica
+  /// has really taken.
   ///
-  /// Claims prove nothing, so an invented checkpoint must not excuse a NEW-VIEW from carrying over what lies below it.
+  /// Claims are unproven, so an invented checkpoint must not let a NEW-VIEW omit the requests below
+  /// it.
   func claimedCheckpoint(in newView: NewView, upTo chosen: SequenceNumber) -> SequenceNumber {
     let records: SequenceTable<ServiceRecord> = service.executionRecords
     var latest: SequenceNumber = history.members(of: newView.view).since
@@ -36,8 +38,9 @@ extension InvariantChecker {
     return latest
   }
 
-  /// A replica calls a checkpoint stable: f + 1 correct ones must have taken it, with this digest, or nobody may
-  /// be left to fetch the state from (§4.3).
+  /// Checks that f + 1 correct replicas took the checkpoint that a replica declares stable.
+  ///
+  /// Otherwise there may be no replica to fetch its state from (§4.3).
   mutating func stable(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
@@ -57,13 +60,15 @@ extension InvariantChecker {
     return found
   }
 
-  /// Whether n is at most a replica's H and, if the replica `discards` its log, above its h.
+  /// Whether n is at most the replica's high watermark H and, if `discardsLog` is true, above its
+  /// low watermark h.
   @inline(__always)
   func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, discards: Bool) -> Bool {
     n <= lows[replica.index] + settings.logSize && (n > lows[replica.index] || !discards)
   }
 
-  /// A replica has accepted or executed a sequence number, which must be within its watermarks (§4.2, §4.3).
+  /// Checks that a sequence number that a replica has accepted or executed is within its watermarks
+  /// (§4.2, §4.3).
   mutating func uses(
     _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discards: Bool
   ) -> [Violation] {

@@ -1,9 +1,10 @@
 internal import CrashTolerant
 internal import PBFT
 
-/// What Viewstamped Replication and Multi-Paxos owe besides.
+/// The invariants specific to Viewstamped Replication and Multi-Paxos.
 ///
-/// It is judged by what replicas hold, never by what one has counted: who leads there cannot know that it was lied to.
+/// They are checked against the replicas' logs, never against vote counts, because a leader in
+/// these protocols cannot detect false votes.
 extension InvariantChecker {
   /// A view, and the log with which its primary started it.
   struct ViewStart: Equatable, Sendable {
@@ -12,7 +13,8 @@ extension InvariantChecker {
     let log: [Digest]
   }
 
-  /// A replica holds something at a number: by this view, or accepted in this ballot.
+  /// Records that a replica has logged (VR) or accepted (Multi-Paxos) a value, and returns any
+  /// violations.
   mutating func holds(
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
@@ -27,7 +29,7 @@ extension InvariantChecker {
       else { continue }
       let witnesses = [Violation.Witness(replica, digest), .init(witness, other.digest)]
       if other.view == view { report(Violation(.heldOnce, n, view, witnesses), &found) }
-      // In Multi-Paxos the acceptances tell whether it is decided, in VR the first execution does.
+      // In Multi-Paxos a quorum of acceptances decides a value; in VR the first execution does.
       guard settings.protocol.decidesOnAcceptance else { continue }
       let (earlier, later) = own.view < other.view ? (own, other) : (other, own)
       if earlier.view < later.view, isHeldWidely(earlier) {
@@ -37,12 +39,13 @@ extension InvariantChecker {
     return found
   }
 
-  /// A majority of correct replicas holds it: any other majority has one of them.
+  /// Whether a quorum of correct replicas holds the value, so that every other quorum includes a
+  /// holder.
   private func isHeldWidely(_ agreement: VoteRecord.Agreement) -> Bool {
     (agreement.reached.prePrepared & ~faulty).nonzeroBitCount >= settings.cluster.quorum
   }
 
-  /// A replica takes a number for decided.
+  /// Records that a replica considers a value decided, and returns any violations.
   mutating func decides(
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
@@ -59,12 +62,13 @@ extension InvariantChecker {
           .decidedMeansHeld, n, view,
           [.init(replica, digest)] + replicas(holders).map { .init($0, digest) }), &found)
     }
-    // A view may begin late, after a higher one did: only what was decided in a lower one must be in it.
+    // Views may start out of order, so check the decision only against the logs of higher views.
     for later in begun where later.view > view { check(digest, at: n, replica, in: later, &found) }
     return found
   }
 
-  /// A primary begins a view with this log.
+  /// Records the log with which a primary starts a view, and checks that it keeps all earlier
+  /// decisions.
   mutating func begins(_ view: View, with log: [Digest], _ primary: ReplicaID) -> [Violation] {
     let new = ViewStart(view: view, primary: primary, log: log)
     guard !isFaulty(primary), !begun.contains(new) else { return [] }

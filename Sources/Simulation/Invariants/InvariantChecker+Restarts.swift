@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// What a replica had stated in its messages before it crashed; after a restart it must contradict
-/// none of it.
+/// The statements that a replica made in its messages before a crash, which it must not contradict
+/// after restarting.
 struct PreCrashStatements: Equatable, Sendable {
   /// A vote that the replica sent for one sequence number in one view.
   struct SentVote: Equatable, Sendable {
@@ -12,27 +12,30 @@ struct PreCrashStatements: Equatable, Sendable {
     let digest: Digest
   }
 
-  /// It has sent a VIEW-CHANGE for this view, or voted in it.
+  /// The highest view that the replica had voted in or sent a VIEW-CHANGE for.
   private(set) var view = View(0)
-  /// Its votes in that view, in its window.
+  /// The replica's votes in `view`, within its watermarks.
   private(set) var votes: [SentVote] = []
-  /// What it has prepared, by its COMMITs and certificates, in its window.
+  /// The requests that the replica had prepared within its watermarks, as shown by its COMMITs and
+  /// certificates.
   private(set) var prepared: [SentVote] = []
-  /// With MACs, its set Q: what it has pre-prepared in its window.
+  /// With MACs, the set Q: the requests that the replica had pre-prepared within its watermarks.
   private(set) var prePrepared: [Claims.Entry] = []
   /// Whether a later digest may replace an earlier one in Q, because `pre-prepared-set` is off.
   private var keepsLastDigestOnly: Bool = false
-  /// How far above its h a VIEW-CHANGE can make claims.
+  /// The number of sequence numbers above the low watermark h for which a VIEW-CHANGE can make
+  /// claims.
   private var claimWindow: Int = 0
-  /// The last NEW-VIEW that it has sent.
+  /// The last NEW-VIEW that the replica sent.
   private(set) var newView: NewView?
-  /// Its CHECKPOINTs, from the last stable one on.
+  /// The replica's own CHECKPOINTs, from the last stable one onwards.
   private(set) var checkpoints: [Checkpoint] = []
   /// The last reply to each client.
   private(set) var replies = ReplyTable()
 
-  /// Adds what a replica that crashes has said in its last life; what it said in earlier lives stays as long
-  /// as it can be contradicted.
+  /// Adds the statements that a crashed replica made since it last started.
+  ///
+  /// Older statements are kept for as long as they can be contradicted.
   mutating func add(_ replica: Replica) {
     view = max(view, replica.view)
     votes.removeAll { $0.view < view || $0.sequence <= replica.low }
@@ -45,7 +48,8 @@ struct PreCrashStatements: Equatable, Sendable {
       let (client, last) = (entry.client, entry.entry)
       if last.timestamp > replies[client]?.timestamp ?? Timestamp(0) { replies[client] = last }
     }
-    // Without these rules it contradicts itself in one life already: that is no matter of restarts.
+    // With the rules below disabled, a replica may contradict itself even without a restart, so the
+    // affected statements are not recorded.
     let rulesOff = replica.settings.rulesOff
     if replica.settings.usesMACs {
       prePrepared.removeAll { $0.sequence <= replica.low }
@@ -78,7 +82,8 @@ struct PreCrashStatements: Equatable, Sendable {
     return votes
   }
 
-  /// What this contradicts that it said before, or nil.
+  /// Returns a violation if the message contradicts a statement that the replica made before its
+  /// crash.
   func violation(by message: Message, of replica: ReplicaID) -> Violation? {
     guard message.author == .replica(replica) else { return nil }
     switch message {
@@ -90,7 +95,8 @@ struct PreCrashStatements: Equatable, Sendable {
       return violation(by: SentVote(kind: .commit, own.view, own.sequence, own.digest), replica)
     case .viewChange(let own): return violation(by: own)
     case .newView(let own):
-      // One NEW-VIEW for a view: every replica that enters it begins with the same O (§4.4).
+      // A primary sends only one NEW-VIEW per view, so that all replicas start with the same O
+      // (§4.4).
       guard let then = newView, then.view == own.view, then != own else { return nil }
       let n = Self.firstDifference(then.prePrepares, own.prePrepares) ?? .zero
       func digest(_ newView: NewView) -> Digest? {
@@ -134,10 +140,10 @@ struct PreCrashStatements: Equatable, Sendable {
     ) -> Violation {
       Violation(.restartConsistent, n, view, [.init(own.replica, then), .init(own.replica, now)])
     }
-    // Views never go back.
+    // A replica must never return to an earlier view.
     if own.view < view { return contradicted(view, own.low, nil, nil) }
-    // P holds everything that it sent a COMMIT for, above its stable checkpoint (§4.4).
-    // What belongs to an earlier epoch is decided, or void.
+    // P must hold every request above the stable checkpoint for which the replica sent a COMMIT
+    // (§4.4). Requests of earlier epochs are exempt, being either decided or abandoned.
     let reported: [Claims.Entry] =
       own.claims?.prepared ?? own.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
     for vote in prepared
@@ -152,12 +158,13 @@ struct PreCrashStatements: Equatable, Sendable {
     return omissionFromQ(in: own)
   }
 
-  /// Q must hold every digest that it has pre-prepared (TOCS 2002, §4.5).
+  /// Returns a violation if Q omits a digest that the replica had pre-prepared (TOCS 2002, §4.5).
   private func omissionFromQ(in own: ViewChange) -> Violation? {
     guard let claims = own.claims else { return nil }
     for then in prePrepared
     where then.sequence > own.low && then.view < own.view && then.view.epoch == own.view.epoch {
-      // The disk also holds the rows of a NEW-VIEW that lay above H, and a resent VIEW-CHANGE keeps its old h.
+      // Skip entries above this VIEW-CHANGE's window. They arise because the disk also stores a
+      // NEW-VIEW's proposals above H, and a resent VIEW-CHANGE keeps its old h.
       guard then.sequence <= own.low + claimWindow else { continue }
       let now: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == then.sequence }
       guard now.isEmpty || !keepsLastDigestOnly,
@@ -176,7 +183,7 @@ struct PreCrashStatements: Equatable, Sendable {
         .restartConsistent, vote.sequence, vote.view,
         [.init(replica, then), .init(replica, vote.digest)])
     }
-    // It has left this view: it votes in it no more.
+    // A replica must not vote in a view that it has left.
     if vote.view < view { return contradicted(nil) }
     let other = votes.first {
       $0.kind == vote.kind && $0.view == vote.view && $0.sequence == vote.sequence
@@ -193,7 +200,7 @@ extension PreCrashStatements.SentVote {
 }
 
 extension InvariantChecker {
-  /// Remembers what a replica has said, before it starts again.
+  /// Records a crashed replica's statements, before the replica restarts.
   mutating func remember(_ replica: Replica) {
     if preCrashStatements.isEmpty {
       preCrashStatements = Array(repeating: nil, count: settings.machineCount)
@@ -201,7 +208,9 @@ extension InvariantChecker {
     preCrashStatements[replica.id.index, default: PreCrashStatements()].add(replica)
   }
 
-  /// Whether it has ever started again; costs nothing while nobody has.
+  /// Whether `owner` is a replica that has restarted.
+  ///
+  /// The check returns at once until the first restart.
   @inline(__always)
   func hasRestarted(_ owner: Principal) -> Bool {
     guard !preCrashStatements.isEmpty, case .replica(let replica) = owner else { return false }

@@ -7,31 +7,34 @@ internal import PBFT
 struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
   private(set) var history: MemberHistory
-  /// What every protocol owes.
+  /// The checker for the invariants that apply to every protocol.
   var service: ServiceInvariantChecker
-  /// What clients have sent and accepted; nil if nothing can ask about ``Invariant/linearizable``.
+  /// The checker for ``Invariant/linearizable``; nil if that invariant can be neither reported nor
+  /// queried.
   var linearizability: LinearizabilityChecker?
-  /// The first violation of that invariant in a cluster that reports it only to a condition that names it.
+  /// The first linearizability violation in a cluster that does not report them, kept for the
+  /// `violated linearizable` condition.
   var unreportedViolation: Violation?
-  /// The phases that were reached.
+  /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>
-  /// *h* of each replica, by the proofs that it has shown.
+  /// The low watermark *h* of each replica, derived from its valid checkpoint proofs.
   var lows: [SequenceNumber]
-  /// Every O that a correct replica entered a view with, in order of the entering.
+  /// The contents of each distinct NEW-VIEW that a correct replica has accepted, oldest first.
   private var entered: [NewViewContents] = []
-  /// With what each view has begun, where a view begins with a log.
+  /// The log with which each VR view started.
   var begun: [ViewStart] = []
   /// The statements that each restarted replica made before its crash; empty until one restarts.
   var preCrashStatements: [PreCrashStatements?] = []
 
-  /// What a NEW-VIEW carries over into its view, read from the message itself.
+  /// The checkpoint and proposals that a NEW-VIEW carries into its view, read from the message
+  /// itself.
   private struct NewViewContents: Equatable {
     let view: View
     /// The latest checkpoint in V that 2f + 1 replicas have signed, or with MACs the one chosen from the claims.
     let minS: SequenceNumber
     let proposals: [PrePrepare]
 
-    /// What it has at a number; of several the last counts.
+    /// Returns the digest that O proposes at n; if there are several, the last one counts.
     func digest(at n: SequenceNumber) -> Digest? {
       proposals.last { $0.sequence == n && $0.view == view }?.digest
     }
@@ -65,9 +68,7 @@ struct InvariantChecker: Equatable, Sendable {
 
   func replicas(_ mask: UInt16) -> [ReplicaID] { service.replicas(mask) }
 
-  /// A replica reached a phase.
-  ///
-  /// Returns the violations that follow.
+  /// Records that a replica has reached a phase, and returns any violations.
   mutating func reached(
     _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
@@ -77,7 +78,8 @@ struct InvariantChecker: Equatable, Sendable {
     guard phase >= .prepared, faulty & bit == 0 else { return [] }
     var found: [Violation] = []
     if phase == .prepared {
-      // I1: no two correct replicas have different requests prepared in one view at one number.
+      // No two correct replicas may prepare different requests for one view and sequence number
+      // (I1).
       for other in others where other.view == view {
         if let witness = replicas(other.reached.prepared & ~faulty).first {
           report(
@@ -86,12 +88,12 @@ struct InvariantChecker: Equatable, Sendable {
               [.init(replica, digest), .init(witness, other.digest)]), &found)
         }
       }
-      // I3, from the side of the request: a view entered already must have taken it over.
+      // A request that commits late must appear in the later views that have already started (I3).
       if isCommitted(own, at: n) {
         for later in entered where later.view > view { check(own, at: n, in: later, &found) }
       }
     } else {
-      // I2: committed-local at one correct replica means prepared at f + 1 correct ones.
+      // Committed-local at one correct replica implies prepared at f + 1 correct replicas (I2).
       if !isPreparedWidely(own) {
         report(
           Violation(
@@ -103,32 +105,38 @@ struct InvariantChecker: Equatable, Sendable {
     return found
   }
 
-  /// Prepared at so many correct members of its epoch that every quorum has one of them: at f + 1 where n = 3f + 1.
+  /// Whether every quorum of the epoch includes a correct replica that has prepared the request.
+  ///
+  /// With n = 3f + 1 this takes f + 1 correct replicas.
   @inline(__always)
   private func isPreparedWidely(_ agreement: VoteRecord.Agreement) -> Bool {
     history.members(of: agreement.view)
       .meetsEveryQuorum(ReplicaSet(mask: agreement.reached.prepared & ~faulty))
   }
 
-  /// committed(m, v, n): prepared at f + 1 correct replicas (§4.2), or more where n > 3f + 1, which decide on n.
+  /// The paper's committed(m, v, n): prepared at f + 1 correct replicas (§4.2), or at more if the
+  /// cluster exceeds 3f + 1.
+  ///
+  /// The view must belong to the epoch that orders n.
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.Agreement, at n: SequenceNumber) -> Bool {
     isPreparedWidely(agreement) && history.members(at: n).epoch == agreement.view.epoch
   }
 
-  /// A correct replica is the first to have begun the next epoch.
+  /// Records the step at which the first correct replica began the next epoch.
   mutating func beganEpoch(at step: Int) { history.began(at: step) }
 
-  /// A correct replica has executed a request: it may name other members.
+  /// Updates the membership history if a correct replica has executed a reconfiguration request.
   mutating func executed(_ request: Request, at n: SequenceNumber, by replica: ReplicaID) {
     if settings.isReconfigurable, !isFaulty(replica) {
       history.executed(request, at: n, under: settings)
     }
   }
 
-  /// A correct replica entered a view with this NEW-VIEW.
+  /// Records that a replica accepted a NEW-VIEW, and checks that it re-proposes all committed
+  /// requests.
   ///
-  /// With MACs, `chosen` is the checkpoint that it has chosen from the claims.
+  /// With MACs, `chosen` is the checkpoint that the replica selected from the claims.
   mutating func entered(
     _ newView: NewView, _ replica: ReplicaID, chosen: SequenceNumber = .zero
   ) -> [Violation] {
@@ -140,7 +148,8 @@ struct InvariantChecker: Equatable, Sendable {
     let new = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
     if entered.contains(new) { return [] }
     entered.append(new)
-    // I3: what was committed in an earlier view above min-s is in O at its number.
+    // Each request above min-s that committed in an earlier view must keep its sequence number in O
+    // (I3).
     var found: [Violation] = []
     for n in phaseRecords.numbers(above: minS.number) {
       for agreement in phaseRecords.record(of: n)?.agreements ?? []

@@ -2,29 +2,32 @@ internal import PBFT
 
 /// The operations on one key as clients saw them, with an incremental search for a linearization.
 ///
-/// A write whose result is still unknown could have taken effect anywhere, which makes the search
-/// exponential. A known result fits almost only one place. The search therefore passes only a few
-/// pending operations, and repeats the part from an operation's invocation once its result is known.
-/// No event is searched more often than operations overlap it, so the time is linear in the history.
+/// A write with an unknown result could have taken effect anywhere, which makes the search
+/// exponential, whereas a known result usually fits only one position. The search therefore
+/// advances past only a few pending operations, and restarts from an operation's invocation once
+/// its result is known. An event is searched again at most once per overlapping operation, so the
+/// time is linear in the history.
 struct KeyHistory: Equatable, Sendable {
   enum Status: Equatable, Sendable {
     case checking
-    /// The search has exceeded its limit, and waits for the result of an operation that it has passed.
+    /// The search has too many states, and is waiting for a pending operation's result to narrow
+    /// them.
     case blocked
-    /// The search has exceeded its limit, and no result is left that could narrow it.
+    /// The search has too many states, and no pending result could narrow them.
     case abandoned
     case violated
   }
 
   private enum Event: Equatable, Sendable {
     case invocation(LinearizationFrontier.Call)
-    /// The acceptance of the call that was invoked at this position.
+    /// The client accepted the result of the call that was invoked at this position.
     case acceptance(of: Int)
   }
 
-  /// The most writes with unknown results that the search passes.
+  /// The maximum number of writes with unknown results that the search advances past.
   static let mostPendingWrites: Int = 4
-  /// The most concurrent operations among which the search passes one with an unknown result.
+  /// The number of concurrent operations at which the search stops advancing past operations with
+  /// unknown results.
   static let mostConcurrentCalls: Int = 16
 
   let key: String
@@ -34,10 +37,10 @@ struct KeyHistory: Equatable, Sendable {
   private var offset: Int = 0
   /// The position of each invocation whose result is awaited.
   private var pending: [RequestName: Int] = [:]
-  /// The search as it was before each pending invocation that it has passed, oldest first.
+  /// The search state saved before each invocation whose result is still pending, oldest first.
   private var savedFrontiers: [LinearizationFrontier] = []
   private var frontier: LinearizationFrontier = LinearizationFrontier()
-  /// The call that was accepted last, and the position of that event.
+  /// The most recent call whose result a client accepted.
   private var lastAccepted: Violation.Call?
   private var lastAcceptance: Int = -1
 
@@ -45,7 +48,7 @@ struct KeyHistory: Equatable, Sendable {
 
   var eventCount: Int { events.count }
 
-  /// How many accepted results the search has not reached.
+  /// The number of accepted results that the search has not checked yet.
   var deferredResults: Int {
     guard isOpen else { return 0 }
     return events[(frontier.position - offset)...].count {
@@ -101,7 +104,8 @@ struct KeyHistory: Equatable, Sendable {
     return isOnlyUnchecked ? call : unexplained
   }
 
-  /// Advances the frontier as far as the limits allow; returns the call at which no state is left.
+  /// Advances the search as far as the limits allow; returns a call whose result no linearization
+  /// explains, if it finds one.
   private mutating func search() -> LinearizationFrontier.Call? {
     while status == .checking, frontier.position < end {
       switch events[frontier.position - offset] {
@@ -129,7 +133,8 @@ struct KeyHistory: Equatable, Sendable {
         || frontier.calls.count { $0.isPending && !$0.isRead } < Self.mostPendingWrites)
   }
 
-  /// Discards the events that no search will return to, once they are the larger part.
+  /// Discards the events that the search will never revisit, once they make up at least half of the
+  /// list.
   private mutating func discardSettledEvents() {
     let first: Int = savedFrontiers.first?.position ?? frontier.position
     guard 2 * (first - offset) >= events.count else { return }

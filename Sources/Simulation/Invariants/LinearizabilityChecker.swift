@@ -8,11 +8,12 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// The histories in the order in which their keys were first used.
   private var histories: ChunkedList<KeyHistory> = ChunkedList()
   private var historyIndex: [String: Int] = [:]
-  /// The history of each request that a client is waiting for.
+  /// The index in `histories` for each request whose result a client is awaiting.
   private var awaited: [RequestName: Int] = [:]
   /// The requests of faulty clients, each of which is added once however often it is sent.
   private var faultyRequests: DigestList = DigestList()
-  /// The key that replicas write themselves, if they agree on a clock.
+  /// The key under which replicas store their agreed time, which is not checked; nil if they keep
+  /// no such clock.
   private let clockKey: String?
 
   init(_ settings: Settings) { clockKey = settings.clockBound == nil ? nil : Replica.timeKey }
@@ -23,10 +24,10 @@ struct LinearizabilityChecker: Equatable, Sendable {
       deferredResults: histories.reduce(0) { $0 + $1.deferredResults })
   }
 
-  /// The most events that the history of any key holds.
+  /// The largest number of events stored for any key.
   var longestHistory: Int { histories.map(\.eventCount).max() ?? 0 }
 
-  /// A correct client sends a request.
+  /// Records that a correct client has sent a request.
   mutating func requested(_ request: Request) {
     let name: RequestName = RequestName(request)
     guard awaited[name] == nil, let index = history(of: request.operation) else { return }
@@ -34,7 +35,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
     histories[index].send(request.operation, as: name)
   }
 
-  /// A faulty client sends a request, which may take effect at any later time, or never.
+  /// Records a faulty client's request, which may take effect at any later time, or never.
   mutating func sentByFaultyClient(_ request: Request) {
     if case .get = request.operation { return }
     guard faultyRequests.insert(request.digest), let index = history(of: request.operation) else {
@@ -43,7 +44,9 @@ struct LinearizabilityChecker: Equatable, Sendable {
     histories[index].sendUnobserved(request.operation, as: RequestName(request))
   }
 
-  /// A client accepts a result; nil stands for the result of a client that has become faulty.
+  /// Records an accepted result, and returns any violation.
+  ///
+  /// The result is nil if the client has become faulty.
   mutating func accepted(_ result: String?, for name: RequestName) -> Violation? {
     guard let index = awaited.removeValue(forKey: name),
       let call = histories[index].accept(result, for: name)
@@ -70,7 +73,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
 public struct LinearizabilityBacklog: Hashable, Sendable {
   /// The keys that are no longer checked, because their operations had too many possible orders.
   public let abandonedKeys: [String]
-  /// How many results will be checked once more of the concurrent operations have completed.
+  /// The number of results whose check is waiting for concurrent operations to complete.
   public let deferredResults: Int
 }
 

@@ -1,26 +1,30 @@
 internal import PBFT
 
-/// The states in which one key can be after a prefix of its history, in any linearization of that prefix.
+/// The possible states of one key after a prefix of its history, over all linearizations of that
+/// prefix.
 ///
-/// A write takes effect as late as possible: at its own acceptance, or before a call that is accepted earlier.
+/// A write is applied as late as possible: when its own result is accepted, or just before a call
+/// whose result is accepted earlier.
 struct LinearizationFrontier: Equatable, Sendable {
   /// One operation of a client.
   struct Call: Equatable, Sendable {
-    /// The position of its invocation in the history, which identifies it.
+    /// The position of the call's invocation in the history, which also identifies the call.
     let position: Int
     let name: RequestName
     let operation: Operation
     /// The last call on the key that was accepted before this one was sent.
     let predecessor: Violation.Call?
-    /// Whether its result is still to come.
+    /// Whether the client is still waiting for the call's result.
     var isPending: Bool
-    /// Without a result, the call may take effect with any result, or not at all.
+    /// The accepted result.
+    ///
+    /// While it is nil, the call may take effect with any result, or not at all.
     var result: String?
-    /// The position of its acceptance.
+    /// The position in the history at which the call's result was accepted.
     var deadline: Int = .max
 
     var isRead: Bool { if case .get = operation { true } else { false } }
-    /// Whether its result will never be known.
+    /// Whether the call's result will never be known.
     var isUnobserved: Bool { !isPending && result == nil }
   }
 
@@ -40,18 +44,19 @@ struct LinearizationFrontier: Equatable, Sendable {
     }
   }
 
-  /// The most states that one acceptance may visit, beyond one for each open call.
+  /// The maximum number of states to visit for one accepted result, in addition to one per
+  /// unfinished call.
   static let mostStates: Int = 1_000
-  /// The most unobserved writes that may still take effect.
+  /// The maximum number of writes that may still take effect but whose results will never be known.
   static let mostUnobservedWrites: Int = 64
 
   /// The position of the next event.
   private(set) var position: Int = 0
-  /// The calls that are invoked and not yet accepted at this position, by deadline.
+  /// The calls that have been invoked but not completed at this position, in order of completion.
   private(set) var calls: [Call] = []
   private var states: Set<State> = [State()]
 
-  /// Passes the invocation of a call.
+  /// Advances past the invocation of a call.
   mutating func invoke(_ call: Call) {
     position += 1
     // A read constrains nothing if its result will never be known.
@@ -59,7 +64,9 @@ struct LinearizationFrontier: Equatable, Sendable {
     calls.insert(call, at: calls.partitionPoint { $0.deadline > call.deadline })
   }
 
-  /// Passes the acceptance of the call that was invoked at `target`, unless that fails.
+  /// Advances past the completion of the call invoked at position `target`.
+  ///
+  /// The frontier changes only if the outcome is `.explained`.
   mutating func complete(_ target: Int) -> Outcome {
     guard calls.count(where: \.isUnobserved) <= Self.mostUnobservedWrites else {
       return .tooManyStates
@@ -80,7 +87,7 @@ struct LinearizationFrontier: Equatable, Sendable {
       }
     }
     guard !reached.isEmpty else { return .unexplained }
-    // An unobserved write is closed once it has taken effect in every state.
+    // Stop tracking a write without a result once it has taken effect in every possible state.
     let closed: [Int] = calls.filter { call in
       call.isUnobserved && reached.allSatisfy { $0.applied.contains(call.position) }
     }.map(\.position)
@@ -94,7 +101,7 @@ struct LinearizationFrontier: Equatable, Sendable {
     return .explained
   }
 
-  /// The states after one more write.
+  /// Returns the states reachable by applying one more write.
   private func successors(of state: State) -> [State] {
     var tried: [Call] = []
     var successors: [State] = []
@@ -112,7 +119,9 @@ struct LinearizationFrontier: Equatable, Sendable {
     return successors
   }
 
-  /// A read changes nothing, so it takes effect as soon as the key has the value that it returned.
+  /// Marks as applied each read that returned the key's current value.
+  ///
+  /// A read changes nothing, so it can be applied as early as possible.
   private func applyingReads(_ state: State) -> State {
     var state: State = state
     let value: String = state.store.entries.first?.value ?? KeyValueStore.missing

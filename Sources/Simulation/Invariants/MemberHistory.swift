@@ -1,10 +1,11 @@
 internal import PBFT
 
-/// Who decides on which number, worked out from the changes that correct replicas have executed (added here).
+/// The cluster's membership in each epoch, derived from the reconfigurations that correct replicas
+/// have executed (not in the paper).
 struct MemberHistory: Equatable, Sendable {
-  /// The founders first.
+  /// The membership of each epoch, starting with the initial one.
   private(set) var epochs: [Membership]
-  /// The step in which the first correct replica began each epoch after that of the founders.
+  /// The step at which the first correct replica began each epoch after epoch 0.
   private(set) var beginnings: [Int] = []
 
   init(_ settings: Settings) { epochs = [settings.founders] }
@@ -15,15 +16,17 @@ struct MemberHistory: Equatable, Sendable {
 
   func members(of view: View) -> Membership { epochs[min(view.epoch, epochs.count - 1)] }
 
-  /// A correct replica has begun an epoch that nobody had begun before.
+  /// Records the step at which the first correct replica began a new epoch.
   mutating func began(at step: Int) { beginnings.append(step) }
 
-  /// Who decided at a step, as far as epochs had begun by then.
+  /// Returns the membership of the latest epoch that had begun by a step.
   func members(atStep step: Int) -> Membership {
     epochs[min(beginnings.count { $0 <= step }, epochs.count - 1)]
   }
 
-  /// A replica has executed a change: the first one tells what becomes of it everywhere.
+  /// Adds an epoch if the executed request is a valid membership change.
+  ///
+  /// Only the first replica's execution has an effect.
   mutating func executed(_ request: Request, at n: SequenceNumber, under settings: Settings) {
     guard case .members(let change) = request.operation, let last = epochs.last,
       request.client.isAdministrator, change.epoch == last.epoch,

@@ -1,8 +1,8 @@
 /// The facts that a ``SequenceTable`` keeps for one sequence number.
 protocol SequenceRecord: Equatable, Sendable {
-  /// One that knows nothing.
+  /// Creates an empty record.
   init()
-  /// Knows nothing again, and keeps its memory.
+  /// Empties the record, keeping its allocated storage.
   mutating func clear()
 }
 
@@ -11,7 +11,7 @@ protocol SequenceRecord: Equatable, Sendable {
 /// It keeps the facts that invariants and conditions need, even after the replicas have discarded
 /// them.
 struct SequenceTable<Record: SequenceRecord>: Sendable {
-  /// Where the record of a number is kept.
+  /// The storage position of a sequence number's record.
   struct Place: Sendable {
     fileprivate let index: Int
     fileprivate var isFar = false
@@ -24,28 +24,33 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     var record = Record()
   }
 
-  /// The records from `forgotten` + 1 on; in a ring while it is forgetful.
+  /// The records from sequence number 1 onwards.
+  ///
+  /// A table that discards old records uses `ring` instead.
   private var records = ChunkedList<Record>()
-  /// In order; no number is both here and among those above.
+  /// The outlier records, sorted by sequence number.
+  ///
+  /// Their sequence numbers are not used in the main storage.
   private var far: [Outlier] = []
-  /// How many numbers have been forgotten, from 1 on.
+  /// The sequence number up to which records have been discarded.
   private(set) var forgotten = 0
-  /// The highest number with a record, except those far above.
+  /// The highest sequence number with a record, not counting outliers.
   private var last = 0
-  /// Whether to keep only what the invariant checks need; for long runs without a history.
+  /// Whether to discard the records that the invariant checks no longer need, as in long runs
+  /// without a history.
   private let isForgetful: Bool
   private var ring: [Record] = []
 
   init(forgetful: Bool = false) { isForgetful = forgetful }
 
-  /// What is known about a number, or nil.
+  /// Returns the record for a sequence number, or nil if there is none.
   func record(of n: Int) -> Record? {
     if !far.isEmpty, let distant = far.first(where: { $0.n == n }) { return distant.record }
     guard n > forgotten, n <= last else { return nil }
     return self[Place(index: index(of: n))]
   }
 
-  /// The numbers above one that may have a record, in order.
+  /// Returns the sequence numbers above n that may have a record, in order.
   func numbers(above n: Int) -> [Int] {
     let known = min(max(n, forgotten), last)
     return (known..<last).map { $0 + 1 } + far.map(\.n).filter { $0 > n }
@@ -53,7 +58,8 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
 
   private func index(of n: Int) -> Int { isForgetful ? n % ring.count : n - 1 }
 
-  /// The place of a number, made if need be; nil when it is forgotten.
+  /// Returns the position of a sequence number's record, creating the record if needed; nil if it
+  /// has been discarded.
   mutating func place(of n: Int) -> Place? {
     guard n > forgotten else { return nil }
     if !far.isEmpty, let index = far.firstIndex(where: { $0.n >= n }), far[index].n == n {
@@ -75,12 +81,14 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     return Place(index: index(of: n))
   }
 
-  /// How far above the last number the next one may be for everything between to have a record too: as far as the
-  /// largest window reaches.
+  /// The largest gap in sequence numbers that is filled with empty records, which equals the
+  /// largest watermark window.
+  ///
+  /// A record further ahead becomes an outlier.
   private static var reach: Int { 4_000 }
 
   subscript(place: Place) -> Record {
-    // Read where it lies: a copy would hold on to its lists.
+    // Yield the record in place, because a copy would retain its arrays.
     @inline(__always) _read {
       if place.isFar {
         yield far[place.index].record
@@ -108,21 +116,22 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     for n in forgotten + 1...last { ring[n % ring.count] = old[n % old.count] }
   }
 
-  /// May forget everything up to n: every correct replica's h has passed it.
+  /// Allows the table to discard the records up to n, which every correct replica's low watermark
+  /// has passed.
   mutating func forget(upTo n: Int) {
     guard isForgetful, n - forgotten >= 64 else { return }
     far.removeAll { $0.n <= n }
     while forgotten < min(n, last) {
       forgotten += 1
-      // The memory is used again.
+      // Clear the record in place so that its storage is reused.
       ring[forgotten % ring.count].clear()
     }
   }
 }
 
 extension SequenceTable: Equatable {
-  /// What is known of each number is compared: how large the ring has grown, and what was forgotten and still
-  /// lies in it, nobody can tell.
+  /// Compares the live records only, ignoring the ring's capacity and any discarded records still
+  /// in it.
   static func == (one: SequenceTable, other: SequenceTable) -> Bool {
     guard one.isForgetful == other.isForgetful, one.forgotten == other.forgotten,
       one.last == other.last, one.far == other.far

@@ -5,22 +5,23 @@ internal import PBFT
 ///
 /// It considers correct replicas only; see ``FaultIntervals``.
 struct ServiceInvariantChecker: Equatable, Sendable {
-  /// How many machines there are.
+  /// The number of replica machines, including spares.
   private let machines: Int
-  /// What was executed, and the states after it.
+  /// The executed batches and checkpoint digests, by sequence number.
   private(set) var executionRecords: SequenceTable<ServiceRecord>
-  /// What each client has asked for, and what became of it.
+  /// The requests of each client and their executions, by client index.
   var requestLogs: [ClientRequestLog]
-  /// Bit i: client i is, or was, faulty.
+  /// A bit mask of the clients that have ever been faulty.
   private(set) var faultyClients: UInt64 = 0
   private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
   /// Tentative results and answers to reads; nil if the settings allow neither.
   var uncommitted: UncommittedResults?
 
-  /// Whether a request counts only with its client's signature.
+  /// Whether a request is genuine only if it carries its client's signature.
   ///
-  /// Crash-tolerant protocols trust its name. With MACs, a request that others vouch for may have any authenticator.
+  /// Crash-tolerant protocols trust the client ID in a request. With MACs, a request that other
+  /// replicas vouch for may have any authenticator.
   let needsSignatures: Bool
 
   init(settings: Settings, clients: Int, forgetful: Bool) {
@@ -35,14 +36,13 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     faultIntervals = FaultIntervals(replicas: machines)
   }
 
-  /// Bit i: replica i is faulty.
+  /// A bit mask of the replicas that have ever been Byzantine.
   var faulty: UInt16 {
     @inline(__always) get { faultIntervals.mask }
   }
 
   func isFaulty(_ replica: ReplicaID) -> Bool { faulty & (1 << UInt16(replica.index)) != 0 }
 
-  /// A replica stops, or runs again.
   mutating func crashed(_ replica: ReplicaID, at now: Instant) {
     faultIntervals.crash(replica, at: now)
   }
@@ -54,18 +54,20 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   /// it.
   private(set) var amnesiaMask: UInt16 = 0
 
-  /// A replica misbehaves from now on, or may, since it has lost its memory.
+  /// Marks a replica as Byzantine, because it misbehaves or has lost its stable storage and may
+  /// contradict itself.
   mutating func markFaulty(_ replica: ReplicaID, at now: Instant, forgetting: Bool = false) {
     if forgetting { amnesiaMask |= 1 << UInt16(replica.index) }
     faultIntervals.begin(replica, at: now)
   }
 
-  /// A client that misbehaves may sign what it has never sent as a request, and accept what it likes.
+  /// Marks a client as faulty, after which it may sign requests that it never submitted, and accept
+  /// any result.
   mutating func markFaulty(_ client: ClientID) { faultyClients |= 1 << UInt64(client.index) }
 
   func isFaulty(_ client: ClientID) -> Bool { faultyClients & (1 << UInt64(client.index)) != 0 }
 
-  /// May forget everything up to n.
+  /// Allows the checker to discard its records up to sequence number n.
   mutating func forget(upTo n: Int) {
     let before = executionRecords.forgotten
     executionRecords.forget(upTo: n)
@@ -73,7 +75,7 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     for index in requestLogs.indices { requestLogs[index].forget(upTo: executionRecords.forgotten) }
   }
 
-  /// A correct replica executed a batch.
+  /// Records that a replica executed a batch, and checks that all correct replicas agree on it.
   mutating func executed(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
@@ -99,7 +101,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     @inline(__always) get { uncommitted?.accepted.isEmpty == false }
   }
 
-  /// A replica took a checkpoint: equal at all correct ones (§4.3).
+  /// Records a replica's checkpoint, and checks that it equals those of the other correct replicas
+  /// (§4.3).
   mutating func took(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
@@ -117,7 +120,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     return found
   }
 
-  /// Each invariant is reported once for a number, or for a request.
+  /// Records a violation, unless the same invariant was already reported for its sequence number
+  /// and request.
   mutating func report(_ violation: Violation, _ found: inout [Violation]) {
     let isKnown = violations.contains {
       $0.invariant == violation.invariant && $0.sequence == violation.sequence
@@ -142,15 +146,15 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   }
 }
 
-/// What clients are promised.
+/// The invariants on client requests and their results.
 extension ServiceInvariantChecker {
-  /// A client sends a request.
+  /// Records that a client has sent a request.
   mutating func requested(_ request: Request) {
     requestLogs[request.client.index].asked(request)
     uncommitted?.requested(request)
   }
 
-  /// A replica executed a request, which it had not skipped.
+  /// Records that a replica executed a request rather than skipping it, and returns any violations.
   mutating func executed(
     _ n: SequenceNumber, _ index: Int, _ request: Request, _ result: String, _ replica: ReplicaID
   ) -> [Violation] {
@@ -169,7 +173,7 @@ extension ServiceInvariantChecker {
     guard let place = requestLogs[client].executed(request, n, index, result, bit), isCorrect else {
       return found
     }
-    // What a faulty client has signed it may have asked for, by whatever way.
+    // A request signed by a faulty client counts as requested, however it reached the replica.
     if !requestLogs[client].entries[place].isAsked,
       needsSignatures
         ? !request.isOfAuthor || !isFaulty(request.client) : !hasAsked(request, client)
@@ -183,7 +187,9 @@ extension ServiceInvariantChecker {
     return found
   }
 
-  /// Whether a client has asked for this, whatever has become of its signature on the way, or may have.
+  /// Whether the client sent a request with this digest, regardless of its authenticator.
+  ///
+  /// A faulty client may have sent anything.
   private func hasAsked(_ request: Request, _ client: Int) -> Bool {
     isFaulty(request.client)
       || requestLogs[client].places(of: request.timestamp).contains { place in
@@ -192,7 +198,7 @@ extension ServiceInvariantChecker {
       }
   }
 
-  /// The same request at another place, or with another result.
+  /// Compares two executions of a request, and reports a repeated execution or differing results.
   @inline(__always)
   private mutating func compare(
     _ client: Int, _ place: Int, _ other: Int, _ replica: ReplicaID, _ found: inout [Violation]
@@ -213,7 +219,8 @@ extension ServiceInvariantChecker {
           .exactlyOnce, own.sequence, View(0), [witness(replica, held), witness(replica, own)],
           request: RequestName(own.request)), &found)
     }
-    // Replicas are deterministic and start in the same state: equal order, equal results (§4).
+    // Replicas are deterministic and start in the same state, so the same order must give the same
+    // results (§4).
     if held.result != own.result, let holder = replicas(held.replicas & ~faulty).first {
       report(
         Violation(
@@ -230,9 +237,9 @@ extension ServiceInvariantChecker {
       request: RequestName(request))
   }
 
-  /// A client accepted a result: a correct replica must have executed the request with it (§4.1).
+  /// Checks that a correct replica computed the result that a client has accepted (§4.1).
   ///
-  /// The execution may be tentative, or the answer to a read (§5.1).
+  /// The result may come from a tentative execution or a read-only request (§5.1).
   mutating func accepted(
     _ timestamp: Timestamp, _ result: String, _ client: ClientID
   ) -> [Violation] {

@@ -1,17 +1,18 @@
 internal import PBFT
 
-/// What replicas have executed at one sequence number, and the states that they were in after it.
+/// The batches that replicas executed at one sequence number, and the checkpoints that they took
+/// there.
 struct ServiceRecord: SequenceRecord {
   /// A digest and the replicas that report it.
   struct Report: Equatable, Sendable {
     let digest: Digest
-    /// Bit i: replica i.
+    /// A bit mask of the replicas that reported the digest.
     var replicas: UInt16
   }
 
-  /// By the digests of the batches.
+  /// One report for each batch digest executed at this sequence number.
   var executions: [Report] = []
-  /// By the digests of the states, where replicas took a checkpoint.
+  /// One report for each checkpoint digest at this sequence number.
   var checkpoints: [Report] = []
 
   mutating func clear() {
@@ -19,21 +20,21 @@ struct ServiceRecord: SequenceRecord {
     checkpoints.removeAll(keepingCapacity: true)
   }
 
-  /// Replicas have executed this digest; returns what others have executed in its place, which is nearly always
-  /// nothing.
+  /// Records that replicas executed a batch, and returns the reports of conflicting batches,
+  /// normally none.
   @inline(__always)
   mutating func execute(_ digest: Digest, by replicas: UInt16) -> [Report] {
     executions.add(digest, by: replicas)
   }
 
-  /// Replicas have taken a checkpoint of this digest; returns the others there are.
+  /// Records that replicas took a checkpoint, and returns the reports of conflicting checkpoints.
   mutating func take(_ digest: Digest, by replicas: UInt16) -> [Report] {
     checkpoints.add(digest, by: replicas)
   }
 }
 
 extension [ServiceRecord.Report] {
-  /// Adds a report; returns those of other digests.
+  /// Adds the replicas to the digest's report, and returns the reports for all other digests.
   @inline(__always)
   fileprivate mutating func add(_ digest: Digest, by replicas: UInt16) -> [Element] {
     let index = firstIndex { $0.digest == digest } ?? count

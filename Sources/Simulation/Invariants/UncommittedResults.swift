@@ -1,11 +1,12 @@
 internal import PBFT
 
-/// The results that correct replicas have sent without a committed execution: tentative results and answers to reads
-/// (section 5.1).
+/// The results that correct replicas have sent without a committed execution: tentative results and
+/// answers to reads (section 5.1).
 ///
-/// A client may accept one. A tentative result that it has accepted is kept until the request commits.
+/// A client may accept such a result. An accepted tentative result is kept until its request
+/// commits.
 struct UncommittedResults: Equatable, Sendable {
-  /// What replicas have computed for one request.
+  /// The read results and tentative results that replicas have computed for one request.
   struct Entry: Equatable, Sendable {
     let name: RequestName
     var reads: [Violation.Witness] = []
@@ -14,7 +15,7 @@ struct UncommittedResults: Equatable, Sendable {
 
   /// The requests that each client is waiting for.
   private var awaited: [[Entry]]
-  /// The requests whose accepted result rests on these tentative executions alone.
+  /// The requests whose accepted results are backed only by tentative executions.
   var accepted: [Entry] = []
 
   init(clients: Int) { awaited = Array(repeating: [], count: clients) }
@@ -45,7 +46,8 @@ struct UncommittedResults: Equatable, Sendable {
   }
 }
 
-/// `client-agrees` for results that are not committed when the client accepts them.
+/// The `client-agrees` invariant for results that are not yet committed when the client accepts
+/// them.
 extension ServiceInvariantChecker {
   mutating func executedTentatively(_ execution: TentativeExecution, by replica: ReplicaID) {
     for outcome in execution.outcomes where !outcome.isSkipped {
@@ -78,7 +80,7 @@ extension ServiceInvariantChecker {
     return nil
   }
 
-  /// A correct replica has committed a request, whose client may have accepted a tentative result.
+  /// Checks a newly committed result against the tentative result that the client accepted, if any.
   mutating func checkAcceptedResult(
     of request: Request, against committed: Violation.Witness, _ found: inout [Violation]
   ) {
@@ -90,7 +92,8 @@ extension ServiceInvariantChecker {
     reportAccepted(entry, against: [committed], &found)
   }
 
-  /// A correct replica has committed a batch, which may supersede the tentative executions of an accepted result.
+  /// Reports each accepted tentative result whose executions have all been superseded by committed
+  /// batches.
   mutating func checkAcceptedResults(_ found: inout [Violation]) {
     for entry in uncommitted?.accepted ?? [] where areSuperseded(entry.executions) {
       uncommitted?.accepted.removeAll { $0.name == entry.name }
@@ -98,9 +101,10 @@ extension ServiceInvariantChecker {
     }
   }
 
-  /// Whether correct replicas have executed other batches at the sequence numbers of all these executions.
+  /// Whether correct replicas have executed other batches at the sequence numbers of all these
+  /// executions.
   ///
-  /// It is asked only about requests that no correct replica has committed, so any batch there is another.
+  /// The request itself must be uncommitted, so that any batch executed there is a different one.
   private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
       n.number <= executionRecords.forgotten

@@ -3,27 +3,30 @@ public import PBFT
 /// An invariant that does not hold, with the facts that show it.
 public struct Violation: Hashable, Sendable {
   public let invariant: Invariant
-  /// Where in the order; zero where nothing has been ordered.
+  /// The sequence number concerned; zero if there is none.
   public let sequence: SequenceNumber
   /// The view of the offending message; where that has none, the view of the replica or client at
   /// which the violation was detected.
   public internal(set) var view: View
-  /// The replicas and what each says; the one that showed the violation comes first.
+  /// The replicas involved, each with the digest or result that it holds.
   public let witnesses: [Witness]
-  /// The request that it is about, where it is about one.
+  /// The request concerned, if any.
   public let request: RequestName?
-  /// What a client has accepted.
+  /// The result that the client accepted, if the violation concerns a client.
   public let accepted: String?
-  /// The watermarks that do not hold the number.
+  /// The replica's watermarks, if the violation is a sequence number outside them.
   public let window: Window?
-  /// The kind of message that a restarted replica sent twice, where it is no vote.
+  /// The kind of message in which a restarted replica contradicted itself; nil for a vote.
   public let statement: Message.Kind?
   /// The operation whose accepted result is not linearizable.
   public private(set) var operation: Operation?
   /// The last operation on the same key that a client had accepted before ``operation`` was sent.
   public private(set) var predecessor: Call?
 
-  /// Whether it concerns executions, results or checkpoints, which carry no view of their own.
+  /// Whether the violation has no view of its own, and is labelled with the view in which it was
+  /// detected.
+  ///
+  /// This applies to executions, results and checkpoints.
   var takesViewOfDetection: Bool {
     switch invariant {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .stableHeld,
@@ -36,11 +39,11 @@ public struct Violation: Hashable, Sendable {
   public struct Witness: Hashable, Sendable {
     public let replica: ReplicaID
     public let digest: Digest?
-    /// The result of the request there.
+    /// The result that this replica computed for the request.
     public let result: String?
-    /// Where it was executed there.
+    /// The sequence number at which this replica executed the request.
     public let sequence: SequenceNumber?
-    /// Whether that execution was tentative (section 5.1).
+    /// Whether the replica executed the request only tentatively (section 5.1).
     public private(set) var isTentative: Bool = false
 
     public init(
@@ -68,7 +71,7 @@ public struct Violation: Hashable, Sendable {
     public let result: String
   }
 
-  /// *h* and *H* of a replica.
+  /// The low and high watermarks of a replica, *h* and *H*.
   public struct Window: Hashable, Sendable {
     public let low: SequenceNumber
     public let high: SequenceNumber

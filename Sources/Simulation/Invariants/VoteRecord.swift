@@ -2,11 +2,11 @@ internal import PBFT
 
 /// The phases ever reached at one sequence number, and by which replicas.
 struct VoteRecord: SequenceRecord {
-  /// Everything about one digest in one view.
+  /// The progress of all replicas on one digest in one view.
   struct Agreement: Equatable, Sendable {
     let view: View
     let digest: Digest
-    /// Bit i: replica i has reached the phase, pre-prepared first.
+    /// For each phase, a bit mask of the replicas that have reached it.
     var reached: (prePrepared: UInt16, prepared: UInt16, committed: UInt16) = (0, 0, 0)
 
     static func == (one: Self, other: Self) -> Bool {
@@ -28,8 +28,10 @@ struct VoteRecord: SequenceRecord {
 
   mutating func clear() { agreements.removeAll(keepingCapacity: true) }
 
-  /// Replicas have reached a phase; returns what is known of that digest in that view now, and of all others there are:
-  /// nearly always none.
+  /// Records that replicas reached a phase.
+  ///
+  /// Returns the updated agreement for this view and digest, and all other agreements, normally
+  /// none.
   @inline(__always)
   mutating func reach(
     _ phase: Phase, _ view: View, _ digest: Digest, _ replicas: UInt16
@@ -50,7 +52,7 @@ struct VoteRecord: SequenceRecord {
     return (agreements[index], others)
   }
 
-  /// Where the agreement on this digest in this view is, added if need be.
+  /// Returns the index of the agreement for this view and digest, adding one if needed.
   @inline(__always)
   private mutating func agreement(_ view: View, _ digest: Digest) -> Int {
     for index in agreements.indices

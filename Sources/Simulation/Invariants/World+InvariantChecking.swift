@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// What replicas and clients tell of themselves is noted, and judged.
+/// Recording the observations that replicas and clients report, and checking the invariants against
+/// them.
 extension World {
   /// Records an observation of a replica or client, and checks the invariants that it affects.
   mutating func handleObservation(
@@ -22,11 +23,11 @@ extension World {
     }
   }
 
-  /// What conditions will ask about.
+  /// Records the facts from an observation that conditions can query later.
   @inline(__always)
   private mutating func remember(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
-    // The condition applies only to `held`.
+    // The `where` clause applies only to the `.held` pattern.
     case .judgedLater(_, let finding),
       .held(let finding) where finding.rule.isOfReconfiguration:
       guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
@@ -39,7 +40,7 @@ extension World {
       if records.contains(.memory) { runRecord.requests[request.client.index].append(request) }
     case .accepted(let timestamp, let result, _):
       guard case .client(let client) = owner, records.contains(.memory) else { return }
-      // Of several that are outstanding a later one may be answered first.
+      // With several requests outstanding, results may arrive out of timestamp order.
       while runRecord.acceptedResults[client.index].count < timestamp.number {
         runRecord.acceptedResults[client.index].append(nil)
       }
@@ -55,7 +56,7 @@ extension World {
     case .requested(let request):
       invariantChecker.service.requested(request)
       if isFaulty(client) {
-        // Even if the client withholds it, a Byzantine replica can obtain it and pass it on.
+        // Even if the client withholds the request, a Byzantine replica can obtain and forward it.
         invariantChecker.linearizability?.sentByFaultyClient(request)
       } else {
         invariantChecker.linearizability?.requested(request)
@@ -80,7 +81,8 @@ extension World {
     }
   }
 
-  /// The violations of one invariant, even if ``violations`` leaves it out; for nil, all of ``violations``.
+  /// Returns the violations of one invariant, including an unreported linearizability violation;
+  /// for nil, returns ``violations``.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
     if invariant == .linearizable, let found = invariantChecker.unreportedViolation {
@@ -89,7 +91,8 @@ extension World {
     return violations.filter { $0.invariant == invariant }
   }
 
-  /// Records a message that a faulty client really sends, which need not be what its correct code asked for.
+  /// Records the request that a faulty client really sends, which may differ from the one that its
+  /// honest code produced.
   mutating func recordForLinearizability(ofFaultyClient message: Message) {
     guard records.contains(.invariants) else { return }
     switch message {
@@ -120,7 +123,7 @@ extension World {
     }
   }
 
-  /// What PBFT owes besides.
+  /// Checks the invariants that are specific to PBFT.
   private mutating func checkInvariants(
     _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
@@ -169,11 +172,11 @@ extension World {
     default: return
     }
     if invariantChecker.isInWindow(n, of: replica, discards: true) { return }
-    // What is kept for a view to come is judged there.
+    // A message buffered for a later view is checked when that view starts.
     guard finding.verdict == .accepted || finding.verdict == .kept,
       finding.rule != .higherViewKept
     else { return }
-    // Without garbage collection nothing is discarded, and what is below h can still be taken in.
+    // With garbage collection disabled, a replica may still accept messages below h.
     reportViolations(
       invariantChecker.uses(n, view, replica, discards: !rulesOff.contains(.garbageCollection)),
       at: .replica(replica), &traceEvents)
@@ -196,8 +199,8 @@ extension World {
     }
   }
 
-  /// The invariant checker may discard a sequence number once every correct replica's h has passed
-  /// it.
+  /// Lets the invariant checker discard the sequence numbers that every correct replica's low
+  /// watermark has passed.
   private mutating func forget() {
     guard !records.contains(.memory) else { return }
     var low = Int.max

@@ -1,12 +1,12 @@
 public import PBFT
 
-/// One direction between two: what the first sends to the second.
+/// A one-way network link from one replica or client to another.
 public struct Link: Hashable, Sendable {
   public let from: Principal
   public let to: Principal
-  /// The sender is the second of two copies of a replica.
+  /// Whether the sender is a twin (the second copy of a replica).
   public let fromTwin: Bool
-  /// And so is the recipient.
+  /// Whether the recipient is a twin (the second copy of a replica).
   public let toTwin: Bool
 
   public init(_ from: Principal, _ to: Principal, fromTwin: Bool = false, toTwin: Bool = false) {
@@ -17,12 +17,14 @@ public struct Link: Hashable, Sendable {
   }
 }
 
-/// Some of the messages on a link: `COMMIT … v0 n1..3`; what is nil fits all.
+/// A filter on message kind, view and sequence number, such as `COMMIT … v0 n1..3`.
+///
+/// A nil field matches any message.
 public struct MessageFilter: Hashable, Sendable {
   public let kind: Message.Kind?
-  /// Only messages that name one of these views.
+  /// The views to match; nil matches any message.
   public let views: ClosedRange<View>?
-  /// Only messages that name one of these sequence numbers.
+  /// The sequence numbers to match; nil matches any message.
   public let numbers: ClosedRange<SequenceNumber>?
 
   public static let everything = MessageFilter()
@@ -49,13 +51,13 @@ public struct MessageFilter: Hashable, Sendable {
     return value.map(range.contains) ?? false
   }
 
-  /// Whether every message that the other one lets through is one of these.
+  /// Whether this filter matches every message that `other` matches.
   func covers(_ other: MessageFilter) -> Bool {
     (kind == nil || kind == other.kind) && Self.covers(views, other.views)
       && Self.covers(numbers, other.numbers)
   }
 
-  /// Whether there can be a message that both let through.
+  /// Whether some message could match both filters.
   func overlaps(_ other: MessageFilter) -> Bool {
     (kind == nil || other.kind == nil || kind == other.kind)
       && (views.map { range in other.views.map(range.overlaps) ?? true } ?? true)
@@ -71,20 +73,21 @@ public struct MessageFilter: Hashable, Sendable {
   }
 }
 
-/// What travels on one link or on several: `R1>R2`, `R1<>R2`, `R1>*`, `COMMIT *>R2 v0 n1..3`.
+/// A pattern that selects links and the messages on them: `R1>R2`, `R1<>R2`, `R1>*`, `COMMIT *>R2
+/// v0 n1..3`.
 public struct LinkPattern: Hashable, Sendable {
-  /// nil stands for all.
+  /// The sender; nil matches any sender.
   public let from: Principal?
   public let to: Principal?
-  /// The opposite direction too.
+  /// Whether the pattern also matches the opposite direction.
   public let bothWays: Bool
-  /// Only these of the messages.
+  /// The filter that selects among the messages on the matching links.
   public let only: MessageFilter
-  /// `R3'>R1`: only what the second of two copies of the replica sends.
+  /// Whether the pattern matches only the sender's twin (second copy), as in `R3'>R1`.
   ///
-  /// Without it both copies are meant.
+  /// Otherwise it matches both copies.
   public let fromTwin: Bool
-  /// `R1>R3'`: only what is on its way to the second copy.
+  /// Whether the pattern matches only the recipient's twin (second copy), as in `R1>R3'`.
   public let toTwin: Bool
 
   public init(
@@ -99,7 +102,7 @@ public struct LinkPattern: Hashable, Sendable {
     self.toTwin = toTwin
   }
 
-  /// Whether the link in this direction belongs to the pattern.
+  /// Whether the pattern matches this one-way link.
   public func matches(_ link: Link) -> Bool {
     fits(link.from, link.fromTwin, link.to, link.toTwin)
       || (bothWays && fits(link.to, link.toTwin, link.from, link.fromTwin))
@@ -112,7 +115,7 @@ public struct LinkPattern: Hashable, Sendable {
       && (!self.fromTwin || fromTwin) && (!self.toTwin || toTwin)
   }
 
-  /// Whether this copy of a message belongs to the pattern.
+  /// Whether the pattern matches both the envelope's link and its message.
   func matches(_ envelope: Envelope) -> Bool {
     matches(envelope.link) && only.matches(envelope.message)
   }

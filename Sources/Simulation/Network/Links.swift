@@ -1,25 +1,25 @@
 public import PBFT
 
-/// How one direction of one link treats what is sent over it.
+/// The combined effect of the faults on a one-way link.
 public struct LinkState: Hashable, Sendable {
-  /// Added to the latency.
+  /// A fixed delay added to the latency of each message.
   public var delay = Duration(microseconds: 0)
-  /// A random delay up to this, drawn for each message.
+  /// The upper bound of a random delay drawn for each message.
   public var jitter = Duration(microseconds: 0)
   public var isCut = false
   public var isHeld = false
-  /// How many of a hundred messages are lost.
+  /// The percentage of messages that are lost.
   public var lossPercent = 0
-  /// How many of a hundred messages arrive twice.
+  /// The percentage of messages that are delivered twice.
   public var duplicatePercent = 0
 
-  /// As it should be.
+  /// Creates the state of a link without faults.
   public init() {}
 
   public var isFaulty: Bool { self != LinkState() }
 }
 
-/// What a fault does to the messages that it concerns.
+/// The effect of a link fault on the messages that it matches.
 enum LinkEffect: Hashable, Sendable {
   case delay(Duration), jitter(Duration), hold, cut, lose(percent: Int), duplicate(percent: Int)
 
@@ -34,7 +34,7 @@ enum LinkEffect: Hashable, Sendable {
     }
   }
 
-  /// Which of the effects it is, whatever its amount.
+  /// A number that identifies the kind of effect, regardless of its amount.
   var number: Int {
     switch self {
     case .delay: 0
@@ -46,7 +46,7 @@ enum LinkEffect: Hashable, Sendable {
     }
   }
 
-  /// Whether none of the messages that it concerns gets through.
+  /// Whether the effect stops every matching message.
   var isTotal: Bool {
     switch self {
     case .hold, .cut, .lose(percent: 100): true
@@ -54,7 +54,8 @@ enum LinkEffect: Hashable, Sendable {
     }
   }
 
-  /// Its amount: a time in microseconds, or a share in percent.
+  /// The size of the effect: microseconds for a delay, a percentage for loss or duplication, and
+  /// otherwise 1.
   var amount: Int {
     switch self {
     case .delay(let duration), .jitter(let duration): duration.microseconds
@@ -64,29 +65,29 @@ enum LinkEffect: Hashable, Sendable {
   }
 }
 
-/// A fault of links, while it is in force.
+/// An active fault on one or more links.
 struct LinkFault: Hashable, Sendable {
   let command: Command
   let effect: LinkEffect
   let only: MessageFilter
-  /// The links that it concerns, by their places.
+  /// Whether the fault affects each link, by link index.
   var places: [Bool]
 }
 
-/// All links, by direction.
+/// The state of all one-way links in the network.
 ///
-/// Every principal has one to every other, and so has the second copy of every replica: as long as nobody makes a
-/// difference, each is as that of the first.
+/// Every replica, client and twin (second copy of a replica) has a link to every other. A twin's
+/// links behave like the original's unless a fault distinguishes them.
 package struct Links: Hashable, Sendable {
   let replicaCount: Int
   let clientCount: Int
   /// Whether the last client is the administrator.
   let hasAdministrator: Bool
-  /// In order of the commands that made them.
+  /// The active faults, in the order in which they were added.
   private(set) var faults: [LinkFault] = []
-  /// What those faults come to that concern all messages, link by link.
+  /// For each link, the combined effect of the faults that apply to all messages.
   private(set) var states: [LinkState]
-  /// Whether some fault concerns some messages only.
+  /// Whether any fault applies only to certain messages.
   private var isSelective = false
 
   init(replicaCount: Int, clientCount: Int, hasAdministrator: Bool = false) {
@@ -99,7 +100,9 @@ package struct Links: Hashable, Sendable {
 
   package var areFaulty: Bool { !faults.isEmpty }
 
-  /// How many ends there are without second copies, which come after them.
+  /// The number of replicas and clients.
+  ///
+  /// Twins are not counted, and their indices start at this value.
   var endCount: Int { replicaCount + clientCount }
   private var width: Int { endCount + replicaCount }
 
@@ -117,7 +120,7 @@ package struct Links: Hashable, Sendable {
     return from * width + to
   }
 
-  /// The link at a place; nil where both its ends are the same replica or client.
+  /// Returns the link with this index, or nil if both its ends are the same replica or client.
   func link(at place: Int) -> Link? {
     let (from, fromTwin) = end(place / width)
     let (to, toTwin) = end(place % width)
@@ -133,20 +136,21 @@ package struct Links: Hashable, Sendable {
     return (.replica(ReplicaID(index - endCount)), true)
   }
 
-  /// How everything that is sent over a link is treated.
+  /// Returns the combined effect of the faults that apply to all messages on a link.
   package func state(of link: Link) -> LinkState { states[place(of: link)] }
 
-  /// How a message is treated on a link.
+  /// Returns the combined effect of the faults that apply to this message on a link.
   package func treatment(of message: Message, on link: Link) -> LinkState {
     state(of: link) { $0.matches(message) }
   }
 
-  /// How every message of a kind is treated on a link, whatever view and number it names.
+  /// Returns the combined effect of the faults that apply to every message of a kind on a link,
+  /// whatever its view and sequence number.
   package func treatment(of kind: Message.Kind, on link: Link) -> LinkState {
     state(of: link) { $0.covers(MessageFilter(kind)) }
   }
 
-  /// What all faults of a link come to that concern all messages, and then some of the others.
+  /// Combines a link's unfiltered faults with those whose message filter satisfies `isSelected`.
   private func state(of link: Link, with isMeant: (MessageFilter) -> Bool) -> LinkState {
     let place = place(of: link)
     var state = states[place]
@@ -158,7 +162,7 @@ package struct Links: Hashable, Sendable {
     return state
   }
 
-  /// Whether nothing gets through, or nothing of some kind.
+  /// Whether a fault completely blocks the link, for all messages or for certain ones.
   func isDown(_ link: Link) -> Bool {
     let place = place(of: link)
     return faults.contains { $0.places[place] && $0.effect.isTotal }
@@ -174,7 +178,7 @@ package struct Links: Hashable, Sendable {
     where faults[index].effect.number == effect.number && only.covers(faults[index].only) {
       for place in places.indices where places[place] { faults[index].places[place] = false }
     }
-    // `lose R1>R2 0%` is no fault, unless it is an exception to one.
+    // A zero effect, such as `lose R1>R2 0%`, is stored only if it overrides an overlapping fault.
     let isException = faults.contains { fault in
       fault.effect.number == effect.number && fault.only.overlaps(only)
         && places.indices.contains { places[$0] && fault.places[$0] }
@@ -185,7 +189,7 @@ package struct Links: Hashable, Sendable {
     count()
   }
 
-  /// Takes back what concerns these messages and no others.
+  /// Removes from the matching links each fault whose messages are all covered by the pattern.
   mutating func heal(_ pattern: LinkPattern) {
     for place in states.indices {
       guard let link = link(at: place), pattern.matches(link) else { continue }
@@ -196,7 +200,7 @@ package struct Links: Hashable, Sendable {
     count()
   }
 
-  /// The links of a replica's second copy are again as those of the first.
+  /// Resets the links of a replica's twin to match those of the original.
   mutating func endTwin(of replica: ReplicaID) {
     for place in states.indices {
       guard let link = link(at: place) else { continue }
@@ -223,12 +227,12 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// Link by link, second copies left out.
+  /// The states of all links that do not involve a twin.
   var statesOfFirstCopies: [LinkState] {
     (0..<endCount).flatMap { states[($0 * width)..<($0 * width + endCount)] }
   }
 
-  /// The links of second copies that are treated otherwise than those of the first, with their places.
+  /// The index and state of each twin link that differs from the original replica's link.
   var statesOfSecondCopies: [(place: Int, state: LinkState)] {
     states.indices.compactMap { place in
       guard let link = link(at: place), link.fromTwin || link.toTwin else { return nil }
@@ -237,7 +241,7 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links, second copies left out, that treat no message as they should, in order.
+  /// The links that have a fault on all their messages, excluding the links of twins.
   var faulty: [(from: Principal, to: Principal, state: LinkState)] {
     guard areFaulty else { return [] }
     return states.indices.compactMap { place in

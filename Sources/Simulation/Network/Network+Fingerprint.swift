@@ -7,7 +7,7 @@ extension Instant: Fingerprintable {
 extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
-    // Old sessions know the hashes without it.
+    // The first hash layout omits `fromTwin`, and saved sessions depend on that.
     if fromTwin, !fingerprint.usesFirstLayout { fingerprint.combine(1) }
   }
 }
@@ -31,7 +31,8 @@ extension PendingEvent: Fingerprintable {
 extension LinkState: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(delay, isCut, isHeld, lossPercent)
-    // What came later counts only where there is any: old sessions know the hashes without it.
+    // Jitter and duplication are hashed only when set, so that the hashes in older saved sessions
+    // stay valid.
     if jitter > .seconds(0) || duplicatePercent > 0 {
       fingerprint.combine(jitter, duplicatePercent)
     }
@@ -43,7 +44,7 @@ extension Links: Fingerprintable {
     let firstCopies = areFaulty ? statesOfFirstCopies : []
     let isFaulty = firstCopies.contains(where: \.isFaulty)
     fingerprint.combine(replicaCount, clientCount, isFaulty)
-    // As long as none is faulty they are all alike.
+    // Fault-free links are all identical, so their states need not be hashed.
     if isFaulty { fingerprint.combine(firstCopies) }
     guard areFaulty else { return }
     for (place, state) in statesOfSecondCopies { fingerprint.combine(place, state) }

@@ -2,16 +2,17 @@ internal import PBFT
 
 /// A fault of the network that is in force, and the command that made it.
 public struct NetworkFault: Hashable, Sendable {
-  /// What was said: `delay`, `jitter`, `hold`, `cut`, `lose` or `duplicate` of a link, `partition` or `timeout`.
+  /// The command that created the fault: a link's `delay`, `jitter`, `hold`, `cut`, `lose` or
+  /// `duplicate`, a `partition` or a `timeout`.
   public let command: Command
-  /// The links that it still concerns, in order; none where it concerns a replica's timeout.
+  /// The links that the fault still affects; empty for a `timeout`.
   ///
-  /// There are fewer than the command names once some were healed, or something else was said of them.
+  /// Links that have been healed, or overridden by a later command, are left out.
   public let links: [Link]
 }
 
 extension World {
-  /// Every fault of the network that is in force, in the order in which they were made; timeouts come last.
+  /// The active network faults, oldest first, followed by the overridden timeouts.
   public var networkFaults: [NetworkFault] {
     links.faults.map { fault in
       NetworkFault(
@@ -28,7 +29,7 @@ extension World {
       }
   }
 
-  /// Whether the copies of replicas that the link joins run.
+  /// Whether both ends of the link exist; a twin exists only while it is running.
   private func isThere(_ link: Link) -> Bool {
     func runs(_ end: Principal, _ isTwin: Bool) -> Bool {
       guard isTwin, case .replica(let replica) = end else { return true }

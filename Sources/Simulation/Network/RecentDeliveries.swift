@@ -5,7 +5,7 @@ internal import PBFT
 ///
 /// The buffer is bounded, so that a simulation does not grow as it runs.
 struct RecentDeliveries: Sendable {
-  /// How many are kept.
+  /// The maximum number of messages kept.
   static let size = 128
 
   private var ring: [Envelope] = []
@@ -20,12 +20,13 @@ struct RecentDeliveries: Sendable {
     }
   }
 
-  /// What is kept, in order of arrival.
+  /// The stored messages, in order of delivery.
   var copies: [Envelope] { Array(ring[oldest...] + ring[..<oldest]) }
 }
 
 extension RecentDeliveries: Equatable {
-  /// The same copies in the same order, wherever the ring begins.
+  /// Two buffers are equal if they hold the same messages in the same order, wherever their rings
+  /// start.
   static func == (one: RecentDeliveries, other: RecentDeliveries) -> Bool {
     one.oldest == other.oldest ? one.ring == other.ring : one.copies == other.copies
   }

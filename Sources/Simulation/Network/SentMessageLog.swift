@@ -2,13 +2,15 @@ internal import PBFT
 
 /// A record of every message copy ever sent, so that conditions can count them.
 struct SentMessageLog: Equatable, Sendable {
-  /// What is asked of a copy, in sixteen bytes.
+  /// The fields of a sent message that a pattern can match, packed into sixteen bytes.
   private struct Row: Equatable, Sendable {
-    /// The words of principals; the highest bit marks the second copy of a replica.
+    /// The encoded sender.
+    ///
+    /// As in `to`, the highest bit marks a twin (the second copy of a replica).
     let from: UInt16
     let to: UInt16
     let kind: Message.Kind
-    /// The epoch in the upper eight bits; −1 where the message names none.
+    /// The view, with its epoch in the upper eight bits; −1 if the message has no view.
     let view: Int32
     let sequence: Int32
 
@@ -46,21 +48,21 @@ struct SentMessageLog: Equatable, Sendable {
     }
   }
 
-  /// In order.
+  /// One row per message, in sending order.
   private var rows = ChunkedList<Row>()
 
   mutating func add(_ message: Message, on link: Link) { rows.append(Row(message, on: link)) }
 
-  /// How many of the copies belong to a pattern.
+  /// A running count of the sent messages that match a pattern.
   struct Count: Sendable {
     let pattern: LinkPattern
     private(set) var number = 0
-    /// How many copies have been looked at.
+    /// The number of log rows examined so far.
     private var seen = 0
 
     init(of pattern: LinkPattern) { self.pattern = pattern }
 
-    /// Looks at those that have been sent since it did so last.
+    /// Adds the matching messages that were sent since the last update.
     mutating func goOn(through copies: SentMessageLog) {
       while seen < copies.rows.count {
         if copies.rows[seen].matches(pattern) { number += 1 }
@@ -72,12 +74,12 @@ struct SentMessageLog: Equatable, Sendable {
 
 /// Running counts of sent messages, for conditions that are evaluated after every step.
 ///
-/// Each evaluation counts only the copies sent since the last one. The counts are valid for one
-/// forward run: going back in time needs a new value.
+/// Each evaluation examines only the newly sent messages. The counts are valid for one forward run,
+/// so create a new instance after going back in time.
 struct SentMessageCounts: Sendable {
   private var ofSent: [SentMessageLog.Count] = []
 
-  /// How many of the copies sent belong to a pattern.
+  /// Returns the number of sent messages that match a pattern.
   mutating func count(_ pattern: LinkPattern, in copies: SentMessageLog) -> Int {
     let place = ofSent.firstIndex { $0.pattern == pattern } ?? ofSent.count
     if place == ofSent.count { ofSent.append(SentMessageLog.Count(of: pattern)) }
@@ -87,10 +89,11 @@ struct SentMessageCounts: Sendable {
 }
 
 extension World {
-  /// How many copies of messages have been sent; the last has this number.
+  /// The number of messages sent, counting each recipient's copy, which is also the ID of the
+  /// latest one.
   public var copiesSent: Int { lastMessageID }
 
-  /// How many of them belong to a pattern, lost ones included.
+  /// Returns the number of sent messages that match a pattern, including lost ones.
   public func copiesSent(like pattern: LinkPattern) -> Int {
     var counts = SentMessageCounts()
     return counts.count(pattern, in: runRecord.sent)

@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// What makes a command on links impossible here.
+/// Validation of the commands that change the network.
 extension World {
   func checkNetwork(_ command: Command) throws(CommandError) {
     switch command {
@@ -54,7 +54,7 @@ extension World {
     for group in groups {
       for (place, member) in group.enumerated() {
         try check(member)
-        // A client may be in several groups, and reaches them.
+        // A client, unlike a replica, may be listed in several groups.
         let isBridge = if case .client = member { !group[..<place].contains(member) } else { false }
         guard isBridge || !seen.contains(member) else {
           throw CommandError(

@@ -1,8 +1,8 @@
 internal import PBFT
 
-/// Commands on links: faults of the network, and their end.
+/// The commands that add and heal network faults.
 extension World {
-  /// Carries out a command that has been checked.
+  /// Applies a validated network command.
   mutating func performOnLinks(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     let before = links
     switch command {
@@ -20,7 +20,7 @@ extension World {
     default: break
     }
     emit(.fault(command), &traceEvents)
-    // `lose R1>R2 0%` brings a link back too.
+    // A command such as `lose R1>R2 0%` can also restore a link.
     reconnect(since: before, &traceEvents)
   }
 
@@ -28,9 +28,9 @@ extension World {
     links.add(effect, only: pattern.only, by: command) { pattern.matches($0) }
   }
 
-  /// Restores links and lets go what they held, in the order in which it was sent.
+  /// Restores the matching links, and releases their held messages in sending order.
   ///
-  /// Without a pattern every replica has the patience of the others again, too.
+  /// Without a pattern, it restores all links and resets every overridden view-change timeout.
   private mutating func heal(
     _ pattern: LinkPattern?, _ command: Command, _ traceEvents: inout [TraceEvent]
   ) {
@@ -55,7 +55,7 @@ extension World {
     reconnect(since: before, &traceEvents)
   }
 
-  /// Tells both ends of every link between replicas that works again.
+  /// Sends a `reconnected` event to both replicas of each link that has come back up.
   private mutating func reconnect(since before: Links, _ traceEvents: inout [TraceEvent]) {
     for one in machines {
       for other in machines where other > one {
@@ -74,7 +74,7 @@ extension World {
     }
   }
 
-  /// The same for second copies, which have links of their own.
+  /// Sends a `reconnected` event to each twin whose own link to a peer has come back up.
   private mutating func reconnectTwins(since before: Links, _ traceEvents: inout [TraceEvent]) {
     for replica in machines where hasTwin(replica) {
       for peer in machines where peer != replica && talks(.replica(peer), to: replica, isTwin: true)
@@ -92,10 +92,9 @@ extension World {
     }
   }
 
-  /// Whether a partition leaves a link alone.
+  /// Whether both ends of a link are in a common group of the partition.
   ///
-  /// A replica that is not named belongs to the first group; a client that is not named, or in several groups,
-  /// reaches them all.
+  /// An unlisted replica belongs to the first group, and an unlisted client belongs to all groups.
   private static func isJoined(_ link: Link, in groups: [[Principal]]) -> Bool {
     func belongs(_ principal: Principal, to group: Int) -> Bool {
       if groups[group].contains(principal) { return true }
@@ -105,9 +104,9 @@ extension World {
     return groups.indices.contains { belongs(link.from, to: $0) && belongs(link.to, to: $0) }
   }
 
-  // MARK: Patience
+  // MARK: Per-replica timeouts
 
-  /// *T* of one replica, from the next time that it sets its view-change timer.
+  /// Overrides one replica's view-change timeout, from the next time that it sets the timer.
   private mutating func setTimeout(
     of replica: ReplicaID, to duration: Duration, _ traceEvents: inout [TraceEvent]
   ) {
@@ -124,7 +123,7 @@ extension World {
     twins[replica.index]?.replica?.use(own)
   }
 
-  /// What a replica goes by: what all do, with its own T (§4.4).
+  /// Returns the cluster's settings with this replica's own view-change timeout (§4.4).
   func settings(of replica: ReplicaID) -> Settings {
     var own = settings
     own.viewChangeTimeout = allReplicas.baseTimeout(of: replica)

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// Sending: a message passes through the adversary, over the link and into the event queue.
 extension World {
-  /// A principal's honest code sends a message to all replicas but itself.
+  /// Sends a message from a replica or client to all replicas except the sender.
   mutating func broadcast(
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
@@ -14,7 +14,7 @@ extension World {
       }
       return
     }
-    // Nobody stands between an honest replica and its links.
+    // Fast path: without adversaries or twins, messages go straight onto the links.
     for index in 0..<links.replicaCount where index != own.index {
       transmitOne(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
@@ -28,14 +28,15 @@ extension World {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
     case .replica(let replica): acting(replica).settings.members.replicas
-    // A client that is answered by nobody it knows asks every machine.
+    // After more than two retries, a client tries every machine, not only the members that it
+    // knows.
     case .client(let client):
       clients[client.index].retries > 2
         ? machines : clients[client.index].settings.members.replicas
     }
   }
 
-  /// A principal's honest code sends a message; what really leaves is up to the adversary in it.
+  /// Sends a message, first passing it through the sender's adversaries if the sender is faulty.
   mutating func send(
     _ message: Message, from: Principal, to: Principal, isBroadcast: Bool = false,
     _ traceEvents: inout [TraceEvent]
@@ -54,7 +55,8 @@ extension World {
     transmit(message, from: from, to: to, &traceEvents)
   }
 
-  /// A copy of a message goes onto a link.
+  /// Puts a message on the link to the recipient, or to each reachable copy if the recipient has a
+  /// twin.
   mutating func transmit(
     _ message: Message, from: Principal, to: Principal,
     after delay: Duration = Duration(microseconds: 0), _ traceEvents: inout [TraceEvent]
@@ -94,7 +96,7 @@ extension World {
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
   }
 
-  /// The same where some link is faulty: the copy may be lost, late, held or doubled.
+  /// Transmits a message subject to link faults, which may drop, delay, hold or duplicate it.
   private mutating func transmit(
     _ whole: Envelope, _ latency: Int, _ traceEvents: inout [TraceEvent]
   ) {
@@ -117,7 +119,7 @@ extension World {
       toTwin: whole.toTwin, fromTwin: whole.fromTwin)
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
-    // What is held is delivered once, when the link is healed.
+    // A held message is not duplicated; it is delivered once, when the link is healed.
     if link.isHeld { return emit(.hold(id: id, message, from: from, to: to), &traceEvents) }
     guard link.duplicatePercent > 0, randomStreams.duplication.below(100) < link.duplicatePercent
     else {
@@ -129,14 +131,14 @@ extension World {
     copy(envelope, due: now + second, &traceEvents)
   }
 
-  /// Whether it is the second copy of the sender that sends now.
+  /// Whether the current sender is the replica's twin rather than the original.
   @inline(__always)
   private func isFromTwin(_ from: Principal) -> Bool {
     guard actsAsTwin, case .replica(let replica) = from else { return false }
     return twins[replica.index] != nil
   }
 
-  /// Whether somebody of this name takes part: a forged request may name a client that does not.
+  /// Whether the replica or client exists; a forged request may name a nonexistent client.
   @inline(__always)
   private func isInWorld(_ principal: Principal) -> Bool {
     switch principal {
@@ -145,14 +147,15 @@ extension World {
     }
   }
 
-  /// The time that a message takes, in microseconds, without what a link adds.
+  /// Returns a random message latency in microseconds, excluding delays from link faults.
   @inline(__always)
   mutating func drawLatency() -> Int {
     let least = configuration.leastLatency.microseconds
     return least + randomStreams.latency.below(configuration.mostLatency.microseconds - least + 1)
   }
 
-  /// Digests get their letters in order of their first PRE-PREPARE.
+  /// Assigns the next display label (A, B and so on) to a digest that is proposed for the first
+  /// time.
   @inline(__always)
   mutating func assignDigestLetter(_ message: Message) {
     guard records.contains(.memory) else { return }

@@ -1,8 +1,10 @@
 internal import PBFT
 
-/// A VR or Multi-Paxos replica, of which the simulation knows more than the public ``Node`` offers.
+/// A VR or Multi-Paxos replica, which exposes more to the simulation than the public ``Node``
+/// protocol does.
 ///
-/// These protocols never truncate their logs, so parts of the log are read without visiting all of it.
+/// These protocols never truncate their logs, so the methods read part of a log without visiting
+/// all of it.
 protocol BuiltInNode: Node {
   /// The summary, limited to the last `count` sequence numbers.
   func summary(ofLast count: Int) -> NodeSummary
@@ -10,18 +12,19 @@ protocol BuiltInNode: Node {
   /// The summary's row for one sequence number; nil if the log has no entry there.
   func row(at n: SequenceNumber) -> NodeSummary.LogRow?
 
-  /// The batches in its log above a sequence number, in order.
+  /// Returns the logged batches above sequence number n, in order.
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
 
   /// How long the replica currently waits for its leader.
   var wait: Duration { get }
 
-  /// The commitments that it would forget by restarting from this disk.
+  /// Returns the promises and accepted entries that the replica would forget by restarting from
+  /// this disk.
   func commitments(missingFrom disk: StableStorage) -> [RuleResult]
 }
 
 extension Node {
-  /// Nil for a custom protocol.
+  /// This node as a VR or Multi-Paxos replica; nil for a custom protocol.
   var builtIn: (any BuiltInNode)? { self as? any BuiltInNode }
 
   /// The summary, limited to the last `count` sequence numbers.

@@ -13,9 +13,10 @@ extension ViewstampedReplica: Node, BuiltInNode {
       telling: tells)
   }
 
+  /// The replica's view, and whether its status is normal.
   public var stand: ViewStatus? { ViewStatus(view, isActive: status == .normal) }
 
-  /// What it does at present.
+  /// The replica's current role or status, for display.
   private var role: String {
     switch status {
     case .normal: isPrimary ? "primary" : "backup"
@@ -24,6 +25,7 @@ extension ViewstampedReplica: Node, BuiltInNode {
     }
   }
 
+  /// A summary of the replica and its whole log, for display.
   public var portrait: NodeSummary { summary(ofLast: .max) }
 
   func summary(ofLast count: Int) -> NodeSummary {
@@ -59,8 +61,10 @@ extension PaxosReplica: Node, BuiltInNode {
       telling: tells)
   }
 
+  /// The promised ballot, which counts as active unless the replica is a candidate.
   public var stand: ViewStatus? { ViewStatus(promised, isActive: role != .candidate) }
 
+  /// A summary of the replica and its whole log, for display.
   public var portrait: NodeSummary { summary(ofLast: .max) }
 
   func summary(ofLast count: Int) -> NodeSummary {
@@ -93,8 +97,8 @@ extension PaxosReplica: Node, BuiltInNode {
 }
 
 extension ReplicationProtocol {
-  /// The type that implements this protocol's replicas; nil for PBFT, whose replicas a world stores
-  /// directly.
+  /// The type that implements this protocol's replicas; nil for PBFT, whose replicas ``World``
+  /// stores directly.
   var nodeType: (any (Node & MessageBuilder).Type)? {
     switch self {
     case .pbft: nil

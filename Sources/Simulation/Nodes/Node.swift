@@ -62,8 +62,9 @@ extension Node {
 
 /// The role and log of a ``Node`` for display, in the terms of its own protocol.
 public struct NodeSummary: Hashable, Sendable {
-  /// Whether the replica is the leader, and the name of its role, such as `leader`.
+  /// Whether the replica is the leader.
   public let leads: Bool
+  /// The name of the replica's role, such as `leader`.
   public let role: String
   /// The headings of the cells that each row has besides its digest.
   public let columns: [String]
@@ -95,7 +96,7 @@ public struct NodeSummary: Hashable, Sendable {
 
   public enum Cell: Hashable, Sendable {
     case empty
-    /// A count, and the number required.
+    /// The number of votes received, and the number required.
     case tally(have: Int, need: Int)
     case reached
   }

@@ -1,20 +1,20 @@
 public import CrashTolerant
 public import PBFT
 
-/// Worlds whose replicas run a protocol other than PBFT.
+/// Support for clusters that run a protocol other than PBFT.
 ///
-/// Links, timers, clients, disks, time and the service invariant checker are the same. Commands
-/// that are specific to PBFT are rejected.
+/// They share the links, timers, clients, disks, clock and service invariant checker with PBFT.
+/// Commands that are specific to PBFT are rejected.
 extension World {
   /// Whether the replicas run a protocol other than PBFT; ``replicas`` is then empty.
   public var usesOtherProtocol: Bool { !nodes.isEmpty }
 
-  /// What the protocol of its replicas is called.
+  /// The display name of the cluster's protocol.
   public var protocolName: String {
     nodes.first.map { type(of: $0.node).protocolName } ?? "PBFT"
   }
 
-  /// The invariants that are checked in this world.
+  /// The invariants that are checked under this cluster's protocol and settings.
   public var invariants: [Invariant] {
     Invariant.allCases.filter { $0.isOf(`protocol`) && $0.isChecked(under: settings) }
   }
@@ -24,17 +24,17 @@ extension World {
     "this feature is available only for PBFT, and this cluster runs \(protocolName)"
   }
 
-  /// How a replica of another protocol shows itself.
+  /// Returns the display summary of a replica that runs a protocol other than PBFT.
   public func nodeSummary(of replica: ReplicaID) -> NodeSummary {
     nodes[replica.index].node.portrait
   }
 
-  /// The highest number that a replica has executed, whatever protocol it follows.
+  /// Returns the highest sequence number that a replica has executed, under any protocol.
   public func lastExecuted(of replica: ReplicaID) -> SequenceNumber {
     allReplicas.lastExecuted(of: replica)
   }
 
-  /// What the service of a replica holds.
+  /// Returns the state of the replicated service at a replica.
   public func state(of replica: ReplicaID) -> Snapshot { allReplicas.state(of: replica) }
 
   /// A replica's view and whether it is active in it; nil if its protocol has no views.
@@ -47,29 +47,29 @@ extension World {
     usesOtherProtocol && !settings.protocol.toleratesOnlyCrashes ? nil : settings.protocol
   }
 
-  /// A replica of Viewstamped Replication; nil where it follows another protocol.
+  /// Returns the Viewstamped Replication replica with this ID; nil under another protocol.
   public func viewstamped(_ replica: ReplicaID) -> ViewstampedReplica? {
     node(replica) as? ViewstampedReplica
   }
 
-  /// A replica of Multi-Paxos; nil where it follows another protocol.
+  /// Returns the Multi-Paxos replica with this ID; nil under another protocol.
   public func paxos(_ replica: ReplicaID) -> PaxosReplica? {
     node(replica) as? PaxosReplica
   }
 
-  /// How long a replica waits for its leader at present.
+  /// Returns a replica's current view-change timeout, including back-off.
   public func wait(of replica: ReplicaID) -> Duration {
     allReplicas.currentTimeout(of: replica) ?? settings.viewChangeTimeout
   }
 
-  /// Whether nothing goes on but that who leads says so, and the others wait for it to say so again.
+  /// Whether the only activity is the leader's heartbeats and the timers that wait for them.
   var hasOnlyHeartbeats: Bool {
     settings.heartbeat != nil && clients.allSatisfy { $0.outstanding == nil }
       && inFlight.allSatisfy { $0.message.kind == .commit }
       && pendingTimers.allSatisfy { $0.name == .idle || $0.name == .viewChange }
   }
 
-  /// Something other than a message happens to a replica; what follows from it is not yet carried out.
+  /// Passes an event other than a message to a replica, leaving its effects in `pendingEffects`.
   @inline(__always)
   mutating func step(_ event: Event, at replica: ReplicaID) {
     if usesOtherProtocol {
@@ -80,7 +80,7 @@ extension World {
     }
   }
 
-  /// A watched value must be one that the protocol has.
+  /// Throws unless the watched replica exists and the protocol has the watched quantity.
   package func check(_ watchExpression: WatchExpression) throws(CommandError) {
     try check(.replica(watchExpression.replica))
     try require(
@@ -95,7 +95,7 @@ extension World {
       help: "crashes, restarts and network faults work with every protocol")
   }
 
-  /// A condition must be about something that the replicas of this world have.
+  /// Throws if the condition refers to a feature that the cluster's protocol lacks.
   func checkProtocol(_ condition: Condition) throws(CommandError) {
     guard condition.isUnsupported(in: self) else { return }
     if let known = `protocol` { throw known.refusal(of: condition) }
@@ -106,7 +106,7 @@ extension World {
 }
 
 extension Condition {
-  /// Whether it asks about something that the protocol of this simulation does not have.
+  /// Whether this condition refers to a feature that the cluster's protocol lacks.
   func isUnsupported(in world: World) -> Bool {
     switch self {
     case .phase(let phase, _, _, _):
@@ -122,7 +122,8 @@ extension Condition {
 }
 
 extension ReplicationProtocol {
-  /// Why a condition means nothing in a world of this protocol, and what would.
+  /// Returns the error for a condition that this protocol does not support, with a suggested
+  /// alternative.
   fileprivate func refusal(of condition: Condition) -> CommandError {
     let phases = Phase.all(in: self).filter { $0 != .empty }.map(\.word).joined(separator: ", ")
     switch condition {
@@ -142,7 +143,7 @@ extension ReplicationProtocol {
 }
 
 extension Command {
-  /// Whether it needs something that the protocol of this simulation does not have.
+  /// Whether this command needs a feature that the cluster's protocol lacks.
   fileprivate func isUnsupported(in world: World) -> Bool {
     switch self {
     case .step, .run, .runUntil, .deliver, .drop, .duplicate, .hold, .release, .each, .request,
@@ -153,7 +154,7 @@ extension Command {
     case .ifAny(let command): command.isUnsupported(in: world)
     case .among(let protocols, let command):
       protocols.contains(world.settings.protocol) && command.isUnsupported(in: world)
-    // Any network can destroy a message.
+    // Corruption is a network fault, so it works with every protocol.
     case .alter(_, .corrupt): false
     case .spreadTimers, .timeout, .rule, .forge, .alter, .silence, .equivocate, .misbehave, .honest,
       .twin:

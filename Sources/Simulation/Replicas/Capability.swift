@@ -1,19 +1,20 @@
 internal import PBFT
 
-/// Something that only some protocols offer.
+/// A feature that only some protocols support.
 public enum Capability: Hashable, Sendable, CaseIterable {
-  /// Every replica counts votes, and view changes carry certificates: what ``World/pbft(_:)`` shows.
+  /// Vote counting at every replica and certificates in view changes, as in PBFT; see
+  /// ``World/pbft(_:)``.
   case certificates
   /// Checkpoints, watermarks and the repair of a corrupt state.
   case checkpoints
-  /// The tour and generated quizzes.
+  /// The guided tour and the generated quizzes.
   case generatedLessons
-  /// Reasons for waiting, watched values and branch comparison.
+  /// Explanations of why a replica is waiting, watch expressions and branch comparison.
   case inspection
   /// Byzantine behaviour, rules that are switched off, and altered timers.
   case faultInjection
 
-  /// Whether a built-in protocol offers it; a custom ``Node`` offers none.
+  /// Whether a built-in protocol has this capability; a custom ``Node`` has no capabilities.
   fileprivate func isOffered(by protocol: ReplicationProtocol) -> Bool {
     switch self {
     case .certificates: `protocol`.hasCertificates
@@ -23,7 +24,7 @@ public enum Capability: Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// What an error message calls it.
+  /// The capability's name in error messages.
   fileprivate var name: String {
     switch self {
     case .certificates: "PBFT votes or certificates"
@@ -36,12 +37,12 @@ public enum Capability: Hashable, Sendable, CaseIterable {
 }
 
 extension World {
-  /// Whether the protocol of this simulation offers it.
+  /// Whether the cluster's protocol has the capability.
   public func supports(_ capability: Capability) -> Bool {
     `protocol`.map(capability.isOffered) ?? false
   }
 
-  /// Refuses in a sentence unless the protocol offers it.
+  /// Throws an error for the user unless the cluster's protocol has the capability.
   package func require(_ capability: Capability) throws(CommandError) {
     guard supports(capability) else {
       throw CommandError(

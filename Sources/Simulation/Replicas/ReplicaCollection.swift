@@ -2,9 +2,10 @@ internal import PBFT
 
 /// Read access to the replicas of a simulation, whatever their protocol.
 ///
-/// The two arrays of ``World`` conform, not their elements: an array fits in an existential, so no `Replica` is boxed.
+/// The replica arrays of ``World`` conform, rather than their elements, because an array fits in an
+/// existential without boxing and a `Replica` does not.
 protocol ReplicaCollection {
-  /// A proposal in a replica's log, and how far it has come.
+  /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
 
   func summary(of replica: ReplicaID) -> ReplicaSummary
@@ -12,22 +13,23 @@ protocol ReplicaCollection {
   func state(of replica: ReplicaID) -> Snapshot
   func viewStatus(of replica: ReplicaID) -> ViewStatus?
 
-  /// *T* as configured for this replica.
+  /// Returns the replica's configured view-change timeout, before back-off.
   func baseTimeout(of replica: ReplicaID) -> Duration
 
-  /// *T* after back-off; nil in a custom protocol.
+  /// Returns the replica's view-change timeout after back-off; nil in a custom protocol.
   func currentTimeout(of replica: ReplicaID) -> Duration?
 
-  /// *h*; nil in a protocol without checkpoints.
+  /// Returns the replica's low watermark *h*; nil in a protocol without checkpoints.
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber?
 
   /// The last stable checkpoint; nil in a protocol without checkpoints.
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber?
 
-  /// The key of the replica's epoch; nil in a protocol in which keys never change.
+  /// Returns the replica's signer for its current epoch; nil in a protocol in which keys never
+  /// change.
   func epochSigner(of replica: ReplicaID) -> Signer?
 
-  /// Whether the replica still serves the members that have replaced it.
+  /// Whether a replica removed by reconfiguration is still serving the new members.
   func servesSuccessors(_ replica: ReplicaID) -> Bool
 
   /// Whether a sequence number has reached a milestone; the protocol is nil for a custom ``Node``.
@@ -36,7 +38,8 @@ protocol ReplicaCollection {
     in protocol: ReplicationProtocol?
   ) -> Bool
 
-  /// The proposals in a replica's log, in order; the last 200 of a log that is never truncated.
+  /// Returns the proposals in a replica's log, in order; only the last 200 if the protocol never
+  /// truncates its log.
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal]
 
   /// The batch with this digest, if any replica holds it.

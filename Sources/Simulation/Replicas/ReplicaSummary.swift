@@ -1,24 +1,27 @@
 internal import CrashTolerant
 public import PBFT
 
-/// What can be said of a replica in every protocol.
+/// The protocol-independent state of a replica.
 public struct ReplicaSummary: Hashable, Sendable {
   public let id: ReplicaID
-  /// The view that it is in or is changing to: the promised ballot in Multi-Paxos, 0 in a protocol without views.
+  /// The view that the replica is in or is changing to.
+  ///
+  /// It is the promised ballot in Multi-Paxos, and 0 in a protocol without views.
   public let view: View
   /// False during a view change, an election or a recovery.
   public let isActive: Bool
-  /// Whether it works as the primary of its view, or did when it crashed.
+  /// Whether the replica is the active primary or leader of its view, or was when it crashed.
   public let leads: Bool
-  /// Its role in the words of its protocol, such as `backup` or `follower`.
+  /// The replica's role in its protocol's terms, such as `backup` or `follower`.
   public let role: String
   public let lastExecuted: SequenceNumber
-  /// The highest sequence number that its log holds anything for; zero if there is none.
+  /// The highest sequence number with a proposal or vote in the replica's log; zero if there is
+  /// none.
   public let lastUsed: SequenceNumber
-  /// *h* and *H*; nil in a protocol without checkpoints.
+  /// The low and high watermarks, *h* and *H*; nil in a protocol without checkpoints.
   public let watermarks: ClosedRange<SequenceNumber>?
   public let state: Snapshot
-  /// Whether it is a VR replica that has lost its state and is recovering.
+  /// Whether this is a VR replica that has lost its state and is recovering.
   package private(set) var isRecovering: Bool = false
 
   init(_ replica: Replica) {

@@ -1,27 +1,31 @@
 public import PBFT
 
-/// Reading replicas safely under every protocol. Modules above `Simulation` use these, never ``World/replicas``.
+/// Replica accessors that are safe under every protocol.
+///
+/// Other modules use them instead of ``World/replicas``.
 extension World {
-  /// The replicas, for reading what all protocols have in common.
+  /// The replicas, behind a protocol-independent interface.
   var allReplicas: any ReplicaCollection {
     @inline(__always) get { usesOtherProtocol ? nodes : replicas }
   }
 
-  /// What every protocol can say of one of the ``machines``.
+  /// Returns the protocol-independent state of a replica, which must be one of ``machines``.
   public func summary(of replica: ReplicaID) -> ReplicaSummary { allReplicas.summary(of: replica) }
 
   /// The summaries of all machines, in order.
   public var summaries: [ReplicaSummary] { machines.map(summary) }
 
-  /// A PBFT replica in full; nil under another protocol, or if there is no such machine.
+  /// Returns the full state of a PBFT replica; nil under another protocol, or if there is no such
+  /// replica.
   public func pbft(_ replica: ReplicaID) -> Replica? {
     replicas.indices.contains(replica.index) ? replicas[replica.index] : nil
   }
 
-  /// The highest view that a correct replica has asked for, and the highest that one is active in.
+  /// The highest view that any correct replica has requested, and the highest in which any is
+  /// active.
   package var highestViews: (asked: View, entered: View?) {
     var statuses: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
-    // A replica that has not reached the current epoch is in none of its views.
+    // Ignore the views of replicas that are not in the current epoch.
     if settings.protocol.hasReconfiguration {
       statuses.removeAll { $0.view.epoch != members.epoch }
     }
@@ -31,20 +35,22 @@ extension World {
     )
   }
 
-  /// All PBFT replicas, or none under another protocol; the type allows no subscript by number.
+  /// All PBFT replicas; empty under another protocol.
+  ///
+  /// The opaque type prevents indexing by replica number.
   package var pbftReplicas: some BidirectionalCollection<Replica> { replicas }
 
-  /// The end of the log of a replica of another protocol; nil under PBFT.
+  /// Returns a non-PBFT replica's summary with its last `count` log rows; nil under PBFT.
   package func nodeSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
     node(replica)?.portrait(ofLast: count)
   }
 
-  /// One entry of that log; nil under PBFT, or if the replica holds nothing there.
+  /// Returns a non-PBFT replica's log row for n; nil under PBFT, or if the log has no such entry.
   package func logRow(at n: SequenceNumber, of replica: ReplicaID) -> NodeSummary.LogRow? {
     node(replica)?.logRow(at: n)
   }
 
-  /// A replica of another protocol; nil under PBFT, or if there is no such machine.
+  /// Returns a non-PBFT replica; nil under PBFT, or if there is no such replica.
   func node(_ replica: ReplicaID) -> (any Node)? {
     nodes.indices.contains(replica.index) ? nodes[replica.index].node : nil
   }

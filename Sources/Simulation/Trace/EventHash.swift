@@ -1,18 +1,18 @@
 internal import PBFT
 
-/// The revision of the simulation's observable behaviour, which sessions record.
+/// The revision of the simulation's observable behaviour, which saved sessions record.
 ///
-/// Raise it whenever the same commands lead to other messages, executions or views.
+/// Increment it whenever the same commands lead to different messages, executions or views.
 package let engineRevision: Int = 3
 
 /// A running hash of the observable events of a run: messages, executions and views.
 ///
-/// What it covers is part of session format 2. It therefore names each field itself, and reads no
-/// internal state, verdict, timer or disk write.
+/// The hashed fields are part of session format 2, so each is listed explicitly. Internal state,
+/// verdicts, timers and disk writes are not hashed.
 struct EventHash {
   private var fingerprint: Fingerprint = Fingerprint()
 
-  /// The hash after one more step.
+  /// Returns the previous hash extended with the events of one step.
   static func after(_ previous: UInt64, _ events: [TraceEvent]) -> UInt64 {
     var hash: EventHash = EventHash()
     hash.fingerprint.combine(previous)

@@ -1,15 +1,15 @@
 public import PBFT
 
 extension TraceEvent.Kind {
-  /// The rule that it was decided by, with its values, and the kind of the message that it was made of.
+  /// The rule result behind this event, and the kind of message that the rule judged, if any.
   ///
-  /// Nil where it decides nothing by itself.
+  /// It is nil for an event that involves no rule.
   public var decision: (finding: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .receive(_, let message, _, _, let finding): (finding, message.kind)
     case .write(_, let record): record.finding.map { ($0, nil) }
     case .timerStopped(let owner, _):
-      // Its token is of the past: it does nothing any more (§4.4).
+      // A stopped timer's token is stale, so the timer has no further effect (§4.4).
       (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
     case .observed(let owner, let observation): observation.decision(at: owner)
     case .ofTwin(let kind): kind.decision
@@ -26,13 +26,14 @@ extension TraceEvent.Kind {
 }
 
 extension Observation {
-  /// The same for what somebody tells of itself.
+  /// Returns the rule result behind this observation, and the kind of message that the rule judged,
+  /// if any.
   fileprivate func decision(at owner: Principal) -> (finding: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .judgedLater(let message, let finding): (finding, message.kind)
     case .held(let finding), .phase(_, _, _, _, let finding): (finding, nil)
     case .executed(let n, _, let request, _, let skipped):
-      // What was executed before is not executed again (§4.1).
+      // A request that has already been executed is skipped (§4.1).
       (
         RuleResult(
           .exactlyOnce, skipped ? .nothingNew : .accepted,
@@ -43,7 +44,7 @@ extension Observation {
       )
     case .executedBatch(let n, _): (.accepted(.executeInOrder, Values(.n, n.number)), nil)
     case .accepted(let timestamp, _, _):
-      // A client that has its result sends its request to nobody any more (§4.1).
+      // A client stops retransmitting a request once it has accepted the result (§4.1).
       if case .client(let client) = owner {
         (
           .notYet(.rebroadcast, Values(.client, Int(client.number), .timestamp, timestamp.number)),
@@ -60,15 +61,14 @@ extension Observation {
 }
 
 extension World {
-  /// How often each rule has accepted and rejected something, in the trace events that are
-  /// observed.
+  /// The number of times that each rule has accepted or rejected, over all recorded trace events.
   public var coverage: Coverage {
     runRecord.coverages.dropFirst().reduce(runRecord.coverages[0], Coverage.merge)
   }
 
-  /// Counts the rules by which something happened, for the replica where it did.
+  /// Adds an event's rule result to the coverage of the replica at which it occurred.
   ///
-  /// A second copy is no replica of its own.
+  /// Events of clients and twins go into one shared entry.
   mutating func count(_ kind: TraceEvent.Kind) {
     guard let (finding, message) = kind.decision else { return }
     var place = links.replicaCount

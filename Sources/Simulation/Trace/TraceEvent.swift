@@ -17,54 +17,63 @@ public struct TraceEvent: Hashable, Sendable {
 
   /// Why a copy of a message was lost.
   public enum Loss: String, Hashable, Sendable {
-    /// By command.
+    /// The user dropped the message with a command.
     case dropped
     /// The link is cut.
     case cut
-    /// The link loses some.
+    /// A lossy link dropped the message at random.
     case lossy
-    /// Its recipient is crashed.
+    /// The recipient has crashed.
     case crashed
-    /// A faulty sender keeps it back.
+    /// A faulty sender withheld the message.
     case withheld
-    /// The second copy of its recipient has stopped.
+    /// The message was addressed to a twin (the second copy of a replica) that has stopped.
     case stopped
   }
 
-  /// What the world did, and what replicas and clients say of themselves.
+  /// The kinds of trace event: actions of the simulator, and observations reported by replicas and
+  /// clients.
   public enum Kind: Hashable, Sendable {
-    /// A person's command; what follows it shares its step.
+    /// The user gave a command.
+    ///
+    /// The events that it causes directly have the same step.
     case command(Command)
-    /// A copy of a message leaves; it arrives at that instant, or is held (nil).
+    /// A message is sent to one recipient; `arrives` is nil if the link holds or drops it.
     case send(id: Int, Message, from: Principal, to: Principal, arrives: Instant?)
     case receive(id: Int, Message, from: Principal, to: Principal, RuleResult)
     case drop(id: Int, Message, from: Principal, to: Principal, Loss)
-    /// A copy of copy `of`.
+    /// The message with the ID `of` is duplicated under the new `id`.
     case duplicate(id: Int, of: Int, Message, from: Principal, to: Principal, arrives: Instant)
     case hold(id: Int, Message, from: Principal, to: Principal)
     case release(id: Int, Message, from: Principal, to: Principal, arrives: Instant)
-    /// A copy on its way was altered: this message arrives in place of what was sent.
+    /// An in-flight message was altered; the payload is the version that will be delivered.
     case alter(id: Int, Message, from: Principal, to: Principal, Alteration)
     case timerSet(Principal, TimerName, for: Instant)
     case timerFired(Principal, TimerName)
     case timerStopped(Principal, TimerName)
     case crash(ReplicaID)
     case restart(ReplicaID)
-    /// A replica writes to its disk what the next message that leaves it depends on.
+    /// A replica writes a record to its disk before sending the messages that depend on it.
     case write(ReplicaID, StableRecord)
-    /// A link or a replica misbehaves from now on, or again as it should, as the command says.
+    /// The command injects or removes a fault.
     case fault(Command)
-    /// A replica or a client tells this of itself; what it made of a message stands in `receive`.
+    /// A replica or client reports a change in its own state.
+    ///
+    /// Verdicts on arriving messages are in `receive` instead.
     case observed(Principal, Observation)
-    /// Stored indirectly, because it is rare and would nearly double the size of every event.
+    /// An invariant is violated.
+    ///
+    /// The payload is indirect, because it is rare and would nearly double the size of every event.
     indirect case violation(Violation)
-    /// An act of the second of two copies of a replica; its messages are reported like all others.
+    /// An event at a twin (the second copy of a replica).
+    ///
+    /// The messages that a twin sends are not wrapped in this case.
     indirect case ofTwin(Kind)
 
-    /// What happened, whichever copy did it.
+    /// The event without its `ofTwin` wrapper, if it has one.
     public var ofEither: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
 
-    /// The recipient of the copy to which this happened.
+    /// The recipient of the message that this event concerns, if any.
     package var recipient: Principal? {
       switch ofEither {
       case .send(_, _, _, let to, _), .receive(_, _, _, let to, _), .drop(_, _, _, let to, _),
@@ -75,7 +84,7 @@ public struct TraceEvent: Hashable, Sendable {
       }
     }
 
-    /// The copy of a message to which this happened.
+    /// The message that this event concerns, with its ID.
     public var copy: (id: Int, message: Message)? {
       switch ofEither {
       case .send(let id, let message, _, _, _), .receive(let id, let message, _, _, _),
@@ -87,7 +96,7 @@ public struct TraceEvent: Hashable, Sendable {
       }
     }
 
-    /// Whether a message leaves, or would have.
+    /// Whether this event sends, drops or holds a message.
     var isSend: Bool {
       switch self {
       case .send, .drop, .hold: true
@@ -98,8 +107,8 @@ public struct TraceEvent: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// The replica or client at which it happened, for a message that leaves its sender; nil for what happens to one under
-  /// way, or to everybody.
+  /// The replica or client at which the event occurred, which for a sent message is its sender; nil
+  /// for network and cluster-wide events.
   public var place: Principal? {
     switch self {
     case .receive(_, _, _, let owner, _), .send(_, _, let owner, _, _), .observed(let owner, _),

@@ -1,23 +1,27 @@
 public import PBFT
 
-/// Everything that a world is made from.
+/// The parameters from which a simulation is created.
 ///
-/// Equal configurations make equal worlds.
+/// Equal configurations produce identical simulations.
 public struct Configuration: Hashable, Sendable {
   public var settings: Settings
-  /// The one seed of all chance and of all keys.
+  /// The seed for all random choices and all keys.
   public var seed: UInt64
   /// How many clients there are, 1 to 64.
   public var clientCount: Int
-  /// A message takes between these times, ends included.
+  /// The minimum message latency.
+  ///
+  /// Latencies are drawn from `leastLatency...mostLatency`.
   public var leastLatency: Duration
+  /// The maximum message latency.
   public var mostLatency: Duration
   public var scheme: Scheme
-  /// A backup's PREPAREs leave up to this much later, by chance, so that they do not come all at once.
+  /// The maximum random delay before a backup sends its PREPAREs, so that they do not all arrive
+  /// together.
   public var voteWait = Duration(microseconds: 0)
-  /// The most that chance adds to a timer, in percent.
+  /// The maximum random extension of a timer, as a percentage of its duration.
   public var timerSpread = 5
-  /// How far the clocks of replicas may go ahead, by chance, where they matter at all.
+  /// The maximum random offset by which a replica's clock runs ahead, in clusters that use clocks.
   public var skew = Duration(microseconds: 0)
 
   public init(
@@ -33,13 +37,13 @@ public struct Configuration: Hashable, Sendable {
     self.scheme = scheme
   }
 
-  /// The clients: those asked for, and the administrator where members can change.
+  /// The ordinary clients, plus the administrator if the cluster is reconfigurable.
   public var clients: [ClientID] {
     (0..<clientCount).map { ClientID($0) }
       + (settings.isReconfigurable ? [.administrator(after: clientCount)] : [])
   }
 
-  /// What makes no sense in it, or nil.
+  /// A description of the first invalid parameter; nil if the configuration is valid.
   public var problem: String? {
     if let problem = settings.problem { return problem }
     if settings.compatibility == .first, settings.spare > 0 {

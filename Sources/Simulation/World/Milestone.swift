@@ -1,14 +1,14 @@
 public import PBFT
 
-/// How far a replica may be asked to have come with a number: a column of the grid.
+/// A stage that a sequence number can reach at a replica: a protocol phase, or execution.
 public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   case prePrepared, prepared, committed, executed
-  /// In its log, in Viewstamped Replication.
+  /// The entry is in the replica's log (Viewstamped Replication).
   case logged
-  /// In Multi-Paxos.
+  /// The phases of Multi-Paxos.
   case accepted, chosen
 
-  /// Those of a protocol, in order.
+  /// Returns the milestones of a protocol, in the order in which they are reached.
   public static func all(in protocol: ReplicationProtocol) -> [Milestone] {
     `protocol`.phases.compactMap(Milestone.init(reaching:)) + [.executed]
   }
@@ -42,7 +42,7 @@ public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
 }
 
 extension Milestone {
-  /// Whether a number has reached this milestone at a replica.
+  /// Whether a sequence number has reached this milestone at a PBFT replica.
   public func isReached(_ n: SequenceNumber, at replica: Replica) -> Bool {
     switch self {
     case .prePrepared: replica.phase(of: n) >= .prePrepared
@@ -55,7 +55,8 @@ extension Milestone {
 }
 
 extension World {
-  /// Whether a number has reached a milestone at a replica now, whatever protocol that follows.
+  /// Whether a sequence number has reached a milestone in a replica's current state, under any
+  /// protocol.
   public func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Bool {

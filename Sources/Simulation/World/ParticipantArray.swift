@@ -3,7 +3,7 @@ public import PBFT
 /// A replica or client whose state can be summarised for a ``SearchKey``, independently of how that
 /// state was reached.
 public protocol Participant: Hashable, Fingerprintable, Sendable {
-  /// 64 bits for all that decides what it will make of whatever comes next.
+  /// A 64-bit hash of all the state that determines the participant's future behaviour.
   var situation: UInt64 { get }
 }
 
@@ -14,7 +14,7 @@ extension Client: Participant {}
 ///
 /// Copies of the array share every element that has not changed.
 public struct ParticipantArray<Member: Participant>: Sendable {
-  /// A participant, and its contribution to the search key once that has been requested.
+  /// A participant, with its cached contribution to the ``SearchKey``.
   private struct Entry: Sendable {
     var member: Member
     var searchKeyBits: UInt64?
@@ -28,7 +28,9 @@ public struct ParticipantArray<Member: Participant>: Sendable {
       }
     }
 
-    /// In place: to read the member otherwise would copy it.
+    /// Computes and caches the member's hash.
+    ///
+    /// Doing this inside the entry avoids copying the member.
     mutating func computeSearchKeyBits() -> UInt64 {
       let bits = member.situation
       searchKeyBits = bits
@@ -36,7 +38,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     }
   }
 
-  /// Each in a list of its own: a list is a reference until it is written to.
+  /// The entries, each wrapped in a one-element array so that it is copied on write separately.
   private var entries: [[Entry]]
 
   public let count: Int
@@ -49,7 +51,8 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   /// A participant's contribution to the search key, recomputed if the participant has changed
   /// since the last call.
   mutating func searchKeyBits(at index: Int) -> UInt64 {
-    // What is known stays shared. What has just changed is shared with nobody, so that writing to it copies nothing.
+    // A cache hit does not write, so the entry stays shared. On a miss the entry has just changed
+    // and is unshared, so writing copies nothing.
     if let known = entries[index][0].searchKeyBits { return known }
     return entries[index][0].computeSearchKeyBits()
   }

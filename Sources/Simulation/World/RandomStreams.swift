@@ -1,7 +1,7 @@
 internal import PBFT
 
 extension SplitMix64 {
-  /// A number from 0 to `bound` − 1, every one as likely as the next to within 2⁻³².
+  /// Returns a random number in `0..<bound`, uniform to within 2⁻³².
   mutating func below(_ bound: Int) -> Int {
     Int((next() >> 32).multipliedFullWidth(by: UInt64(bound)).low >> 32)
   }
@@ -14,11 +14,12 @@ struct RandomStreams: Hashable, Sendable {
   var latency: SplitMix64
   var loss: SplitMix64
   var timers: SplitMix64
-  /// What links add by chance, and whether they deliver twice.
+  /// The stream for the random delays that links add.
   var jitter: TrackedRandomStream
   var duplication: TrackedRandomStream
-  /// How late votes leave, and how far clocks go ahead.
+  /// The stream for the random delays before PREPAREs are sent.
   var votes: TrackedRandomStream
+  /// The stream for the clock skew of each replica.
   var clocks: TrackedRandomStream
 
   init(seed: UInt64) {

@@ -7,21 +7,20 @@ internal import PBFT
 /// changes in a step.
 struct RunRecord: Equatable, Sendable {
   var invariantChecker: InvariantChecker
-  /// The digests in order of their first PRE-PREPARE: A, B, ….
+  /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
   var letters = DigestList()
-  /// Every request of each client, and every result that it has accepted, by timestamp.
+  /// The requests that each client has sent, in timestamp order.
   var requests: [ChunkedList<Request>]
   var acceptedResults: [ChunkedList<String?>]
-  /// The rules by which each replica has ever refused something.
+  /// The rules under which each replica has ever refused a message.
   var refusedRules: [RuleSet]
-  /// How often each rule has accepted and rejected something, in the trace events that are
-  /// observed: one entry for each replica, then one for everything else.
+  /// The verdict counts of each rule: one entry per replica, then one for all other events.
   var coverages: [Coverage]
-  /// What has been sent, as far as nothing is forgotten.
+  /// The log of sent messages, filled only if the simulation records `.memory`.
   var sent = SentMessageLog()
-  /// The last VIEW-CHANGE of each replica's honest code.
+  /// The last VIEW-CHANGE that each replica produced, before any adversary changed it.
   var lastViewChanges: [ViewChange?]
-  /// Who has executed each sequence number tentatively, and who has rolled it back.
+  /// The tentative executions and rollbacks of each sequence number.
   var tentativeRecords: SequenceTable<TentativeRecord> = SequenceTable()
 
   init(_ configuration: Configuration, observing records: World.Records) {
@@ -49,6 +48,6 @@ extension World {
     @inline(__always) _modify { yield &sharedRunRecord.wrappedValue.invariantChecker }
   }
 
-  /// The digests in order of their first PRE-PREPARE: A, B, ….
+  /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
   public var letters: DigestList { runRecord.letters }
 }

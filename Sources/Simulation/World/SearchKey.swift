@@ -27,10 +27,11 @@ extension World {
     return SearchKey(bits: bits.bits)
   }
 
-  /// What is not as it should be, and who is to blame.
+  /// Adds the crashes, link faults, Byzantine faults and violations to the search key.
   private func combineFaults(into bits: inout Fingerprint) {
     for index in crashed.indices where crashed[index] {
-      // A replica that runs holds in memory what is on its disk; one that has crashed has only that.
+      // Only a crashed replica's disk is hashed, because a running replica holds the same data in
+      // memory.
       bits.combine(index, disks[index])
     }
     bits.combine(
@@ -52,7 +53,7 @@ extension World {
 }
 
 extension Envelope {
-  /// Its contribution to the search key: the message, the link, and whether it is held.
+  /// The envelope's contribution to the search key: its message, its link and whether it is held.
   var searchKeyBits: UInt64 {
     Fingerprint.bits {
       $0.combine(message.situation, from, to)
