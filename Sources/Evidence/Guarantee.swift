@@ -7,23 +7,24 @@ public struct Guarantee: Hashable, Sendable {
   /// The number of faults tolerated: *f*, or more where n > 3f + 1 and at most f of them are
   /// Byzantine; nil for a custom protocol.
   public let faultsTolerated: Int?
-  /// How many lie, or have lost what they said; and of how many that does no harm.
+  /// The number of members that are Byzantine or have lost their state irrecoverably.
   package let liars: Int
   package let liarsTolerated: Int
-  /// Whose faults, in order.
+  /// One entry for each faulty member, in replica order.
   public let faults: [Fault]
   /// Whether the protocol runs as published: with all its rules, enough replicas and no violation so far.
   let isProtocolIntact: Bool
 
-  /// What is still promised.
+  /// The guarantees that remain under the current faults.
   package enum Status: Hashable, Sendable {
-    /// Safety and liveness.
+    /// Both safety and liveness are guaranteed.
     case holds
-    /// Safety; a quorum is running, but it needs the help of a Byzantine replica.
+    /// Only safety is guaranteed: a quorum is running, but it needs the help of a Byzantine
+    /// replica.
     case mayStall
-    /// Safety; too few replicas are running to form a quorum.
+    /// Only safety is guaranteed: too few replicas are running to form a quorum.
     case noProgress
-    /// Nothing.
+    /// Neither safety nor liveness is guaranteed.
     case void
   }
 
@@ -31,39 +32,47 @@ public struct Guarantee: Hashable, Sendable {
   public struct Fault: Hashable, Sendable {
     public let replica: ReplicaID
     public let isCrashed: Bool
-    /// How it misbehaves now, in the order in which it was ordered.
+    /// The replica's active Byzantine behaviours, in the order in which they were injected.
     public let misbehaviours: [ActiveFault.Behaviour]
-    /// It has lost its memory, and learns from the others what it had said (VRR 4.3).
+    /// Whether the replica has lost its state and is recovering it from the others (VRR 4.3).
     package let isRecovering: Bool
-    /// It runs as two copies.
+    /// Whether the replica runs as two copies with the same identity.
     public let hasTwin: Bool
-    /// It has lost its memory, which nothing brings back.
+    /// Whether the replica has lost its state and has no way to recover it.
     package let hasForgotten: Bool
-    /// It has misbehaved, and counts as faulty for good, whatever it does now.
+    /// Whether the replica has misbehaved and so counts as faulty permanently, even if it behaves
+    /// again.
     public let isForGood: Bool
   }
 
   public var count: Int { faults.count }
-  /// More replicas are faulty than the cluster tolerates, so liveness is not promised.
+  /// Whether more replicas are faulty than the cluster tolerates, so that liveness is not
+  /// guaranteed.
   ///
   /// Safety is lost as well only if too many of them are Byzantine.
   public var isVoid: Bool { faultsTolerated.map { count > $0 || liars > liarsTolerated } ?? false }
-  /// Crashes alone never endanger safety, because any two quorums still share a replica that does not lie.
+  /// The guarantees that still hold.
+  ///
+  /// Crashes alone never endanger safety, because any two quorums still share a non-Byzantine
+  /// replica.
   package var status: Status {
     guard isVoid, let faultsTolerated else { return .holds }
     guard liars <= liarsTolerated, isProtocolIntact else { return .void }
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
-  /// Whether crashes and lies are counted apart, because no lie at all is tolerated.
+  /// Whether crashes and Byzantine faults are counted separately, because no Byzantine fault is
+  /// tolerated.
   package var countsLiars: Bool { faultsTolerated != nil && liarsTolerated == 0 }
-  /// Those that are down, or recover, and have never lied.
+  /// The number of replicas that are down or recovering and have never been Byzantine.
   package var crashes: Int { faults.count { !$0.isForGood } }
 }
 
 extension World {
-  /// The faults against f at this moment: among the members of now, or of an epoch that not every correct replica has left,
-  /// where more lie than that one tolerates.
+  /// The faults among the current members, and the guarantees that remain.
+  ///
+  /// If a correct replica is still in an earlier epoch that has too many Byzantine members, the
+  /// result describes that epoch instead.
   public var guarantee: Guarantee {
     let earlier = unfinishedEpochs.first {
       $0.replicas.count(where: isFaulty) > $0.cluster.faultsTolerated

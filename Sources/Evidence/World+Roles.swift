@@ -2,12 +2,12 @@ package import PBFT
 package import Simulation
 
 extension World {
-  /// Whether a replica works as the primary of its view.
+  /// Whether a replica is running and acts as the primary of its view.
   package func leads(_ replica: ReplicaID) -> Bool {
     summary(of: replica).leads && !isCrashed(replica)
   }
 
-  /// Whether a principal is not bound to what the protocol says.
+  /// Whether a replica or client is Byzantine.
   package func isFaultySender(_ principal: Principal) -> Bool {
     switch principal {
     case .replica(let replica): isFaulty(replica)
@@ -15,16 +15,16 @@ extension World {
     }
   }
 
-  /// What a replica holds at a number, whatever protocol it follows.
+  /// Returns the digest in a replica's log at sequence number `n`, under any protocol.
   package func digest(at n: SequenceNumber, of replica: ReplicaID) -> Digest? {
     pbft(replica).flatMap { slotSummary(of: n, at: $0).digest }
       ?? logRow(at: n, of: replica)?.digest
   }
 
-  /// The numbers that one can ask a replica about: above its h, what is in use anywhere, and the next one of
-  /// its own.
+  /// Returns the sequence numbers for which the user can query a replica's progress.
   ///
-  /// A number that others work on may be just what it lacks.
+  /// The range starts above the replica's h and includes its next sequence number. It also includes
+  /// those in use at other replicas, which may be exactly the ones that it lacks.
   package func askedNumbers(at id: ReplicaID) -> ClosedRange<Int> {
     let own: ReplicaSummary = summary(of: id)
     let last: Int = max(summaries.map(\.lastUsed).max() ?? .zero, own.lastExecuted.next).number

@@ -2,20 +2,22 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// Formats trace events, messages, rule results and reasons for waiting as text.
+/// Formats trace events, messages, rule results and wait reasons as text.
 ///
-/// It knows the letters by which the screen names digests.
+/// Digests appear under the same labels (A, B, …) as on screen.
 package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
   package var digests: DigestList
   package var cluster: Cluster
   /// The settings that change the wording, such as MACs; `cluster` has the current size.
   package var settings: Settings = Settings()
-  /// What the replicas go by that it speaks of.
+  /// The protocol whose events are formatted.
   package var `protocol` = ReplicationProtocol.pbft
-  /// Those of earlier epochs: what was decided then is told with their numbers.
+  /// The cluster sizes of earlier epochs, so that events from those epochs are described with their
+  /// own thresholds.
   package var earlier: [Cluster] = []
-  /// Whether it tells moments to a hundredth of a second, as the screen does; else to the microsecond.
+  /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
+  /// microsecond.
   package var rounds: Bool
   /// Whether messages are labelled in the stable format of the plain trace, which has `n1` for `seq 1`.
   var usesTraceNotation: Bool = false
@@ -26,7 +28,7 @@ package struct EventFormatter: Hashable, Sendable {
     self.rounds = rounds
   }
 
-  /// Who speaks of a world.
+  /// Creates a formatter with the request labels, protocol and settings of a simulation.
   package init(_ world: World, rounds: Bool = false) {
     self.init(digests: world.letters, cluster: world.cluster, rounds: rounds)
     earlier = world.earlierClusters
@@ -34,14 +36,15 @@ package struct EventFormatter: Hashable, Sendable {
     settings = world.configuration.settings
   }
 
-  /// From now on others decide.
+  /// Switches to the cluster size of a new membership, and remembers the previous size.
   package mutating func follow(_ members: Membership) {
     guard members.cluster != cluster else { return }
     earlier.append(cluster)
     cluster = members.cluster
   }
 
-  /// The name of a digest: its letter, `null`, `made-up`, or else its first four digits.
+  /// Returns a digest's display name: its label (A, B, …), `null`, `made-up`, or else its first
+  /// four hexadecimal digits.
   package func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return null }
     if let index = digests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
@@ -53,15 +56,16 @@ package struct EventFormatter: Hashable, Sendable {
     isMadeUp(digest) ? "a made-up digest" : name(of: digest)
   }
 
-  /// Whether a faulty node invented the digest; one that has been proposed has a letter instead.
+  /// Whether `digest` is the one that faulty nodes fabricate; false once it has been proposed and
+  /// so has a label.
   package func isMadeUp(_ digest: Digest) -> Bool {
     digest == Self.madeUp && digests.firstIndex(of: digest) == nil
   }
 
-  /// The digest that the language calls `bogus`, which matches no request.
+  /// The digest that commands call `bogus`, which matches no request.
   private static let madeUp: Digest = Digest(of: Encoder(tag: "bogus"))
 
-  /// The name of the digest whose first eight bytes these are.
+  /// Returns the display name of the digest whose first eight bytes equal `number`.
   func name(ofDigestNumbered number: Int) -> String {
     let first = UInt64(bitPattern: Int64(number))
     if first == Batch.null.digest.first { return null }
@@ -71,7 +75,7 @@ package struct EventFormatter: Hashable, Sendable {
     return Self.name(withoutLetter: first)
   }
 
-  /// The terms of the protocol.
+  /// The protocol's vocabulary, such as "view" or "ballot".
   package var terms: Terminology { `protocol`.terms }
 
   /// A view in a sentence: `view 1`, or in Multi-Paxos `ballot 1.1`.
@@ -90,38 +94,40 @@ package struct EventFormatter: Hashable, Sendable {
     return (Array(clauses.prefix(1)) + rest).joined(separator: ". ")
   }
 
-  /// The name of the null request, as the language writes it.
+  /// The name of the null request in the command language.
   package var null: String { "null" }
 
-  /// `made-up`, or the first four hexadecimal digits of a digest's first eight bytes.
+  /// Returns the name of an unlabelled digest, given its first eight bytes: `made-up` or four
+  /// hexadecimal digits.
   private static func name(withoutLetter first: UInt64) -> String {
     first == madeUp.first ? "made-up" : String(first >> 48, radix: 16).leftPadded(4, with: "0")
   }
 
-  /// A moment in seconds, as exact as sentences need it: `3.42 s`.
+  /// Formats a time in seconds, such as `3.42 s`, rounded if `roundsTimes` is set.
   func seconds(_ instant: Instant) -> String {
     rounds ? "\(instant.rounded) s" : Self.seconds(instant)
   }
 
-  /// A moment in seconds, to the microsecond: `3.42 s`.
+  /// Formats a time in seconds, exact to the microsecond and with at least two decimals, such as
+  /// `3.42 s`.
   package static func seconds(_ instant: Instant) -> String {
     decimal(instant.microseconds, atLeast: 2) + " s"
   }
 
-  /// So many microseconds in seconds, with this many decimals or more.
+  /// Formats microseconds as seconds, with at least `minDecimals` decimal places.
   static func decimal(_ microseconds: Int, atLeast least: Int) -> String {
     let magnitude = microseconds.magnitude
     let fraction = TimeLiteral.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: least)
     return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction
   }
 
-  /// Names in a row: `R0, R1 and R2`.
+  /// Joins names into a list, such as `R0, R1 and R2`.
   static func list(_ names: [String]) -> String { names.listed() }
 
   static func list(_ replicas: [ReplicaID]) -> String { list(replicas.map(\.description)) }
 }
 
 extension World {
-  /// Tells of this world with the names that its digests have in it.
+  /// A formatter that uses this simulation's request labels and settings.
   package var formatter: EventFormatter { EventFormatter(self) }
 }

@@ -1,14 +1,16 @@
 package import PBFT
 package import Simulation
 
-/// The recent messages of a run and what became of them: the input of a ``MessageDiagram``.
+/// The recent messages of a run with their delivery states, from which a ``MessageDiagram`` is
+/// built.
 ///
-/// It is a cache. What it answers depends on the history's present step alone, not on the way there.
-/// A complete log, which a ``DiagramSource`` fills, keeps a whole range of steps instead.
+/// The log is a cache: its results depend only on the history's current step, not on how that step
+/// was reached. A complete log, which a ``DiagramSource`` fills, keeps a whole range of steps
+/// instead.
 package struct MessageLog: Sendable {
   /// One copy of a message.
   struct Record: Sendable {
-    /// The state of the copy from one step on.
+    /// The delivery state of the message copy, valid from `step` on.
     struct State: Sendable {
       let step: Int
       let message: Message
@@ -28,9 +30,11 @@ package struct MessageLog: Sendable {
     let to: Principal
     let step: Int
     let sent: Instant
-    /// Nil for the messages that only a complete log keeps.
+    /// The diagram that the message belongs to; nil for background messages, which only a complete
+    /// log keeps.
     let subject: MessageDiagram.Subject?
-    /// Sent by a resend timer or in answer to a STATUS; in a complete log, also a heartbeat.
+    /// Whether a resend timer or a STATUS caused the message; in a complete log, heartbeats count
+    /// too.
     let isRepeat: Bool
     var states: [State]
 
@@ -43,7 +47,7 @@ package struct MessageLog: Sendable {
     }
   }
 
-  /// In order of their numbers; some may lie after the present step.
+  /// The records in order of message ID; some may be later than the current step.
   private var records: [Record] = []
   private var trail: HistoryCursor = HistoryCursor()
   /// The steps that `records` covers.
@@ -53,7 +57,8 @@ package struct MessageLog: Sendable {
   /// The sequence number at which an invariant was violated, by step.
   private var violations: [Int: SequenceNumber] = [:]
 
-  /// Whether it keeps every message and every verdict, as an export needs; the screen shows fewer.
+  /// Whether the log keeps every message and verdict, as exports require; the on-screen log keeps
+  /// fewer.
   private(set) var isComplete: Bool = false
 
   package init() {}
@@ -71,19 +76,21 @@ package struct MessageLog: Sendable {
     add(events, known)
   }
 
-  /// Each state of a copy, with the step at which it began; empty if the log does not have the copy.
+  /// Returns each state of message copy `id` with the step at which it began; empty if the copy is
+  /// not in the log.
   package func states(of id: Int) -> [(step: Int, arrow: MessageDiagram.Arrow)] {
     guard let place = place(of: id) else { return [] }
     return records[place].states.map { ($0.step, records[place].arrow(in: $0)) }
   }
 
-  /// The records up to the present step.
+  /// The records up to the current step.
   var past: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
 
-  /// Catches up with the present step of a history.
+  /// Updates the log to the current step of `history`.
   package mutating func follow(_ history: History) {
     step = history.step
-    // Between one and two windows are kept; a request takes about 2n² steps in PBFT, and 3n elsewhere.
+    // The log keeps one to two windows of steps. A request takes about 2n² steps in PBFT, and 3n in
+    // the other protocols.
     let count: Int = history.world.settings.machineCount
     let window: Int =
       history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
@@ -102,12 +109,14 @@ package struct MessageLog: Sendable {
     covered = first..<max(covered.upperBound, step + 1)
   }
 
-  /// What a request has cost so far; nil if it began before the steps that the log covers.
+  /// Returns the cost of a request so far, or nil if the request began before the steps that the
+  /// log covers.
   package func cost(of request: RequestName) -> RequestCost? {
     ledger.start(of: request) == nil ? nil : ledger.cost(of: request, upTo: step)
   }
 
-  /// The sequence number at which a step violated an invariant; agreement goes before the others.
+  /// Returns the sequence number at which `step` violated an invariant, preferring a violation of
+  /// agreement.
   package func violatedSequence(at step: Int) -> SequenceNumber? { violations[step] }
 
   private mutating func add(_ event: [TraceEvent], _ known: ReplicationProtocol) {

@@ -3,14 +3,15 @@ internal import Simulation
 
 /// The events from which the cost of each request is counted.
 struct CostLedger: Sendable {
-  /// One event, reduced to what the count needs.
+  /// One trace event, reduced to the fields needed to compute costs.
   struct Entry: Sendable {
     enum Action: Sendable {
       /// The client starts the request.
       case request
-      /// `identity` is equal for identical messages; it is nil if the sender is not the author.
+      /// A node sends a message; `identity` is equal for identical messages, and nil if the sender
+      /// is not the author.
       case send(identity: Int32?, macCount: UInt8, reply: Reply.Kind?)
-      /// The network copies the message with this number.
+      /// The network duplicates the message with this ID.
       case duplicate(of: Int32)
       case receive(isSigned: Bool, isRejected: Bool)
       /// A backup verifies the request inside a PRE-PREPARE.
@@ -19,16 +20,16 @@ struct CostLedger: Sendable {
     }
 
     let step: Int32
-    /// The position within the step.
+    /// The event's position within its step.
     let place: Int32
-    /// The number of the message copy.
+    /// The ID of the message copy.
     let id: Int32
     let kind: Message.Kind
     let node: Principal
     let action: Action
   }
 
-  /// The entries for a batch's digest, and those for a request by its name, in order.
+  /// The entries for proposals and votes, in order, keyed by batch digest.
   private var ofDigests: [Digest: [Entry]] = [:]
   private var ofRequests: [RequestName: [Entry]] = [:]
   /// The batches that a request was seen in.
@@ -119,7 +120,9 @@ struct CostLedger: Sendable {
     batches = batches.filter { ofRequests[$0.key] != nil }
   }
 
-  /// The order in which a table is walked makes no difference to what is left in it.
+  /// Removes all entries outside `steps`.
+  ///
+  /// The result does not depend on the dictionaries' iteration order.
   private mutating func keep(_ steps: ClosedRange<Int>) {
     func cut(_ all: [Entry]) -> [Entry]? {
       let kept: [Entry] = all.filter { steps.contains(Int($0.step)) }
@@ -158,7 +161,7 @@ struct CostLedger: Sendable {
         if isSigned { cost.signatures.checked += 1 } else { cost.macs.checked += 1 }
       case .accept:
         cost.isAccepted = true
-        // A READ needs no primary, so a view change is no part of its chain.
+        // A READ needs no primary, so a view change does not affect its count of message delays.
         let hasChangedView: Bool =
           cost.messages.requests > 0
           && viewChanges.contains { entries[0].step <= $0 && $0 <= entry.step }
@@ -171,9 +174,9 @@ struct CostLedger: Sendable {
 }
 
 extension Message {
-  /// A number that is equal for messages with the same authenticated bytes, signature and MACs.
+  /// A hash that is equal for messages with the same authenticated bytes, signature and MACs.
   ///
-  /// It comes from a fingerprint rather than a `Hasher`, so that it is the same in every process.
+  /// It uses `Fingerprint` instead of `Hasher`, so that it is the same in every process.
   fileprivate var identity: Int32 {
     var fingerprint: Fingerprint = Fingerprint()
     if case .read(let read) = self {

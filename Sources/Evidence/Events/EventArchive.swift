@@ -1,32 +1,38 @@
 internal import PBFT
 public import Simulation
 
-/// The trace events of one rare kind, kept for the whole branch that led to the present step.
+/// The trace events of one rare kind, kept for the whole branch that led to the current step.
 ///
-/// ``History/recent`` holds only the latest events. An archive still knows who rejected a vote, or
-/// asked for a view, a thousand steps ago. Callers bring it up to date before they query it; it
-/// visits only the steps that are new to it.
+/// ``History/recent`` holds only the latest events, whereas an archive can show which replica
+/// rejected a vote or requested a view a thousand steps ago. Callers update the archive before
+/// querying it; an update visits only new steps.
 public struct EventArchive: Sendable {
-  /// What is kept.
+  /// The kind of event that an archive keeps.
   public enum Subject: Hashable, Sendable {
-    /// VIEW-CHANGE and NEW-VIEW messages on all their ways, views begun and entered, timers that ran out, crashes
-    /// and restarts, what was fetched, VIEW-CHANGE-ACKs received, rollbacks, and rules switched on and off.
-    /// Also each VIEW-CHANGE that a replica writes to its disk, which a Byzantine one may never send.
-    /// Under VR and Multi-Paxos, the messages of a view change or election, and what a new leader re-proposes.
+    /// All events related to view changes.
+    ///
+    /// - Every delivery event of a VIEW-CHANGE or NEW-VIEW, and received VIEW-CHANGE-ACKs.
+    /// - Views requested and entered, view-change timeouts, crashes, restarts, fetches and
+    ///   rollbacks.
+    /// - Rules that were enabled or disabled.
+    /// - Each VIEW-CHANGE that a replica writes to disk, which a Byzantine replica may never send.
+    /// - In VR and Multi-Paxos, the messages of a view change or election, and a new leader's
+    ///   re-proposals.
     case viewChanges
-    /// Proposals, votes and CHECKPOINTs that were kept, refused or lost, and whatever became of replies.
+    /// Proposals, votes and CHECKPOINTs that were lost or not accepted on arrival, and all received
+    /// or lost replies.
     case strayVotes
-    /// What must never happen.
+    /// Violations of invariants.
     case violations
   }
 
   public let subject: Subject
-  /// The archived events in order, as far as the branch has been visited, including those after the
-  /// present step.
+  /// The archived events of all visited steps, in order; some may be later than the current step.
   public private(set) var traceEvents: [TraceEvent] = []
 
   private var trail = HistoryCursor()
-  /// Of stray votes: where those about one thing are in ``traceEvents``, so that a long run is not searched.
+  /// For an archive of `strayVotes`, the indices in ``traceEvents`` of each topic's events, which
+  /// avoid scanning a long run.
   private var positions: [Topic: [Int]] = [:]
 
   enum Topic: Hashable, Sendable {
@@ -36,14 +42,17 @@ public struct EventArchive: Sendable {
 
   public init(of subject: Subject) { self.subject = subject }
 
-  /// Those up to the present moment of a history that has been followed.
+  /// Returns the archived events up to the current step of `history`; call ``follow(_:atMost:)``
+  /// first.
   public func past(of history: History) -> ArraySlice<TraceEvent> {
     traceEvents[..<traceEvents.partitionPoint { $0.step > history.step }]
   }
 
-  /// Catches up with the history, by at most `parts` strides if that is given.
+  /// Updates the archive from `history`, replaying at most `maxIntervals` snapshot intervals if a
+  /// limit is given.
   ///
-  /// A stride takes as long as a jump to one moment, so a screen can catch up on a long line between its frames.
+  /// One interval costs as much as one jump to a step, so the interface can catch up with a long
+  /// branch between frames.
   public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     let common = trail.common(with: history)
     while let last = traceEvents.last, last.step > common {
@@ -62,10 +71,10 @@ public struct EventArchive: Sendable {
     self.trail = trail
   }
 
-  /// The last step of the present line that has been visited, even after the present moment.
+  /// Returns the last visited step of the current branch, which may be later than the current step.
   public func known(of history: History) -> Int { trail.common(with: history) }
 
-  /// The stray votes about some topics up to a step, in order.
+  /// Returns the archived vote and reply events for `topics` up to `step`, in order.
   func strays(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
     Set(topics).flatMap { positions[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step
@@ -118,12 +127,12 @@ public struct EventArchive: Sendable {
 }
 
 extension Message.Kind {
-  /// A proposal or a vote of the normal case (§4.2).
+  /// Whether this kind is a proposal or a vote of the normal case (§4.2).
   fileprivate var isVote: Bool { self == .prePrepare || self == .prepare || self == .commit }
 }
 
 extension CrashTolerantMessage {
-  /// Whether it belongs to a view change of VR or to phase 1 of Multi-Paxos.
+  /// Whether the message belongs to a view change of VR or to phase 1 of Multi-Paxos.
   var isOfViewChange: Bool {
     switch content {
     case .startViewChange, .doViewChange, .startView, .ask, .promise: true

@@ -1,9 +1,10 @@
 package import PBFT
 package import Simulation
 
-/// Searches through the events that a history has at hand.
+/// Queries over the recent events that a history keeps in memory.
 extension History {
-  /// The index in ``recent`` of the last event at a node, or the last command, before an index.
+  /// Returns the last index in ``recent`` below `end` whose step is a command or an event at
+  /// `node`.
   package func recentEvent(at node: Principal, before end: Int) -> Int? {
     recent[..<end].lastIndex { event in
       guard let cause = event.first?.kind else { return false }
@@ -11,7 +12,7 @@ extension History {
     }
   }
 
-  /// The numbers of the messages that were sent in answer to a STATUS.
+  /// The IDs of the recent messages that were sent in answer to a STATUS.
   package var answersToStatus: Set<Int> {
     var answers: Set<Int> = []
     for event in recent where event.count > 1 {

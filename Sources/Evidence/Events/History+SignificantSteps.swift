@@ -1,15 +1,18 @@
 internal import PBFT
 package import Simulation
 
-/// Events that change no protocol state: STATUS messages, repeats, and deliveries to a crashed replica.
+/// Identifies housekeeping steps, which change no protocol state: STATUS messages, resends, and
+/// deliveries to a crashed replica.
 extension History {
   /// How many earlier steps are searched for the first copy of a request.
   private static let repeatWindow: Int = 255
 
-  /// Whether the event that led to the present step was housekeeping.
+  /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
+  /// state.
   package var isAfterHousekeeping: Bool { isHousekeeping(step, recent[...]) }
 
-  /// The last step in a range that was not housekeeping, or at which `isStop` holds; else the first of the range.
+  /// Returns the last of `steps` that is not housekeeping or that satisfies `isStop`, or else the
+  /// first of `steps`.
   package func lastSignificantStep(in steps: ClosedRange<Int>, isStop: (Int) -> Bool) -> Int {
     var events: ArraySlice<[TraceEvent]> = traceEvents(
       in: (steps.lowerBound - Self.repeatWindow)...steps.upperBound)[...]
@@ -21,7 +24,7 @@ extension History {
     return step
   }
 
-  /// Classifies the last of `events`, which happened at `step`.
+  /// Whether the last element of `events`, which happened at `step`, had no effect on the protocol.
   private func isHousekeeping(_ step: Int, _ events: ArraySlice<[TraceEvent]>) -> Bool {
     guard let event = events.last else { return false }
     guard let cause = event.first else { return skippedCommand(at: step) == nil }
@@ -71,7 +74,7 @@ extension History {
     for event in events.reversed() {
       switch event.first?.kind {
       case .receive(_, message, _, node, let finding): return finding.verdict != .refused
-      // A restart forgets the waiting requests.
+      // A restarted replica has forgotten its pending requests, so earlier copies do not count.
       case .command where event.contains { $0.kind.place == node }: return false
       default: continue
       }
@@ -83,7 +86,7 @@ extension History {
 extension TraceEvent.Kind {
   fileprivate var changesState: Bool {
     switch ofEither {
-    // A Paxos leader that steps down writes nothing and enters no ballot.
+    // Stepping down changes a Paxos leader's state, although it produces no write or ballot event.
     case .observed(_, .held(let finding)): finding.rule == .stepDown && finding.verdict == .accepted
     case .observed(_, .judged): false
     case .observed, .write, .violation, .timerSet(_, .viewChange, _): true
@@ -93,7 +96,7 @@ extension TraceEvent.Kind {
   }
 }
 
-/// A message on its way to one node, whoever forwards it and whichever key it is authenticated with.
+/// Identifies a message and its recipient, ignoring who forwards it and which key authenticates it.
 private struct AddressedContent: Hashable {
   let kind: Message.Kind
   let author: Principal

@@ -1,19 +1,22 @@
 internal import PBFT
 
-/// Counts message delays: each message of a request lies one delay after the messages that its sender waited for.
+/// Counts the message delays of a request: each message is one delay deeper than the messages that
+/// its sender waited for.
 ///
-/// A message that merely arrived earlier adds nothing, so the count does not depend on the latencies.
+/// A message that merely arrived earlier adds nothing, so the count does not depend on latencies.
 struct MessageChain {
-  /// The position of each message copy in the chain, from 1.
+  /// The depth of each message copy in message delays, from 1, keyed by ID.
   private var depths: [Int32: Int] = [:]
-  /// The depth of the first message of each kind that a node has received; of a client's replies, the greatest.
+  /// For each node and message kind, the depth of the first message received; for replies, the
+  /// greatest depth.
   private var received: [Principal: [Message.Kind: Int]] = [:]
   /// The greatest depth of a reply that has been sent, whether or not it arrived.
   private var deepestReply: Int = 0
-  /// The last REQUEST or READ that arrived.
+  /// The step and depth of the most recently received REQUEST or READ.
   private var lastQuestion: (step: Int32, depth: Int)?
 
-  /// The number of delays up to the replies that a client holds.
+  /// Returns the number of message delays from the request to the replies that `client` has
+  /// received.
   func length(at client: Principal) -> Int? { received[client]?[.reply] }
 
   mutating func add(_ entry: CostLedger.Entry) {
@@ -33,10 +36,11 @@ struct MessageChain {
     }
   }
 
-  /// The depth of what the sender of a message waited for (§4.1, §4.2, §5.1).
+  /// Returns the depth of the messages that the sender had to receive before sending `entry` (§4.1,
+  /// §4.2, §5.1).
   private func awaited(by entry: CostLedger.Entry, isRelayed: Bool, _ reply: Reply.Kind?) -> Int {
     let own: [Message.Kind: Int] = received[entry.node] ?? [:]
-    // A client that asks again has first waited for replies, even if they were all lost.
+    // A client that retries has first waited for replies, even if they were all lost.
     if case .client = entry.node { return own[.reply] ?? deepestReply }
     let question: Int? = lastQuestion.flatMap { $0.step == entry.step ? $0.depth : nil }
     // A relayed request follows the message that has just arrived.

@@ -14,9 +14,11 @@ public struct MessageCostTracker: Sendable {
 
   public init() {}
 
-  /// Catches up with the history, by at most `parts` strides if that is given.
+  /// Updates the counts from `history`, replaying at most `maxIntervals` snapshot intervals if a
+  /// limit is given.
   ///
-  /// A stride takes as long as a jump to one moment, so a screen can catch up on a long line between its frames.
+  /// One interval costs as much as one jump to a step, so the interface can catch up with a long
+  /// branch between frames.
   public mutating func follow(_ history: History, atMost parts: Int? = nil) {
     ledger.forget(after: trail.common(with: history))
     var trail = trail
@@ -24,15 +26,15 @@ public struct MessageCostTracker: Sendable {
     self.trail = trail
   }
 
-  /// The last step of the present line that has been visited, even after the present moment.
+  /// Returns the last visited step of the current branch, which may be later than the current step.
   public func known(of history: History) -> Int { trail.common(with: history) }
 
-  /// The messages sent for a request up to a step of the line that has been followed.
+  /// Returns the numbers of messages sent for a request up to `step` of the tracked branch.
   public func cost(of request: RequestName, upTo step: Int) -> Cost {
     fullCost(of: request, upTo: step).messages
   }
 
-  /// The same, with the message delays and the signatures and MACs.
+  /// Returns the cost of a request up to `step` in messages, message delays, signatures and MACs.
   public func fullCost(of request: RequestName, upTo step: Int) -> RequestCost {
     ledger.cost(of: request, upTo: step)
   }
@@ -46,15 +48,17 @@ public struct Cost: Hashable, Sendable {
   public private(set) var prepares = 0
   public private(set) var commits = 0
   public private(set) var replies = 0
-  /// How many requests the proposals and votes were for at once.
+  /// The number of requests in the batch, which share its proposals and votes.
   public internal(set) var sharers = 1
 
   public var total: Int { reads + requests + prePrepares + prepares + commits + replies }
 
   init() {}
 
-  /// What one request costs if nothing goes wrong: it reaches the primary, which proposes it to all others; each
-  /// backup sends a PREPARE and every replica a COMMIT to all others (§4.2), and every replica answers (§4.1).
+  /// Creates the cost of one request in a run without faults.
+  ///
+  /// The client sends the request to the primary, which proposes it to all backups. Each backup
+  /// multicasts a PREPARE and every replica a COMMIT (§4.2), and every replica replies (§4.1).
   public init(ofOneRequestIn cluster: Cluster) {
     let n = cluster.replicaCount
     (requests, prePrepares, prepares) = (1, n - 1, (n - 1) * (n - 1))

@@ -1,13 +1,16 @@
-/// What one request has cost: message delays, messages, signatures and MACs.
+/// The cost of one request in message delays, messages, signatures and MACs.
 ///
-/// It covers the messages that ``MessageCostTracker`` counts. Requests in one batch each count the
-/// messages that they share.
+/// The cost covers the messages that ``MessageCostTracker`` counts. Messages shared by a batch
+/// count in full for each of its requests.
 public struct RequestCost: Hashable, Sendable {
   /// How often signatures or MACs were computed and verified.
   public struct Operations: Hashable, Sendable {
-    /// A multicast takes one signature, or one MAC for each receiver; an identical copy takes none.
+    /// The number of signatures or MACs computed.
+    ///
+    /// A multicast needs one signature, or one MAC per receiver; an identical resend needs none.
     public internal(set) var made: Int = 0
-    /// Each receiver checks one for each message, and a backup one more for the request in a PRE-PREPARE.
+    /// The number of signatures or MACs verified: one per received message, plus one when a backup
+    /// checks the request in a PRE-PREPARE.
     public internal(set) var checked: Int = 0
   }
 
@@ -16,8 +19,10 @@ public struct RequestCost: Hashable, Sendable {
   public internal(set) var macs: Operations = Operations()
   /// Whether the client has accepted a result.
   public internal(set) var isAccepted: Bool = false
-  /// The length of the chain of messages from the client's first to the replies that it accepted (§5.1).
+  /// The number of message delays between the client's first message and the replies that it
+  /// accepted (§5.1).
   ///
-  /// Waiting for a timer adds nothing, but lost replies count. Nil before the client accepts, and if the chain runs through a view change.
+  /// Waiting for a timer adds nothing, but lost replies count. The value is nil until the client
+  /// accepts a result, and if a view change intervened.
   public internal(set) var messageDelays: Int?
 }

@@ -2,12 +2,14 @@ internal import PBFT
 package import Simulation
 
 extension TraceEvent.Kind {
-  /// Whether this sends a message of agreement or of a view change again, given the event that started the step.
+  /// Whether this event resends an agreement or view-change message; `cause` is the first event of
+  /// its step.
   package func isResend(after cause: TraceEvent.Kind) -> Bool {
     guard case .send(_, let message, _, _, _) = self else { return false }
     switch cause.ofEither {
     case .timerFired(_, .resend):
-      // In PBFT this timer repeats only the VIEW-CHANGE; whatever else follows from it is new.
+      // In PBFT the resend timer repeats only the VIEW-CHANGE; any other message that it triggers
+      // is new.
       if case .benign = message { return Self.repeatedByTimer.contains(message.kind) }
       return message.kind == .viewChange
     case .receive(_, .status, _, _, _), .receive(_, .newKey, _, _, _):

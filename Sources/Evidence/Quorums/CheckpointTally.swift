@@ -1,19 +1,23 @@
 package import PBFT
 package import Simulation
 
-/// What the CHECKPOINTs say that a replica holds for one number (§4.3).
+/// A count of the CHECKPOINT messages that a replica holds for one sequence number (§4.3).
 package struct CheckpointTally: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// The votes for the replica's own digest, or else for the commonest, and how many make the checkpoint stable.
+  /// The matching CHECKPOINTs and the number needed for stability.
+  ///
+  /// They must match the replica's own digest or, if it has none, the most common digest.
   package let tally: QuorumTally
-  /// How many say something else.
+  /// The number of CHECKPOINTs with a different digest.
   package let others: Int
-  /// Whether the replica has got there itself: h does not move before (TOCS 2002, §4.4).
+  /// Whether the replica has taken this checkpoint itself, which it must before h can advance (TOCS
+  /// 2002, §4.4).
   package let isReached: Bool
 }
 
 extension World {
-  /// The CHECKPOINTs that a replica holds above its h for a number.
+  /// Counts the CHECKPOINTs that a replica holds for sequence number `n`, which is above its low
+  /// watermark.
   package func checkpointTally(of n: SequenceNumber, at own: Replica) -> CheckpointTally {
     let held = own.checkpoints.filter { $0.sequence == n }
     func count(_ digest: Digest) -> Int { held.count { $0.digest == digest } }
@@ -27,7 +31,8 @@ extension World {
       others: held.count - have, isReached: mine != nil)
   }
 
-  /// The same for the next checkpoint that any CHECKPOINT is held for; nil where there is none.
+  /// Counts the votes for the lowest checkpoint above h for which the replica holds a CHECKPOINT;
+  /// nil if there is none.
   package func nextCheckpoint(at own: Replica) -> CheckpointTally? {
     own.checkpoints.map(\.sequence).filter { $0 > own.low }.min().map {
       checkpointTally(of: $0, at: own)

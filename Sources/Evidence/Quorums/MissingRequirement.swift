@@ -3,43 +3,46 @@ package import Simulation
 
 /// What a replica still needs to execute a sequence number and make its checkpoint stable.
 package enum MissingRequirement: Hashable, Sendable {
-  /// Nothing: it is none of the members who decide on the number, and these are.
+  /// The replica is not in the given membership, which is responsible for the sequence number.
   case noMember(Membership)
-  /// The state of this checkpoint, which it fetches.
+  /// The replica is fetching the state of this checkpoint.
   case state(SequenceNumber)
-  /// Nothing; its messages are discarded, since this proves a checkpoint at or above the number (§4.3).
+  /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
+  /// discarded (§4.3).
   case discarded(StableProof)
-  /// Nothing; it has executed this, though it accepts something else now.
+  /// Nothing is missing: the replica executed this digest, although it has since accepted a
+  /// different one.
   case executedOther(Digest)
   case nothing
-  /// It has executed the number, and the next checkpoint is not stable yet.
+  /// The replica has executed the sequence number, but the next checkpoint is not stable yet.
   case checkpoints
-  /// The PRE-PREPARE.
+  /// The replica lacks the PRE-PREPARE.
   case proposal
-  /// The requests of what it has accepted.
+  /// The replica has accepted a digest, but lacks the corresponding requests.
   case requests
-  /// Votes of this kind: PREPAREs or COMMITs.
+  /// The replica lacks a quorum of PREPAREs or of COMMITs.
   case votes(VoteKind)
-  /// The NEW-VIEW of the view that it changes to.
+  /// The replica is changing to this view and lacks its NEW-VIEW.
   case newView(View)
-  /// The execution of this lower number (§4.2).
+  /// The replica must first execute this lower sequence number (§4.2).
   case lower(SequenceNumber)
 }
 
 extension World {
-  /// The copy of a replica that a column is of.
+  /// Returns the replica that a column shows, or its twin (second instance) for a twin's column.
   package func holder(of column: QuorumColumn) -> Replica? {
     let first: Replica? = pbft(column.replica)
     return column.isTwin ? twin(of: column.replica) ?? first : first
   }
 
-  /// The view that the replica of a column entered last, and the one that it is in or changes to.
+  /// Returns two views of the column's replica: the view that it is in or changing to, and the view
+  /// that it last entered.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
     return holder(of: column).map { [$0.view, $0.enteredView] } ?? []
   }
 
-  /// What the replica of a column still needs for a sequence number.
+  /// Returns what the column's replica still needs for sequence number `n`.
   package func missingRequirement(of n: SequenceNumber, in column: QuorumColumn)
     -> MissingRequirement
   {

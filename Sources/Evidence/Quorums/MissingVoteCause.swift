@@ -4,11 +4,11 @@ package import Simulation
 /// Why a vote has not arrived, as far as the state of its sender shows.
 package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
-  /// It talks to the other of two copies only.
+  /// The recipient runs as two copies, and the sender is connected only to the other copy.
   case talksToOtherCopy
-  /// It has accepted this, and not what the recipient has.
+  /// The sender accepted this digest, which differs from the recipient's.
   case accepted(Digest)
-  /// It was sent, and is nowhere any more.
+  /// The vote was sent, but is neither in flight nor in the recipient's log.
   case gone
   case notExecuted
   case changesView(View)
@@ -19,12 +19,12 @@ package enum MissingVoteCause: Hashable, Sendable {
 }
 
 extension QuorumTable {
-  /// Why the replica of a column has no vote from a sender; `isSent` comes from the vote's
-  /// ``VoteStatus``.
+  /// Returns the reason why the column's replica lacks a sender's vote; `isSent` comes from the
+  /// vote's ``VoteStatus``.
   package func missingVoteCause(
     of voteStatus: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
   ) -> MissingVoteCause {
-    // Of two copies of the sender that one which is heard here.
+    // If the sender runs as two copies, use the copy that is connected to this recipient.
     let isTwin =
       voteStatus.isOwn
       ? column.isTwin
@@ -55,7 +55,7 @@ extension QuorumTable {
 }
 
 extension QuorumColumn {
-  /// Whether all that is known of a sender's votes is of a later view than those that are counted here.
+  /// Whether the vote belongs to a later view than this column, and is not buffered for that view.
   package func isLeftBehind(by voteStatus: VoteStatus) -> Bool {
     guard let view = voteStatus.view, view > self.view else { return false }
     return voteStatus.state != .later && voteStatus.kind != .checkpoint

@@ -3,13 +3,14 @@ public import Simulation
 
 /// The votes that each replica holds for one sequence number, by sender and kind.
 ///
-/// The logs say which votes are held and which of them count, past events which were rejected or
-/// lost, and the messages in flight which are still to come.
+/// The replicas' logs supply the votes that are stored and counted. Past events supply the rejected
+/// and lost votes, and the network supplies those in flight.
 public struct QuorumTable: Hashable, Sendable {
   public let sequence: SequenceNumber
-  /// The first checkpoint from the number on (§4.3).
+  /// The first checkpoint at or above `sequence` (§4.3).
   public let checkpoint: SequenceNumber
-  /// A column for each replica, then one for each second copy.
+  /// A column for each replica, then one for each twin (the second instance of a Byzantine
+  /// replica).
   public let columns: [QuorumColumn]
   public let proposals: QuorumBlock
   public let prepares: QuorumBlock
@@ -17,18 +18,19 @@ public struct QuorumTable: Hashable, Sendable {
   public let checkpoints: QuorumBlock
   /// The replies to the requests of the sequence number, then those to each client's latest READ.
   public let replies: [ReplyRow]
-  /// Every digest that is seen for the number, in the order of their letters; what has none comes last.
+  /// Every digest seen for the sequence number, sorted by request label (A, B, …), with unlabelled
+  /// digests last.
   public let digests: [Digest]
-  /// The requests of these digests, where a replica or a message has them.
+  /// The batches for `digests`, as far as a replica's log or a message contains them.
   public let batches: [Batch]
 
-  /// The highest view that a column is of.
+  /// The highest view that any member has entered.
   public var view: View { columns.filter(\.isMember).map(\.view).max() ?? View(0) }
 
-  /// Whether all columns are of one view.
+  /// Whether all members last entered the same view.
   public var isOfOneView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
 
-  /// Whether every replica has discarded the number.
+  /// Whether every member has discarded its messages for the sequence number.
   public var isDiscarded: Bool { columns.allSatisfy { $0.isDiscarded || !$0.isMember } }
 
   /// The votes of one kind.
@@ -41,14 +43,15 @@ public struct QuorumTable: Hashable, Sendable {
     }
   }
 
-  /// The table of a world; `strays` is what is recollected of votes that never counted, up to that moment.
+  /// Builds the table from the simulation's current state; `strays` holds the past events of
+  /// uncounted votes and of replies.
   public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {
     let maker = QuorumTableBuilder(sequence, world, strays)
     self.sequence = sequence
     checkpoint = maker.checkpoint
-    // Either copy of a replica has a log of its own, and hears other things.
+    // A twin has its own log and receives different messages, so it gets its own column.
     let receivers: [Replica] = Array(world.pbftReplicas)
     let twins = receivers.compactMap { world.twin(of: $0.id) }
     let makers = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
@@ -79,7 +82,8 @@ public struct QuorumTable: Hashable, Sendable {
       return (one ?? .max, $0.first) < (other ?? .max, $1.first)
     }
     self.digests = digests
-    // The requests of what somebody has accepted, in the order of the digests.
+    // Collect the requests of every digest that some replica has accepted, in the order of
+    // `digests`.
     let accepted = digests.filter { digest in columns.contains { $0.accepted == digest } }
     let known = batches
     let requests = accepted.flatMap { digest in
@@ -89,7 +93,7 @@ public struct QuorumTable: Hashable, Sendable {
     replies = (requests.map { RequestName($0) } + reads).uniqued().map(maker.replies)
   }
 
-  /// The same from only those stray votes and replies that concern the sequence number.
+  /// Builds the table using only the archived votes and replies that concern `sequence`.
   package init(_ sequence: SequenceNumber, in world: World, recalling memory: EventArchive) {
     let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
     let votes: [TraceEvent] = memory.strays(
@@ -105,8 +109,10 @@ public struct QuorumTable: Hashable, Sendable {
       strays: votes + memory.strays(about: names.map { .replies($0) }, upTo: world.step))
   }
 
-  /// The number that one would look at first: the lowest that a correct replica has not executed and that something is
-  /// known of, or else the last that anything is known of.
+  /// Returns the sequence number to show by default.
+  ///
+  /// That is the lowest one in use that some correct replica has not executed, or else the highest
+  /// one in use.
   public static func mostInteresting(in world: World) -> SequenceNumber {
     let used = numbers(in: world)
     let correct = world.correct.map(world.summary)
@@ -114,7 +120,8 @@ public struct QuorumTable: Hashable, Sendable {
     return used.first { $0 > executed } ?? used.last ?? SequenceNumber(1)
   }
 
-  /// The numbers that can be asked about: from the lowest h to the highest in any log.
+  /// Returns the sequence numbers that a table can show, from the lowest h to the highest number in
+  /// any log.
   public static func numbers(in world: World) -> [SequenceNumber] {
     var used: [SequenceNumber] = []
     for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
@@ -128,7 +135,7 @@ public struct QuorumTable: Hashable, Sendable {
     }
     used.sort()
     let low = used[0].number
-    // A gap can be asked about too, unless somebody has made up a number far away.
+    // Include unused numbers in gaps too, except the gap before a forged number far ahead.
     let last = used.last { $0.number <= low + 8_000 }?.number ?? low
     return (low...last).map { SequenceNumber($0) }
       + used.filter { $0.number > last }.reduce(into: []) { numbers, n in

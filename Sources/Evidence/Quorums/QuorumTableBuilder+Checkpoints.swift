@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// What became of the CHECKPOINTs for the first checkpoint from a number on (§4.3).
+/// Computes the status of the CHECKPOINTs for the first checkpoint at or above the sequence number
+/// (§4.3).
 extension QuorumTableBuilder {
   func holdCheckpoint(_ voteStatus: inout VoteStatus, _ own: Replica) {
     if own.low >= checkpoint {
@@ -9,7 +10,7 @@ extension QuorumTableBuilder {
       guard proof.sequence == checkpoint,
         let vote = proof.checkpoints.first(where: { $0.replica == voteStatus.sender })
       else {
-        // The proof holds as many as it needs; the others are discarded.
+        // The stable proof keeps only the CHECKPOINTs that it needs; the others are discarded.
         voteStatus.state = .discarded
         return
       }
@@ -26,7 +27,8 @@ extension QuorumTableBuilder {
       return
     }
     voteStatus.digest = vote.digest
-    // h moves to what the replica has reached itself (TOCS 2002, §4.4).
+    // Votes count only once the replica has taken the checkpoint itself, since h cannot advance
+    // earlier (TOCS 2002, §4.4).
     voteStatus.state =
       mine == nil
       ? .early

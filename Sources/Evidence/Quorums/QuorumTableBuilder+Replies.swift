@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// What became of the replies to a request.
+/// Computes the status of each replica's reply to a request.
 extension QuorumTableBuilder {
   func replies(_ name: RequestName) -> ReplyRow {
     let need = world.settings.needs.replies
@@ -58,7 +58,7 @@ extension QuorumTableBuilder {
         tally: QuorumTally(have: count.replies.count, need: count.need), isAccepted: isAccepted,
         isRead: isRead, replies: sent, count: count)
     }
-    // The result that most have given is the one that the others are measured by.
+    // Only the replies with the most common result count.
     func count(_ result: String?) -> Int { taken.count { results[$0] == result } }
     let best = taken.map { count(results[$0]) }.max() ?? 0
     let winner = taken.first { count(results[$0]) == best }.flatMap { results[$0] }
@@ -70,7 +70,8 @@ extension QuorumTableBuilder {
 }
 
 extension Client {
-  /// Its latest request, if that went out as a READ and has not been sent for ordering (§5.1).
+  /// The client's latest request, if it was sent as a READ and has not been resent as an ordered
+  /// request (§5.1).
   var latestRead: RequestName? {
     isReading || replies.contains { $0.kind == .read } ? RequestName(id, lastTimestamp) : nil
   }

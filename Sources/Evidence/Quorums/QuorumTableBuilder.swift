@@ -6,18 +6,22 @@ struct QuorumTableBuilder {
   let sequence: SequenceNumber
   let checkpoint: SequenceNumber
   let world: World
-  /// Those of the members who decide on the number, and on its checkpoint.
+  /// The settings for the membership that is responsible for the sequence number and its
+  /// checkpoint.
   private let settings: Settings
-  /// The replica whose second copy is asked about; nil: all first copies.
+  /// The replica whose twin (second instance) is the recipient; nil if the recipients are the
+  /// ordinary replicas.
   private let twin: ReplicaID?
-  /// What is on its way and belongs to the number, to those copies.
+  /// The messages in flight to the recipients: votes for the sequence number or its checkpoint, and
+  /// replies.
   let inFlight: [Envelope]
-  /// What was refused or lost, likewise, in order.
+  /// The rejected or lost votes for the sequence number or its checkpoint, in order.
   private let strays: [UncountedVote]
-  /// The places of both by what they are and between whom; only looked up.
+  /// The indices in `inFlight` for each route; used only for lookup, so dictionary order does not
+  /// matter.
   private var copiesOf: [Route: [Int]] = [:]
   private var straysOf: [Route: [Int]] = [:]
-  /// The replies that were received, refused or lost.
+  /// The replies that were received, rejected or lost.
   let replies: [UncountedVote]
 
   /// The kind, sender and recipient of a message.
@@ -35,7 +39,7 @@ struct QuorumTableBuilder {
     }
   }
 
-  /// A vote that never counted, and why.
+  /// A rejected or lost vote, or a past reply, with its outcome.
   struct UncountedVote {
     let message: Message
     let to: Principal
@@ -52,7 +56,8 @@ struct QuorumTableBuilder {
     self.world = world
     let checkpoint = Self.checkpoint(of: sequence, in: world)
     self.checkpoint = checkpoint
-    // Both belong to one epoch: it ends with a checkpoint.
+    // A sequence number and its checkpoint are in the same epoch, because every epoch ends with a
+    // checkpoint.
     settings = world.settings(at: sequence)
     func belongs(_ message: Message) -> Bool {
       switch message.kind {
@@ -80,7 +85,8 @@ struct QuorumTableBuilder {
     }
   }
 
-  /// The checkpoint that covers a sequence number: one is taken where n is divisible by K (§4.3).
+  /// Returns the checkpoint that covers a sequence number; checkpoints are taken at multiples of K
+  /// (§4.3).
   static func checkpoint(of sequence: SequenceNumber, in world: World) -> SequenceNumber {
     let interval: Int = world.settings.checkpointInterval
     let rest: Int = sequence.number % interval
@@ -136,7 +142,7 @@ struct QuorumTableBuilder {
   func voteStatus(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
     var voteStatus = held(kind, from: sender, at: own)
     let way = Route(voteStatus, to: own.id)
-    // What is of an earlier view does not matter any more.
+    // Ignore messages from earlier views.
     func matters(_ message: Message) -> Bool {
       (message.view ?? own.enteredView) >= own.enteredView
     }
@@ -165,7 +171,8 @@ struct QuorumTableBuilder {
     return voteStatus
   }
 
-  /// What the recipient holds itself; that it is absent, or that it is not to be expected.
+  /// Returns the status of a vote from replica state alone, ignoring messages in flight and past
+  /// events.
   private func held(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
     var voteStatus = VoteStatus(
       kind.message, from: sender, isOwn: sender == own.id, .absent(isSent: false))
@@ -211,7 +218,7 @@ struct QuorumTableBuilder {
       (voteStatus.digest, voteStatus.view, voteStatus.state) = (later.digest, later.view, .later)
       return voteStatus
     }
-    // The primary of a view proposes, and its PRE-PREPARE stands for its PREPARE (§4.2).
+    // Only the primary sends a PRE-PREPARE, and that message replaces its PREPARE (§4.2).
     if (kind == .prePrepare && sender != primary) || (kind == .prepare && sender == primary) {
       voteStatus.state = .unexpected
       return voteStatus
@@ -221,7 +228,8 @@ struct QuorumTableBuilder {
     return voteStatus
   }
 
-  /// The digests of the votes of a sender that a replica holds in the slot of the number; no CHECKPOINT is among them.
+  /// Returns the digests of the sender's votes in the recipient's log slot; empty for CHECKPOINTs,
+  /// which are not stored there.
   private func votes(_ kind: VoteKind, of sender: ReplicaID, in own: Replica) -> [Digest] {
     guard let slot = own.log[sequence] else { return [] }
     switch kind {
@@ -233,7 +241,7 @@ struct QuorumTableBuilder {
     }
   }
 
-  /// Whether a vote counts, as the replica's own log decides it.
+  /// Whether a vote counts towards a quorum, by the same rules that the replica's log applies.
   private func counts(
     _ kind: VoteKind, _ digest: Digest, _ sender: ReplicaID, _ accepted: PrePrepare?
   ) -> Bool {
@@ -246,7 +254,7 @@ struct QuorumTableBuilder {
       || off.contains(.notFromPrimary)
   }
 
-  /// Whether as many votes as it takes had come before that of a sender.
+  /// Whether the quorum was already complete when the sender's vote arrived.
   private func isSpare(
     _ kind: VoteKind, of sender: ReplicaID, in own: Replica, _ accepted: PrePrepare?
   ) -> Bool {
@@ -265,7 +273,8 @@ struct QuorumTableBuilder {
     return !votes.filter { counts(kind, $0, $1, accepted) }.prefix(need).contains { $1 == sender }
   }
 
-  /// Whether the honest code of a sender has sent such a vote in a view.
+  /// Whether the sender's own state shows that it sent a vote of this kind in `view`, disregarding
+  /// Byzantine faults.
   private func hasSent(_ kind: VoteKind, _ sender: Replica, in view: View) -> Bool {
     guard sender.enteredView == view else { return false }
     return sequence <= sender.low || !votes(kind, of: sender.id, in: sender).isEmpty
@@ -273,7 +282,8 @@ struct QuorumTableBuilder {
 
   // MARK: Requests
 
-  /// The requests of every digest that a log, a message on its way or one that was refused shows for the number.
+  /// Every batch for the sequence number that appears in a log, or in an in-flight, rejected or
+  /// lost PRE-PREPARE.
   var batches: [Batch] {
     var found: [Batch] = []
     for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas) {
@@ -288,7 +298,7 @@ struct QuorumTableBuilder {
 }
 
 extension VoteStatus {
-  /// It is on its way with this copy.
+  /// Marks the vote as in flight in `envelope`.
   mutating func take(_ envelope: Envelope) {
     state = .copy(DeliveryStatus(due: envelope.due))
     copy = envelope.id

@@ -11,7 +11,8 @@ package struct ReplyCount: Hashable, Sendable {
   /// Whether there are enough replies, but none of them holds the result itself (§5.1).
   package var hasOnlyDigests: Bool { replies.count >= need && replies.allSatisfy(\.isDigest) }
 
-  /// Without replies, it names the rule that will apply if nothing goes wrong.
+  /// Counts a client's replies; if there are none, `rule` is the rule that will apply in a run
+  /// without faults.
   package init(_ held: [Reply], at client: Client, isRead: Bool) {
     cluster = client.settings.members.cluster
     let groups: [Client.ReplyGroup] = held.map { client.group(of: $0, among: held) }

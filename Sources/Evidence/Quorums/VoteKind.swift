@@ -1,6 +1,6 @@
 public import PBFT
 
-/// The kinds of votes that one number takes, in the order of the protocol (§4.2, §4.3).
+/// The kinds of vote cast for a sequence number, in protocol order (§4.2, §4.3).
 public enum VoteKind: Hashable, Sendable, CaseIterable {
   /// The primary's PRE-PREPARE, which is its vote for what it proposes.
   case prePrepare

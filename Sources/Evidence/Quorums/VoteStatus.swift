@@ -3,23 +3,23 @@ public import Simulation
 
 /// The status of one vote at one recipient: a cell of a ``QuorumTable``.
 public struct VoteStatus: Hashable, Sendable {
-  /// PRE-PREPARE, PREPARE, COMMIT, CHECKPOINT or REPLY.
+  /// The message kind: PRE-PREPARE, PREPARE, COMMIT, CHECKPOINT or REPLY.
   public let kind: Message.Kind
-  /// Whose vote it is, or would be.
+  /// The replica that sent the vote, or that would send it.
   public let sender: ReplicaID
-  /// The recipient is the sender itself.
+  /// Whether the recipient is also the sender.
   public let isOwn: Bool
   public internal(set) var state: State
-  /// What it is for, where that is known.
+  /// The digest that the vote is for, if known.
   public internal(set) var digest: Digest?
   public internal(set) var view: View?
   /// A second vote from the same sender for another digest, and the rule result that rejected it.
   public internal(set) var second: ConflictingVote?
-  /// It counts, and as many as it takes had come before it (§4.2).
+  /// Whether the vote counts but arrived after the quorum was complete (§4.2).
   package internal(set) var isSpare = false
-  /// The number of its copy on its way.
+  /// The ID of the in-flight message that carries the vote, if any.
   public internal(set) var copy: Int?
-  /// When it was refused or lost, or came too late.
+  /// The time at which the vote was rejected, was lost or arrived too late.
   public internal(set) var time: Instant?
 
   /// A second vote from the same sender, for another digest.
@@ -28,32 +28,37 @@ public struct VoteStatus: Hashable, Sendable {
     public let finding: RuleResult
   }
 
-  /// What became of it.
+  /// The state of a vote at its recipient.
   public enum State: Hashable, Sendable {
-    /// It is held and counts; several times only where one vote of each is not the rule.
+    /// The vote is logged and counts this many times; more than once only if the
+    /// one-vote-per-replica rule is disabled.
     case counts(Int)
-    /// It is held and does not count: it is for another digest than that of the accepted PRE-PREPARE, or than that of
-    /// the recipient's own state.
+    /// The vote does not count, because its digest differs from the accepted PRE-PREPARE or the
+    /// recipient's own checkpoint.
     case otherDigest
-    /// It is held, and what it could count for is not there yet; or it is a PRE-PREPARE that waits for vouchers.
+    /// The vote is stored, but the recipient lacks the matching PRE-PREPARE or checkpoint.
+    ///
+    /// A PRE-PREPARE is in this state until other backups vouch for its requests.
     case early
-    /// It is held until its view is entered.
+    /// The vote is buffered until the recipient enters the vote's view.
     case later
-    /// A proposal is held whose requests are not known.
+    /// The recipient has the proposal, but not its requests.
     case withoutRequests
-    /// It is not held; this has become of the copy that says most.
+    /// The recipient has not stored the vote; the value is the delivery status of its most relevant
+    /// message copy.
     case copy(DeliveryStatus)
-    /// It has not come; its sender has sent it, or has not.
+    /// The vote has not arrived; `isSent` says whether its sender has sent it.
     case absent(isSent: Bool)
-    /// The number is at or below h: what was held has been discarded (§4.3).
+    /// The sequence number is at or below h, so its votes have been discarded (§4.3).
     case discarded
-    /// Nobody sends such a vote: the primary no PREPARE, a backup no PRE-PREPARE (§4.2).
+    /// The sender does not cast this kind of vote: a primary sends no PREPARE, and a backup no
+    /// PRE-PREPARE (§4.2).
     case unexpected
 
-    /// Whether it counts.
+    /// Whether the vote counts towards a quorum.
     public var isCounted: Bool { if case .counts = self { true } else { false } }
 
-    /// What has become of its copy, where it is not held.
+    /// The delivery status of a vote that the recipient has not stored, if known.
     public var fate: DeliveryStatus? { if case .copy(let fate) = self { fate } else { nil } }
   }
 
@@ -65,7 +70,7 @@ public struct VoteStatus: Hashable, Sendable {
   }
 }
 
-/// How many votes of how many that are needed.
+/// The number of votes received, and the number that a quorum needs.
 public struct QuorumTally: Hashable, Sendable {
   public let have: Int
   public let need: Int
@@ -76,38 +81,39 @@ public struct QuorumTally: Hashable, Sendable {
 /// One recipient's state for a sequence number, apart from its individual votes.
 public struct QuorumColumn: Hashable, Sendable {
   public let replica: ReplicaID
-  /// Whether it is one of those who decide on the number.
+  /// Whether the replica is in the membership that is responsible for the sequence number.
   package let isMember: Bool
-  /// It is of the second of two copies of the replica.
+  /// Whether the column shows the replica's twin, a second instance with the same identity.
   package let isTwin: Bool
-  /// The view that its votes are of: the one that it entered last.
+  /// The view that the replica last entered, to which its logged votes belong.
   public let view: View
-  /// False while it changes its view.
+  /// Whether the replica is in normal operation; false during a view change.
   public let isActive: Bool
-  /// The number is at or below its h: its messages are discarded.
+  /// Whether the sequence number is at or below the replica's h, so that its messages are
+  /// discarded.
   public let isDiscarded: Bool
   public let isExecuted: Bool
-  /// The digest of the PRE-PREPARE that it has accepted in its view.
+  /// The digest of the PRE-PREPARE that the replica has accepted in its view.
   public let accepted: Digest?
-  /// Whether the requests of that are known.
+  /// Whether the replica has the requests for the accepted digest.
   public let hasRequests: Bool
   public let prepares: QuorumTally
   public let commits: QuorumTally
-  /// Of the CHECKPOINTs at the first checkpoint from the number on.
+  /// The count of CHECKPOINTs for the first checkpoint at or above the sequence number.
   public let checkpoints: QuorumTally
   public let isStable: Bool
-  /// That something prepared there in an earlier view.
+  /// The replica's prepared certificate for the sequence number from an earlier view, if any.
   public let certificate: PreparedProof?
 }
 
 extension QuorumColumn {
-  /// `R3`; of its second copy `R3'`.
+  /// The column heading, such as `R3`, or `R3'` for that replica's twin.
   package var name: String { "\(replica)\(isTwin ? "'" : "")" }
 
-  /// How many votes of a kind it holds that count, of how many that it takes.
+  /// Returns how many votes of a kind count at this replica, and how many are needed.
   public func tally(_ kind: VoteKind) -> QuorumTally {
     switch kind {
-    // One proposal is enough: that of the primary (§4.2).
+    // Only one PRE-PREPARE is needed, the primary's (§4.2).
     case .prePrepare: QuorumTally(have: accepted == nil ? 0 : 1, need: 1)
     case .prepare: prepares
     case .commit: commits
@@ -134,7 +140,8 @@ public struct ReplyRow: Hashable, Sendable {
   public let request: RequestName
   /// The status of each replica's reply.
   public let statuses: [VoteStatus]
-  /// What each has answered, where that is known; nil for a digest that matches no full result.
+  /// The result that each replica returned; nil if unknown, or if a digest reply matches no full
+  /// result.
   public let results: [String?]
   public let tally: QuorumTally
   public let isAccepted: Bool

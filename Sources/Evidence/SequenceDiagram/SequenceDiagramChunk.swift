@@ -3,13 +3,13 @@ package import Simulation
 
 /// The part of a sequence diagram that covers a range of steps.
 ///
-/// It holds what was sent in those steps, and what happened in them to message copies, whenever
-/// those were sent.
+/// A chunk holds the messages sent in its steps. It also holds the delivery events of those steps,
+/// even for messages sent earlier.
 package struct SequenceDiagramChunk: Sendable {
   package let first: Int
   /// The last step that has been visited.
   package private(set) var last: Int
-  /// In the order in which they were sent or happened.
+  /// The rows for messages and events, in chronological order.
   package private(set) var diagramRows: [SequenceDiagramRow] = []
 
   private struct Link: Hashable {
@@ -17,21 +17,21 @@ package struct SequenceDiagramChunk: Sendable {
     let to: Principal
   }
 
-  /// The events of each copy after it was sent, in order.
+  /// The delivery events that followed the sending of each message copy, keyed by its ID.
   private var changes: [Int: [DeliveryEvent]] = [:]
   private var laterVerdicts: [DeliveryEvent] = []
-  /// The copies that arrived after a later one on their link.
+  /// The IDs of the copies that arrived after a copy sent later on the same link.
   private var overtaken: Set<Int> = []
-  /// The highest number that has arrived over each link.
+  /// The highest message ID that has arrived over each link.
   private var arrived: [Link: Int] = [:]
 
-  /// The piece that begins with a step; none of its steps has been visited yet.
+  /// Creates an empty chunk that starts at `firstStep`.
   package init(from first: Int) {
     self.first = first
     last = first - 1
   }
 
-  /// Takes in what happened at the next step.
+  /// Appends the trace events of the next step.
   package mutating func append(_ traceEvents: [TraceEvent]) {
     last += 1
     let start = diagramRows.count
@@ -57,7 +57,7 @@ package struct SequenceDiagramChunk: Sendable {
         add(copy, of: event.message, from: from, traceEvent, after: start)
         continue
       case .became(.lost(.withheld)) where !isAlteredByHand:
-        // The copy has an ID and should have been sent, but no earlier event mentions it.
+        // A withheld copy has no send event, so its row is added here.
         add(copy, of: event.message, from: from, traceEvent, after: start)
       case .became(.judged):
         let link: Link = Link(from: from, to: event.to)
@@ -107,7 +107,7 @@ package struct SequenceDiagramChunk: Sendable {
 
   private enum Where { case at(Principal), everywhere }
 
-  /// Where an event with a row of its own occurred; nil for an event without one.
+  /// Returns where an event occurred, or nil if the event gets no row in the diagram.
   private static func place(_ kind: TraceEvent.Kind) -> Where? {
     switch kind {
     case .crash(let replica), .restart(let replica), .fault(.restartEmpty(let replica)),
@@ -122,9 +122,9 @@ package struct SequenceDiagramChunk: Sendable {
     }
   }
 
-  // MARK: Asking
+  // MARK: Queries
 
-  /// Whether it is known here what has become of a copy up to a step.
+  /// Whether this chunk records a final status for message copy `id` at or before `step`.
   package func decides(_ id: Int, upTo step: Int) -> Bool {
     guard let last = changes[id]?.last, last.step <= step else { return false }
     var state: DeliveryState = DeliveryState()
@@ -132,7 +132,7 @@ package struct SequenceDiagramChunk: Sendable {
     return state.isFinal
   }
 
-  /// What the steps up to one of them made of a copy, added to what those before them made of it.
+  /// Updates `outcome` with this chunk's events for a message copy, up to `step`.
   package func follow(
     _ copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
     _ outcome: inout DeliveryOutcome

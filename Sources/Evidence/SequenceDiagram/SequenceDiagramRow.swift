@@ -5,14 +5,14 @@ package import Simulation
 package struct SequenceDiagramRow: Sendable {
   package enum Content: Sendable {
     case message(Message)
-    /// The network delivers the copy with this number a second time.
+    /// A duplicate that the network made of the message copy with this ID.
     case repeated(Message, of: Int)
     indirect case event(TraceEvent.Kind)
-    /// STATUS messages and what answers them, one after the other.
+    /// Consecutive STATUS messages and their answers, collapsed into one row.
     case folded(StatusGroup)
   }
 
-  /// One copy of its message.
+  /// The copy of the row's message for one recipient.
   package struct Copy: Hashable, Sendable {
     package let id: Int
     package let to: Principal
@@ -20,11 +20,11 @@ package struct SequenceDiagramRow: Sendable {
 
   package let place: SequenceDiagramIndex
   package let time: Instant
-  /// Who sent it, or where it happened; nil where it is of the whole world.
+  /// The sender of the message or the node of the event; nil if the row concerns the whole cluster.
   package let from: Principal?
   package let content: Content
   package var copies: [Copy] = []
-  /// What it has to do with STATUS messages, if anything.
+  /// The row's role in a STATUS exchange, if any.
   package var status: StatusGroup.Part?
 
   package var message: Message? {
@@ -34,7 +34,7 @@ package struct SequenceDiagramRow: Sendable {
     }
   }
 
-  /// The last step that it covers.
+  /// The last step that the row covers.
   package var lastStep: Int {
     if case .folded(let fold) = content { fold.lastStep } else { place.step }
   }
@@ -55,18 +55,18 @@ package struct SequenceDiagramIndex: Hashable, Comparable, Sendable {
 /// What a sequence diagram shows of a message copy at a given step.
 package struct DeliveryOutcome: Hashable, Sendable {
   package var state: DeliveryState = DeliveryState()
-  /// One that was sent later on the same link arrived before it.
+  /// Whether a message sent later on the same link arrived before this one.
   package var isOvertaken: Bool = false
 
   package init() {}
 
   package var fate: DeliveryStatus.Category { state.latest.mark }
-  /// When it was decided; nil while it is not.
+  /// The time at which the delivery status became final; nil until then.
   package var time: Instant? { fate.isLast ? state.time : nil }
   package var step: Int? { fate.isLast ? state.step : nil }
 }
 
 extension TraceEvent.Kind {
-  /// Whether the second of two copies of a replica did it.
+  /// Whether the event happened at a twin, the second instance of a Byzantine replica.
   package var isOfTwin: Bool { if case .ofTwin = self { true } else { false } }
 }

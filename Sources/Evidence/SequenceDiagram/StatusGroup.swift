@@ -5,24 +5,24 @@ package import Simulation
 ///
 /// They recur for as long as any replica lacks something, and mostly repeat what all replicas know.
 package struct StatusGroup: Hashable, Sendable {
-  /// What a line has to do with STATUS messages.
+  /// The role of a row in a STATUS exchange.
   package enum Part: UInt8, Hashable, Sendable {
-    /// The timer by which one is sent.
+    /// The expiry of the resend timer, which triggers a STATUS.
     case timer
     case status
-    /// Sent on receiving one: what the other lacks.
+    /// A message that is sent because a STATUS showed that its sender lacks it.
     case answer
   }
 
   package private(set) var statuses = 0
   package private(set) var answers = 0
-  /// Who sent them, each once, in their order.
+  /// The distinct senders of the group's messages, sorted.
   package private(set) var senders: [Principal] = []
-  /// Whose resend timers fired, likewise.
+  /// The distinct nodes whose resend timers fired, sorted.
   package private(set) var owners: [Principal] = []
-  /// How many lines it stands for.
+  /// The number of rows that the group replaces.
   package private(set) var count = 0
-  /// The last step that it covers.
+  /// The last step that the group covers.
   package private(set) var lastStep = 0
 
   mutating func add(_ part: Part, of sender: Principal?, at step: Int) {
@@ -70,7 +70,7 @@ extension StatusGroup.Part {
 }
 
 extension StatusGroup {
-  /// Classifies an event in a log; nil if it is unrelated to STATUS messages.
+  /// Creates a group of one trace event; fails if the event is not part of a STATUS exchange.
   ///
   /// An answer that was accepted has changed the state, so it is not grouped.
   package init?(_ traceEvent: TraceEvent, in answers: Set<Int>) {
@@ -111,7 +111,8 @@ extension [SequenceDiagramRow] {
 }
 
 extension SequenceDiagramRow {
-  /// What it is worth in a fold.
+  /// The row as a group that can be merged with its neighbours; nil if the row is not part of a
+  /// STATUS exchange.
   fileprivate var fold: StatusGroup? {
     if case .folded(let fold) = content { return fold }
     guard let status else { return nil }

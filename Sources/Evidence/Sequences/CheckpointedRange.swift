@@ -4,11 +4,11 @@ package import Simulation
 /// One replica's progress with the sequence numbers up to the cluster's latest stable checkpoint (§4.3).
 package struct CheckpointedRange: Hashable, Sendable {
   package enum State: Hashable, Sendable {
-    /// The checkpoint is stable here too, so the messages are gone.
+    /// The checkpoint is stable at this replica too, so the replica has discarded the messages.
     case discarded
-    /// The replica has executed them, but the checkpoint is not stable here yet.
+    /// The replica has executed the range, but does not have the stable checkpoint yet.
     case executed
-    /// The replica has yet to execute them, or to fetch the state.
+    /// The replica has yet to execute the range or fetch the state.
     case notExecuted
   }
 
@@ -20,7 +20,8 @@ extension World {
   /// The highest checkpoint that is stable at any replica; zero if there is none.
   package var latestStableCheckpoint: SequenceNumber { pbftReplicas.map(\.low).max() ?? .zero }
 
-  /// Nil until a checkpoint is stable at some replica.
+  /// Returns a replica's progress towards the latest stable checkpoint; nil until some replica has
+  /// a stable checkpoint.
   package func checkpointedRange(at id: ReplicaID) -> CheckpointedRange? {
     let last: SequenceNumber = latestStableCheckpoint
     guard last > .zero, let own = pbft(id) else { return nil }
@@ -32,7 +33,8 @@ extension World {
       : CheckpointedRange(sequences: SequenceNumber(1)...last, state: .discarded)
   }
 
-  /// The sequence numbers up to that checkpoint that a running replica has logged but not executed.
+  /// The sequence numbers up to the latest stable checkpoint that a running replica has logged but
+  /// not executed.
   package var unfinishedCheckpointedSequences: [SequenceNumber] {
     let last: SequenceNumber = latestStableCheckpoint
     return pbftReplicas.filter { $0.lastExecuted < last && !isCrashed($0.id) }.flatMap { own in

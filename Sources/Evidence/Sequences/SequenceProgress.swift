@@ -2,42 +2,46 @@ internal import CrashTolerant
 package import PBFT
 package import Simulation
 
-/// How far one replica has come with one sequence number, in any protocol.
+/// The progress of one replica on one sequence number, in any protocol.
 package struct SequenceProgress: Hashable, Sendable {
-  /// Something that the phase alone does not say.
+  /// A detail of a replica's progress that its phase does not convey.
   package enum Remark: Hashable, Sendable {
     /// Votes arrived before the proposal.
     case earlyVotes(Int)
-    /// It has no proposal in this view, but a prepared certificate from that one.
+    /// The replica has no proposal in its current view, but has a prepared certificate from the
+    /// given view.
     case preparedIn(View)
-    /// It knows the digest and fetches the request.
+    /// The replica knows the digest and is fetching the request.
     case fetching
-    /// Committed, but a lower sequence number must be executed first.
+    /// The request is committed, but this lower sequence number must execute first.
     case waitsFor(SequenceNumber)
-    /// It executed its request, and has since accepted this one in its place.
+    /// The replica executed one request, and has since accepted this different digest for the same
+    /// sequence number.
     case replacedBy(Digest)
-    /// A stable checkpoint covers it, so its messages are gone (§4.3).
+    /// A stable checkpoint covers the sequence number, so its messages are discarded (§4.3).
     case discarded
-    /// A faulty primary has logged its proposal and sent it to nobody.
+    /// A faulty primary has logged its proposal without sending it.
     case withheld
-    /// It has executed the request before the COMMITs arrived (§5.1).
+    /// The replica has executed the request before the COMMITs arrived (§5.1).
     case tentative
-    /// It has undone its tentative execution of this view (§5.1).
+    /// The replica has rolled back a tentative execution from the given view (§5.1).
     case rolledBack(View)
-    /// It holds a PRE-PREPARE with a request whose MAC is invalid here; the votes are the PREPAREs that vouch for it.
+    /// The replica holds a PRE-PREPARE with a request whose MAC it cannot verify; `votes` counts
+    /// the PREPAREs that vouch for the request.
     case unverified
-    /// It executed the request because f + 1 replicas sent DECIDED.
+    /// The replica executed the request because f + 1 replicas sent DECIDED.
     case forwarded
   }
 
   package let sequence: SequenceNumber
   package var digest: Digest?
-  /// Nil before the first phase.
+  /// The latest phase reached, or nil before the first phase.
   package var phase: Milestone?
-  /// Towards the next phase; nil if this replica is not counting.
+  /// The votes collected towards the next phase; nil if this replica is not counting votes.
   package var votes: VoteCount?
   package var remark: Remark?
-  /// The view or ballot in which it reached an undecided phase, if it has since moved to a later one.
+  /// The view or ballot in which the replica reached `phase`, if the request is uncommitted and the
+  /// replica has moved to a later view.
   package var earlierView: View?
 }
 
@@ -54,7 +58,7 @@ extension World {
     return progress
   }
 
-  /// The same for a PBFT replica, or for the second copy of one.
+  /// Returns the progress of a PBFT replica, or of its twin, on sequence number `n`.
   package func progress(of n: SequenceNumber, at own: Replica) -> SequenceProgress {
     let facts: SlotSummary = slotSummary(of: n, at: own)
     var progress: SequenceProgress = SequenceProgress(sequence: n, digest: facts.digest)
@@ -87,7 +91,7 @@ extension World {
     return progress
   }
 
-  /// Adds what only MACs and the optimisations of section 5 bring about.
+  /// Adds the details that arise only with MACs or the optimisations of section 5.
   private func addOptimisations(to progress: inout SequenceProgress, at own: Replica) {
     let n: SequenceNumber = progress.sequence
     guard n > own.lastExecuted else {
@@ -136,7 +140,8 @@ extension World {
     return nil
   }
 
-  /// Whether a faulty primary has logged a batch that no PRE-PREPARE has carried, so that it has no letter.
+  /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE, so that
+  /// the batch has no label (A, B, …).
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
     guard isFaulty(id), let own = pbft(id)?.log[n]?.prePrepare, own.replica == id else {
       return false
@@ -147,7 +152,8 @@ extension World {
   private func withholds(_ n: SequenceNumber, _ id: ReplicaID) -> Bool {
     guard isFaulty(id), leads(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
-      // These propose without naming a sequence number.
+      // NEW-VIEW and START-VIEW carry proposals, but have no sequence number for the filter below
+      // to match.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
     else { return false }
     let proposals: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
@@ -156,17 +162,18 @@ extension World {
 }
 
 extension Replica {
-  /// The PRE-PREPARE that it holds for a sequence number until other backups vouch for its requests.
+  /// Returns the PRE-PREPARE for `n` that the replica is buffering until other backups vouch for
+  /// its requests.
   package func unverifiedProposal(at n: SequenceNumber) -> UnverifiedProposal? {
     unverifiedProposals.first { $0.prePrepare.sequence == n }
   }
 
-  /// Whether it has received this READ and cannot answer it yet (§5.1).
+  /// Whether the replica has received this READ and cannot answer it yet (§5.1).
   package func isHolding(read name: RequestName) -> Bool {
     pendingReads.contains { RequestName($0.request) == name }
   }
 
-  /// The sequence numbers above h that it executed because of DECIDED messages.
+  /// The sequence numbers above h that the replica executed because of DECIDED messages.
   package var forwardedSequences: [SequenceNumber] {
     guard settings.forwardsDecisions else { return [] }
     let first: Int = max(low.number, lastExecuted.number - settings.logSize) + 1
@@ -174,6 +181,6 @@ extension Replica {
       .filter(wasForwarded)
   }
 
-  /// The number of the key under which it accepts MACs from other replicas.
+  /// The number of the key under which the replica accepts MACs from other replicas.
   package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

@@ -1,19 +1,19 @@
 package import PBFT
 package import Simulation
 
-/// What a replica has logged for one sequence number, and the phase that it has reached there.
+/// A replica's logged messages and phase for one sequence number.
 package struct SlotSummary: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// The PRE-PREPARE that it has accepted in its view.
+  /// The PRE-PREPARE that the replica has accepted in its view.
   package let prePrepare: PrePrepare?
-  /// The requests of that, where it knows them.
+  /// The requests of the accepted PRE-PREPARE, if the replica has them.
   package let batch: Batch?
-  /// That something prepared there in an earlier view.
+  /// The prepared certificate from an earlier view, if any.
   package let certificate: PreparedProof?
   package let phase: Phase
-  /// How many PREPAREs and COMMITs count, of how many that it takes.
+  /// The numbers of matching PREPAREs and COMMITs, each with the number needed.
   package let prepares, commits: QuorumTally
-  /// All that it holds, in order of arrival, whether they count or not.
+  /// All logged PREPAREs and COMMITs in order of arrival, including those that do not match.
   package let preparers, committers: [Vote]
 
   /// A vote: its sender, its view and its digest.
@@ -25,12 +25,12 @@ package struct SlotSummary: Hashable, Sendable {
 
   package var digest: Digest? { prePrepare?.digest }
 
-  /// Whether a vote is for what it has accepted.
+  /// Whether a vote has the view and digest of the accepted PRE-PREPARE.
   package func matches(_ vote: Vote) -> Bool {
     vote.digest == prePrepare?.digest && vote.view == prePrepare?.view
   }
 
-  /// Whether a proposal, a vote or a proof is there.
+  /// Whether the slot holds a proposal, a vote or a certificate.
   package var isInUse: Bool {
     prePrepare != nil || !preparers.isEmpty || !committers.isEmpty || certificate != nil
   }
@@ -50,13 +50,14 @@ package struct SlotSummary: Hashable, Sendable {
 }
 
 extension World {
-  /// What a replica of this cluster, or its twin, has logged for a sequence number.
+  /// Summarises the log slot for sequence number `n` at a replica or its twin.
   package func slotSummary(of n: SequenceNumber, at own: Replica) -> SlotSummary {
-    // Votes that it holds are of its own epoch, whoever will decide on the number.
+    // Logged votes belong to the replica's own epoch, even if a different membership will decide
+    // this sequence number.
     SlotSummary(n, own.log[n], own.log[n] == nil ? settings(at: n) : own.settings)
   }
 
-  /// The sequence numbers for which a replica has logged anything, in order.
+  /// Returns a summary of each non-empty log slot of a replica, in order.
   package func slotsInUse(at own: Replica) -> [SlotSummary] {
     own.log.slots.map { SlotSummary($0.sequence, $0, own.settings) }.filter(\.isInUse)
   }

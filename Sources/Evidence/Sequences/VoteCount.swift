@@ -5,7 +5,7 @@ package import Simulation
 /// Progress towards a quorum.
 package struct VoteCount: Hashable, Sendable {
   package let kind: Message.Kind
-  /// Never more than `need`.
+  /// The number of votes received, capped at `need`.
   package let have: Int
   package let need: Int
 

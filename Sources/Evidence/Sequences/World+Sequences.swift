@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// Which sequence numbers matter now.
+/// Queries for the sequence numbers and requests that are currently in use.
 extension World {
   /// The highest sequence number that any replica holds or has executed; zero if there is none.
   package var lastSequence: SequenceNumber {
@@ -13,9 +13,11 @@ extension World {
     return (used + certified).max() ?? .zero
   }
 
-  /// The first sequence number that some correct replica has not executed, or else the last one in use.
+  /// The first sequence number that some correct replica has not executed, or else the last one in
+  /// use.
   ///
-  /// Those that a stable checkpoint covers are finished, even if a replica lags behind.
+  /// Sequence numbers covered by a stable checkpoint count as finished, even if a replica lags
+  /// behind.
   package var sequenceInProgress: SequenceNumber {
     let executed: SequenceNumber = correct.map(lastExecuted).min() ?? .zero
     let finished: SequenceNumber = max(executed, latestStableCheckpoint)

@@ -4,11 +4,10 @@ internal import Simulation
 /// The messages of one view change of VR or one election of Multi-Paxos, with their deliveries.
 struct CrashTolerantViewChange: Sendable {
   let view: View
-  /// The number of replicas.
   let count: Int
-  /// One for each sender and kind; a resent message is the same message.
+  /// One tracked message per sender and kind; a resend is recorded under the original message.
   private var messages: [TrackedMessage<CrashTolerantMessage>] = []
-  /// What the leader of a ballot proposed on being elected.
+  /// The digests that the leader of a ballot re-proposed when it was elected.
   private(set) var reproposals: [SequenceNumber: Digest] = [:]
 
   init(view: View, count: Int) { (self.view, self.count) = (view, count) }

@@ -1,19 +1,21 @@
 package import PBFT
 package import Simulation
 
-/// One sequence number of a NEW-VIEW's set O: what V proves for it, what was proposed, what follows
-/// from V, and why.
+/// One sequence number in a NEW-VIEW's set O, with its certificates in V and its expected and
+/// actual proposals.
 package struct NewViewRow: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// The digests that are proved for it, those of higher views first, and in whose VIEW-CHANGEs.
+  /// The prepared certificates in V for this sequence number, highest view first, with the replicas
+  /// that reported them.
   package let proofs: [Proof]
-  /// What follows from V; nil: nothing, since a rule is off.
+  /// The proposal that follows from V; nil if there is none, as when a rule is disabled.
   package let computed: Selection.Row?
-  /// What the NEW-VIEW proposes; nil: it leaves the number out.
+  /// The digest that the NEW-VIEW proposes; nil if it omits this sequence number or has not been
+  /// sent.
   package let proposed: Digest?
-  /// There is a NEW-VIEW, and it does not propose what follows from V.
+  /// Whether a NEW-VIEW exists and its proposal differs from the one that follows from V.
   package let isWrong: Bool
-  /// With MACs: the claims for it in V, and their counts.
+  /// With MACs: the claims in V for this sequence number, and their counts.
   package let claims: ClaimDecision.Row?
 
   package struct Proof: Hashable, Sendable {
@@ -25,22 +27,24 @@ package struct NewViewRow: Hashable, Sendable {
 
 /// How the set O follows from V, for a NEW-VIEW that was sent or for one that would be sent now.
 package struct NewViewDerivation: Sendable {
+  /// The set V.
   package let members: [ViewChange]
-  /// It is empty while ``isDecided`` is false.
+  /// The set O as computed from V; empty while ``isDecided`` is false.
   package let selection: Selection
-  /// With MACs: how the claims in V are weighed.
+  /// With MACs: the result of the decision procedure over the claims in V.
   package let decision: ClaimDecision?
-  /// Whether V settles O; with MACs, more VIEW-CHANGEs may be needed.
+  /// Whether V determines O; with MACs, more VIEW-CHANGEs may be needed.
   package let isDecided: Bool
   package let newView: TrackedMessage<NewView>?
   package let rows: [NewViewRow]
-  /// The rules that are off where O is computed.
+  /// The rules that were disabled when O was computed.
   package let rulesOff: RuleSet
 
-  /// Nobody reads more.
+  /// The maximum number of rows, beyond which a table is too long to read.
   package static let mostRows = 200
 
-  /// Computed with the function with which the primary proposes and every backup checks (§4.4).
+  /// Derives O from V with the same function that the primary uses to propose and the backups use
+  /// to verify (§4.4).
   package init(
     from members: [ViewChange], _ newView: TrackedMessage<NewView>?, rulesOff: RuleSet,
     under settings: Settings
@@ -64,7 +68,7 @@ package struct NewViewDerivation: Sendable {
     var numbers = Set(selection.rows.prefix(Self.mostRows).map(\.sequence))
     for proposal in sent?.prefix(Self.mostRows) ?? [] { numbers.insert(proposal.sequence) }
     for row in decision?.rows.prefix(Self.mostRows) ?? [] { numbers.insert(row.sequence) }
-    // Where the null request is left out, the gap is shown.
+    // Include every sequence number in the range, so that an omitted null request shows as a gap.
     let last = min(selection.maxS, selection.minS + Self.mostRows).number
     for n in selection.minS.number..<max(last, selection.minS.number) {
       numbers.insert(SequenceNumber(n + 1))
@@ -99,7 +103,8 @@ package struct NewViewDerivation: Sendable {
     return proofs.sorted { ($1.view, $0.holders[0]) < ($0.view, $1.holders[0]) }
   }
 
-  /// Whether what was proposed is what follows from V.
+  /// Whether the NEW-VIEW proposes exactly the set O that follows from V; true if there is no
+  /// NEW-VIEW yet.
   package var isRight: Bool {
     guard let sent = newView?.content.prePrepares else { return true }
     return isDecided && sent.map(\.sequence) == selection.rows.map(\.sequence)
@@ -108,7 +113,8 @@ package struct NewViewDerivation: Sendable {
 }
 
 extension ViewChangeRecord {
-  /// O of each NEW-VIEW; before there is one, as it would be now.
+  /// Returns the derivation of O for each NEW-VIEW or, if there is none yet, from the VIEW-CHANGEs
+  /// collected so far.
   package func derivations(in world: World) -> [NewViewDerivation] {
     newViews.isEmpty
       ? [
@@ -118,7 +124,7 @@ extension ViewChangeRecord {
       : newViews.map { derivation(of: $0, in: world) }
   }
 
-  /// O of a NEW-VIEW, by the rules of the moment at which it was sent.
+  /// Returns the derivation of a NEW-VIEW's set O under the rules that applied when it was sent.
   package func derivation(of newView: TrackedMessage<NewView>, in world: World) -> NewViewDerivation
   {
     NewViewDerivation(
@@ -126,7 +132,8 @@ extension ViewChangeRecord {
       rulesOff: rulesOff(at: newView.step, in: world), under: world.settings(of: view))
   }
 
-  /// Whether the new primary has never seen the requests of a digest: a PRE-PREPARE in O carries only that.
+  /// Whether the new primary lacks the requests for `digest`, since a PRE-PREPARE in O carries only
+  /// the digest.
   package func needsRequests(of digest: Digest, at n: SequenceNumber, in world: World) -> Bool {
     guard let own = newPrimary(in: world) else { return false }
     guard digest != Batch.null.digest, own.view == view || !own.isActive, own.view <= view,

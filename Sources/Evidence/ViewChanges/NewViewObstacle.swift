@@ -4,18 +4,21 @@ public import PBFT
 public enum NewViewObstacle: Hashable, Sendable {
   /// Too few of the VIEW-CHANGEs have been acknowledged.
   case acknowledgements(have: Int, need: Int)
-  /// No checkpoint is both held by `holders` replicas and not passed by `quorum` replicas.
+  /// No checkpoint is both held by `holders` replicas and at or above the low watermarks of
+  /// `quorum` replicas.
   case checkpoint(holders: Int, quorum: Int)
-  /// The claims allow neither a request nor null at a sequence number.
+  /// The claims in the VIEW-CHANGEs justify neither a request nor the null request for one sequence
+  /// number.
   case undecided(ClaimDecision.Row, vouchers: Int, quorum: Int)
-  /// It has only the digest of the batch that it must re-propose.
+  /// The new primary has only the digest of a batch that it must re-propose.
   case missingBody(SequenceNumber, Digest)
 }
 
 extension Replica {
-  /// What keeps this new primary from using the VIEW-CHANGEs that it holds.
+  /// The reason why this new primary cannot yet build a NEW-VIEW from its VIEW-CHANGEs.
   ///
-  /// It is nil without MACs, at any other replica, and while too few VIEW-CHANGEs have arrived.
+  /// The value is nil without MACs, at any other replica, and while too few VIEW-CHANGEs have
+  /// arrived.
   package var newViewObstacle: NewViewObstacle? {
     let need: Int = settings.needs.newView
     guard settings.usesMACs, !isActive, isPrimary,
@@ -34,12 +37,14 @@ extension Replica {
     return .undecided(open, vouchers: decision.weak, quorum: decision.quorum)
   }
 
-  /// The VIEW-CHANGEs that keep this backup from accepting the NEW-VIEW that it holds for a view.
+  /// Returns the VIEW-CHANGEs that this backup must still verify before it can accept its buffered
+  /// NEW-VIEW for `view`.
   package func unconfirmedViewChanges(for view: View) -> [ViewChange] {
     unconfirmedNewViews.filter { $0.view == view }.flatMap(unconfirmed)
   }
 
-  /// The checkpoint that its view starts from, which with MACs can be above its low watermark.
+  /// The checkpoint from which the replica's view starts; with MACs it can be above the low
+  /// watermark.
   package var startOfView: SequenceNumber {
     guard settings.usesMACs, let newView else { return low }
     let decision: ClaimDecision = ClaimDecision(

@@ -4,37 +4,40 @@ internal import Simulation
 /// The delivery status of a VIEW-CHANGE or NEW-VIEW at one replica, and when it last changed.
 package struct DeliveryRecord: Hashable, Sendable {
   package internal(set) var fate = DeliveryStatus.unsent
-  /// Since when it is so, and since which step.
+  /// The time of the last status change; `step` is the corresponding step.
   package internal(set) var time = Instant.start
   package internal(set) var step = 0
-  /// The copy that it is about.
+  /// The ID of the message copy that the status refers to.
   package internal(set) var id: Int?
 
-  /// Whatever becomes of further copies changes nothing: what counts goes on counting, and what a rule has
-  /// refused for what it says is refused whenever it comes again.
+  /// Whether further copies cannot change the status.
+  ///
+  /// A counted message stays counted, and a message rejected for its content is rejected every
+  /// time.
   var isSettled: Bool { fate.mark == .counts || fate.mark == .refused }
 
-  /// Whether the replica holds it, and it is not its own.
+  /// Whether the replica received the message from another replica and counts it.
   package var counts: Bool { fate.hasArrived && fate.mark == .counts }
 }
 
 /// A message with its delivery status at every replica.
 package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let content: Content
-  /// Whom it names.
+  /// The sender that the message claims to have.
   package let sender: ReplicaID
-  /// Which of the different ones of this sender it is, from zero.
+  /// The index, from zero, of this message among the differing messages of the same sender.
   package internal(set) var number: Int
   package let time: Instant
   package let step: Int
-  /// What was decided last at each replica.
+  /// The latest delivery outcome at each replica, indexed by replica.
   package private(set) var arrivals: [DeliveryRecord]
   /// Every copy, with its recipient.
   package private(set) var copies: [(id: Int, to: ReplicaID)] = []
-  /// The copies on their way to each replica; without a time while they are held.
+  /// The copies in flight to each replica; the arrival time is nil while a copy is held.
   private var live: [[(id: Int, arrives: Instant?)]]
 
-  /// Whether it is sent again with fresh MACs, so that one copy can count after another was rejected.
+  /// Whether the message can be resent with fresh MACs, so that one copy can count after another
+  /// was rejected.
   private let isRenewable: Bool
 
   init(
@@ -48,7 +51,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     live = Array(repeating: [], count: n)
   }
 
-  /// Where it stands at a replica: what has been decided there, or else the copy that arrives first.
+  /// Returns the delivery status at a replica: a settled outcome, or else the copy that arrives
+  /// next, or else the latest outcome.
   package func arrival(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }
@@ -67,7 +71,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     arrival.isSettled && !(isRenewable && arrival.fate.refusal?.rejectsMAC == true)
   }
 
-  /// A faulty sender has made it, and sent it to nobody.
+  /// Whether a faulty sender created the message but sent it to no replica.
   package var isKeptBack: Bool {
     arrivals.indices.allSatisfy { index in
       let fate = arrival(at: ReplicaID(index)).fate
@@ -75,7 +79,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     }
   }
 
-  /// Whether its sender holds it, and has sent it to nobody.
+  /// Whether the sender has logged the message but sent it to no other replica.
   var isOnlyAtSender: Bool {
     arrivals.indices.allSatisfy { index in
       let fate: DeliveryStatus = arrival(at: ReplicaID(index)).fate
@@ -83,11 +87,12 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     }
   }
 
-  /// Records the status that an event gives one copy; `gone` if it no longer carries this message.
+  /// Records a new status for one copy; pass `gone` if the copy was altered into a different
+  /// message.
   mutating func take(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.copy?.id {
       live[to.index].removeAll { $0.id == id }
-      // What the second copy of a twin receives never arrives at the first.
+      // A copy delivered to a replica's twin never reaches the replica itself.
       if status == .gone || event.isAtTwin { return }
       if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
       if status.isPending { live[to.index].append((id, status.arrives)) }
@@ -99,12 +104,13 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     arrivals[to.index].id = event.copy?.id ?? arrivals[to.index].id
   }
 
-  /// Its sender holds it; nothing has to arrive for that.
+  /// Records that the sender holds its own message, which needs no delivery.
   mutating func becameOwn(_ time: Instant, _ step: Int) {
     arrivals[sender.index] = DeliveryRecord(fate: .own, time: time, step: step)
   }
 
-  /// A replica starts again from its disk, on which are its own messages and no others.
+  /// Records that a replica lost the message on restart, because its disk stores only its own
+  /// messages.
   mutating func restarted(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
     guard arrivals[replica.index].counts else { return }
     arrivals[replica.index] = DeliveryRecord(fate: .gone, time: time, step: step)

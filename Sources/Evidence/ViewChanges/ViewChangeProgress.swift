@@ -1,28 +1,32 @@
 package import PBFT
 package import Simulation
 
-/// How far one replica has come in the change to one view, and what it is waiting for.
+/// The progress of one replica in the change to one view, including what it is waiting for.
 package enum ViewChangeProgress: Hashable, Sendable {
   case crashed(since: Instant?)
-  /// It has left for a higher view, or works in one.
+  /// The replica is changing to a higher view, or is active in one.
   case beyond(View, isActive: Bool)
   case works(since: Instant?, leads: Bool)
-  /// It is in a lower view, and holds `have` of the `need` VIEW-CHANGEs that it would join.
+  /// The replica is in a lower view, and has `have` of the `need` VIEW-CHANGEs that would make it
+  /// join the view change.
   case notAsked(View, isActive: Bool, have: Int, need: VoteRequirement)
-  /// As the new primary: holds `have` of the `need` VIEW-CHANGEs, and lacks those of the others.
+  /// The replica is the new primary, and has `have` of the `need` VIEW-CHANGEs for its NEW-VIEW.
   case collects(have: Int, need: VoteRequirement)
-  /// As the new primary with MACs: it holds enough VIEW-CHANGEs, but cannot use them yet.
+  /// With MACs: the replica is the new primary and has enough VIEW-CHANGEs, but cannot use them
+  /// yet.
   case obstructed(NewViewObstacle)
-  /// With MACs: it holds the NEW-VIEW, but cannot verify the VIEW-CHANGEs of these replicas in it.
+  /// With MACs: the replica has the NEW-VIEW, but cannot verify the included VIEW-CHANGEs of these
+  /// replicas.
   case verifies([ReplicaID])
-  /// Its wait for the NEW-VIEW has not begun, since it holds too few VIEW-CHANGEs.
+  /// The replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
   case waitsForOthers(have: Int, need: VoteRequirement)
-  /// It waits for the NEW-VIEW, which stands so with it; nil: there is none yet.
+  /// The replica is waiting for the NEW-VIEW, which has this delivery status; nil if none was sent
+  /// to it.
   case waitsForNewView(DeliveryRecord?)
 }
 
 extension ViewChangeRecord {
-  /// How far a replica has come in this view change.
+  /// Returns a replica's progress in this view change.
   package func progress(of id: ReplicaID, in world: World) -> ViewChangeProgress {
     guard let own = world.pbft(id) else { return .waitsForNewView(nil) }
     let settings = world.settings(of: view)
@@ -31,7 +35,8 @@ extension ViewChangeRecord {
     let unconfirmed: [ReplicaID] = own.unconfirmedViewChanges(for: view).map(\.replica)
     if !unconfirmed.isEmpty { return .verifies(unconfirmed.sorted()) }
     if own.view < view {
-      // f + 1 VIEW-CHANGEs of others for higher views: join the smallest of them (§4.5.2).
+      // With f + 1 VIEW-CHANGEs from others for higher views, a replica joins the smallest of those
+      // views (§4.5.2).
       let higher = own.viewChanges.count { $0.replica != id && $0.view > own.view }
       return .notAsked(own.view, isActive: own.isActive, have: higher, need: settings.need(.join))
     }
@@ -45,7 +50,7 @@ extension ViewChangeRecord {
     }
     // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
     let have = own.viewChanges.count { $0.view >= view }
-    // What was kept back concerns it only where nothing else was made.
+    // Report a withheld NEW-VIEW only if no other NEW-VIEW was sent to this replica.
     let arrivals = newViews.filter { !$0.isKeptBack }.map { $0.arrival(at: id) }
     let newView =
       arrivals.last { $0.fate != .unsent }
@@ -57,8 +62,8 @@ extension ViewChangeRecord {
     return .waitsForNewView(newView)
   }
 
-  /// The senders whose VIEW-CHANGEs a replica lacks, each with its delivery record; nil if it has
-  /// not been sent.
+  /// Returns the senders whose VIEW-CHANGEs a replica lacks, each with a delivery record if the
+  /// message was sent.
   package func missingViewChanges(_ id: ReplicaID, in world: World) -> [(
     sender: ReplicaID, arrival: DeliveryRecord?
   )] {
@@ -67,7 +72,8 @@ extension ViewChangeRecord {
     return world.settings(of: view).members.replicas.compactMap { sender in
       if sender == id { return nil }
       let held = own.viewChanges.first { $0.replica == sender }?.view
-      // The new primary needs those for this view; for anybody else those for higher ones count too (§4.5.2).
+      // The new primary needs VIEW-CHANGEs for exactly this view; backups also count those for
+      // higher views (§4.5.2).
       if let held, isPrimary ? held == view : held >= view { return nil }
       let arrivals = viewChanges.filter { $0.sender == sender }.map { $0.arrival(at: id) }
       let onItsWay = arrivals.first { $0.fate.arrives != nil }
@@ -97,7 +103,7 @@ extension ViewChangeRecord {
       ? 0 : max(0, world.settings(of: view).needs.quorum - 2)
   }
 
-  /// What the new primary would compute O from at this moment.
+  /// Returns the set V from which the new primary would compute O at this moment.
   package func gathered(in world: World) -> [ViewChange] {
     let settings: Settings = world.settings(of: view)
     let members: [ViewChange] = heldByPrimary(in: world)
@@ -107,11 +113,12 @@ extension ViewChangeRecord {
       let need: Int = acknowledgementsNeeded(in: world)
       return Array(mine) + others.filter { acknowledgers(of: $0, in: world).count >= need }
     }
-    // V: the first 2f + 1 by arrival, the primary's own included (§4.4).
+    // V consists of the first 2f + 1 VIEW-CHANGEs to arrive, including the primary's own (§4.4).
     return Array(mine) + others.prefix(max(settings.needs.newView - mine.count, 0))
   }
 
-  /// The VIEW-CHANGEs that the new primary holds; where it has gone on, those that it had received.
+  /// Returns the VIEW-CHANGEs that the new primary holds, or had received before it crashed or left
+  /// for a higher view.
   package func heldByPrimary(in world: World) -> [ViewChange] {
     guard let own = newPrimary(in: world) else { return [] }
     let primary: ReplicaID = own.id
@@ -130,7 +137,8 @@ extension ViewChangeRecord {
     return members
   }
 
-  /// Whether a replica has entered the view alone: every other one that its NEW-VIEW has reached has refused it.
+  /// Whether no other member has entered the view, because the NEW-VIEW was rejected and no copy is
+  /// still in flight.
   package func isAlone(_ id: ReplicaID, in world: World) -> Bool {
     let others = world.settings(of: view).members.replicas.filter { $0 != id }
     let marks = others.flatMap { other in newViews.map { $0.arrival(at: other).fate.mark } }

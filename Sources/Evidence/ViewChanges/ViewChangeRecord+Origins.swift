@@ -1,16 +1,17 @@
 package import PBFT
 package import Simulation
 
-/// Tells the VIEW-CHANGE that a replica's honest code made from those that a faulty node made.
+/// Distinguishes a replica's genuine VIEW-CHANGE from forged or altered ones.
 extension ViewChangeRecord {
   package enum Origin: Hashable, Sendable {
-    /// The replica made it when it left its view.
+    /// The replica created the VIEW-CHANGE when it left its view.
     case replica(Initiation)
-    /// The second copy of the replica leaves its view separately, so its messages are not forgeries.
+    /// The replica's twin (second instance) sent the VIEW-CHANGE; a twin changes view
+    /// independently, so this is no forgery.
     case twin
-    /// It claims something that is not true of the replica that it names.
+    /// The VIEW-CHANGE makes a false claim about the replica that it names.
     case forged
-    /// It only omits part of what the replica's true VIEW-CHANGE reports.
+    /// The VIEW-CHANGE merely omits part of the replica's genuine VIEW-CHANGE.
     case altered
   }
 

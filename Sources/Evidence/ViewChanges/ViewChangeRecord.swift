@@ -5,17 +5,19 @@ package import Simulation
 /// and which replicas entered it.
 package struct ViewChangeRecord: Sendable {
   package let view: View
-  /// Every VIEW-CHANGE for it, by sender; a liar may have sent several that differ.
+  /// Every VIEW-CHANGE for the view, sorted by sender; a Byzantine replica may have sent several
+  /// versions.
   package private(set) var viewChanges: [TrackedMessage<ViewChange>] = []
-  /// Every NEW-VIEW for it, the first first; what a liar made and kept back comes last.
+  /// Every NEW-VIEW for the view in order of sending, followed by those that a Byzantine replica
+  /// withheld.
   package private(set) var newViews: [TrackedMessage<NewView>] = []
-  /// Its messages under VR or Multi-Paxos.
+  /// The messages of the view change in VR or Multi-Paxos.
   private(set) var crashTolerant: CrashTolerantViewChange
-  /// When each replica asked for it, and why.
+  /// When and why each replica started changing to the view, indexed by replica.
   package private(set) var asked: [Initiation?]
-  /// When each replica entered it, at which step, and with which O.
+  /// When each replica entered the view, and with which set O, indexed by replica.
   package private(set) var entered: [Entry?]
-  /// Since when each replica is down.
+  /// The crash time of each replica that is down, indexed by replica.
   package private(set) var crashed: [Instant?]
   /// When each replica first left for, or entered, a higher view.
   package private(set) var movedOn: [Departure?]
@@ -28,9 +30,9 @@ package struct ViewChangeRecord: Sendable {
 
     package enum Cause: Hashable, Sendable {
       case timeout
-      /// f + 1 others had asked for a later view.
+      /// The replica joined after f + 1 others had requested a later view.
       case joining
-      /// The NEW-VIEW for this view was wrong.
+      /// The replica rejected the NEW-VIEW of the given view.
       case rejection(View)
     }
   }
@@ -46,30 +48,34 @@ package struct ViewChangeRecord: Sendable {
     package let time: Instant
   }
 
-  /// Whatever was asked of others because only its digest was known, and at which step.
+  /// The batches that replicas fetched because they knew only the digest, with the step of each
+  /// FETCH.
   package private(set) var fetched: [(step: Int, by: ReplicaID, digest: Digest)] = []
   /// The VIEW-CHANGE-ACKs that the new primary has counted.
   private(set) var acknowledgements: [ViewChangeAck] = []
   /// The tentative executions that replicas undid when they left their view for this one.
   package private(set) var rollbacks:
     [(replica: ReplicaID, undone: TentativeExecution, step: Int)] = []
-  /// The last rollback, until the event that follows shows its cause.
+  /// The most recent rollback, kept until the following view event shows which view change caused
+  /// it.
   private var lastRollback: (replica: ReplicaID, undone: TentativeExecution, step: Int)?
-  /// The VIEW-CHANGEs that the replicas' honest code made, whether or not they were sent.
+  /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
+  /// they were sent.
   private(set) var genuine: [ViewChange] = []
-  /// The replicas whose second copy has asked for the view.
+  /// The replicas whose twin (second instance) has requested the view.
   private(set) var askedByTwin: Set<ReplicaID> = []
   private let usesMACs: Bool
   private let primary: ReplicaID
-  /// At which steps rules were switched.
+  /// The steps at which rules were enabled or disabled.
   private var switches: [(step: Int, rule: Rule, isOn: Bool)] = []
   private let count: Int
-  /// What has become of each copy.
+  /// The delivery state of each message copy, keyed by ID.
   private var copies: [Int: DeliveryState] = [:]
-  /// Each replica's last reason of its own to leave its view, and the step of that.
+  /// Each replica's latest timeout or NEW-VIEW rejection, either of which can make it leave its
+  /// view.
   private var triggers: [(step: Int, cause: Initiation.Cause)?]
 
-  /// From all that happened up to a moment, and what the replicas hold then.
+  /// Builds the record from the events up to the current step and the replicas' current state.
   package init(of view: View, _ past: some Sequence<TraceEvent>, in world: World) {
     self.view = view
     count = world.settings.machineCount
@@ -127,7 +133,7 @@ package struct ViewChangeRecord: Sendable {
     return rules
   }
 
-  /// Whether a backup that took a NEW-VIEW at this step computed O again (§4.4).
+  /// Whether a backup that accepted a NEW-VIEW at `step` verified it by recomputing O (§4.4).
   package func isChecked(at step: Int, in world: World) -> Bool {
     !rulesOff(at: step, in: world).contains(.newViewComputed)
   }
@@ -162,7 +168,7 @@ package struct ViewChangeRecord: Sendable {
     case .altered:
       for place in viewChanges.indices { viewChanges[place].take(.gone, from: event, at: to) }
       for place in newViews.indices { newViews[place].take(.gone, from: event, at: to) }
-    // Within a view change, only a NEW-VIEW with MACs waits for a later verdict.
+    // Among view-change messages, only a NEW-VIEW with MACs can be buffered and decided later.
     case .judgedLater where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
     default: break
     }
@@ -184,9 +190,9 @@ package struct ViewChangeRecord: Sendable {
     view == self.view && sender.index < count
   }
 
-  /// Where the entry of a VIEW-CHANGE is, which is made if it is new.
+  /// Returns the index of a VIEW-CHANGE in `viewChanges`, appending the message if it is new.
   private mutating func place(of content: ViewChange, _ time: Instant, _ step: Int) -> Int {
-    // Most differ in the digest already.
+    // Compare digests first, because they tell most messages apart.
     let known = viewChanges.firstIndex {
       $0.content.digest == content.digest
         && (usesMACs ? $0.content.isOfAuthor == content.isOfAuthor : $0.content == content)
@@ -211,11 +217,15 @@ package struct ViewChangeRecord: Sendable {
     return newViews.count - 1
   }
 
-  /// VIEW-CHANGEs that never travelled by themselves: a liar's own, and what stands only in a V; and whose is whose.
+  /// Adds the VIEW-CHANGEs that were never sent directly, and marks each replica's own VIEW-CHANGE.
+  ///
+  /// The unsent ones are those that a Byzantine replica kept to itself, and those that appear only
+  /// inside a NEW-VIEW.
   private mutating func addUntravelled(_ world: World) {
     for replica in world.pbftReplicas {
       guard let asking = asked[replica.id.index] else { continue }
-      // A replica discards its VIEW-CHANGE when it enters the view, and writes none without a disk.
+      // Both disk writes and the log are needed: the log drops a VIEW-CHANGE on entering the view,
+      // and there are no writes without a disk.
       genuine += replica.viewChanges.filter { $0.replica == replica.id && $0.view == view }
       var places: [Int] = []
       for own in genuine where own.replica == replica.id {
@@ -270,8 +280,10 @@ extension NewView {
 }
 
 extension ViewChangeRecord {
-  /// The views that anybody has asked for or entered, or that a message names, in order; and the one that was
-  /// begun last, whatever a liar asks for alone.
+  /// Returns, in order, all views that a replica requested or entered or that a message names.
+  ///
+  /// `latest` is the highest view that a replica requested or entered, in preference to a view that
+  /// only a forged message names.
   package static func views(in past: some Sequence<TraceEvent>) -> (all: [View], latest: View?) {
     var named: Set<View> = []
     var begun: View?

@@ -2,9 +2,10 @@ internal import CrashTolerant
 internal import PBFT
 internal import Simulation
 
-/// The rows of a view change in VR (VRR 4.2) and of an election in Multi-Paxos (PMS 2.2).
+/// Builds the rows for a view change in VR (VRR 4.2) or an election in Multi-Paxos (PMS 2.2).
 ///
-/// The new primary sends no report to itself, so its own is known only while it is still in the view.
+/// The new primary sends no DO-VIEW-CHANGE or PROMISE to itself, so its own entries are known only
+/// while it is still in the view.
 extension ViewChangeTable {
   mutating func fillForCrashTolerant(in world: World) {
     let known: ReplicationProtocol = world.settings.protocol
@@ -86,7 +87,7 @@ extension ViewChangeTable {
 }
 
 extension ViewChangeTable.Row {
-  /// Takes the entries from a message that carries a log or accepted values.
+  /// Fills the row's entries from a message that carries a log or accepted values.
   fileprivate mutating func take(_ content: CrashTolerantMessage.Content) {
     func take(_ log: ViewLog, as entry: (Digest) -> ViewChangeTable.Entry) {
       entries = [:]

@@ -77,7 +77,8 @@ extension ViewChangeTable {
 }
 
 extension NewViewDerivation {
-  /// What the NEW-VIEW proposes for a sequence number, or would propose now; nil if it rightly proposes nothing.
+  /// Returns the NEW-VIEW's actual or provisional proposal for a sequence number; nil if it
+  /// correctly proposes nothing.
   package func entry(for row: NewViewRow) -> ViewChangeTable.Entry? {
     if row.isWrong { return .wrong(row.proposed) }
     if newView != nil { return row.proposed.map { .proposed($0) } }

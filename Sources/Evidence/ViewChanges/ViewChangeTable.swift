@@ -8,53 +8,61 @@ package import Simulation
 /// PROMISE in Multi-Paxos.
 package struct ViewChangeTable: Sendable {
   package enum RowID: Hashable, Sendable {
-    /// A Byzantine replica may send several reports that differ; they are counted from zero.
+    /// The row of a replica's VIEW-CHANGE or its equivalent; `version` numbers a Byzantine
+    /// replica's differing messages from zero.
     case report(ReplicaID, version: Int)
-    /// The same holds for the NEW-VIEWs of a Byzantine primary.
+    /// The row of a NEW-VIEW or its equivalent; the value numbers a Byzantine primary's differing
+    /// messages from zero.
     case result(Int)
   }
 
-  /// Why a row has its message, or has none.
+  /// The reason why a row's message was sent, or why the row has no message.
   package enum Status: Hashable, Sendable {
     case timedOut, joined, forged
-    /// It has rejected the NEW-VIEW for this earlier view.
+    /// The replica rejected the NEW-VIEW of this earlier view.
     case rejected(View)
-    /// A Byzantine replica has omitted part of its true report.
+    /// A Byzantine replica omitted part of its genuine VIEW-CHANGE.
     case altered
-    /// The second copy of the replica has sent it.
+    /// The replica's twin (second instance) sent the message.
     case sentByTwin
     case notAsked, crashed
-    /// The replica has entered the view, or has gone on to a later one, without a report.
+    /// The replica entered the view, or moved on to a later one, without sending a VIEW-CHANGE or
+    /// its equivalent.
     case entered, movedOn(View)
-    /// The result that follows from the reports so far.
+    /// The new primary has sent nothing yet; the row shows the result of the messages collected so
+    /// far.
     case provisional
     case sent, withheld
   }
 
-  /// What a row says about one sequence number.
+  /// The content of a row for one sequence number.
   package enum Entry: Hashable, Sendable {
-    /// Prepared or accepted in a view; VR records no view for a log entry.
+    /// The sender prepared or accepted this digest in the given view; the view is nil in VR, whose
+    /// log entries have none.
     case reported(Digest, View?)
-    /// With MACs: listed in Q, but not in P.
+    /// With MACs: the VIEW-CHANGE lists the digest as pre-prepared (set Q) but not as prepared (set
+    /// P).
     case prePrepared(Digest)
     case proposed(Digest)
-    /// The NEW-VIEW has this, or nothing, and V requires something else.
+    /// The NEW-VIEW proposes this digest (nil if it proposes none), but V requires a different
+    /// proposal.
     case wrong(Digest?)
     /// With MACs: another VIEW-CHANGE is needed to decide.
     case undecided
   }
 
-  /// The copies of one kind of message for one recipient.
+  /// A column that shows the deliveries of one kind of message to one recipient.
   package struct Column: Hashable, Sendable {
     package let kind: Message.Kind
     package let recipient: ReplicaID
   }
 
-  /// What has become of a row's message at one recipient.
+  /// The delivery status of a row's message at one recipient.
   package struct Delivery: Hashable, Sendable {
     package let kind: Message.Kind
     package let record: DeliveryRecord
-    /// With MACs: the new primary holds it, but has too few VIEW-CHANGE-ACKs to use it.
+    /// With MACs: whether the new primary has the VIEW-CHANGE but too few VIEW-CHANGE-ACKs to use
+    /// it.
     package var needsAcknowledgement: Bool = false
   }
 
@@ -69,34 +77,36 @@ package struct ViewChangeTable: Sendable {
     /// The last view in which a VR replica was in normal operation.
     package var lastNormal: View?
     package var entries: [SequenceNumber: Entry] = [:]
-    /// Whether the result was computed without this report.
+    /// Whether the new primary computed its result without this row's message.
     package var isUnused: Bool = false
     package var deliveries: [Column: Delivery] = [:]
-    /// The step at which its message was sent.
+    /// The step at which the row's message was sent.
     package var step: Int?
 
-    /// Whether a faulty node made the report in place of the true one.
+    /// Whether a faulty node forged or altered the row's message.
     package var isFalsified: Bool { status == .forged || status == .altered }
   }
 
   package let record: ViewChangeRecord
-  /// Whether a replica has asked for the view; otherwise it is the view that would come next.
+  /// Whether a replica has requested the view; if not, the table previews the next view.
   package let hasBegun: Bool
   /// Every view that has been asked for, in order.
   package let views: [View]
-  /// Nil before the first election of Multi-Paxos, where any replica may become the leader.
+  /// The new primary; nil before the first election of Multi-Paxos, where any replica may become
+  /// the leader.
   package let primary: ReplicaID?
   package let members: [ReplicaID]
   package internal(set) var reports: [Row] = []
   package internal(set) var results: [Row] = []
-  /// Those of the new primary come first.
+  /// The delivery columns, with the new primary's first.
   package internal(set) var columns: [Column] = []
   package private(set) var sequences: [SequenceNumber] = []
   /// In PBFT, how each of the results follows from V.
   package internal(set) var derivations: [NewViewDerivation] = []
-  /// How many reports each running replica holds that has not entered the view yet.
+  /// The count of view-change votes at each running replica that has not entered the view yet.
   package private(set) var held: [ReplicaID: VoteCount] = [:]
-  /// How many of the four stages are complete.
+  /// The number of completed stages out of four: view requested, votes collected, new view
+  /// announced, and view entered.
   package internal(set) var completeStages: Int = 0
   /// Whether the view can no longer start, because its primary or too many others have gone on to a later one.
   package private(set) var isAbandoned: Bool = false
@@ -104,9 +114,10 @@ package struct ViewChangeTable: Sendable {
   package var view: View { record.view }
   package var rows: [Row] { reports + results }
 
-  /// The table for a view that has been asked for; for any other, that of the latest view change, or of the first.
+  /// Builds the table for `requestedView`, if a change to that view has begun.
   ///
-  /// `past` holds the events of an `EventArchive` of view changes.
+  /// Otherwise the table shows the latest view change or, if there is none, previews the first.
+  /// `pastEvents` comes from an `EventArchive` of view changes.
   package init(of wanted: View?, _ past: ArraySlice<TraceEvent>, in world: World) {
     let asked: (all: [View], latest: View?) = ViewChangeRecord.views(in: past)
     views = asked.all.filter { $0 > View(0) }
@@ -140,7 +151,8 @@ package struct ViewChangeTable: Sendable {
       && (gone.contains { $0 == primary } || members.count - gone.count < settings.needs.quorum)
   }
 
-  /// The table without the entries of its results, for a student who is asked to compute them.
+  /// The table with the new primary's proposals removed, for an exercise in which the student
+  /// computes them.
   package var withoutResults: ViewChangeTable {
     var table: ViewChangeTable = self
     for index in results.indices { table.results[index].entries = [:] }
@@ -157,12 +169,12 @@ package struct ViewChangeTable: Sendable {
     return world.summary(of: id).view == view ? world.viewChangeVotes(at: id) : nil
   }
 
-  /// The running members, the new primary first; it is listed even if it has crashed.
+  /// Returns the new primary, even if it has crashed, followed by the other running members.
   func recipients(in world: World) -> [ReplicaID] {
     (primary.map { [$0] } ?? []) + members.filter { $0 != primary && !world.isCrashed($0) }
   }
 
-  /// The status of a replica by what it has done itself.
+  /// Returns a replica's row status, based on its own actions and not on messages in its name.
   func status(of id: ReplicaID, in world: World) -> Status {
     if let asked = record.asked[id.index] { return Status(asked.cause) }
     if record.entered[id.index] != nil { return .entered }
@@ -170,7 +182,7 @@ package struct ViewChangeTable: Sendable {
     return record.movedOn[id.index].map { .movedOn($0.view) } ?? .notAsked
   }
 
-  /// The deliveries of a message in the columns of one kind.
+  /// Returns a message's delivery status for each column whose kind is `heading`.
   func deliveries<Content>(
     of message: TrackedMessage<Content>, _ kind: Message.Kind, under heading: Message.Kind
   ) -> [Column: Delivery] {

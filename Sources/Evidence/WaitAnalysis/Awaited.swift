@@ -2,15 +2,15 @@ internal import CrashTolerant
 package import PBFT
 package import Simulation
 
-/// Something that the cluster waits for, in a form that can be measured after each event.
+/// A goal that the cluster is waiting for, whose progress can be measured after each event.
 package enum Awaited: Hashable, Sendable {
-  /// Matching votes at a replica that is active in this view.
+  /// A quorum of matching votes at a replica that is active in the given view.
   case votes(Message.Kind, SequenceNumber, View, at: ReplicaID)
   case decisions(SequenceNumber, at: ReplicaID)
   case milestone(Milestone, SequenceNumber, at: ReplicaID)
   case proposal(SequenceNumber, View, at: ReplicaID)
   case request(RequestName, View, at: ReplicaID)
-  /// Matching replies.
+  /// Enough matching replies to a request.
   case replies(RequestName)
   /// The client's acceptance of a result.
   case result(RequestName)
@@ -18,15 +18,15 @@ package enum Awaited: Hashable, Sendable {
   case timeout
   /// A proposal or NEW-VIEW from a faulty primary, or else a timeout.
   case primaryOrTimeout(ReplicaID, View)
-  /// VIEW-CHANGEs, DO-VIEW-CHANGEs or PROMISEs.
+  /// Enough VIEW-CHANGEs (PBFT), DO-VIEW-CHANGEs (VR) or PROMISEs (Multi-Paxos) at a replica.
   case viewChanges(View, at: ReplicaID, need: Int)
-  /// VIEW-CHANGE-ACKs for one replica's VIEW-CHANGE, or for any.
+  /// VIEW-CHANGE-ACKs for the VIEW-CHANGE of one replica, or of any replica if `of` is nil.
   case acknowledgements(View, of: ReplicaID?, at: ReplicaID)
   /// A NEW-VIEW that the replica sends or accepts.
   case newView(View, at: ReplicaID)
   case replicasInView(View, need: Int)
 
-  /// How far a wait has come.
+  /// The progress of a wait; `pending` carries a count, such as the votes received so far.
   enum Status: Equatable {
     case open(Int)
     case done
@@ -133,7 +133,8 @@ extension World {
       guard viewStatus(of: id)?.view == view else { return 0 }
       return viewstamped(id)?.offers.count ?? paxos(id)?.promises.count ?? 0
     }
-    // The primary needs them for this view; for a backup, those for higher ones count too (§4.5.2).
+    // The primary needs VIEW-CHANGEs for exactly this view; a backup also counts those for higher
+    // views (§4.5.2).
     let isPrimary: Bool = id == settings(of: view).primary(of: view)
     return own.viewChanges.count { isPrimary ? $0.view == view : $0.view >= view }
   }
@@ -158,7 +159,8 @@ extension World {
     return viewStatus(of: id)?.isActive == false
   }
 
-  /// How many backups are in a view, plus how many proposals they have accepted or executed there.
+  /// Returns a measure of a primary's progress: the backups active in its view, plus the proposals
+  /// that they have accepted or executed.
   fileprivate func following(_ primary: ReplicaID, in view: View) -> Int {
     members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbft).reduce(0) {
       sum, own in

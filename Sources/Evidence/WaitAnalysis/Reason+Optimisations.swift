@@ -1,6 +1,6 @@
 public import PBFT
 
-/// The details of the reasons that arise with MACs and the optimisations of section 5.
+/// Details for the wait reasons that arise with MACs and the optimisations of section 5.
 extension Reason {
   /// Why a client needs 2f + 1 replies rather than f + 1.
   public enum ReplyQuorumCause: Hashable, Sendable {
@@ -18,28 +18,28 @@ extension Reason {
   public enum RetryPurpose: Hashable, Sendable {
     case orderedRead
     case fullResult
-    /// This many replies are enough once they are marked as committed.
+    /// The client asks for replies marked as committed, of which it needs `need`.
     case committedReplies(need: Int)
   }
 
   /// Why a replica does not answer a READ yet (section 5.1).
   public enum ReadObstacle: Hashable, Sendable {
-    /// It has executed this sequence number tentatively.
+    /// The replica has executed this sequence number only tentatively.
     case uncommitted(SequenceNumber)
-    /// It may have replied for this sequence number before a rollback or a restart.
+    /// The replica may have replied for this sequence number before a rollback or a restart.
     case rolledBack(SequenceNumber)
     case changingView(View)
-    /// It lacks the state of this checkpoint.
+    /// The replica lacks the state of this checkpoint.
     case missingState(SequenceNumber)
-    /// It has executed the last sequence number of its epoch.
+    /// The replica has executed the last sequence number of its epoch.
     case endOfEpoch(SequenceNumber)
   }
 
-  /// Why the MAC of a message does not convince its receiver.
+  /// The reason why a receiver rejects the MAC of a message.
   public enum MACProblem: Hashable, Sendable {
     case invalid
     case oldKey
-    /// This node sends the message, but is not its author.
+    /// The message was forwarded by this node, which is not its author.
     case forwarded(by: Principal)
   }
 }

@@ -2,19 +2,19 @@ internal import PBFT
 internal import Simulation
 
 extension Reason {
-  /// What a link of a chain is about, without its values.
+  /// The kind of a ``Reason/Fact``, without its associated values.
   public enum Topic: String, Hashable, Sendable, CaseIterable {
-    // Where a request has got to
+    // The progress of a request
     case replies, requestMissing, primaryCrashed, primaryMisbehaves, primaryElsewhere
     case nobodySuspects
-    // Numbers
+    // Sequence numbers
     case votes, notYet, votedOtherwise, notProposed, requestsUnknown, waitsForLower
     case windowFull, flowControl, transfer, outdated, decidedByOthers
     // Views
     case viewChanges, notAsked, elsewhere, awaitsNewView, fewActive
-    // Messages that are missed
+    // Missing messages
     case inFlight, held, heldOnLink, cut, lossy, lost, refused
-    // What lies at the end
+    // Root causes
     case down, recovering, misbehaves, timer, next, nothingRequested, ruleOff, apart, split
     case primaryRunsNoTimer, nothingWaits, nothingProposed, fetchesState, fewViewChanges, unset
     case unaware
@@ -27,7 +27,7 @@ extension Reason {
     case unusableMAC, invalidRequestMACs, unverifiedRequest, newViewWaits, acknowledgements
     case unconfirmed
 
-    /// When a chain has a link of this kind, in one plain sentence.
+    /// A one-sentence description of the situation that this topic stands for.
     public var sentence: String {
       switch self {
       case .replies: "A client has fewer matching replies than it needs."

@@ -4,20 +4,22 @@ public import Simulation
 /// Why something has not happened, as a chain of causes that ends in something the user can change.
 public struct Reason: Hashable, Sendable {
   public let fact: Fact
-  /// The command that would help here; `run` where it is only a matter of time.
+  /// The command that would remove this cause, if any; `run` if waiting is enough.
   public let remedy: Command?
-  /// The deeper reasons, or what would mend it; empty where there are none.
+  /// The underlying reasons, or the pending events that would end the wait; empty for a root cause.
   public let causes: [Reason]
 
   public init(_ fact: Fact, remedy: Command? = nil, _ causes: [Reason] = []) {
     self.fact = fact
     self.remedy = remedy
-    // While a link is at fault no timer helps: that comes first.
+    // List link faults first, because no timer helps while a link is faulty.
     self.causes = causes.filter(\.hasLinkFault) + causes.filter { !$0.hasLinkFault }
   }
 
-  /// What can be done, each once: what heals links first, all of them where several are at fault, then the rest in
-  /// the order of the chain.
+  /// The distinct remedies of this reason and all its causes.
+  ///
+  /// Commands that heal links come first, led by one that heals all links if several are faulty.
+  /// The other remedies follow in the order of the causes.
   public var remedies: [Command] {
     var links: [Command] = []
     var others: [Command] = []
@@ -38,56 +40,62 @@ public struct Reason: Hashable, Sendable {
     for cause in causes { cause.visit(body) }
   }
 
-  /// Whether it names a link to be healed.
+  /// Whether the remedy of this reason, or of any of its causes, is to heal a link.
   var hasLinkFault: Bool {
     if case .heal? = remedy { return true }
     return causes.contains(where: \.hasLinkFault)
   }
 
-  /// One link of the chain.
+  /// One statement in a chain of causes.
   public enum Fact: Hashable, Sendable {
-    // Where a request has got to
+    // The progress of a request
     /// The client has too few matching replies.
     case replies(ClientID, have: Int, need: Int)
-    /// The primary has not received it.
+    /// The primary has not received the request.
     case requestMissing(RequestName, ReplicaID, View)
-    /// The primary does not lead, since it is crashed, misbehaves or is elsewhere.
+    /// The primary is not leading its view, for example because it has crashed or is Byzantine.
     case primary(ReplicaID, View, PrimaryProblem)
-    /// No backup's timer runs, since none of these has received the request.
+    /// No backup's view-change timer is running, because the listed backups have not received the
+    /// request.
     case nobodySuspects([ReplicaID])
 
-    // Numbers
-    /// So many matching votes of this kind for a number are held at a replica.
+    // Sequence numbers
+    /// A replica has `have` of the `need` matching votes of this kind for a sequence number.
     case votes(Message.Kind, SequenceNumber, at: ReplicaID, have: Int, need: Int)
+    /// The sequence number has not reached this phase at the replica.
     case notYet(ReplicaID, Milestone, SequenceNumber)
-    /// It accepted another proposal at this number.
+    /// The replica accepted a different proposal for this sequence number.
     case votedOtherwise(ReplicaID, SequenceNumber)
-    /// The primary of the view has proposed nothing at this number.
+    /// The primary of the view has proposed nothing for this sequence number.
     case notProposed(ReplicaID, View, SequenceNumber)
     /// The requests of a proposal are known by their digest only.
     case requestsUnknown(ReplicaID, SequenceNumber)
-    /// A number waits for a lower one.
+    /// A sequence number cannot execute until a lower one has.
     case waitsForLower(ReplicaID, SequenceNumber, lower: SequenceNumber)
-    /// The members of this epoch decide on the number, and the replica is none of them.
+    /// The sequence number belongs to an epoch whose members, as listed, do not include the
+    /// replica.
     case decidedByOthers(ReplicaID, SequenceNumber, epoch: Int, [ReplicaID])
-    /// The next number lies above H.
+    /// The next sequence number is above the high watermark H.
     case windowFull(ReplicaID, SequenceNumber, high: SequenceNumber)
-    /// The next number lies above last executed + W.
+    /// The next sequence number is more than `assignAhead` (W) above the last executed one.
     case flowControl(ReplicaID, SequenceNumber, executed: SequenceNumber, assignAhead: Int)
     /// A state transfer is under way.
     case transfer(ReplicaID, SequenceNumber, source: ReplicaID, attempt: Int)
 
-    /// Others have discarded the number with a stable checkpoint: it comes with the state of that.
+    /// Other replicas have discarded the sequence number at a stable checkpoint, so the replica
+    /// needs that checkpoint's state.
     case outdated(
       ReplicaID, SequenceNumber, checkpoint: SequenceNumber, at: ReplicaID, isKnown: Bool)
 
     // Views
-    /// A replica, mostly the primary of the next view, holds too few VIEW-CHANGEs for it.
+    /// A replica, usually the new primary, has too few VIEW-CHANGEs for the view.
     case viewChanges(ReplicaID, View, isPrimary: Bool, have: Int, need: Int)
+    /// The replica has not sent a VIEW-CHANGE for this view.
     case notAsked(ReplicaID, View)
+    /// The replica is in, or is changing to, the given view instead of the expected one.
     case elsewhere(ReplicaID, View, isActive: Bool)
     case awaitsNewView(ReplicaID, View, of: ReplicaID)
-    /// Too few replicas work in the view.
+    /// Too few replicas are active in the view.
     case fewActive(View, have: Int, need: Int)
 
     /// A future leader of VR or Multi-Paxos holds too few DO-VIEW-CHANGEs or PROMISEs.
@@ -109,7 +117,7 @@ public struct Reason: Hashable, Sendable {
     case otherResult(ReplicaID, isOtherVersion: Bool)
     /// Enough digests agree, but the full result of the designated replica is missing or wrong.
     case fullResult(ClientID, from: ReplicaID, isWrong: Bool)
-    /// What the client does after its timeout.
+    /// The client will retry after its timeout, with the given purpose.
     case retries(ClientID, RetryPurpose)
     case readWaits(ReplicaID, ReadObstacle)
     /// Neither the READ for a replica nor its answer is in flight.
@@ -135,23 +143,23 @@ public struct Reason: Hashable, Sendable {
     /// A backup holds back a NEW-VIEW, and has too few VIEW-CHANGE-ACKs for one of its VIEW-CHANGEs.
     case unconfirmed(ReplicaID, View, author: ReplicaID, have: Int, need: Int)
 
-    // What lies at the end
+    // Root causes
     case message(Message.Kind, from: Principal, to: Principal, DeliveryProblem)
     case down(ReplicaID)
-    /// It has lost its memory, and asks the others for it (VRR 4.3).
+    /// The replica has lost its state and is recovering it from the others (VRR 4.3).
     case recovering(ReplicaID)
     case misbehaves(ReplicaID, ActiveFault.Behaviour)
     case timer(Principal, TimerName, due: Instant)
     case noTimer(Principal, TimerName, TimerIdleReason)
-    /// What would bring it about is a matter of a rule that has been taken away.
+    /// Progress depends on a rule that is disabled.
     case ruleOff(Rule)
-    /// This principal talks to the second copy of the replica only.
+    /// The replica runs as two copies, and this principal is connected only to the second.
     case apart(ReplicaID, Principal)
-    /// With the links as they are nothing new can be committed.
+    /// The current link faults prevent any new request from committing.
     case split
-    /// Nothing waits to be proposed.
+    /// No request is waiting to be proposed.
     case nothingRequested
-    /// What happens next, where nothing else is known.
+    /// The time of the next event, given as a fallback when no other cause has a remedy.
     case next(Instant)
   }
 
@@ -159,30 +167,32 @@ public struct Reason: Hashable, Sendable {
   public enum PrimaryProblem: Hashable, Sendable {
     case crashed
     case misbehaves(ActiveFault.Behaviour)
-    /// It is in this view, or is changing to it.
+    /// The primary is in, or is changing to, the given view.
     case elsewhere(View, isActive: Bool)
-    /// It has lost its disk, and recovery needs the primary's log (VRR 4.3).
+    /// The primary has lost its disk, and cannot recover because recovery needs the primary's log
+    /// (VRR 4.3).
     case recovering
-    /// It has restarted or heard of a higher ballot, and leads no more (PMS 2.5).
+    /// The leader has stepped down, after a restart or on learning of a higher ballot (PMS 2.5).
     case steppedDown
   }
 
   /// Why an expected message has not arrived: the status of its copy, or a fault on the link that
   /// it needs.
   public enum DeliveryProblem: Hashable, Sendable {
-    /// `id`: its number, while it is on its way.
+    /// The delivery status of the message, with its ID if it is in flight or held.
     case copy(DeliveryStatus, id: Int?)
     case heldOnLink(id: Int)
-    /// `ofSome`: not all that is sent over the link, but such messages.
+    /// The link is cut; `ofSome` is true if the cut affects only certain messages, including this
+    /// one.
     case cut(ofSome: Bool)
     case lossy(percent: Int, ofSome: Bool)
   }
 
   /// Why a timer is not running.
   public enum TimerIdleReason: Hashable, Sendable {
-    /// As the replica itself says of its view-change timer.
+    /// The view-change timer is inactive, for the reason that the replica reports.
     case rests(TimerState.InactiveReason)
-    /// It does not know that it lacks anything.
+    /// The timer's owner does not know that it is missing anything.
     case unaware
   }
 }
@@ -194,7 +204,7 @@ public struct WaitingRequest: Hashable, Sendable {
 }
 
 extension World {
-  /// For every request that a client waits for, why it waits.
+  /// Returns every request that a client is waiting for, with the reason for the wait.
   public func progress() -> [WaitingRequest] {
     clients.compactMap { client in
       guard let request = client.outstanding else { return nil }
@@ -206,8 +216,10 @@ extension World {
     }
   }
 
-  /// Why a number has not reached a milestone at a replica; nil where it has, or where there is no such replica or
-  /// number.
+  /// Explains why sequence number `n` has not reached a milestone (phase) at a replica.
+  ///
+  /// The result is nil if the milestone is reached, or if the replica or sequence number is
+  /// invalid.
   public func whyNot(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Reason? {
@@ -221,7 +233,7 @@ extension World {
 }
 
 extension Reason.Fact {
-  /// When it ends by itself: a timer fires, or a message arrives.
+  /// The time at which this fact's timer fires or its message arrives; nil for other facts.
   package var due: Instant? {
     switch self {
     case .timer(_, _, let due): due

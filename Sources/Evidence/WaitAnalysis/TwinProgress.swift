@@ -1,17 +1,18 @@
 package import PBFT
 package import Simulation
 
-/// The progress of a replica's twin that is further along with a request than the replica itself.
+/// The progress of a twin (a replica's second instance) that is further along with a request than
+/// the original.
 ///
-/// The reasons why a request waits are computed from the original replicas, so a twin may have what
-/// its original lacks.
+/// Wait reasons are computed from the original replicas, so a twin may have what its original
+/// lacks.
 package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress
-  /// It leads its view.
+  /// Whether the twin is the primary of its view.
   package let isPrimary: Bool
 
-  /// How far a copy has come with a request.
+  /// The stage that a request has reached at a replica or its twin.
   package enum Progress: Hashable, Comparable, Sendable {
     case none, received
     case reached(Phase, SequenceNumber)

@@ -1,15 +1,16 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a view change with MACs waits, although enough VIEW-CHANGEs have arrived (TOCS 2002, §4.5).
+/// Explains why a view change with MACs is stalled although enough VIEW-CHANGEs have arrived (TOCS
+/// 2002, §4.5).
 extension WaitAnalyser {
-  /// Why the new primary sends no NEW-VIEW.
+  /// Explains why the new primary has not sent its NEW-VIEW.
   mutating func whyNoNewView(_ obstacle: NewViewObstacle, at primary: Replica) -> Reason {
     let fact: Reason.Fact = .newViewWaits(primary.id, primary.view, obstacle)
     if case .missingBody(let n, _) = obstacle {
       return Reason(fact, [whereIsBatch(n, for: primary)])
     }
-    // Every other obstacle ends with one more acknowledged VIEW-CHANGE.
+    // For every other obstacle, the primary is waiting for another acknowledged VIEW-CHANGE.
     let usable: [ViewChange] = primary.acknowledgedViewChanges
     var causes: [Reason] = []
     for held in primary.viewChanges where held.view == primary.view && !usable.contains(held) {
@@ -22,7 +23,7 @@ extension WaitAnalyser {
     return Reason(fact, causes.isEmpty ? [suspicion(of: primary.id)] : causes)
   }
 
-  /// Why each replica that could acknowledge a VIEW-CHANGE to the new primary has not.
+  /// Explains each VIEW-CHANGE-ACK that the new primary is missing for `viewChange`.
   private mutating func whyNotAcknowledged(_ viewChange: ViewChange, at primary: Replica)
     -> [Reason]
   {
@@ -56,7 +57,7 @@ extension WaitAnalyser {
     if case .viewChangeAck(let ack) = message { ack.digest == viewChange.digest } else { false }
   }
 
-  /// Why a backup holds back the NEW-VIEW for a view; nil if it holds none.
+  /// Explains why a backup cannot yet accept its buffered NEW-VIEW for `view`; nil if it has none.
   func whyUnconfirmed(_ view: View, at own: Replica) -> Reason? {
     guard let named = own.unconfirmedViewChanges(for: view).first else { return nil }
     let to: Principal = .replica(own.id)

@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Reasons where replicas trust one another: one of them leads, counts the votes and tells the others.
+/// Explains waits in VR and Multi-Paxos, where only the leader counts votes and then informs the
+/// followers.
 extension WaitAnalyser {
-  /// Why nobody has answered a client.
+  /// Explains why a client has received no reply to `request`.
   mutating func whyUnanswered(_ request: Request) -> Reason {
     let client = Principal.client(request.client)
     let tooFew: Reason.Fact = .replies(request.client, have: 0, need: 1)
@@ -32,7 +33,8 @@ extension WaitAnalyser {
     return whyUndecided(n, leader)
   }
 
-  /// Why a replica has not executed a number, or does not even hold it.
+  /// Explains why sequence number `n` has not reached a milestone at a VR or Multi-Paxos replica;
+  /// nil if it has.
   mutating func whyBehind(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
     guard !world.hasReached(milestone, n, at: id) else { return nil }
     if world.isCrashed(id) { return down(id) }
@@ -42,7 +44,7 @@ extension WaitAnalyser {
     return Reason(.notYet(id, milestone, n), [whyUninformed(id, of: n, by: leader)])
   }
 
-  /// Why a follower does not know what its leader has decided.
+  /// Explains why a follower has not learned the leader's decision for sequence number `n`.
   private func whyUninformed(_ id: ReplicaID, of n: SequenceNumber, by leader: ReplicaID) -> Reason
   {
     let (from, to): (Principal, Principal) = (.replica(leader), .replica(id))
@@ -57,7 +59,7 @@ extension WaitAnalyser {
     if let order = world.misbehaviour(of: leader)?.order {
       return Reason(.misbehaves(leader, order), remedy: .honest(leader))
     }
-    // A follower that lacks the entry asks for it once it hears the COMMIT.
+    // A follower that lacks the entry fetches it once it receives the COMMIT.
     let fetching: Reason? =
       world.logRow(at: n, of: id) == nil
       ? fault(question, to, from) ?? fault(answer, from, to) : nil
@@ -66,7 +68,7 @@ extension WaitAnalyser {
       ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
 
-  /// Why the leader has not executed a number.
+  /// Explains why the leader has not executed sequence number `n`.
   private mutating func whyUndecided(_ n: SequenceNumber, _ leader: ReplicaID) -> Reason {
     guard let number = world.logRow(at: n, of: leader),
       let proposal = kind(.propose), let vote = kind(.vote)
@@ -92,14 +94,15 @@ extension WaitAnalyser {
         stand != ViewStatus(view(of: leader), isActive: true),
         let elect = kind(.elect)
       {
-        // It takes no proposal of this view: a link may keep the two apart.
+        // The follower is not active in the leader's view, so it accepts no proposal; a link fault
+        // may be the cause.
         let faults = [fault(elect, to, from), fault(proposal, from, to)].compactMap(\.self)
         return Reason(
           .elsewhere(other, stand.view, isActive: stand.isActive),
           faults + (timer(to, .resend).map { [$0] } ?? []))
       }
       if world.logRow(at: n, of: other)?.digest == number.digest {
-        // Where nothing is the matter its vote has been counted.
+        // If the vote is neither in flight nor blocked by a link fault, it has been counted.
         return inFlight.first {
           $0.from == to && $0.to == from && $0.message.kind == vote
             && $0.message.sequence ?? .zero >= n
@@ -113,13 +116,13 @@ extension WaitAnalyser {
     return completed(Reason(.votes(vote, n, at: leader, have: have, need: need), causes))
   }
 
-  /// The first kind of message with a role in this protocol.
+  /// Returns the first message kind that has `role` in the cluster's protocol.
   func kind(_ role: Message.Kind.Role) -> Message.Kind? {
     let known = world.settings.protocol
     return Message.Kind.all(in: known).first { $0.role(in: known) == role }
   }
 
-  /// Who leads in the highest view: another one may believe that it still does.
+  /// The leader with the highest view; the leader of an older view may not have stepped down yet.
   private var leader: ReplicaID? {
     world.machines.filter(world.leads).max { view(of: $0) < view(of: $1) }
   }

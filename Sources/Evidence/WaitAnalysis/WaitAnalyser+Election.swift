@@ -2,9 +2,10 @@ internal import CrashTolerant
 internal import PBFT
 internal import Simulation
 
-/// Why nobody leads in VR or Multi-Paxos, and why a replica is still recovering.
+/// Explains why VR or Multi-Paxos has no leader, and why a replica is still recovering.
 extension WaitAnalyser {
-  /// What keeps the owner of the highest view from leading; only the clients of `requests` matter.
+  /// Explains why the primary of the highest view is not leading, considering only the clients of
+  /// `requests`.
   func whyNoLeader(for requests: [Request]) -> Reason {
     let all: [ReplicaSummary] = world.summaries
     let up: [ReplicaSummary] = all.filter { !world.isCrashed($0.id) }
@@ -24,7 +25,7 @@ extension WaitAnalyser {
       : owner.view < view
         ? .elsewhere(owner.view, isActive: owner.isActive) : owner.isActive ? .steppedDown : nil
     if let trouble, trouble == .recovering || trouble == .steppedDown {
-      // Only another view helps, and only a request or a timer starts one.
+      // Only a view change helps, and only a request or a timer starts one.
       let backup: ReplicaID? = up.first { !isRecovering($0.id) }?.id
       let unheard: [Reason] =
         backup.map { id in requests.compactMap { fault(.request, .client($0.client), .replica(id)) }
@@ -35,7 +36,7 @@ extension WaitAnalyser {
           remedy: timers.isEmpty ? backup.map { .fire(.replica($0), .viewChange) } : nil,
           obstacles + unheard + (timers.isEmpty ? [whyNothingRequested] : timers)))
     }
-    // A message to a crashed replica brings nothing.
+    // Ignore messages to crashed replicas, because they have no effect.
     let useful: [Envelope] = inFlight.filter { copy in
       guard case .replica = copy.from, case .replica(let to) = copy.to else { return false }
       return copy.message.view == view && !world.isCrashed(to)
@@ -47,7 +48,8 @@ extension WaitAnalyser {
         (next.map { [travelling($0)] } ?? []) + obstacles + timers))
   }
 
-  /// What a VR replica that has lost its disk waits for (VRR 4.3); nil for any other.
+  /// Explains what a VR replica that lost its disk is waiting for (VRR 4.3); nil if the replica is
+  /// not recovering.
   func whyRecovering(_ id: ReplicaID) -> Reason? {
     guard isRecovering(id) else { return nil }
     let own: Principal = .replica(id)
@@ -69,7 +71,7 @@ extension WaitAnalyser {
     world.viewstamped(id)?.status == .recovering
   }
 
-  /// The message that supports a new leader.
+  /// The kind of message that votes for a new leader: DO-VIEW-CHANGE or PROMISE.
   private var support: Message.Kind { world.protocol?.viewChangeVoteKind ?? .promise }
 
   private func tally(of owner: ReplicaSummary) -> Reason.Fact {

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a replica or a client is still in an earlier epoch.
+/// Explains why a replica or a client is still in an earlier epoch.
 extension WaitAnalyser {
   /// Why a replica has not followed the others into the current epoch; nil if it has.
   func whyInEarlierEpoch(_ own: Replica) -> Reason? {
@@ -14,7 +14,10 @@ extension WaitAnalyser {
     return whyNoProof(at: .replica(own.id), in: own.settings.members)
   }
 
-  /// Why the next epoch has begun nowhere, as seen from this replica if it is a member, or from the furthest member.
+  /// Explains why no replica has begun the next epoch.
+  ///
+  /// The explanation is for replica `id` if it is a running member, and otherwise for the correct
+  /// member that has executed the most.
   mutating func whyEpochHasNotEnded(at end: SequenceNumber, seenFrom id: ReplicaID? = nil) -> Reason
   {
     let correct: [Replica] = running.filter { !world.isFaulty($0.id) }
@@ -32,7 +35,8 @@ extension WaitAnalyser {
     return Reason(.epochEnds(own.id, epoch: world.members.epoch, at: end), causes)
   }
 
-  /// Where the EPOCH message is that would prove the next epoch to somebody who knows these members.
+  /// Explains why a node that knows only `knownMembers` has not received the EPOCH message that
+  /// proves the next epoch.
   func whyNoProof(at late: Principal, in known: Membership) -> Reason {
     let fact: Reason.Fact = .epochUnknown(late, epoch: known.epoch + 1)
     let holders: [ReplicaID] = world.summaries.filter {
@@ -58,7 +62,9 @@ extension WaitAnalyser {
       fact, [question.map(travelling) ?? contact(between: late, in: known, and: reachable)])
   }
 
-  /// What makes one side talk to the other: a retry, or a STATUS from whichever knows the other.
+  /// Returns the event that would connect a lagging node with a holder of the epoch proof.
+  ///
+  /// That is a client's retry, or a STATUS from whichever replica knows of the other.
   private func contact(between late: Principal, in known: Membership, and holders: [Principal])
     -> Reason
   {

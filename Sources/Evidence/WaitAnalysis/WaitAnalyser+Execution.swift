@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a sequence number is not executed for good, under tentative execution and decision forwarding.
+/// Explains why the execution of a sequence number is not final, with tentative execution and
+/// decision forwarding.
 extension WaitAnalyser {
   /// Why a sequence number has not reached a milestone at a replica; nil if it has.
   mutating func whyNot(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
@@ -9,7 +10,7 @@ extension WaitAnalyser {
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
       return byVotes
     }
-    // It is explained further up.
+    // An earlier reason in the chain already explains this fact.
     if case .notYet(id, .executed, n) = byVotes.fact, byVotes.causes.isEmpty { return byVotes }
     let own: Replica = replica(id)
     let reason: Reason = addingDecisions(to: byVotes, n, own)
@@ -46,7 +47,8 @@ extension WaitAnalyser {
       : Reason(fact, causes + [byVotes])
   }
 
-  /// A DECIDED is sent only in answer to a STATUS.
+  /// Explains why a replica has no DECIDED from `holder`, which sends one only in answer to a
+  /// STATUS.
   private func whyNoDecision(_ n: SequenceNumber, from holder: ReplicaID, at own: Replica) -> Reason
   {
     let (from, to): (Principal, Principal) = (.replica(holder), .replica(own.id))

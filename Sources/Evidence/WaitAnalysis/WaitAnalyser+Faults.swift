@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Which fault of a Byzantine replica can explain a message that is missing or wrong.
+/// Finds the fault of a Byzantine replica that can explain a missing or wrong message.
 extension WaitAnalyser {
   /// The first fault of a replica that can affect its messages of these kinds; nil if it has none.
   func behaviour(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
@@ -12,7 +12,8 @@ extension WaitAnalyser {
     }
   }
 
-  /// That fault as a reason; empty if the replica has none.
+  /// Returns a reason for the replica's first fault that can affect messages of `kind`; empty if
+  /// there is none.
   func misbehaving(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
@@ -23,7 +24,9 @@ extension WaitAnalyser {
 }
 
 extension ActiveFault.Behaviour {
-  /// Whether it can change or withhold such a message; only the faults that need MACs are ever ruled out.
+  /// Whether this fault can alter or withhold a message of `kind` to `receiver`.
+  ///
+  /// Only MAC-specific faults are ever ruled out.
   fileprivate func canAffect(_ kind: Message.Kind, to receiver: Principal?) -> Bool {
     guard case .misconduct(let fault) = self else { return true }
     switch fault.kind {

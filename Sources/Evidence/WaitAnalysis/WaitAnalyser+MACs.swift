@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a message or a request does not convince its receiver when it carries MACs (section 5.2).
+/// Explains why a receiver rejects the MACs of a message or request (section 5.2).
 extension WaitAnalyser {
-  /// Why a replica rejects this message from this sender for its MAC; nil if it does not.
+  /// Explains why `receiver` would reject the message's MAC; nil if it would not.
   func unusable(_ message: Message, from sender: Principal, to receiver: Principal) -> Reason? {
     guard world.settings.usesMACs, !world.rulesOff.contains(.authentic),
       case .replica(let author) = message.author, case .replica(let id) = receiver,
@@ -33,7 +33,8 @@ extension WaitAnalyser {
     world.settings.requestsUseMACs ? one.digest == other.digest : one == other
   }
 
-  /// The fault of a client that sends invalid MACs to some of these replicas; empty if it does not.
+  /// Returns a reason if the request's client sends invalid MACs to any of `replicas`; otherwise an
+  /// empty array.
   func invalidMACs(of request: Request, at replicas: [ReplicaID]) -> [Reason] {
     let rejecting: [ReplicaID] = replicas.filter { sendsInvalidMAC(request.client, to: $0) }
     return rejecting.isEmpty ? [] : [invalid(request, at: rejecting)]
@@ -55,7 +56,8 @@ extension WaitAnalyser {
       remedy: isFaulty ? .honestClient(request.client) : nil)
   }
 
-  /// Why a backup holds back a PRE-PREPARE whose request it cannot verify; nil if it holds none.
+  /// Explains why a backup is buffering a PRE-PREPARE whose request it cannot verify; nil if it has
+  /// no such PRE-PREPARE.
   mutating func whyUnverified(_ n: SequenceNumber, _ own: Replica) -> Reason? {
     guard let held = own.unverifiedProposals.first(where: { $0.prePrepare.sequence == n }),
       let request = held.batch.requests.first(where: { !$0.isAuthentic(for: own.id) })

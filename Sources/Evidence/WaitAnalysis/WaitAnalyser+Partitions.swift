@@ -1,14 +1,17 @@
 internal import PBFT
 internal import Simulation
 
-/// Links that leave too few together: as long as they are down, no timer leads anywhere.
+/// Detects link faults that leave no connected quorum, in which case no timeout can restore
+/// progress.
 extension WaitAnalyser {
-  /// Whether nothing new can be committed, whoever leads, for want of links and not of replicas.
+  /// Whether link faults prevent any new commit under every possible primary, although a quorum is
+  /// running.
   private var isSplit: Bool {
     let needs = world.settings.needs
     let all = running.map(\.id)
     guard world.links.areFaulty, all.count >= needs.quorum else { return false }
-    /// Bit i: a message of this kind from replica i gets through, or it is this replica's own.
+    /// Returns a bit mask of the running replicas whose messages of `kind` reach `receiver`,
+    /// including itself.
     func heard(by own: ReplicaID, _ kind: Message.Kind) -> UInt16 {
       all.reduce(0) {
         $1 == own || isOpen(.replica($1), .replica(own), kind) ? $0 | bit($1) : $0
@@ -16,7 +19,7 @@ extension WaitAnalyser {
     }
     return !all.contains { primary in
       let proposed = all.filter { heard(by: $0, .prePrepare) & bit(primary) != 0 }
-      // Prepared: the PRE-PREPARE and 2f PREPAREs of backups (§4.2).
+      // A replica prepares with the PRE-PREPARE and 2f PREPAREs from backups (§4.2).
       let backups = mask(proposed) & ~bit(primary)
       let prepared = mask(
         proposed.filter {
@@ -32,19 +35,20 @@ extension WaitAnalyser {
 
   private func mask(_ replicas: [ReplicaID]) -> UInt16 { replicas.reduce(0) { $0 | bit($1) } }
 
-  /// Whether messages of this kind get through, some of them at least.
+  /// Whether at least some messages of `kind` get through the link.
   private func isOpen(_ from: Principal, _ to: Principal, _ kind: Message.Kind) -> Bool {
     let link = world.links.treatment(of: kind, on: Link(from, to))
     return !link.isCut && !link.isHeld && link.lossPercent < 100
   }
 
-  /// Whether a client that asks again is heard by anybody.
+  /// Whether a client's retransmitted request can reach any member.
   func isHeard(_ client: Principal) -> Bool {
     world.members.replicas.contains { isOpen(client, .replica($0), .request) }
   }
 
-  /// The same chain with the links as its first cause, and without the timers, which do not help; nil where links are
-  /// not what it comes to.
+  /// Returns `reason` with the partition as its first cause and without timers, which cannot help.
+  ///
+  /// The result is nil if a partition is not what blocks progress.
   func blamingLinks(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
     guard !isComing(reason), isSplit else { return nil }

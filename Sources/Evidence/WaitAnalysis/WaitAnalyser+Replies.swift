@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a client waits under tentative execution, reply quorums, digest replies or fast reads (section 5.1).
+/// Explains why a client is waiting under tentative execution, reply quorums, digest replies or
+/// fast reads (section 5.1).
 extension WaitAnalyser {
   /// The correct members that have executed a request tentatively.
   func tentativeExecutors(of request: Request) -> [Replica] {
@@ -18,7 +19,8 @@ extension WaitAnalyser {
       || hasExecutedTentatively(request, own)
   }
 
-  /// Explains an ordered request; `done` are the correct replicas at which its execution is final.
+  /// Explains why a client has no result for an ordered request; `finalExecutors` are the correct
+  /// replicas whose execution is final.
   mutating func whyNoResult(_ request: Request, _ client: Client, done: [ReplicaID]) -> Reason {
     let best: Client.ReplyGroup? = bestGroup(of: client)
     if let best, best.isEnough { return whyNoFullResult(request, client) }
@@ -27,7 +29,7 @@ extension WaitAnalyser {
       $0.kind != .read && !world.isFaulty($0.replica)
     }
     let mixed: [Reason] = mixedViews(at: client)
-    // Otherwise the replies so far lead nowhere, and the request must be ordered first.
+    // Unless the request is ordered, the replies so far cannot become a quorum.
     let isOrdered: Bool = !done.isEmpty || tentative.contains { $0.view == workingView }
     guard isOrdered || coming != nil || !mixed.isEmpty else { return whyNotOrdered(request) }
     let group: Client.ReplyGroup? = best ?? coming.flatMap { expectedGroup(of: $0, at: client) }
@@ -41,10 +43,11 @@ extension WaitAnalyser {
     let fact: Reason.Fact = .replies(client.id, have: best?.replies.count ?? 0, need: need)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: need, of: client) + mixed
-    // A quorum may need the replicas that lag, if one of the others cannot be heard.
+    // The quorum may need the lagging replicas if another replica's reply cannot get through.
     let isShort: Bool =
       done.count + tentative.count < need || (need > needs.replies && coming == nil)
-    // Of tentative replies from several views, only those of the latest can still become a quorum.
+    // If tentative replies come from several views, only those from the latest view can still form
+    // a quorum.
     let latest: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
     let counted: [ReplicaID] = client.replies.filter { reply in
       best?.replies.first?.hasSameResult(as: reply) == true
@@ -105,7 +108,7 @@ extension WaitAnalyser {
 
   // MARK: Counting
 
-  /// The replies that are closest to being enough.
+  /// Returns the client's group of matching replies that is closest to its quorum.
   private func bestGroup(of client: Client) -> Client.ReplyGroup? {
     func rank(_ group: Client.ReplyGroup) -> (Int, Int) {
       (group.replies.count - group.requirement.now, group.replies.count)
@@ -114,7 +117,7 @@ extension WaitAnalyser {
       .max { rank($0) < rank($1) }
   }
 
-  /// The group that a reply in flight would start.
+  /// Returns the group of matching replies that an in-flight reply would form on its own.
   private func expectedGroup(of copy: Envelope, at client: Client) -> Client.ReplyGroup? {
     guard case .reply(let reply) = copy.message else { return nil }
     return client.group(of: reply, among: [reply])
@@ -138,7 +141,8 @@ extension WaitAnalyser {
     return [Reason(.mixedViews(client.id, views))]
   }
 
-  /// A final reply of a replica that disagrees with the best group.
+  /// Returns a reason if a replica's reply disagrees with the client's best group and will not be
+  /// replaced.
   private func otherResult(of id: ReplicaID, than best: Client.ReplyGroup?, at client: Client)
     -> Reason?
   {
@@ -174,7 +178,7 @@ extension WaitAnalyser {
 
   // MARK: Digest replies
 
-  /// Enough digests agree, but no reply has the result itself.
+  /// Explains why a client with enough matching digest replies still lacks the full result.
   private mutating func whyNoFullResult(_ request: Request, _ client: Client) -> Reason {
     let owner: Principal = .client(client.id)
     let replier: ReplicaID = client.settings.replier(for: request.timestamp, of: client.id)
@@ -206,7 +210,7 @@ extension WaitAnalyser {
 
   // MARK: Reads
 
-  /// Why a client has too few equal answers to its READ.
+  /// Explains why a client has too few matching replies to its READ.
   mutating func whyReadWaits(_ request: Request, _ client: Client) -> Reason {
     let best: Client.ReplyGroup? = bestGroup(of: client)
     if let best, best.isEnough { return whyNoFullResult(request, client) }
@@ -225,7 +229,7 @@ extension WaitAnalyser {
     return Reason(fact, causes + [retry(of: client, .orderedRead)])
   }
 
-  /// Where the READ for one replica is, or its answer.
+  /// Explains why the client has no answer to its READ from one replica.
   private mutating func whyNoAnswer(to request: Request, from own: Replica) -> Reason {
     let (client, to): (Principal, Principal) = (.client(request.client), .replica(own.id))
     if let answer = replyInFlight(to: request, where: { $0.replica == own.id }) {

@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a client waits.
+/// Explains why a client's request has not completed.
 extension WaitAnalyser {
   mutating func whyWaits(_ request: Request, _ client: Client) -> Reason {
     self.request = request
@@ -15,21 +15,23 @@ extension WaitAnalyser {
       world.settings.hasOptimisations
       ? whyNoResult(request, client, done: done.map(\.id))
       : done.isEmpty ? whyNotExecuted(request) : whyNotAnswered(request, client, done.map(\.id))
-    // Those that have executed it can answer, whatever keeps them apart.
+    // Replicas that have executed the request can reply even if they are partitioned from each
+    // other.
     let needs: Thresholds = world.settings.needs
     let canAnswer: Bool =
       done.count >= (world.settings.needsReplyQuorum ? needs.quorum : needs.weak)
       || done.count + tentativeExecutors(of: request).count >= needs.quorum
     if !canAnswer, let blamed = blamingLinks(reason) { return blamed }
-    // No view change repairs the links that a hand-over needs.
+    // A view change cannot help if link faults block the hand-over to the next epoch.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var more: [Reason] = []
-    // Without 2f + 1 that run and do as they should nothing is certain to go on.
+    // Progress is not guaranteed without 2f + 1 running, non-Byzantine replicas, so list the
+    // crashed ones.
     if running.count(where: { world.misbehaviour(of: $0.id) == nil }) < world.settings.needs.quorum
     {
       more = members.map(\.id).filter(world.isCrashed).map(down)
     }
-    // While nothing is on its way a timer may go on.
+    // If no awaited message is in flight, a view-change timeout may restore progress.
     if !isMoving(reason), let timer = earliestSuspicion { more.append(timer) }
     more = more.filter { !contains($0, in: reason) }
     return completed(Reason(reason.fact, remedy: reason.remedy, reason.causes + more))
@@ -40,7 +42,7 @@ extension WaitAnalyser {
     return isComing(reason) || reason.causes.contains(where: isMoving)
   }
 
-  /// Whether a message that is missed is on its way.
+  /// Whether `reason` or any of its causes refers to a message in flight.
   func isComing(_ reason: Reason) -> Bool {
     if case .message(_, _, _, .copy(.onItsWay, _)) = reason.fact { return true }
     return reason.causes.contains(where: isComing)
@@ -50,18 +52,18 @@ extension WaitAnalyser {
     reason.fact == other.fact || reason.causes.contains { contains(other, in: $0) }
   }
 
-  /// The view-change timer that fires first.
+  /// The reason for the view-change timer that fires first, or for the disabled timeout rule.
   var earliestSuspicion: Reason? {
-    // Without the rule nothing follows when it fires (§4.4).
+    // With the timeout rule disabled, an expiring timer starts no view change (§4.4).
     if world.rulesOff.contains(.timeout) { return off(.timeout) }
     return pendingTimers.first { $0.name == .viewChange && !$0.isTwin }.flatMap {
       timer($0.owner, .viewChange)
     }
   }
 
-  // MARK: Executed somewhere
+  // MARK: Requests that some replica has executed
 
-  /// It needs f + 1 equal replies (§4.1).
+  /// Explains why the client lacks f + 1 matching replies to an executed request (§4.1).
   private mutating func whyNotAnswered(
     _ request: Request, _ client: Client, _ done: [ReplicaID]
   ) -> Reason {
@@ -92,7 +94,7 @@ extension WaitAnalyser {
     return Reason(fact, causes)
   }
 
-  /// The first REPLY to this request that is on its way.
+  /// Returns the first in-flight REPLY to `request` that satisfies the predicate.
   func replyInFlight(to request: Request, where counts: (Reply) -> Bool = { _ in true })
     -> Envelope?
   {
@@ -103,9 +105,10 @@ extension WaitAnalyser {
     }
   }
 
-  // MARK: Executed nowhere
+  // MARK: Requests that no replica has executed
 
-  /// The view in which a quorum works; one that is down is where it was.
+  /// The highest view of the current epoch in which a quorum is active; crashed replicas count with
+  /// their last view.
   var workingView: View? {
     var best: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
@@ -118,7 +121,8 @@ extension WaitAnalyser {
 
   mutating func whyNotExecuted(_ request: Request) -> Reason {
     let end: SequenceNumber? = world.pendingMembers?.since
-    // Once the last number of an epoch is executed, no view of it can order the request.
+    // Once an epoch's last sequence number is executed, no view of that epoch can order the
+    // request.
     if let end, !world.rulesOff.contains(.oldVotesVoid),
       world.correct.contains(where: { world.lastExecuted(of: $0) >= end })
     {
@@ -161,7 +165,8 @@ extension WaitAnalyser {
     return nil
   }
 
-  /// The number that the request has in the view, and the replica that has come farthest with it.
+  /// Returns the request's sequence number in `view`, and the correct replica at which it has
+  /// reached the latest phase.
   private func place(
     of request: Request, in view: View
   ) -> (n: SequenceNumber, replica: ReplicaID)? {
@@ -180,7 +185,7 @@ extension WaitAnalyser {
     return best.map { ($0.n, $0.replica) }
   }
 
-  /// Where a request is that the primary should have.
+  /// Explains why the primary has not received a request, from the client or relayed by a backup.
   func fates(of request: Request, at primary: ReplicaID) -> [Reason] {
     let to = Principal.replica(primary)
     if let copy = copy(of: request, to: primary) { return [travelling(copy)] }
@@ -199,7 +204,8 @@ extension WaitAnalyser {
     return found
   }
 
-  /// What leads to another primary: a backup's timer, or what keeps all of them from running (§4.4).
+  /// Returns the timer that will start a view change, or explains why no backup's timer is running
+  /// (§4.4).
   mutating func suspicion(in view: View, _ request: Request) -> [Reason] {
     if let timer = earliestSuspicion { return [timer] }
     let client = Principal.client(request.client)
@@ -218,7 +224,8 @@ extension WaitAnalyser {
     return [Reason(.nobodySuspects(without.map(\.id)), causes)]
   }
 
-  /// A primary that has the request and has given it no number: flow control, or something to fetch.
+  /// Explains why a primary has not proposed a request that it has received, such as a full window
+  /// or a pending fetch.
   private mutating func whyNotProposed(_ primary: Replica) -> Reason {
     if primary.transfer != nil { return transferring(primary) }
     if let slot = primary.log.slots.first(where: { $0.prePrepare != nil && $0.batch == nil }) {

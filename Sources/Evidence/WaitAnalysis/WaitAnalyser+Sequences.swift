@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Why a number has not reached a milestone at a replica: for the grid's empty cells, and for requests.
+/// Explains why a sequence number has not reached a milestone (phase) at a PBFT replica.
 extension WaitAnalyser {
-  /// Follows the three phases; nil where the number has reached the milestone.
+  /// Explains which of the three phases is holding up sequence number `n`; nil if the milestone is
+  /// reached.
   mutating func whyNotByVotes(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
@@ -13,14 +14,15 @@ extension WaitAnalyser {
     if milestone == .prePrepared && phase >= .prePrepared { return nil }
     if milestone == .prepared && phase >= .prepared { return nil }
     if milestone == .committed && phase >= .committed { return nil }
-    // What is explained further up is not explained again.
+    // Do not repeat an explanation that appears earlier in the chain.
     guard asked.insert(.milestone(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
     if world.isCrashed(id) { return down(id) }
-    // Others decide on it, before this one joins or after it has left (added here).
+    // With reconfiguration (not in the paper), `n` may belong to an epoch before this replica
+    // joined or after it left.
     let members = world.settings(at: n).members
-    // A later member gets it with the state.
+    // A replica that joined in a later epoch catches up with `n` by state transfer.
     guard
       members.contains(id) || (members.epoch < world.members.epoch && world.members.contains(id))
     else {
@@ -30,7 +32,7 @@ extension WaitAnalyser {
     if members.epoch > world.members.epoch, members.epoch > own.view.epoch {
       return whyEpochHasNotEnded(at: members.since, seenFrom: id)
     }
-    // Votes of its own epoch that are on their way may still complete the number.
+    // In-flight votes from the replica's own epoch may still commit the sequence number.
     let canComplete: Bool =
       own.isMember && members.epoch == own.view.epoch
       && inFlight.contains {
@@ -40,7 +42,8 @@ extension WaitAnalyser {
     guard own.isMember else {
       return Reason(.hasLeft(id, epoch: own.view.epoch), remedy: joining(id))
     }
-    // A silent replica asks for nothing either; every other liar still learns like the honest ones.
+    // A silent replica cannot ask for missing messages; other Byzantine replicas catch up like
+    // correct ones.
     if let misbehaviour = world.misbehaviour(of: id)?.order, misbehaviour == .silence,
       !own.isActive || phase == .empty
     {
@@ -50,17 +53,17 @@ extension WaitAnalyser {
       return transferring(own)
     }
     if phase == .committed {
-      // A committed number waits until every lower one has been executed (§4.2).
+      // A committed sequence number waits until every lower one has been executed (§4.2).
       let lower = own.lastExecuted.next
       return Reason(
         .waitsForLower(id, n, lower: lower), whyNot(.executed, lower, id).map { [$0] } ?? [])
     }
     if let reason = whyBehind(n, own) { return reason }
-    // What is committed from now on is committed in the view in which a quorum works.
+    // New commits can happen only in the view in which a quorum is active.
     let working = workingView.flatMap { $0 > own.view && $0.epoch == own.view.epoch ? $0 : nil }
     guard own.isActive, working == nil else {
       let elsewhere = whyElsewhere(own, from: working)
-      // No view brings what nobody has asked for.
+      // A view change alone cannot help if there is no request to order.
       return isWanted(n)
         ? elsewhere
         : Reason(
@@ -73,7 +76,8 @@ extension WaitAnalyser {
     }
   }
 
-  /// What makes a machine a member; nil where another change is pending.
+  /// Returns the request that would add a replica to the cluster; nil if it is a member or no
+  /// change can be requested yet.
   private func joining(_ id: ReplicaID) -> Command? {
     guard world.pendingMembers == nil, !world.members.contains(id),
       let administrator = world.administrator, world.clients[administrator.index].outstanding == nil
@@ -104,7 +108,7 @@ extension WaitAnalyser {
               .elsewhere(primary.id, primary.view, isActive: primary.isActive),
               [explainer.repair(.replica(own.id), .replica(primary.id))])
       })
-    // A timer will notice that the primary does not lead.
+    // A view-change timer will detect a crashed or Byzantine primary.
     switch reason.fact {
     case .down, .misbehaves:
       return Reason(
@@ -114,7 +118,7 @@ extension WaitAnalyser {
     }
   }
 
-  /// The primary has given the number to nothing.
+  /// Explains why the primary has not assigned sequence number `n` to any request.
   private mutating func whyNothingProposed(_ n: SequenceNumber, _ primary: Replica) -> Reason {
     if n <= primary.low {
       return Reason(
@@ -152,7 +156,7 @@ extension WaitAnalyser {
       remedy: free.map { .request($0, .append(key: "x", value: "1")) } ?? answered)
   }
 
-  /// Whether somebody waits for an answer, or the number has been given to something.
+  /// Whether any client is waiting for a reply, or `n` has already been assigned.
   private func isWanted(_ n: SequenceNumber) -> Bool {
     world.clients.contains { $0.outstanding != nil }
       || world.pbftReplicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
@@ -166,8 +170,10 @@ extension WaitAnalyser {
     }
   }
 
+  /// Returns the reason for the replica's resend timer, or for a Byzantine fault that may block its
+  /// STATUS or FETCH.
   func earliestHelp(for own: Replica) -> Reason {
-    // What a liar asks for may never leave it.
+    // A Byzantine replica may never send its STATUS or FETCH.
     if let misbehaviour = behaviour(of: own.id, affecting: .status, .fetch) {
       return Reason(.misbehaves(own.id, misbehaviour), remedy: .honest(own.id))
     }
@@ -176,12 +182,14 @@ extension WaitAnalyser {
         .noTimer(.replica(own.id), .resend, .unaware), remedy: .fire(.replica(own.id), .resend))
   }
 
-  /// The replica knows only the digest of a PRE-PREPARE, and fetches its requests (§4.4).
+  /// Explains the wait of a replica that knows only a PRE-PREPARE's digest and is fetching its
+  /// requests (§4.4).
   mutating func unknownRequests(_ slot: Slot, at own: Replica) -> Reason {
     Reason(.requestsUnknown(own.id, slot.sequence), [whereIsBatch(slot.sequence, for: own)])
   }
 
-  /// The DATA or FETCH for a batch that a replica lacks, or else its next attempt.
+  /// Returns the reason for the in-flight DATA or FETCH of a missing batch, or else for the
+  /// replica's next attempt.
   func whereIsBatch(_ n: SequenceNumber, for own: Replica) -> Reason {
     let to = Principal.replica(own.id)
     let answer = inFlight.first {
@@ -195,7 +203,7 @@ extension WaitAnalyser {
 
   // MARK: Votes
 
-  /// Which PREPAREs or COMMITs are missing at a replica, and why each.
+  /// Explains each PREPARE or COMMIT that a replica is missing for sequence number `n`.
   private mutating func votes(
     _ kind: Message.Kind, _ n: SequenceNumber, _ own: Replica
   ) -> Reason {
@@ -230,10 +238,10 @@ extension WaitAnalyser {
     _ kind: Message.Kind, _ n: SequenceNumber, _ accepted: PrePrepare, of sender: Replica,
     at own: Replica
   ) -> Reason {
-    // Until it has entered the view, its log holds the votes of an earlier one.
+    // Until the sender has entered this view, its log holds the votes of an earlier view.
     let isThere = sender.view == own.view && sender.isActive
     let given = isThere ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
-    // Below its h a replica has voted, and discarded it (§4.3).
+    // At or below its low watermark, the sender has already voted and discarded the vote (§4.3).
     let isDiscarded = n <= sender.low
     return missing(
       kind, from: .replica(sender.id), to: .replica(own.id),
@@ -257,7 +265,7 @@ extension WaitAnalyser {
 
   // MARK: Checkpoints and state
 
-  /// Why h does not move (§4.3).
+  /// Explains why the replica's next checkpoint is not stable, so that h cannot advance (§4.3).
   mutating func whyNotStable(_ own: Replica) -> [Reason] {
     guard asked.insert(.checkpoint(own.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
@@ -291,7 +299,8 @@ extension WaitAnalyser {
     ]
   }
 
-  /// A state transfer under way, and where its FETCH or DATA is.
+  /// Explains what a replica's state transfer is waiting for, such as its FETCH or the DATA in
+  /// response.
   mutating func transferring(_ own: Replica) -> Reason {
     guard let transfer = own.transfer else { return Reason(.notYet(own.id, .executed, own.low)) }
     let (source, to) = (Principal.replica(transfer.source), Principal.replica(own.id))
@@ -323,9 +332,11 @@ extension WaitAnalyser {
   }
 }
 
-/// Numbers that others have discarded: they come with the state of a checkpoint (§4.3).
+/// Explains waits for sequence numbers that other replicas have discarded, which require a state
+/// transfer (§4.3).
 extension WaitAnalyser {
-  /// Why a replica has no state yet that covers n; nil where the number can still come by its votes.
+  /// Explains why a replica lacks a checkpoint state that covers `n`; nil if votes can still commit
+  /// `n` there.
   mutating func whyBehind(_ n: SequenceNumber, _ own: Replica) -> Reason? {
     let holders = running.filter { $0.id != own.id && !world.isFaulty($0.id) && $0.low >= n }
     let isComing = inFlight.contains {
@@ -334,7 +345,7 @@ extension WaitAnalyser {
     }
     guard let holder = holders.max(by: { $0.low < $1.low }), !isComing else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
-      // As long as a quorum still holds the number, its votes are enough.
+      // As long as a quorum has not discarded `n`, their votes are enough.
       let those = running.count { $0.low < n }
       return those >= world.settings.needs.quorum
         ? nil
@@ -348,7 +359,7 @@ extension WaitAnalyser {
       known ? [earliestHelp(for: own)] : whyUnheard(of: n, own, holders))
   }
 
-  /// Where the CHECKPOINTs are that tell a replica how far the others are, or the STATUS that asks for them.
+  /// Explains why a replica has not received the CHECKPOINTs that would show it to be behind.
   private func whyUnheard(
     of n: SequenceNumber, _ own: Replica, _ holders: [Replica]
   ) -> [Reason] {

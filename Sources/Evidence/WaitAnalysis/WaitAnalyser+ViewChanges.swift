@@ -1,16 +1,17 @@
 internal import PBFT
 internal import Simulation
 
-/// Why no view works, or a replica does not work in it (§4.4).
+/// Explains why no view has an active quorum, or why a replica is not active in that view (§4.4).
 extension WaitAnalyser {
-  /// No quorum works in one view: the change to the view that most are in, or are changing to.
+  /// Explains why no view has an active quorum, by examining the view that most correct replicas
+  /// are in or changing to.
   mutating func whyNoView() -> Reason {
     let first: View = View(0, in: world.members.epoch)
     let running: [Replica] = running.filter { $0.view >= first }
     var best: (view: View, count: Int) = (first, 0)
     for own in running where !world.isFaulty(own.id) {
       let count = running.count { $0.view == own.view && !world.isFaulty($0.id) }
-      // A view that somebody is changing to goes before one that nobody is.
+      // On a tie, prefer a view that some replica is still changing to.
       let weight = 2 * count + (own.isActive ? 0 : 1)
       if weight > best.count || (weight == best.count && own.view > best.view) {
         best = (own.view, weight)
@@ -22,7 +23,7 @@ extension WaitAnalyser {
     return view == first && first.epoch > 0 ? others(in: view) : change(to: view)
   }
 
-  /// How far the change to a view has come.
+  /// Explains why the change to `view` has not completed.
   mutating func change(to view: View) -> Reason {
     let primary = replica(world.settings(of: view).primary(of: view))
     let obstacle: NewViewObstacle? = primary.view == view ? primary.newViewObstacle : nil
@@ -49,7 +50,8 @@ extension WaitAnalyser {
   }
 
   private func viewChanges(at own: Replica, _ view: View, _ causes: [Reason]) -> Reason {
-    // The primary needs them for this view; to anybody else those for higher ones count too (§4.5.2).
+    // The primary needs VIEW-CHANGEs for exactly this view; backups also count those for higher
+    // views (§4.5.2).
     let isPrimary = own.id == world.settings(of: view).primary(of: view)
     let have = own.viewChanges.count { isPrimary ? $0.view == view : $0.view >= view }
     let needs = world.settings(of: view).needs
@@ -59,13 +61,13 @@ extension WaitAnalyser {
         need: isPrimary ? needs.newView : needs.quorum), causes)
   }
 
-  /// What keeps a replica that is between views from starting to wait for the NEW-VIEW.
+  /// Explains why a replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
   mutating func whyFewViewChanges(_ own: Replica) -> [Reason] {
     guard asked.insert(.viewChanges(own.id)).inserted else { return [] }
     return [viewChanges(at: own, own.view, whyNoViewChanges(own.view, at: own))]
   }
 
-  /// Which VIEW-CHANGEs a replica does not hold, and why each.
+  /// Explains each VIEW-CHANGE for `view` that a replica is missing.
   mutating func whyNoViewChanges(_ view: View, at own: Replica) -> [Reason] {
     let isPrimary = own.id == world.settings(of: view).primary(of: view)
     var causes: [Reason] = []
@@ -87,7 +89,8 @@ extension WaitAnalyser {
   }
 
   private mutating func whyNotAsked(_ sender: Replica, _ view: View, at own: Replica) -> Reason {
-    // It does not come back: those behind it follow (§4.5.2).
+    // A sender that is ahead never returns to an earlier view, so the lagging replicas must follow
+    // it (§4.5.2).
     if sender.view > view || (sender.view == view && sender.isActive) {
       return Reason(
         .elsewhere(sender.id, sender.view, isActive: sender.isActive), [suspicion(of: own.id)])
@@ -95,7 +98,7 @@ extension WaitAnalyser {
     return Reason(.notAsked(sender.id, view), [suspicion(of: sender.id)])
   }
 
-  /// The new primary works in the view: who does not, and where the NEW-VIEW is.
+  /// Explains why too few replicas are active in `view`, with a cause for each member that is not.
   private mutating func others(in view: View) -> Reason {
     let have = running.count { $0.view == view && $0.isActive }
     var causes: [Reason] = []
@@ -105,7 +108,8 @@ extension WaitAnalyser {
     return Reason(.fewActive(view, have: have, need: world.settings.needs.quorum), causes)
   }
 
-  /// The replicas that wait for the NEW-VIEW of a primary that will not send it.
+  /// Returns the timer that will end the wait for a NEW-VIEW that is not coming, or explains why no
+  /// such timer is running.
   private mutating func impatience(with view: View) -> Reason {
     if let timer = earliestSuspicion { return timer }
     guard let own = running.first(where: { $0.view == view && !$0.isActive }) else {
@@ -117,7 +121,8 @@ extension WaitAnalyser {
     return viewChanges(at: own, view, whyNoViewChanges(view, at: own))
   }
 
-  /// A replica is not where the others are: it has left, or has not come after.
+  /// Explains why a replica is not active in the others' view: it has left that view, or has not
+  /// entered it yet.
   mutating func whyElsewhere(_ own: Replica, from working: View? = nil) -> Reason {
     if world.isCrashed(own.id) { return down(own.id) }
     if let reason = whyInEarlierEpoch(own) { return reason }

@@ -1,23 +1,24 @@
 internal import PBFT
 internal import Simulation
 
-/// Finds out why a request or a sequence number is waiting in one cluster state.
+/// Explains why a request or a sequence number is not progressing in one cluster state.
 ///
-/// For each missing message it asks who should have sent it, what became of it, and why it was not
-/// sent. Each question is answered once in a chain of reasons, so every chain ends.
+/// For each missing message, the analyser finds the expected sender, and the delivery status or the
+/// reason for not sending. Each question is answered at most once, so every chain of reasons
+/// terminates.
 struct WaitAnalyser {
   let world: World
   let inFlight: [Envelope]
   let pendingTimers: [PendingTimer]
-  /// The replicas that decide now.
+  /// The PBFT replicas that are currently members.
   let members: [Replica]
   /// The members that are not down.
   let running: [Replica]
   var asked: Set<Question> = []
-  /// The request whose waiting is explained, if it is one.
+  /// The request whose wait is being explained; nil when explaining a sequence number.
   var request: Request?
 
-  /// What has been explained already.
+  /// A question that the analyser answers at most once, to avoid cycles.
   enum Question: Hashable {
     case milestone(Milestone, SequenceNumber, ReplicaID)
     case checkpoint(ReplicaID)
@@ -34,7 +35,9 @@ struct WaitAnalyser {
     running = members.filter { !world.isCrashed($0.id) }
   }
 
-  /// For the PBFT explanations only, which `progress` and `whyNot` choose by protocol.
+  /// Returns a PBFT replica, and traps under other protocols.
+  ///
+  /// `World.progress` and `World.whyNot` use the PBFT explanations only for PBFT clusters.
   func replica(_ id: ReplicaID) -> Replica {
     guard let replica = world.pbft(id) else { preconditionFailure("\(id) is not a PBFT replica") }
     return replica
@@ -42,9 +45,10 @@ struct WaitAnalyser {
 
   // MARK: Messages
 
-  /// What became of a message that a principal has sent, or would have.
+  /// Explains why an expected message has not arrived.
   ///
-  /// Where it has not been sent, and its sender is not down and has no fault that affects it, `unsent` says why.
+  /// `unsent` supplies the reason if the message was not sent, although its sender is running and
+  /// has no relevant fault.
   mutating func missing(
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where fits: (Message) -> Bool, unsent: (inout Self) -> Reason
@@ -88,7 +92,8 @@ struct WaitAnalyser {
     }
   }
 
-  /// A copy on its way.
+  /// Returns the reason for a message that is in flight or held, with the command that gets it
+  /// delivered.
   func travelling(_ copy: Envelope) -> Reason {
     let link = LinkPattern(from: copy.from, to: copy.to)
     func told(_ fate: DeliveryStatus, _ remedy: Command) -> Reason {
@@ -105,7 +110,8 @@ struct WaitAnalyser {
       : told(.held, .release(.number(copy.id)))
   }
 
-  /// What a link does to such a message now, or nil where it lets it through.
+  /// Returns the reason why the link currently blocks or loses messages of `kind`, or nil if it
+  /// does not.
   func fault(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ message: Message? = nil
   ) -> Reason? {
@@ -126,7 +132,10 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, trace), remedy: .heal(LinkPattern(from: from, to: to)))
   }
 
-  /// Of a replica that runs as two copies each talks to some only; whatever is explained here is about the first.
+  /// Returns a reason if one end runs as two copies and the other end is connected only to the
+  /// second copy.
+  ///
+  /// All explanations refer to the first copy.
   private func apart(_ one: Principal, _ other: Principal) -> Reason? {
     for (end, peer) in [(one, other), (other, one)] {
       guard case .replica(let replica) = end, !world.talks(peer, to: replica, isTwin: false) else {
@@ -137,7 +146,8 @@ struct WaitAnalyser {
     return nil
   }
 
-  /// What the recipient would say against the message, found out by giving it to a copy.
+  /// Returns the result with which the recipient would reject `message`, by delivering it to a copy
+  /// of the recipient.
   private func refusal(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
     guard case .replica(let recipient) = to, var copy = world.pbft(recipient) else { return nil }
     var effects: [Effect] = []
@@ -145,7 +155,8 @@ struct WaitAnalyser {
     return finding.verdict == .refused ? finding : nil
   }
 
-  /// How a loss is repaired: its recipient asks again, or is asked to.
+  /// Explains what the resend of a lost message is waiting for: the STATUS or retry from
+  /// `requester`, or its timer.
   func repair(_ asker: Principal, _ asked: Principal) -> Reason {
     let name: TimerName = if case .client = asker { .retry } else { .resend }
     let kind: Message.Kind = if case .client = asker { .request } else { .status }
@@ -180,7 +191,8 @@ struct WaitAnalyser {
     .run(Duration(microseconds: max(0, instant.microseconds - world.now.microseconds)))
   }
 
-  /// Why a replica's view-change timer does not run, or when it fires.
+  /// Returns the reason for a replica's running view-change timer, or explains why that timer is
+  /// not running.
   mutating func suspicion(of id: ReplicaID) -> Reason {
     let owner = Principal.replica(id)
     let own = replica(id)
@@ -192,21 +204,22 @@ struct WaitAnalyser {
     if case .rests(let why) = own.timerState { rest = why }
     let why = Reason.TimerIdleReason.rests(rest)
     if case .fewViewChanges = rest {
-      // Its own VIEW-CHANGE goes out again; a timer by hand would only carry it further away.
+      // Suggest resending the VIEW-CHANGE, because firing the view-change timer would only move the
+      // replica further ahead.
       let again =
         timer(owner, .resend)
         ?? Reason(.noTimer(owner, .resend, .unaware), remedy: .fire(owner, .resend))
       return Reason(.noTimer(owner, .viewChange, why), whyFewViewChanges(own) + [again])
     }
     let causes = rest == .nothingWaits ? request.map { arrival(of: $0, at: id) } ?? [] : []
-    // A timer by hand makes up for no link.
+    // Firing the timer manually does not help while a link is faulty.
     return Reason(
       .noTimer(owner, .viewChange, why),
       remedy: causes.contains(where: \.hasLinkFault) ? nil : .fire(owner, .viewChange), causes)
   }
 
-  /// Where a request is that a replica has not received: on its way, on a link that loses it, or yet to be
-  /// sent to all (§4.1).
+  /// Explains why a replica lacks a request: it is in flight, blocked by a fault, or not yet
+  /// broadcast by the client (§4.1).
   func arrival(of request: Request, at id: ReplicaID) -> [Reason] {
     let (client, to) = (Principal.client(request.client), Principal.replica(id))
     if let copy = copy(of: request, to: id) { return [travelling(copy)] }
@@ -215,7 +228,7 @@ struct WaitAnalyser {
       + timer
   }
 
-  /// A chain that has nothing changeable at its end gets what happens next there.
+  /// Returns `reason` with a fallback cause, normally the next event, if it has no remedy.
   func completed(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.next?.due {

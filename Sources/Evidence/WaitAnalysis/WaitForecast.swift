@@ -1,18 +1,20 @@
 internal import PBFT
 package import Simulation
 
-/// What becomes of a wait if the user does nothing, found by running a copy of the simulation.
+/// A prediction of how a wait ends if the user does nothing, made by running a copy of the
+/// simulation.
 ///
-/// A chain of reasons shows which messages and timers exist. Only a run shows which of them will count.
+/// A ``Reason`` shows which messages and timers exist, but only a run shows which of them will have
+/// an effect.
 package struct WaitForecast: Sendable {
-  /// The first event that brings the awaited thing nearer.
+  /// The first event that makes progress towards the awaited goal.
   package private(set) var firstAdvance: PendingEvent?
   /// The event with which the replica leaves its view, if the wait ends that way.
   package private(set) var abandonment: PendingEvent?
-  /// Whether the awaited thing happens within ``eventLimit(in:)`` events.
+  /// Whether the awaited goal is reached within ``eventLimit(in:)`` events.
   package private(set) var isCompleted: Bool = false
 
-  /// How far it looks ahead, so that drawing a stalled cluster stays quick.
+  /// Returns the maximum number of events to simulate, which keeps drawing a stalled cluster fast.
   package static func eventLimit(in world: World) -> Int { 400 + 100 * world.cluster.replicaCount }
 
   package init(of awaited: Awaited, in world: World) {

@@ -1,43 +1,47 @@
 package import PBFT
 package import Simulation
 
-/// What can be done about something that has not happened.
+/// The commands that may end a wait.
 package struct Remedies: Hashable, Sendable {
-  /// In the order in which they are worth trying.
+  /// The suggested commands, most promising first.
   package let acts: [Command]
-  /// Trying it has shown that the first is enough by itself.
+  /// Whether a trial run has shown that the first command is sufficient on its own.
   package let isEnough: Bool
 }
 
-/// What is enough: found out by trying it in a copy.
+/// Finds sufficient remedies by trying them on a copy of the simulation.
 extension World {
-  /// How long a remedy is given in a copy before it counts as not enough.
+  /// The simulated time within which a remedy must succeed to count as sufficient.
   private static let trial = Duration.seconds(10)
 
-  /// The commands that bring a number to a milestone at a replica: those that are enough by themselves come first.
+  /// Returns the commands that may bring sequence number `n` to a milestone at a replica, with a
+  /// sufficient one first.
   package func remedies(
     for reason: Reason, _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Remedies {
-    // It may have reached the milestone in an earlier view, and with a state it comes to be executed without votes.
+    // Execution is a goal too: the milestone may date from an earlier view, and a state transfer
+    // executes `n` without votes.
     let goals = [milestone.condition(n, replica), .executed(n, nil, .replica(replica))]
     return remedies(for: reason, until: goals.filter { !holds($0) })
   }
 
-  /// What can be done so that one of these becomes true: time alone where that is enough, otherwise the first act
-  /// of the chain after which it is, and then the others in their order.
+  /// Returns the commands that may make one of `goals` true.
+  ///
+  /// If waiting is enough, that is the only remedy. Otherwise the first command that succeeds in a
+  /// trial run comes first, followed by the reason's other remedies.
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
     var copy = self
-    // Signing takes the most time, and changes nothing that happens.
+    // Real signatures dominate the running time and do not affect the outcome.
     copy.use(.ideal)
     for goal in goals where copy.reaches(goal) {
       return Remedies(acts: [.runUntil(goal, within: nil)], isEnough: true)
     }
     let acts = reason.remedies.filter { if case .run = $0 { false } else { true } }
-    // Where one link is named others may be at fault too.
+    // If the reason names one faulty link, others may be faulty too, so also try healing all links.
     let heals = acts.contains { if case .heal(.some) = $0 { true } else { false } }
     let candidates =
       acts.prefix(6) + (heals && !acts.contains(.heal(nil)) ? [.heal(nil)] : [])
-      // What is missing may be a rule that no chain names.
+      // The cause may be a disabled rule that the reason does not mention.
       + Rule.allCases.filter(rulesOff.contains).prefix(4).map { .rule($0, isOn: true) }
     let enough = candidates.first { act in
       var tried = copy
@@ -56,7 +60,8 @@ extension World {
 }
 
 extension Milestone {
-  /// As a condition: `R2 committed 3`.
+  /// Returns the condition that `n` has reached this milestone at a replica, such as `R2 committed
+  /// 3`.
   func condition(_ n: SequenceNumber, _ replica: ReplicaID) -> Condition {
     switch self {
     case .prePrepared: .phase(.prePrepared, n, nil, .replica(replica))

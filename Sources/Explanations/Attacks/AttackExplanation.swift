@@ -4,11 +4,13 @@ internal import PBFT
 package import Search
 package import Simulation
 
-/// An attack in numbered sentences: its moves, what they lead to, and the goal.
+/// A description of an attack in numbered sentences: its faults, their effects and the goal
+/// reached.
 package struct AttackExplanation: Sendable {
-  /// Each with its number, as in `2. R1 and R2 time out.`, and the step at which it becomes true.
+  /// The numbered sentences, such as `2. R1 and R2 time out.`, each with the step at which it
+  /// becomes true.
   package let sentences: [BranchBuilder.StepNote]
-  /// Says so if the attack takes more faulty replicas than the cluster tolerates.
+  /// A warning if the attack needs more faulty replicas than the cluster tolerates.
   package let caveat: String?
 
   /// One step of the attack as it was replayed.
@@ -64,7 +66,8 @@ package struct AttackExplanation: Sendable {
     caveat = Self.caveat(in: world)
   }
 
-  /// The other invariants have names that cannot start a sentence.
+  /// Describes a violation, prefixed with "the invariant" unless it is of agreement, whose name can
+  /// start a sentence.
   private static func clause(_ violation: Violation, in world: World) -> String {
     (violation.invariant == .agreement ? "" : "the invariant ")
       + world.formatter.sentence(violation)
@@ -87,7 +90,8 @@ package struct AttackExplanation: Sendable {
 
   package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
 
-  /// Divides steps into moves and the times between them; a series of requests stays together.
+  /// Splits the steps into ranges, one for each move (such as a fault) or wait; consecutive equal
+  /// requests share a range.
   private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {
@@ -107,7 +111,7 @@ package struct AttackExplanation: Sendable {
 }
 
 extension Condition {
-  /// The sequence number whose progress it asks about, if any.
+  /// The sequence number that the condition refers to, if any.
   fileprivate var sequence: SequenceNumber? {
     switch self {
     case .phase(_, let n, _, _), .tentative(let n, _, _), .rolledBack(let n, _, _): n
@@ -116,7 +120,7 @@ extension Condition {
     }
   }
 
-  /// Whether a violation is what this condition, or a part of it, asks for.
+  /// Whether this condition, or a part of it, tests for `violation`.
   fileprivate func asks(for violation: Violation) -> Bool {
     switch self {
     case .violated(let invariant): invariant == nil || invariant == violation.invariant

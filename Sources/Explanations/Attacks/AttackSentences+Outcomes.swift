@@ -2,12 +2,13 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What the moves of an attack lead to.
+/// Describes the effects of an attack's commands.
 extension AttackSentences {
   /// A clause, and the step at which it has become true.
   typealias Outcome = (text: String, step: Int)
 
-  /// Timeouts, new views, and the progress at the contested sequence number, in order of time.
+  /// Describes, in order of time, the timeouts, new views, equivocations and progress at the
+  /// attacked sequence number.
   func outcomes(of events: [TraceEvent]) -> [Outcome] {
     (timeouts(in: events) + newViews(in: events) + equivocations(in: events) + progress(in: events))
       .sorted {
@@ -15,7 +16,7 @@ extension AttackSentences {
       }
   }
 
-  /// `R1 and R2 time out and ask for view 1`, for each view that is asked for.
+  /// Returns a clause such as `R1 and R2 time out and ask for view 1` for each requested view.
   func timeouts(in events: [TraceEvent]) -> [Outcome] {
     var expired: [(replica: ReplicaID, view: View?, step: Int)] = []
     for event in events {
@@ -35,7 +36,8 @@ extension AttackSentences {
     }
   }
 
-  /// `R1 becomes the primary in view 1 and proposes B at seq 1`.
+  /// Returns a clause such as `R1 becomes the primary in view 1 and proposes B at seq 1` for each
+  /// new view.
   private func newViews(in events: [TraceEvent]) -> [Outcome] {
     events.compactMap { event in
       guard case .observed(.replica(let replica), .view(let view, active: true, _)) = event.kind,
@@ -46,7 +48,7 @@ extension AttackSentences {
         else { return nil }
         return digest
       }.first
-      // What a Byzantine primary logs need not be what it sends.
+      // Omit a Byzantine primary's proposal, because the logged one may differ from the one sent.
       let proposal: String =
         world.isFaulty(replica) ? "" : proposed.map { " and proposes \(request($0))" } ?? ""
       return (
@@ -56,7 +58,8 @@ extension AttackSentences {
     }
   }
 
-  /// `R0 equivocates: seq 1 is A for R1, B for R2`, where a fault sends both in one step.
+  /// Describes the first step that sends conflicting proposals, as in `R0 equivocates: seq 1 is A
+  /// for R1, B for R2`.
   private func equivocations(in events: [TraceEvent]) -> [Outcome] {
     let narrator: Narrator = Narrator(world)
     let all: [Outcome] = Dictionary(grouping: events, by: \.step).compactMap { step, events in
@@ -65,9 +68,10 @@ extension AttackSentences {
     return all.min { $0.step < $1.step }.map { [$0] } ?? []
   }
 
-  /// `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it`, for each request.
+  /// Returns a clause such as `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it` for
+  /// each request.
   ///
-  /// Only correct replicas count.
+  /// Only correct replicas are listed.
   private func progress(in events: [TraceEvent]) -> [Outcome] {
     var reached: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
     for event in events {
@@ -103,13 +107,13 @@ extension AttackSentences {
     }
   }
 
-  /// `A at seq 1`.
+  /// Names a request with the attacked sequence number, as in `A at seq 1`.
   private func request(_ digest: Digest) -> String {
     (digest == Batch.null.digest ? "the null request" : formatter.name(of: digest))
       + (contested.map { " at \($0.label)" } ?? "")
   }
 
-  /// `R1 and R2 prepare`.
+  /// Joins replica names and a verb into a clause, such as `R1 and R2 prepare`.
   private func clause(_ replicas: [ReplicaID], _ action: String) -> String {
     "\(EventFormatter.list(Set(replicas).sorted())) \(verb(action, for: replicas))"
   }

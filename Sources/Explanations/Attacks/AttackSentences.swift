@@ -2,9 +2,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The clauses for the moves of an attack.
+/// Builds the clauses that describe the faults, timeouts and requests of an attack.
 struct AttackSentences {
-  /// The state at the end of the attack, in which all requests have their letters.
+  /// The state at the end of the attack, in which every proposed request has its label (A, B, …).
   let world: World
   /// The sequence number at which an invariant is violated, or that the goal names.
   let contested: SequenceNumber?
@@ -15,7 +15,7 @@ struct AttackSentences {
 
   var formatter: EventFormatter { world.formatter }
 
-  /// What the commands of one move do.
+  /// Describes the commands of one move: a fault, a view change or a request.
   func move(_ steps: [Step]) -> String {
     let commands: [Command] = steps.map(\.command)
     if let clause = request(steps) ?? forgeries(commands) { return clause }
@@ -46,7 +46,10 @@ struct AttackSentences {
 
   // MARK: Requests
 
-  /// `bob sends request B to all replicas, but this and all later requests to R0 are lost`.
+  /// Describes a client's request, or returns nil for any other move.
+  ///
+  /// An example is `bob sends request B to all replicas, but this and all later requests to R0 are
+  /// lost`.
   private func request(_ steps: [Step]) -> String? {
     var (client, operations): (ClientID?, [Operation]) = (nil, [])
     var (isToAll, first, loss): (Bool, String, String) = (false, "", "")
@@ -74,7 +77,7 @@ struct AttackSentences {
     return start + first + loss
   }
 
-  /// The letter of a request that has been proposed on its own.
+  /// Returns the label (A, B, …) of a request that was proposed in a batch of its own.
   private func letter(of request: Request) -> String? {
     let digest: Digest = Batch([request]).digest
     return world.letters.contains(digest) ? formatter.name(of: digest) : nil
@@ -82,7 +85,10 @@ struct AttackSentences {
 
   // MARK: Faults
 
-  /// `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0, seq 1)`.
+  /// Describes forged proposals and votes, or returns nil if the commands contain none.
+  ///
+  /// An example is `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0,
+  /// seq 1)`.
   private func forgeries(_ commands: [Command]) -> String? {
     var sent: [(kind: Message.Kind, request: String, to: Principal)] = []
     var (sender, place): (ReplicaID?, String) = (nil, "")
@@ -108,7 +114,8 @@ struct AttackSentences {
       ?? (digest == .null ? "the null request" : digest.text)
   }
 
-  /// `COMMIT of view 0 to R0 and R1`, for patterns that differ only in their receiver.
+  /// Describes link patterns that differ only in their receiver, as in `COMMIT of view 0 to R0 and
+  /// R1`.
   private func messages(_ links: [LinkPattern]) -> String {
     let receivers: [String] = links.compactMap(\.to?.description)
     return (links[0].only.kind?.rawValue ?? "message") + scope(links[0].only)
@@ -123,7 +130,7 @@ struct AttackSentences {
 
   private func end(_ principal: Principal?) -> String { principal?.description ?? "every node" }
 
-  /// The elements with the same key, in order of first appearance.
+  /// Groups the elements by key, in order of first appearance.
   func grouped<Element, Key: Equatable>(
     _ elements: [Element], by key: (Element) -> Key
   ) -> [(key: Key, elements: [Element])] {
@@ -140,7 +147,7 @@ struct AttackSentences {
 }
 
 extension Command {
-  /// The links of a network fault that plans contain.
+  /// The links that this command affects, if it is one of the network faults used in attack plans.
   fileprivate var affectedLinks: LinkPattern? {
     switch self {
     case .cut(let links), .holdLink(let links), .delay(let links, _), .duplicateLink(let links, _):

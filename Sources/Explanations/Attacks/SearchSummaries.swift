@@ -13,7 +13,8 @@ extension SearchLimits {
 }
 
 extension AttackSearch {
-  /// The result in one sentence without a full stop; a miss never claims that there is no attack.
+  /// Summarises the search in one sentence without a full stop; a failed search never claims that
+  /// no attack exists.
   package func summary(from world: World, limits: SearchLimits) -> String {
     let plans: String = "\(planCount.grouped) plan\(planCount == 1 ? "" : "s")"
     guard planCount > 0 else {

@@ -7,12 +7,12 @@ package import Simulation
 package struct ComparedColumn: Sendable {
   package enum Remark: Sendable { case safety, inapplicableCommand, client, guarantee }
 
-  /// All of it, for plain mode.
+  /// The column's full content as a table, for plain-text mode.
   package let table: TextTable
   package let remarks: [(kind: Remark, text: String)]
 }
 
-/// A world in a column, so that others can stand beside it.
+/// Formats one simulation as a column of the Compare tab.
 extension EventFormatter {
   /// The leader, each replica's log at the last `count` sequence numbers, the cost so far and any
   /// violations.
@@ -50,7 +50,8 @@ extension EventFormatter {
     return ComparedColumn(table: table, remarks: remarks)
   }
 
-  /// `1 faulty, 1 tolerated`, or `1 Byzantine, 0 tolerated: no guarantee`.
+  /// Summarises the faults, as in `1 faulty, 1 tolerated` or `1 Byzantine, 0 tolerated: no
+  /// guarantee`.
   private func brief(_ guarantee: Guarantee) -> String {
     let most = guarantee.faultsTolerated ?? 0
     let count =
@@ -60,7 +61,7 @@ extension EventFormatter {
     return count + (guarantee.isVoid ? ": " + phrase(guarantee.status) : "")
   }
 
-  /// `A prepared`; empty before the first phase.
+  /// Returns a table cell such as `A prepared`, or an empty string before the first phase.
   private func cell(_ n: SequenceNumber, _ replica: ReplicaID, in world: World) -> String {
     let progress: SequenceProgress = world.progress(of: n, at: replica)
     guard progress.phase != nil else { return "" }

@@ -1,9 +1,10 @@
 internal import Language
 package import PBFT
 
-/// The messages of Viewstamped Replication and of Multi-Paxos.
+/// Formats the messages of Viewstamped Replication and Multi-Paxos.
 extension EventFormatter {
-  /// Without its sender: `PREPARE v0 seq 1 A`, `PROMISE b1.1 {seq 1 A}`.
+  /// Returns a message's short label without its sender, such as `PREPARE v0 seq 1 A` or `PROMISE
+  /// b1.1 {seq 1 A}`.
   func short(_ message: CrashTolerantMessage) -> String {
     let start = "\(message.content.kind.rawValue) \(short(message.view))"
     switch message.content {
@@ -23,10 +24,10 @@ extension EventFormatter {
     }
   }
 
-  /// `v1`, or where it is a ballot `b1.1`.
+  /// Returns a view's short label, such as `v1`, or `b1.1` for a Multi-Paxos ballot.
   package func short(_ view: View) -> String { "\(terms.viewLetter)\(view.name)" }
 
-  /// `in view 1`, or `in ballot 1.1`.
+  /// Returns a phrase such as `in view 1` or, for Multi-Paxos, `in ballot 1.1`.
   package func phrase(in view: View) -> String { "in \(terms.view) \(view.name)" }
 
   /// A log in a message, such as `{seq 1 A, seq 2 B}`.
@@ -41,7 +42,7 @@ extension EventFormatter {
     "{\(entries.map { "\(label($0.sequence)) \(name(of: $0.batch.digest))" }.joined(separator: ", "))}"
   }
 
-  /// Its fields by the names of its paper.
+  /// Returns the message's fields, named as in its protocol's paper.
   func fields(_ message: CrashTolerantMessage) -> [MessageField] {
     [MessageField(`protocol`.hasBallots ? .ballot : .view, message.view.name)]
       + fields(message.content)

@@ -3,9 +3,10 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// How another replica comes to lead where replicas trust one another, and what it takes over.
+/// Formats the view changes of VR and the leader elections of Multi-Paxos.
 extension EventFormatter {
-  /// How a new leader takes over in VR or Multi-Paxos, and what it re-proposes.
+  /// Returns tables that show a leader change in VR or Multi-Paxos, and the values that the new
+  /// leader re-proposes.
   package func leaderChangeTables(in world: World) -> [TextTable] {
     let acceptors: [PaxosReplica] = world.machines.compactMap(world.paxos)
     guard acceptors.isEmpty else { return elections(among: acceptors, in: world) }
@@ -37,7 +38,7 @@ extension EventFormatter {
     replicas.replicas.map(\.description).joined(separator: " ")
   }
 
-  /// The logs that a new primary has been handed, and which of them it takes.
+  /// Returns a table of the logs that a new primary has received, marking the one that it selects.
   private func offers(at own: ViewstampedReplica) -> TextTable {
     let choice = own.choice
     let rows = own.offers.map { offer in
@@ -78,7 +79,8 @@ extension EventFormatter {
     return [standing] + replicas.filter { !$0.promises.isEmpty }.flatMap(promises)
   }
 
-  /// What a candidate has been told, and what it proposes once more.
+  /// Returns tables of the promises that a candidate has received and, once it leads, the values
+  /// that it re-proposes.
   private func promises(at own: PaxosReplica) -> [TextTable] {
     let need = cluster.quorum
     let rows = own.promises.map { promise in

@@ -4,10 +4,11 @@ internal import Language
 package import PBFT
 package import Simulation
 
-/// How far a number has come where replicas trust one another: who leads counts, and the others are told.
+/// Formats the votes for a sequence number in VR and Multi-Paxos, where only the leader counts
+/// votes.
 extension EventFormatter {
   package func tallies(of n: SequenceNumber, in world: World) -> [TextTable] {
-    // A custom protocol has no known votes.
+    // The vote messages of a custom protocol are unknown, so show only message counts.
     guard world.protocol != nil else { return [spending(in: world)] }
     let rows: [[String]] = world.machines.map { replica in
       let entry: LogEntry = entry(at: n, of: replica, in: world)
@@ -38,11 +39,11 @@ extension EventFormatter {
     ]
   }
 
-  /// What a replica holds at one sequence number.
+  /// A replica's log entry for one sequence number, formatted for a table.
   private struct LogEntry {
-    /// `A`, and in Multi-Paxos the ballot: `A in 1.1`.
+    /// The request's label, such as `A`; in Multi-Paxos it includes the ballot, as in `A in 1.1`.
     var value: String = ""
-    /// `1 of 1`; empty if it counts none.
+    /// The vote count, such as `1 of 1`; empty if the replica is not counting votes.
     var votes: String = ""
     var isDecided: Bool
   }
@@ -63,7 +64,7 @@ extension EventFormatter {
     return entry
   }
 
-  /// How many messages there have been, kind by kind.
+  /// Returns a table of the number of messages sent so far, by kind.
   private func spending(in world: World) -> TextTable {
     let kinds = Message.Kind.all(in: `protocol`)
     let counts = kinds.map { kind in

@@ -4,7 +4,7 @@
 package struct TextTable: Hashable, Sendable {
   package let title: String
   package let headings: [String]
-  /// A cell for each heading; an empty one has nothing to say.
+  /// The rows, each with one cell per heading; a cell without a value is an empty string.
   package let rows: [[String]]
   package let remarks: [String]
 

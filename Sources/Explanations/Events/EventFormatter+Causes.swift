@@ -1,9 +1,11 @@
 internal import PBFT
 package import Simulation
 
-/// Why something happened: the rule, what it says and where, and the numbers it was decided on.
+/// Explains the cause of an event: the rule, its text and source, and the values that it was
+/// applied to.
 extension EventFormatter {
-  /// The rule or invariant behind an event, and the values on which it was decided.
+  /// Returns lines that state the rule or invariant behind an event, and the values that it was
+  /// applied to.
   package func rules(
     behind traceEvent: TraceEvent, among step: [TraceEvent] = []
   ) -> [String] {
@@ -28,7 +30,7 @@ extension EventFormatter {
         settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
       lines.append(
         "rule \(rule.name) (\(section)): \(cluster.counted(sentence)) \(rule.protects.sentence)")
-      // What was found of it there, unless that has just been said.
+      // Add the rule's result at this node, unless the event's own sentence already contains it.
       if let reason = told.map(reason), !self.sentence(traceEvent).contains(reason) {
         lines.append("\(place.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
@@ -120,7 +122,8 @@ extension EventFormatter {
     }
   }
 
-  /// The first of these rules that came to hold at the same step.
+  /// Returns the first of `rules` that has a result among the step's events; nil for timers other
+  /// than the view-change timer.
   private func held(
     _ rules: [Rule], among step: [TraceEvent], for name: TimerName = .viewChange
   ) -> Rule? {

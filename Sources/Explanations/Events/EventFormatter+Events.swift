@@ -3,7 +3,8 @@ package import PBFT
 package import Simulation
 
 extension EventFormatter {
-  /// One thing that happened, as a sentence: `R1 receives PREPARE v0 seq 1 A from R2: 2 of 2 …`.
+  /// Describes a trace event in a sentence, such as `R1 receives PREPARE v0 seq 1 A from R2: 2 of 2
+  /// …`.
   package func sentence(_ traceEvent: TraceEvent) -> String {
     switch traceEvent.kind {
     case .command(let command): return "command: \(command.text)"
@@ -36,7 +37,8 @@ extension EventFormatter {
     }
   }
 
-  /// What came of it: timers and faults.
+  /// Describes a timer event, crash, restart, fault or violation; returns an empty string for other
+  /// events.
   private func outcome(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .timerSet(let principal, let timer, let due):
@@ -90,7 +92,7 @@ extension EventFormatter {
       + "talk to both"
   }
 
-  /// A message in short, with its author where another one sends it.
+  /// Returns a message's short label, prefixed with its author if another node sends it.
   private func said(_ message: Message, by sender: Principal) -> String {
     message.author == sender ? short(message) : "\(message.author)'s \(short(message))"
   }
@@ -106,11 +108,12 @@ extension EventFormatter {
 
   /// The verdict in brackets, such as ` (rejected)`; empty if the verdict is acceptance.
   func verdictNote(_ finding: RuleResult) -> String {
-    // A rollback that proves unnecessary is not waiting for anything.
+    // A rollback that proves unnecessary gets no note, because its verdict would wrongly suggest a
+    // wait.
     finding.verdict == .accepted || finding.rule == .rollBack ? "" : " (\(finding.verdict.label))"
   }
 
-  /// Why a copy was lost.
+  /// Returns a clause that explains why a message was lost.
   package func reason(
     _ loss: TraceEvent.Loss, _ from: Principal, _ to: Principal
   ) -> String {
@@ -124,7 +127,7 @@ extension EventFormatter {
     }
   }
 
-  /// The same in a word or two, where its sender and recipient have been named.
+  /// Returns the cause of a message loss in a word or two, without naming the sender or recipient.
   package func brief(_ loss: TraceEvent.Loss) -> String {
     switch loss {
     case .dropped: "dropped"
@@ -138,9 +141,9 @@ extension EventFormatter {
 }
 
 extension EventFormatter {
-  /// A forged message as its command spells it, but with `seq 1` for `n1`.
+  /// Returns a forged message in command syntax, but with `seq 1` in place of `n1`.
   fileprivate func label(_ content: Forgery.Content) -> String {
-    // A result is the user's own text.
+    // A forged reply contains the user's own text, which must not be rewritten.
     if case .reply = content { return content.text }
     return content.text.split(separator: " ").map { word in
       word.first == "n" && Int(word.dropFirst()) != nil ? "seq \(word.dropFirst())" : String(word)

@@ -3,12 +3,14 @@ internal import PBFT
 internal import Simulation
 
 extension EventFormatter {
-  /// A misbehaviour that begins: `from now on R0 withholds every COMMIT (withhold), towards R1 and R2`.
+  /// Announces a new fault, as in `from now on R0 withholds every COMMIT (withhold), towards R1 and
+  /// R2`.
   func sentence(_ replica: ReplicaID, _ misconduct: FaultSpecification) -> String {
     "from now on \(replica) \(behaviour(misconduct))"
   }
 
-  /// The same without its subject.
+  /// Describes a fault and its targets without naming the faulty replica, as in `withholds every
+  /// COMMIT (withhold)`.
   func behaviour(_ misconduct: FaultSpecification) -> String {
     var sentence: String = "\(faultDescription(misconduct)) (\(misconduct.kind.word))"
     let target = misconduct.target

@@ -5,7 +5,7 @@ package import Simulation
 
 /// Describes the invariant checker's results, with the values that demonstrate them.
 extension EventFormatter {
-  /// An invariant that does not hold, as a sentence with its witnesses.
+  /// Describes a violation in a sentence, including the replicas and values that demonstrate it.
   package func sentence(_ violation: Violation) -> String {
     let violated: String = "\(violation.invariant.name) is violated"
     let wrong: String = fault(violating: violation.invariant)
@@ -73,7 +73,9 @@ extension EventFormatter {
     }
   }
 
-  /// `alice/1 (get x) had returned a`, without the result if that is only the key's former value.
+  /// Describes a completed call, as in `alice/1 (get x) had returned a`.
+  ///
+  /// The result of a put or delete is omitted, because it is only the key's previous value.
   private func completion(of call: Violation.Call) -> String {
     switch call.operation {
     case .put, .delete: "\(call.request) (\(call.operation)) had completed"
@@ -81,7 +83,8 @@ extension EventFormatter {
     }
   }
 
-  /// What correct replicas did with a request whose accepted result is wrong.
+  /// Describes how correct replicas executed a request for which the client accepted a wrong
+  /// result.
   private func executions(against violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica has executed it" }
     guard first.isTentative, first.result == violation.accepted else {
@@ -92,7 +95,8 @@ extension EventFormatter {
       + (places.count == 1 ? "another batch has committed" : "other batches have committed")
   }
 
-  /// The results that `linearizable` has not checked, such as `x is no longer checked`; nil if there are none.
+  /// Describes the results that the linearizability checker has skipped, as in `key x is no longer
+  /// checked`; nil if there are none.
   package func clause(_ backlog: LinearizabilityBacklog) -> String? {
     var parts: [String] = []
     if let key = backlog.abandonedKeys.first {
@@ -107,7 +111,7 @@ extension EventFormatter {
     return parts.isEmpty ? nil : Self.list(parts)
   }
 
-  /// `R1 executed it at seq 2 with result ab`.
+  /// Describes one replica's execution, as in `R1 executed it at seq 2 with result ab`.
   private func executed(_ witness: Violation.Witness) -> String {
     let place = witness.sequence.map { " at \($0.label)" } ?? ""
     let result = witness.result.map { " with result \(written($0))" } ?? ""
@@ -115,7 +119,8 @@ extension EventFormatter {
       "\(witness.replica) executed it\(witness.isTentative ? " tentatively" : "")\(place)\(result)"
   }
 
-  /// The faults against f: `2 faulty, 1 tolerated: no guarantee (R0 equivocates, R3 is silent)`.
+  /// Describes the faults and the remaining guarantee, as in `2 faulty, 1 tolerated: no guarantee
+  /// (R0 equivocates, R3 is silent)`.
   package func sentence(_ guarantee: Guarantee) -> String {
     let whose = guarantee.faults.map(clause).joined(separator: ", ")
     guard let tolerated = guarantee.faultsTolerated else {
@@ -148,7 +153,7 @@ extension EventFormatter {
     return "\(fault.replica) \(words.joined(separator: " and "))"
   }
 
-  /// The misbehaviour of a replica, as the end of a sentence about it.
+  /// Returns a verb phrase for a Byzantine behaviour, such as `is silent`.
   func verb(_ order: ActiveFault.Behaviour) -> String {
     switch order {
     case .silence: "is silent"
@@ -157,7 +162,9 @@ extension EventFormatter {
     }
   }
 
-  /// `f + 1 = 2`; where n > 3f + 1 only the number.
+  /// The number of correct replicas that must prepare a request before it commits, as text.
+  ///
+  /// The text has the form `f + 1 = 2`, or is only the number if that differs from f + 1.
   private var blocking: String {
     cluster.blocking == cluster.weak ? "f + 1 = \(cluster.weak)" : "\(cluster.blocking)"
   }

@@ -1,9 +1,10 @@
 internal import Language
 internal import PBFT
 
-/// What replicas and clients tell of themselves: in a line of the plain trace, and as a sentence.
+/// Formats the observations that replicas and clients report, as plain trace lines and as
+/// sentences.
 extension EventFormatter {
-  /// The word of the trace.
+  /// Returns the keyword for an observation in the kind column of the plain trace.
   func plainKind(_ observation: Observation) -> String {
     switch observation {
     case .judged, .judgedLater: "judge"
@@ -23,7 +24,7 @@ extension EventFormatter {
     }
   }
 
-  /// What stands in the line behind who tells it.
+  /// Returns the fields that follow the node's name in an observation's plain trace line.
   func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
     switch observation {
     case .judged(let finding), .held(let finding): plain(finding)
@@ -74,7 +75,7 @@ extension EventFormatter {
       + (selection.believed == nil ? [] : ["O should be {\(rows.joined(separator: ", "))}"])
   }
 
-  /// The same as a sentence.
+  /// Describes an observation of a replica or client in a sentence.
   func sentence(_ observation: Observation, of owner: Principal) -> String {
     switch observation {
     case .judged(let finding), .held(let finding):
@@ -130,12 +131,13 @@ extension EventFormatter {
     }
   }
 
-  /// `A at seq 1`.
+  /// Names a tentatively executed batch and its sequence number, as in `A at seq 1`.
   private func subject(of execution: TentativeExecution) -> String {
     "\(name(of: execution.batch.digest)) at \(execution.sequence.label)"
   }
 
-  /// `: get x returns "1"`; empty if no request of the batch ran.
+  /// Returns a suffix that lists the results, such as `: get x returns "1"`; empty if no request of
+  /// the batch ran.
   private func results(of execution: TentativeExecution) -> String {
     let results: [String] = execution.outcomes.filter { !$0.isSkipped }.compactMap { outcome in
       outcome.result.map { "\(outcome.request.operation.text) returns \(quoted($0))" }
@@ -143,7 +145,8 @@ extension EventFormatter {
     return results.isEmpty ? "" : ": " + results.joined(separator: ", ")
   }
 
-  /// The tally of a phase, without naming the phase once more.
+  /// Returns the sentence for a phase's rule result, without the ending that repeats the phase's
+  /// name.
   private func reason(for phase: Phase, _ finding: RuleResult) -> String {
     let sentence: String = sentence(finding)
     let endings: [String] = [", so the request is \(phase.word)", ": \(phase.word)"]
@@ -151,7 +154,8 @@ extension EventFormatter {
     return String(sentence.dropLast(end.count))
   }
 
-  /// What a new view takes over.
+  /// Returns a clause that lists the requests that a new view re-proposes; empty if `selection` is
+  /// nil.
   private func taken(_ selection: Selection?) -> String {
     guard let selection else { return "" }
     var rows = selection.taken.prefix(20).map { "\($0.sequence.label) \(name(of: $0.digest))" }

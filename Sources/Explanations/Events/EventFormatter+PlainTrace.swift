@@ -3,7 +3,8 @@ package import PBFT
 package import Simulation
 
 extension EventFormatter {
-  /// One thing that happened, as a line with stable columns: step, seconds, kind, who, and the rest.
+  /// Formats a trace event as a line with stable columns: step, time in seconds, kind, nodes and
+  /// details.
   package func plain(_ traceEvent: TraceEvent) -> String {
     let kind = plainKind(traceEvent.kind)
     let (who, rest) = plainFields(traceEvent.kind)
@@ -39,7 +40,7 @@ extension EventFormatter {
     }
   }
 
-  /// Who it happened to, and the other fields.
+  /// Returns the nodes involved in an event, and the remaining fields of its trace line.
   private func plainFields(_ kind: TraceEvent.Kind) -> (who: String, rest: [String]) {
     switch kind {
     case .command(let command), .fault(let command): ("-", [command.text])
@@ -83,7 +84,8 @@ extension EventFormatter {
     (fields.who, fields.rest + ["second copy"])
   }
 
-  /// `#31 PREPARE v0 seq 1 A`, with the author where another one sends it.
+  /// Returns a label such as `#31 PREPARE v0 seq 1 A`, which also names the author if another node
+  /// sends the message.
   package func numbered(_ id: Int, _ message: Message, _ from: Principal) -> String {
     "#\(id) " + (message.author == from ? "" : "\(message.author)'s ") + short(message)
   }
@@ -104,7 +106,8 @@ extension EventFormatter {
     "at " + decimal(instant.microseconds, atLeast: 3)
   }
 
-  /// `accepted`, and `prepare-counts 2 of 2`; where there is no tally, the values by name.
+  /// Returns two trace fields: the verdict, such as `accepted`, and the rule with its values, such
+  /// as `prepare-counts 2 of 2`.
   func plain(_ finding: RuleResult) -> [String] {
     [finding.verdict.word, ([finding.rule.name] + plain(finding.values)).joined(separator: " ")]
   }

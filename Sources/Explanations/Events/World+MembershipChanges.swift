@@ -1,9 +1,11 @@
 package import PBFT
 package import Simulation
 
-/// What other members would mean (added here).
+/// Suggests membership changes and describes their effects (reconfiguration is not in the paper).
 extension World {
-  /// `replicas 4 -> 5, f 1 -> 1, quorum 3 -> 4`, and whether more than f of them would be faulty.
+  /// Describes the effect of a change, as in `replicas 4 -> 5, f 1 -> 1, quorum 3 -> 4`.
+  ///
+  /// The text warns if the change would be rejected or would leave too many faulty members.
   package func numbers(after change: MembershipChange) -> String {
     if let next = pendingMembers {
       return
@@ -27,7 +29,8 @@ extension World {
     return "\(numbers); \(risk) with \(faulty) faulty"
   }
 
-  /// The change that puts another machine in the place of a member, or this one in the place of the primary.
+  /// Returns the change that replaces a member by a running spare, or that lets a non-member
+  /// replace the epoch's first primary.
   package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
@@ -40,7 +43,10 @@ extension World {
       leaving: [isMember ? replica : other])
   }
 
-  /// What somebody means who points at a machine: where 4 are left, another one takes its place.
+  /// Returns the change to suggest when the user selects a replica.
+  ///
+  /// A non-member joins and a member leaves; if only four members remain, a spare replaces the
+  /// member where possible.
   package func likelyChange(of replica: ReplicaID) -> MembershipChange {
     let change = change(of: replica)
     let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4

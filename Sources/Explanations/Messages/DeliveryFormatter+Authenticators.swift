@@ -3,7 +3,7 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// The MACs of a message, receiver by receiver (§5.2).
+/// Describes the MAC of a message for each receiver (§5.2).
 extension DeliveryFormatter {
   /// One entry of an authenticator.
   package struct MACEntry: Hashable, Sendable {
@@ -16,7 +16,7 @@ extension DeliveryFormatter {
     package let receiver: Principal
     package let keyNumber: Int
     package let status: Status
-    /// The 32 bytes in hexadecimal; empty under the ideal scheme.
+    /// The MAC's 32 bytes in hexadecimal; empty under the ideal (simulated) scheme.
     package let tag: String
   }
 
@@ -81,7 +81,7 @@ extension DeliveryFormatter {
     guard case .newView(let newView) = copy.message, case .replica(let id) = copy.to else {
       return nil
     }
-    // It knows its own, and the NEW-VIEW's MAC covers the primary's.
+    // The recipient knows its own VIEW-CHANGE, and the NEW-VIEW's MAC covers the primary's.
     let others: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }
@@ -118,7 +118,8 @@ extension DeliveryFormatter {
       tag: Self.hexadecimal(tag))
   }
 
-  /// Whether the receiver had replaced a key when its copy arrived, or has by now if none has arrived.
+  /// Whether the receiver had replaced `key` when the message arrived or, if it has not arrived,
+  /// has replaced it by now.
   private func isOld(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }

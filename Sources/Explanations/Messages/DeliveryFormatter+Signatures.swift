@@ -2,17 +2,17 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// Whose name a message bears, and whose key has signed it.
+/// Describes a message's claimed author and actual signer.
 extension DeliveryFormatter {
   /// A description of one or more signatures, and whether they are valid.
   package struct SignatureText: Sendable {
     package let isGood: Bool
-    /// What stands out, and what follows it.
+    /// The main statement, which is highlighted and followed by `detail`.
     package let claim: String
     package let rest: String
   }
 
-  /// Whom the message says it comes from, whose key has really signed it, and what follows.
+  /// A description of the message's claimed author, its actual signer and the consequence.
   package var signature: SignatureText {
     let message = copy.message
     let author = message.author
@@ -43,12 +43,14 @@ extension DeliveryFormatter {
       rest: "The signature is not valid for \(author)\(refused). ")
   }
 
-  /// Replicas that trust one another sign nothing, unless a rule says so.
+  /// Whether messages are unsigned, as in crash-tolerant protocols unless the `authentic` rule is
+  /// enabled.
   private var isUnsigned: Bool {
     !world.settings.protocol.signsMessages && world.rulesOff.contains(.authentic)
   }
 
-  /// Somebody passes on what another has signed; nil where nobody does.
+  /// A sentence saying that the sender relays another node's message; nil if the message is not
+  /// relayed.
   package var relay: String? {
     let author = copy.message.author
     guard author != sending.from, copy.message.isOfAuthor else { return nil }
@@ -62,7 +64,7 @@ extension DeliveryFormatter {
     return "\(sending.from) relays the message with \(author)'s original signature."
   }
 
-  /// How messages are signed in this world.
+  /// A note on the message's signature or MAC scheme; empty if the message is unsigned.
   package var scheme: String {
     if isUnsigned { return "" }
     if hasMACs {
@@ -94,14 +96,15 @@ extension DeliveryFormatter {
     return copy.message.signatureCheck(in: KeyDirectory(seed: world.configuration.seed))
   }
 
-  /// In groups of eight bytes, so that a line can break between them.
+  /// Formats bytes as hexadecimal in groups of eight bytes, so that a line can break between
+  /// groups.
   static func hexadecimal(_ bytes: [UInt8]) -> String {
     bytes.enumerated().map { index, byte in
       (index > 0 && index % 8 == 0 ? " " : "") + (byte < 16 ? "0" : "") + String(byte, radix: 16)
     }.joined()
   }
 
-  /// The signatures of the messages that it carries; nil where it carries none.
+  /// A description of the signatures of the embedded messages; nil if there are none.
   package var carriedSignatures: SignatureText? {
     if world.settings.usesMACs, copy.message.kind == .newView { return embeddedViewChanges }
     let carried = Self.carried(by: copy.message)
@@ -137,7 +140,7 @@ extension DeliveryFormatter {
     }
   }
 
-  /// The signed requests; those with MACs have a verdict for each receiver instead.
+  /// Returns the batch's signed requests; requests with MACs are checked per receiver instead.
   private static func carried(_ batch: Batch) -> [Carried] {
     batch.requests.filter(\.signature.authenticator.isEmpty).map {
       ("REQUEST \($0)", $0.isOfAuthor)

@@ -8,7 +8,7 @@ package struct DeliveryFormatter: Sendable {
   let world: World
   let sending: SentMessage
   let copy: SentCopy
-  /// Who gets it: of two copies of a replica, one.
+  /// The recipient of the message, which distinguishes a replica from its twin (second instance).
   let recipient: LinkEndpoint
 
   package init(
@@ -19,16 +19,17 @@ package struct DeliveryFormatter: Sendable {
     (self.world, self.formatter) = (world, formatter)
   }
 
-  /// A verdict as two pieces of text, between which the name of the rule goes.
+  /// The description of a verdict, split into the text before and after the rule's name.
   package struct VerdictText: Sendable {
     package let ruleResult: RuleResult
-    /// What stands before the name of the rule: `R2 rejects the message at 0.21 s under rule`.
+    /// The text before the rule's name, such as `R2 rejects the message at 0.21 s under rule`.
     package let head: String
-    /// What the rule found.
+    /// The explanation of the rule's result.
     package let reason: String
   }
 
-  /// Where the copy is, as long as nobody has judged it.
+  /// A sentence saying that the message is in flight, held, lost or buffered for a later view;
+  /// otherwise nil.
   package var whereabouts: String? {
     switch copy.status {
     case .onItsWay(let due):
@@ -46,7 +47,7 @@ package struct DeliveryFormatter: Sendable {
     }
   }
 
-  /// What its recipient has made of it, at its arrival and on entering the view that it was kept for.
+  /// The recipient's verdict on arrival, followed by its later verdict if it buffered the message.
   package var judgements: [VerdictText] {
     guard case .judged(let finding) = copy.status else { return [] }
     let first = judgement(finding, Self.verb(finding.verdict), at: copy.decided)
@@ -55,7 +56,7 @@ package struct DeliveryFormatter: Sendable {
     return [first, judgement(later.finding, verb, at: later.time)]
   }
 
-  /// What would happen to the copy if it arrived now, found by delivering it in a copy of the
+  /// The outcome if the message arrived immediately, found by delivering it in a copy of the
   /// simulation.
   package enum Prediction: Sendable {
     case judged(VerdictText)
@@ -109,7 +110,7 @@ package struct DeliveryFormatter: Sendable {
 }
 
 extension EventFormatter {
-  /// What has become of a message for a recipient, in one sentence without times.
+  /// Describes a message's delivery status at a recipient in one sentence, without times.
   package func sentence(_ status: DeliveryStatus, from sender: Principal, to recipient: Principal)
     -> String
   {
@@ -123,7 +124,7 @@ extension EventFormatter {
     }
   }
 
-  /// What a rule found, without the word for its verdict.
+  /// Returns the explanation of a rule result, without the leading word for its verdict.
   fileprivate func grounds(of result: RuleResult) -> String {
     var reason: String = sentence(result)
     for word in [result.verdict.word, result.verdict.label] where reason.hasPrefix(word + ": ") {
