@@ -5,7 +5,8 @@ internal import Simulation
 /// The menu that Enter or a second click opens: the actions for the selection, each with its key.
 struct ActionsMenu: ListWindow {
   var choice: Int = 0
-  /// A listed key acts at once, so this is nil until `/` begins a search.
+  /// The search text; nil until `/` starts a search, so that the listed shortcut keys work
+  /// directly.
   private var filter: TypedFilter?
   private var subject: String
   private var offers: [OfferedAction]
@@ -18,7 +19,8 @@ struct ActionsMenu: ListWindow {
     return true
   }
 
-  /// The offered actions that can be done now; of two that do the same, the first.
+  /// Returns the actions that are currently possible and match the search, without duplicate
+  /// titles.
   func menu(in world: World) -> [OfferedAction] {
     var menu: [OfferedAction] = []
     for offer in offers where offer.commands.first.flatMap(world.obstacle) == nil {
@@ -53,7 +55,7 @@ struct ActionsMenu: ListWindow {
   func chooser(in scene: Scene) -> Chooser {
     let menu: [OfferedAction] = menu(in: scene.world)
     let labels: [String] = menu.enumerated().map { index, offer in
-      // The first line is chosen at first, so Enter is its key if it has no other.
+      // The first line starts out selected, so show Enter as its key if it has no other.
       scene.keys.entry(offer.action)?.keys.isEmpty == false
         ? scene.key(offer.action) : index == 0 ? scene.key(.actions) : ""
     }
@@ -70,7 +72,7 @@ struct ActionsMenu: ListWindow {
 }
 
 extension [Command] {
-  /// The commands in one line; of many, the first few.
+  /// The commands on one line, abbreviated to the first two if there are more than six.
   var summary: String {
     prefix(count > 6 ? 2 : 6).map(\.text).joined(separator: "; ")
       + (count > 6 ? "; and \(count - 2) more" : "")

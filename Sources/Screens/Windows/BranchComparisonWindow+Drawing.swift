@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One thing that is compared, as it is on both sides.
+/// One compared property, with its value on the left and right branches.
 struct ComparedFact {
   let left: Span
   let right: Span
@@ -46,14 +46,14 @@ struct BranchComparisonDrawing: Drawing {
     scene.drawList(&buffer, list, usesEllipsis: false) { body[$0] }
   }
 
-  /// The heading, the replicas, and how wide each side is.
+  /// Returns the regions for the heading and the replicas, and the width of each side.
   private func comparePlaces(_ region: Region) -> (above: Region, below: Region, half: Int) {
     let room = region.inset(by: 1).inset(horizontally: 1)
     let (above, below) = room.split(top: 3)
     return (above, below, max((room.columns - 8 - 3) / 2, 1))
   }
 
-  /// How far down there is something to see.
+  /// Returns the maximum scroll offset of the comparison.
   func mostScroll(_ comparison: Comparison, in region: Region) -> Int {
     let (_, below, half) = comparePlaces(region)
     return max(replicaLines(comparison, half).count - below.rows, 0)
@@ -102,7 +102,7 @@ struct BranchComparisonDrawing: Drawing {
       : pluralised(summary.violations, "violation")
   }
 
-  /// Replica by replica, then the clients.
+  /// Returns the comparison lines for each replica, followed by those for each client.
   private func replicaLines(_ comparison: Comparison, _ half: Int) -> [[Span]] {
     let replicas = comparison.replicas.flatMap { side in
       line(
@@ -147,7 +147,8 @@ struct BranchComparisonDrawing: Drawing {
         ComparedFact(
           "h\(one.low.number)-\(one.high.number)", "h\(other.low.number)-\(other.high.number)"))
     }
-    // What it has told clients is a part of its state that is not listed.
+    // The state includes the last replies to clients, which are not listed; show the state digest
+    // if nothing listed explains a difference.
     if one.state != other.state, one.executed == other.executed, one.values == other.values {
       func name(_ facts: ReplicaFacts) -> String { "state \(facts.state.description.prefix(4))" }
       facts.append(ComparedFact(name(one), name(other), differs: true))
@@ -159,7 +160,8 @@ struct BranchComparisonDrawing: Drawing {
     return facts
   }
 
-  /// How far each number has come; numbers that both sides have executed alike share one line.
+  /// Compares the phase of each sequence number, merging runs that both branches executed
+  /// identically into one range.
   private func numberFacts(
     _ side: Comparison.Side<ReplicaFacts>, _ comparison: Comparison
   ) -> [ComparedFact] {
@@ -190,7 +192,8 @@ struct BranchComparisonDrawing: Drawing {
     return facts
   }
 
-  /// `12b PC·`: its digest by the letter it has there, prepared, committed, executed.
+  /// Returns a label such as `12b PC·`: the sequence number, the request's label on that branch,
+  /// and flags for prepared, committed and executed.
   private func comparedLabel(
     _ n: SequenceNumber, _ number: ReplicaFacts.Number?, _ letters: DigestList
   ) -> String {
@@ -231,9 +234,9 @@ struct BranchComparisonDrawing: Drawing {
   }
 }
 
-/// How what is compared is written: a name, and both sides beside it.
+/// Lays out a comparison row: a name, followed by the left and right values.
 extension BranchComparisonDrawing {
-  /// As many rows as the longer side needs; none where there is nothing to say.
+  /// Returns as many rows as the longer side needs, or none if the entry has no facts.
   func line(
     _ entry: (name: String, facts: [ComparedFact]), _ half: Int, isHead: Bool = false,
     _ differs: Bool? = nil
@@ -256,7 +259,7 @@ extension BranchComparisonDrawing {
     }
   }
 
-  /// One side's facts in rows of a width; what differs has a mark before it.
+  /// Wraps one side's facts into rows of `width` columns, marking those that differ.
   private func packed(
     _ facts: [ComparedFact], _ width: Int, _ side: (ComparedFact) -> Span
   ) -> [[Span]] {

@@ -1,10 +1,10 @@
 internal import Cells
 internal import Simulation
 
-/// The present branch on the left, and another on the right.
+/// The window that compares the current branch, on the left, with another branch.
 struct BranchComparisonWindow: Window {
   var other: Int
-  /// The number of steps since the two split; nil shows their ends.
+  /// How many steps after their fork the branches are compared; nil compares their ends.
   var steps: Int?
   var scroll: Int = 0
   var cached: Comparison?
@@ -42,7 +42,7 @@ struct BranchComparisonWindow: Window {
     return true
   }
 
-  /// The arrows choose a branch, so the wheel acts like the page keys.
+  /// Scrolls like Page Up and Page Down, because the arrow keys select a branch.
   mutating func handleWheel(isUp: Bool, _ context: inout ActionContext) {
     _ = handle(isUp ? .pageUp : .pageDown, &context)
   }
@@ -62,7 +62,7 @@ struct BranchComparisonWindow: Window {
     return true
   }
 
-  /// The next branch that is not the present one.
+  /// Returns the next or previous branch to compare with, skipping the current branch.
   private func another(in history: History, by distance: Int) -> Int {
     let count: Int = history.branches.count
     let next: Int = (other + distance + count) % count

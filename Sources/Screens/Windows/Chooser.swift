@@ -1,25 +1,26 @@
 internal import Cells
 internal import Simulation
 
-/// A window with a list, one chosen line, and an explanation of that line below.
+/// The content of a list window: its lines, the selected item, and an explanation of that item.
 struct Chooser {
   struct Line {
     let spans: [Span]
-    /// Its place among what can be chosen; nil for a heading.
+    /// The line's index among the selectable items; nil for a heading.
     let choice: Int?
   }
 
   let title: String
   let lines: [Line]
   let chosen: Int
-  /// About the chosen line; broken where the window ends.
+  /// The explanation of the selected item, which is wrapped to the window's width.
   let detail: [[Span]]
   let keys: String
-  /// The most rows that the explanation takes.
+  /// The maximum number of rows for the explanation.
   var detailRows: Int = 5
-  /// The window is at least this wide inside, if the screen allows.
+  /// The window's minimum inner width, if the screen allows.
   var leastWidth: Int = 64
-  /// The window keeps its height while a search shortens its list.
+  /// Whether the window uses the full height, so that it keeps its size while a search shortens the
+  /// list.
   var fillsHeight: Bool = false
 
   /// The index in `lines` of the chosen item.
@@ -31,12 +32,13 @@ struct ChooserLayout {
   let area, detail: Region
   let list: ListViewport
 
-  /// In as much of a region as the lines want.
+  /// Centres the window in `region`, sized to fit its lines.
   init(_ chooser: Chooser, in region: Region) {
     let widest = chooser.lines.map(\.spans.columns).max() ?? 0
     let inner = max(
       min(max(widest, chooser.leastWidth, chooser.title.columns), region.columns - 4), 1)
-    // As many rows for what is said as it could want, whatever is chosen: nothing jumps.
+    // Reserve a fixed number of rows for the explanation, so that the layout does not jump as the
+    // selection moves.
     let said = min(chooser.detailRows, max(region.rows - 2, 0) * 2 / 5)
     area = region.centred(
       Size(
@@ -53,6 +55,7 @@ struct ChooserLayout {
 
 /// A window that shows a ``Chooser``.
 protocol ListWindow: Window {
+  /// The index of the selected item.
   var choice: Int { get set }
   func chooser(in scene: Scene) -> Chooser
   mutating func click(line: Int, _ context: inout ActionContext)
@@ -80,7 +83,8 @@ extension ListWindow {
     if line == choice { _ = handle(.enter, &context) } else { choice = line }
   }
 
-  /// Moves in a list of `count` lines; returns false for a key that does not.
+  /// Moves the selection in a list of `count` lines; returns false if `key` is not a navigation
+  /// key.
   mutating func move(_ key: Key, among count: Int) -> Bool {
     switch key {
     case .up: choice -= 1
@@ -95,7 +99,7 @@ extension ListWindow {
     return true
   }
 
-  /// `: crash R0`, as a menu shows what a line does.
+  /// Formats the commands that a menu item performs, such as `: crash R0`.
   func commandLine(_ commands: [Command]) -> [Span] {
     [Span(": ", .label), Span(commands.summary, Style(.key))]
   }

@@ -2,9 +2,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// What clients can do to others, and mostly to themselves; it does not count against f.
+/// The menu items for client faults, which do not count against f.
 extension FaultMenu {
-  /// The lines for one client.
+  /// Returns the fault menu templates for one client.
   static func kinds(for client: ClientID, in world: World) -> [FaultMenuTemplate] {
     let group = "Client \(client)"
     let backup =
@@ -65,7 +65,7 @@ extension FaultMenu {
   }
 }
 
-/// Telling one backup this and another that.
+/// The menu items for equivocation: sending conflicting messages to different replicas.
 extension FaultMenu {
   static func equivocation(_ countsCommands: Bool) -> FaultMenuTemplate {
     FaultMenuTemplate(
@@ -86,7 +86,7 @@ extension FaultMenu {
       commands: { [.equivocate($0, oneDeceived(by: $0, in: $1))] },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == false },
       delay: { replica, world in
-        // It proposes what clients have signed: it cannot invent a request.
+        // The primary cannot invent requests, so it must wait until clients have sent both.
         let asked = world.clients.compactMap { $0.outstanding.map { RequestName($0) } }
         let missing = oneDeceived(by: replica, in: world).shares.map(\.request)
           .filter { !asked.contains($0) }
@@ -95,9 +95,11 @@ extension FaultMenu {
         return "\(replica) needs \(names) first (press n to send the next request)"
       })
 
-  /// Two requests; the second goes only to the last backup: `alice/1>R1,R2 bob/1>R3`.
+  /// Returns an equivocation whose second request goes only to the last backup: `alice/1>R1,R2
+  /// bob/1>R3`.
   ///
-  /// They are what the first two clients wait for, or would ask for next; of one client, its next two.
+  /// It uses the outstanding or next request of each of the first two clients, or two consecutive
+  /// requests if there is only one client.
   private static func oneDeceived(by primary: ReplicaID, in world: World) -> Equivocation {
     let backups = world.members.replicas.filter { $0 != primary }
     let clients = world.clients.prefix(2)
@@ -139,7 +141,7 @@ extension FaultMenu {
   }
 }
 
-/// The lines about the whole network: in two, and whole again.
+/// The menu items that partition and heal the whole network.
 extension FaultMenu {
   static let network = [
     partition("partition", "splits into two halves") { others in
@@ -154,13 +156,15 @@ extension FaultMenu {
       commands: { _, _ in [.heal(nil)] }),
   ]
 
-  /// The focused replica with some of the others on one side; each client stays with one half of them.
+  /// Returns a template that partitions the selected replica and `sameSide` from the rest, with
+  /// half of the clients on each side.
   private static func partition(
     _ word: String, _ title: String, _ friends: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
   ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
       let ids = world.machines
-      // Counted on from the focused one, so that each has neighbours of its own.
+      // List the other replicas starting after the selected one, so that the split depends on the
+      // selection.
       let others = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
       let near = ([replica] + friends(Array(others))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }
@@ -182,7 +186,7 @@ extension FaultMenu {
   }
 }
 
-/// The lines about the view-change timers of all replicas together: the races that are worth seeing.
+/// The menu items that adjust all running view-change timers, to show how timeouts race.
 extension FaultMenu {
   static let timers = [
     FaultMenuTemplate(

@@ -2,7 +2,7 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The lines of the fault menu that would take several commands or some arithmetic at the prompt.
+/// The fault menu items that would take several commands or some arithmetic at the prompt.
 extension FaultMenu {
   private static let longestBurst: Int = 1_000
 
@@ -37,7 +37,8 @@ extension FaultMenu {
       }, isOf: { $0.hasCheckpoints }),
   ]
 
-  /// A line for each kind of message that replicas receive.
+  /// Returns a template for each message type that replicas receive, which limits that type to
+  /// chosen recipients.
   static func recipientKinds(in world: World) -> [FaultMenuTemplate] {
     let known: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =

@@ -2,24 +2,24 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// One item of the fault menu: a fault to inject into a replica, or the end of one.
+/// One item of the fault menu, which injects a fault or removes one.
 struct FaultMenuItem {
-  /// Where it stands in the menu.
+  /// The heading under which the item is listed.
   let group: String
   let word: String
-  /// A few words.
+  /// A short description, shown next to the name.
   let title: String
-  /// What comes of it, in a sentence.
+  /// An explanation of the fault's effect.
   let sentence: String
-  /// What Enter carries out.
+  /// The commands performed when the user presses Enter.
   let commands: [Command]
-  /// The kind of message whose recipients Enter asks for first.
+  /// If not nil, Enter first asks which replicas should receive this type of message.
   let asksForRecipientsOf: Message.Kind?
-  /// Why it cannot be done now.
+  /// The reason why the fault cannot be injected now; nil if it can.
   let obstacle: CommandError?
-  /// Why it will begin only later.
+  /// The reason why the fault will take effect only later; nil if it starts at once.
   let delay: String?
-  /// Whether it is being done already.
+  /// Whether the fault is already active.
   let isOn: Bool
 }
 
@@ -32,21 +32,22 @@ struct FaultMenuTemplate: Sendable {
   let commands: @Sendable (ReplicaID, World) -> [Command]
   var asksForRecipientsOf: Message.Kind?
   var isOn: @Sendable (ReplicaID, World) -> Bool = { _, _ in false }
-  /// Why it will begin only later, or nil.
+  /// Returns the reason why the fault will take effect only later; nil if it starts at once.
   var delay: @Sendable (ReplicaID, World) -> String? = { _, _ in nil }
-  /// Whether replicas of a protocol can do it at all.
+  /// Returns whether the fault applies to the given protocol.
   var isOf: @Sendable (ReplicationProtocol) -> Bool = { _ in true }
 }
 
 /// Every fault that can be injected, in the order of the menu.
 enum FaultMenu {
-  /// The lines that a class asks for most, which come first.
+  /// The names of the faults most often used in class, which are listed first.
   private static let common: [String] = [
     "crash", "restart", "slow-links", "equivocate", "silence", FaultKind.lieToClients.word, "cut",
     "partition", "heal", "burst", "fire",
   ]
 
-  /// The lines of every replica, then those of the first clients.
+  /// Returns all menu templates: the common faults, the other replica and network faults, and those
+  /// of the first three clients.
   static func kinds(in world: World, countsCommands: Bool) -> [FaultMenuTemplate] {
     let general: [FaultMenuTemplate] =
       running + links + situations + network + [equivocation(countsCommands)] + sending
@@ -59,7 +60,7 @@ enum FaultMenu {
     return first + all.filter { !common.contains($0.word) }
   }
 
-  /// The lines for one replica at this moment that match what has been typed.
+  /// Returns the menu items for a replica in the current state that match the search text.
   static func items(
     for replica: ReplicaID, in world: World, countsCommands: Bool, _ filter: TypedFilter
   ) -> [FaultMenuItem] {
@@ -192,14 +193,14 @@ enum FaultMenu {
     }
   }
 
-  /// Whether a replica has been ordered to do this.
+  /// Returns whether one of the replica's active faults satisfies the predicate.
   static func misbehaves(
     _ replica: ReplicaID, _ world: World, _ isThis: (ActiveFault.Behaviour) -> Bool
   ) -> Bool {
     world.activeFaults(of: replica).contains { isThis($0.order) }
   }
 
-  /// Whether a link from this replica is in such a state.
+  /// Returns whether any faulty link from the replica satisfies the predicate.
   private static func linkState(
     _ replica: ReplicaID, _ world: World, _ holds: (LinkState) -> Bool
   ) -> Bool {

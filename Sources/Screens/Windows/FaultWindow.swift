@@ -2,7 +2,7 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// The faults of the selected replica.
+/// The fault menu's window, which lists the faults that can be injected for the selected replica.
 struct FaultWindow: ListWindow {
   var choice: Int = 0
   var filter: TypedFilter = TypedFilter()

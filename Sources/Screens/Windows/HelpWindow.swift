@@ -1,6 +1,6 @@
 internal import Cells
 
-/// The keys and the legend.
+/// The help window, which lists the key bindings and the legend of symbols.
 struct HelpWindow: ScrollingWindow {
   var scroll: Int = 0
   var filter: TypedFilter = TypedFilter()
@@ -29,16 +29,16 @@ struct HelpWindow: ScrollingWindow {
   }
 }
 
-/// The chapters of the help.
+/// Builds the sections of the help window.
 struct HelpDrawing: Drawing {
   let scene: Scene
 
   private var legend: [LegendChapter] { LegendDrawing(scene: scene).legend }
 
-  /// How wide the lines of the help may be in a window over a region.
+  /// Returns the maximum width of a help line in a window over `region`.
   static func helpWidth(_ region: Region) -> Int { min(region.columns - 6, 92) }
 
-  /// The lines of the help that match; the keys of the present tab come first.
+  /// Returns the help lines that match the filter, starting with the current tab's keys.
   func helpLines(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[Span]] {
     let chapters: [[[Span]]] = helpChapters(width: width, filter)
     return chapters.isEmpty ? [[Span(filter.noMatch)]] : Array(chapters.joined(separator: [[]]))
@@ -115,7 +115,7 @@ struct HelpDrawing: Drawing {
 
   private static func heading(_ title: String) -> [Span] { [Span(title, Style(.label, .bold))] }
 
-  /// A mark and what it means, on as many rows as that needs.
+  /// Lays out a key or symbol next to its description, wrapping the description as needed.
   private func entryRows(
     _ mark: Span, _ meaning: [Span], _ width: Int, _ keyWidth: Int
   ) -> [[Span]] {
@@ -151,7 +151,7 @@ struct HelpDrawing: Drawing {
         "Replay from the start, or close the open window (the remote's start button; never quits)"
       ),
     ]
-    // Keys with a new meaning are in the chapters above.
+    // Omit keys that the user has rebound; the key chapters list their new meaning.
     return lines.filter { $0.key.map(scene.keys.standard) == $0.key }.map { ($0.name, $0.meaning) }
   }
 }

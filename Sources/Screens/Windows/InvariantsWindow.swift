@@ -4,7 +4,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The invariants, and whether each holds.
+/// The window that lists the invariants and whether each one holds.
 struct InvariantsWindow: ListWindow {
   var choice: Int = 0
 
@@ -47,7 +47,7 @@ struct InvariantsWindow: ListWindow {
       keys: "←: go to the first violation  Esc: close")
   }
 
-  /// `holds`, or `violated at step 41 by R0 and R3`.
+  /// Describes an invariant's status, such as `holds` or `violated at step 41, at R0, R3`.
   private func standing(of invariant: Invariant, in scene: Scene) -> (
     text: String, isViolated: Bool
   ) {
@@ -67,7 +67,7 @@ struct InvariantsWindow: ListWindow {
     return (isViolated ? "violated" : "holds", isViolated)
   }
 
-  /// Where it was violated first, as far as the look-up has come.
+  /// Returns the invariant's first violation in the part of the history scanned so far.
   private func first(_ invariant: Invariant, in scene: Scene) -> (step: Int, violation: Violation)?
   {
     for traceEvent in scene.lookups.violations.past(of: scene.history) {
@@ -79,7 +79,7 @@ struct InvariantsWindow: ListWindow {
     return nil
   }
 
-  /// A line for each.
+  /// Returns one plain-mode line per invariant, with its status and definition.
   func invariantLines(in scene: Scene) -> [String] {
     scene.world.invariants.map {
       "\($0.name), \(standing(of: $0, in: scene).text): \(scene.cluster.counted($0.sentence))"

@@ -7,17 +7,18 @@ enum JumpWindowItem: Hashable {
   /// A stop of the lesson, counted from zero.
   case stop(Int)
   case landmark(NavigationTarget)
-  /// Where a breakpoint becomes true.
+  /// A step at which a breakpoint's condition becomes true.
   case breakpoint(Condition)
 }
 
-/// The kinds of steps to jump to, forwards or backwards.
+/// The window for jumping to the next or previous step of a chosen kind.
 struct JumpWindow: ListWindow {
   var choice: Int = 0
   let isAboutReplica: Bool = true
   let isAboutStep: Bool = true
 
-  /// All that can be gone to: what is kept, at the focused replica too, and the breakpoints.
+  /// Returns the lesson's stops, the general navigation targets, a target for the selected replica,
+  /// and the breakpoints.
   private func places(in scene: Scene) -> [JumpWindowItem] {
     let landmarks = NavigationTarget.general + [.at(scene.replica)]
     let stops = (0..<(scene.lesson?.total ?? 0)).map(JumpWindowItem.stop)

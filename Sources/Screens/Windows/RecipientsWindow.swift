@@ -3,12 +3,12 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The replicas that one kind of message is to reach, while they are chosen.
+/// The window in which the user chooses the replicas that still receive one type of message.
 struct RecipientsWindow: ListWindow {
   let kind: Message.Kind
   let candidates: [ReplicaID]
   private(set) var reached: Set<ReplicaID>
-  /// The chosen line: a replica, or the line after the last one, which applies the choice.
+  /// The index of the selected line: a replica, or the final Apply line.
   var choice: Int
 
   init(_ kind: Message.Kind, reaching replica: ReplicaID, in world: World) {
@@ -29,10 +29,10 @@ struct RecipientsWindow: ListWindow {
     return true
   }
 
-  /// Switches a replica, or applies the choice.
+  /// Toggles the replica on the clicked line, or applies the selection.
   mutating func click(line: Int, _ context: inout ActionContext) {
     if line < candidates.count { return reached.formSymmetricDifference([candidates[line]]) }
-    // A click on the last line acts like Enter on the chosen one.
+    // A click on the Apply line acts like pressing Enter on the currently selected line.
     guard line == choice else { return click(line: choice, &context) }
     let commands: [Command] = commands(in: context.world)
     guard !commands.isEmpty else {
@@ -41,7 +41,8 @@ struct RecipientsWindow: ListWindow {
     context.request(.applyAndClose(commands))
   }
 
-  /// Cuts the kind off from the other replicas, and drops the copies that are on their way there.
+  /// Returns commands that block this message type to the unselected replicas and drop the copies
+  /// already in flight to them.
   func commands(in world: World) -> [Command] {
     let filter: MessageFilter = MessageFilter(kind, views: view(in: world).map { $0...$0 })
     let patterns: [LinkPattern] = candidates.filter { !reached.contains($0) }.map {
@@ -51,7 +52,8 @@ struct RecipientsWindow: ListWindow {
       + patterns.filter { !world.copies(matching: $0, for: .drop).isEmpty }.map { .each(.drop, $0) }
   }
 
-  /// The fault is limited to one view, so that a later view can recover from it; nil if the messages name none.
+  /// Returns the view to which the fault is limited, so that a later view can recover; nil if the
+  /// messages carry no view.
   private func view(in world: World) -> View? {
     guard kind != .request, kind != .checkpoint, !world.settings.protocol.hasBallots else {
       return nil

@@ -2,7 +2,8 @@ internal import Cells
 internal import Language
 internal import Search
 
-/// The faults of this branch that can be taken back, the latest first.
+/// The window that lists the current branch's injected faults, newest first, so that one can be
+/// undone.
 struct RetractionWindow: ListWindow {
   let faults: [PastFault]
   var choice: Int = 0

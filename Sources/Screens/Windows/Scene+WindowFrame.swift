@@ -1,11 +1,11 @@
 internal import Cells
 internal import PBFT
 
-/// The frames of what lies over a page.
+/// Draws the border of a window that covers a tab.
 extension Scene {
-  /// An empty window: its name above, its keys below, and what is switched off in this world.
+  /// Draws an empty window with its title, its key hints and a warning about any disabled rules.
   ///
-  /// Returns the inside.
+  /// Returns the region inside the border.
   func drawFrame(
     _ buffer: inout CellBuffer, _ area: Region, _ title: String, keys: String
   ) -> Region {
@@ -24,7 +24,8 @@ extension Scene {
     return inside
   }
 
-  /// What tells that rules are off, the longest text first; empty where all are on.
+  /// Wordings of the warning that protocol rules are disabled, longest first; empty if none is
+  /// disabled.
   var rulesOffMarks: [String] {
     let off = settings.takenAway
     guard let first = off.first else { return [] }

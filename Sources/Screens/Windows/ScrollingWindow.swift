@@ -2,12 +2,12 @@ internal import Cells
 internal import Explanations
 internal import Language
 
-/// A window of text, as large as its lines need.
+/// A scrollable text window that is sized to fit its lines.
 protocol ScrollingWindow: Window {
   var scroll: Int { get set }
   func title(in scene: Scene) -> String
   func lines(for region: Region, _ scene: Scene) -> [[Span]]
-  /// Its own keys, for the bottom of the frame.
+  /// The hints for the window's own keys, shown in its bottom border.
   var keyHints: String { get }
 }
 
@@ -27,7 +27,10 @@ extension ScrollingWindow {
     scroll(with: key, context)
   }
 
-  /// Returns whether the key scrolls; under a window about the present step, the page keys move in time.
+  /// Scrolls the window and returns true if `key` is a scrolling key.
+  ///
+  /// A window that describes the current step leaves the page keys free for stepping through the
+  /// history.
   mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
     let distances: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
@@ -39,7 +42,7 @@ extension ScrollingWindow {
     return true
   }
 
-  /// Where a window is, its lines broken to its width, and how far they can be scrolled.
+  /// Returns the window's region, its wrapped lines, and the maximum scroll offset.
   private func windowLayout(
     _ region: Region, _ lines: [[Span]]
   ) -> (area: Region, wrapped: [[Span]], most: Int) {
@@ -50,11 +53,12 @@ extension ScrollingWindow {
   }
 }
 
-/// Fixed text, such as the answer to `help crash`.
+/// A window with fixed text, such as the output of `help crash`.
 struct TextWindow: ScrollingWindow {
   let title: String
   let lines: [String]
-  /// Each line is a paragraph, and names no keys.
+  /// Whether the text is a report, in which each line is a paragraph and no key symbols need
+  /// converting.
   var isReport: Bool = false
   var scroll: Int = 0
 
@@ -67,7 +71,7 @@ struct TextWindow: ScrollingWindow {
   }
 }
 
-/// The answer to a question typed at the prompt, which changes with the step.
+/// A window that answers a query typed at the prompt, and updates as the step changes.
 struct QueryWindow: ScrollingWindow {
   let query: Query
   var scroll: Int = 0

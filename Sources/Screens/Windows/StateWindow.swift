@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The state of the selected replica.
+/// The window that shows the selected replica's state.
 struct StateWindow: ScrollingWindow {
   var scroll: Int = 0
   let isAboutReplica: Bool = true
@@ -19,18 +19,20 @@ struct StateWindow: ScrollingWindow {
   }
 }
 
-/// What one replica holds: its numbers, its key-value state, its disk, and its second copy if it has one.
+/// Lists a replica's progress, key-value state and disk contents, and its twin instance if it has
+/// one.
 struct StateDrawing: Drawing {
   let scene: Scene
   let id: ReplicaID
 
-  /// What the window tells, with what the last step has changed marked.
+  /// The window's lines, with the values changed by the last step highlighted.
   var stateLines: [[Span]] {
     let then = stateSections(scene.before)
     var lines: [[Span]] = []
     for (place, section) in stateSections(world).enumerated() {
       if let title = section.title { lines += [[], [Span(title, Style(.label, .bold))]] }
-      // A line is known by what it says: an entry that comes or goes leaves the others as they were.
+      // Compare lines by content, not position, so that adding or removing an entry does not
+      // highlight the others.
       let known = Set(then[place].lines)
       for line in section.lines {
         let isNew = !known.contains(line)
@@ -41,7 +43,7 @@ struct StateDrawing: Drawing {
     return lines
   }
 
-  /// Lines that belong together; a line ends with the value that it tells.
+  /// A group of related lines; the last span of each line is its value.
   private struct StateSection {
     let title: String?
     let lines: [[Span]]
@@ -56,7 +58,7 @@ struct StateDrawing: Drawing {
     [Span(name.left(14) + " ", .label), Span(value)]
   }
 
-  /// Of a replica of another protocol: what it has executed, and what is on its disk.
+  /// Returns the sections for a VR or Multi-Paxos replica.
   private func nodeSections(_ world: World) -> [StateSection] {
     let stand =
       world.viewStatus(of: id).map {
@@ -94,7 +96,8 @@ struct StateDrawing: Drawing {
     ]
   }
 
-  /// The same sections whatever the world.
+  /// Returns the sections for a simulation state; every step yields the same sections, so that they
+  /// can be compared by index.
   private func stateSections(_ world: World) -> [StateSection] {
     guard let replica = world.pbft(id) else { return nodeSections(world) }
     let (stable, low, high) = (replica.stable.sequence, replica.low, replica.high)
@@ -117,7 +120,7 @@ struct StateDrawing: Drawing {
       ]
   }
 
-  /// The messages spent on the clients' last requests, and on one request without a fault.
+  /// Returns the message cost of each client's latest request, followed by the normal-case cost.
   private func spendingLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
       let cost: RequestCost = scene.lookups.costs.fullCost(of: request, upTo: world.step)
@@ -126,12 +129,13 @@ struct StateDrawing: Drawing {
     } + [line("normal case", Cost(ofOneRequestIn: scene.cluster).label)]
   }
 
-  /// What a replica holds under MACs and the optimisations of section 5.
+  /// Returns the replica's additional state for MACs and the optimisations of section 5.
   private func optimisationLines(_ replica: Replica) -> [[Span]] {
     scene.optimisationFacts(replica).map { line($0.name, $0.value) }
   }
 
-  /// The second of two copies, in short.
+  /// Returns a one-line summary of the replica's twin (a second instance with the same identity),
+  /// if it has one.
   private func twinLines(_ world: World) -> [[Span]] {
     guard let twin = world.twin(of: id) else { return [] }
     let used = world.slotsInUse(at: twin).compactMap { number in
@@ -148,7 +152,7 @@ struct StateDrawing: Drawing {
     ]
   }
 
-  /// What would be left after a crash.
+  /// Returns the contents of the replica's disk, which survive a crash.
   private func diskLines(_ world: World) -> [[Span]] {
     let disk = world.disk(of: id)
     let checkpoints =

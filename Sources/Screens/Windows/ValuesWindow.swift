@@ -4,11 +4,12 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The values of the selected replica that can be watched.
+/// The window that lists the selected replica's values, any of which the user can watch.
 struct ValuesWindow: ListWindow {
   var choice: Int
 
-  /// What can be watched of the focused replica: its numbers, what is in its log, and its keys.
+  /// Returns a replica's watchable values: its status, view, progress, watermarks, phases and
+  /// stored keys.
   static func expressions(of replica: ReplicaID, in world: World) -> [WatchExpression] {
     let own = world.summary(of: replica)
     let phases = world.askedNumbers(at: replica).suffix(20).map {

@@ -9,17 +9,17 @@ internal import Simulation
 struct WhyAnswer: Hashable {
   var lines: [String]
   var remedies: [Command] = []
-  /// The first of them is enough by itself.
+  /// Whether the first remedy is sufficient by itself.
   var isEnough = true
   /// The heading, if the answer is about a waiting client instead of the selected cell.
   var heading: String?
 }
 
-/// Why things are as they are.
+/// Computes the explanations shown in the Why window.
 extension WhyDrawing {
-  /// Why a sequence number has reached a milestone at the selected replica, or has not.
+  /// Explains why a sequence number has or has not reached a phase at the selected replica.
   ///
-  /// This is slow, because it tries each remedy.
+  /// This is slow, because it tries out each command that might unblock the replica.
   func computeAnswer(_ cell: WhyCell) -> WhyAnswer {
     if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) { return reached(cell) }
     guard let reason = world.whyNot(cell.milestone, cell.sequence, at: scene.replica) else {
@@ -32,7 +32,8 @@ extension WhyDrawing {
       isEnough: remedies.isEnough)
   }
 
-  /// Why clients wait although the replica is up to date, as they can with the optimisations of section 5.
+  /// Explains why clients are waiting although the replica is up to date, which the optimisations
+  /// of section 5 allow; otherwise nil.
   private func waitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
     guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
       !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
@@ -41,7 +42,8 @@ extension WhyDrawing {
     func isIdle(_ reason: Reason) -> Bool {
       reason.fact == .nothingRequested || reason.causes.contains(where: isIdle)
     }
-    // A READ needs no sequence number, whatever holds up the next one.
+    // A READ needs no sequence number, so whatever blocks the next sequence number is irrelevant to
+    // it.
     guard isIdle(reason) || world.clients.allSatisfy({ $0.outstanding == nil || $0.isReading })
     else { return nil }
     let waiting: [WaitingRequest] = world.progress()
@@ -57,14 +59,15 @@ extension WhyDrawing {
       heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
   }
 
-  /// The event that brought a sequence number to its milestone, with the deciding rule.
+  /// Describes the event at which a sequence number reached the cell's phase, with the rules that
+  /// applied.
   private func reached(_ cell: WhyCell) -> WhyAnswer {
     for traceEvent in history.recent.reversed().joined().reversed()
     where brings(traceEvent.kind, scene.replica, cell) {
       let lines = ["\(traceEvent.time.rounded) s  \(formatter.sentence(traceEvent))"]
       return WhyAnswer(lines: lines + formatter.rules(behind: traceEvent))
     }
-    // The event is older than those that are kept.
+    // The event is no longer among the recent events, so explain from the current state.
     return WhyAnswer(
       lines: formatter.answer(.cell(scene.replica, cell.milestone, cell.sequence), in: world))
   }
@@ -84,7 +87,8 @@ extension WhyDrawing {
     }
   }
 
-  /// All that can be done; of waiting, once.
+  /// Returns the remedies without alternative `run` commands, so that waiting is suggested only
+  /// once.
   private static func worthDoing(_ remedies: [Command]) -> [Command] {
     func isWaiting(_ command: Command) -> Bool {
       if case .run = command { true } else { false }
@@ -93,7 +97,7 @@ extension WhyDrawing {
     return remedies.filter { !isWaiting($0) || $0 == first }
   }
 
-  /// Why the last event did what it did: its rules with what they say and protect, each once.
+  /// Descriptions of the rules that applied in the last step, without duplicates.
   var lastReasons: [String] {
     let last = history.recent.last ?? []
     return last.flatMap { formatter.rules(behind: $0, among: last) }.uniqued()

@@ -4,7 +4,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The last event's rules, the phases of one replica, and the answer for the selected cell.
+/// Draws the Why window: the last event's rules, a grid of one replica's phases, and the
+/// explanation of the selected cell.
 struct WhyDrawing: Drawing {
   let scene: Scene
   var knownAnswer: WhyAnswer?
@@ -25,7 +26,7 @@ struct WhyDrawing: Drawing {
     scene.drawList(&buffer, list, usesEllipsis: false) { reasons[$0] }
   }
 
-  /// What the window holds and where, for drawing and for clicking alike.
+  /// Returns the window's contents and regions, shared by drawing and hit testing.
   func whyLayout(_ region: Region, _ cell: WhyCell) -> WhyLayout {
     let inner = min(max(region.columns - 6, 1), 104)
     let room = max(region.rows - 2, 0)
@@ -35,7 +36,7 @@ struct WhyDrawing: Drawing {
         .wrapped(width: inner)
     }
     let reasons = reasonLines(cell, width: inner)
-    // The grid first, then what is asked; the last event takes what they leave.
+    // Give rows to the grid first, then to the explanation; the last event gets the remainder.
     let gridRows = min(numbers.count, room < 14 ? 3 : 6)
     let asked = min(reasons.count, max(room - gridRows - 3, 0))
     let eventRows = min(event.count, max(room - gridRows - asked - 2, room < 14 ? 1 : 2))
@@ -49,7 +50,7 @@ struct WhyDrawing: Drawing {
       numbers: numbers, chosen: cell.sequence, isCut: wanted > room)
   }
 
-  /// A table of numbers and milestones with the chosen cell in reverse.
+  /// Draws the grid of sequence numbers and phases, with the selected cell in reverse video.
   private func drawWhyGrid(
     _ buffer: inout CellBuffer, _ places: WhyLayout, _ replica: ReplicaID, _ cell: WhyCell
   ) {
@@ -79,7 +80,7 @@ struct WhyDrawing: Drawing {
         let isChosen = n == cell.sequence && milestone == cell.milestone
         let told = phaseSpan(n, milestone, replica)
         let style = isChosen ? told.style.reverse : told.style
-        // What surrounds a changed value has not changed.
+        // Apply the "changed" highlight to the value only, not to the brackets around it.
         let edge = told.style.isFresh ? (isChosen ? Style.plain.reverse : .plain) : style
         buffer.put(
           [
@@ -91,7 +92,8 @@ struct WhyDrawing: Drawing {
     scene.drawMore(&buffer, list.region, from: list.first, of: list.count)
   }
 
-  /// `✓ 2/3`: whether a number has reached the milestone, and how many of the needed votes it has.
+  /// Returns a cell such as `✓ 2/3`, showing whether the phase is reached and how many of the
+  /// needed votes have arrived.
   private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
     let isReached = world.hasReached(milestone, n, at: id)
     let now = Self.tally(n, milestone, id, in: world)
@@ -104,7 +106,8 @@ struct WhyDrawing: Drawing {
       (isReached ? Style.done : .plain).changed(if: isNew))
   }
 
-  /// How many votes of how many, where a milestone is a matter of votes and something is proposed.
+  /// Returns the votes received and needed for a phase; nil if the phase needs no votes or nothing
+  /// has been proposed.
   private static func tally(
     _ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, in world: World
   ) -> (have: Int, need: Int)? {
@@ -121,7 +124,7 @@ struct WhyDrawing: Drawing {
     return tally.map { ($0.have, $0.need) }
   }
 
-  /// What is said about the chosen cell, broken to a width.
+  /// Returns the explanation of the selected cell, wrapped to `width`.
   private func reasonLines(_ cell: WhyCell, width: Int) -> [[Span]] {
     let isReached = world.hasReached(cell.milestone, cell.sequence, at: scene.replica)
     let question =
@@ -132,14 +135,14 @@ struct WhyDrawing: Drawing {
     func remedySpans(_ remedy: Command, _ key: String) -> [Span] {
       [Span(key.left(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
     }
-    // What can be done stands first, so that it is seen however long the reasons are.
+    // Put the suggested command first, so that it is visible however long the explanation is.
     if let first = answer.remedies.first {
       let more =
         answer.isEnough ? [] : [Span("  (a first step, not enough by itself)", .quiet)]
       lines.append(remedySpans(first, "Enter") + more)
     }
     for line in answer.lines {
-      // What follows a break is as far in as its line.
+      // Wrapped lines keep the original line's indentation.
       let indent = String(line.prefix { $0 == " " })
       let broken = [Span(String(line.dropFirst(indent.count)))]
         .wrapped(width: max(width - indent.columns, 1))
@@ -155,7 +158,7 @@ struct WhyLayout {
   /// The columns of the grid.
   let milestones: [Milestone]
   let area, event, grid: Region
-  /// The reasons, below a line.
+  /// The region for the explanation, including the divider above it.
   let rest: Region
   let told: [[Span]]
   let reasons: [[Span]]
@@ -163,7 +166,7 @@ struct WhyLayout {
   let chosen: SequenceNumber
   let isCut: Bool
 
-  /// How wide the number and its digest are.
+  /// The width of a grid row's label, which shows the sequence number and its request.
   static let label = 9
 
   /// How wide a cell of the grid is.
@@ -178,7 +181,8 @@ struct WhyLayout {
     )
   }
 
-  /// The cell at a place; the milestone of the chosen one where the number itself is meant.
+  /// Returns the grid cell at a screen position; a click on a row's label keeps the selected cell's
+  /// column.
   func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
     guard let row = numberList.index(at: position) else { return nil }
     let column = (position.x - grid.x - Self.label) / Self.cellWidth(grid, milestones.count)

@@ -3,10 +3,11 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// Explains the last event, and how far a sequence number has come at the selected replica.
+/// The window that explains the last event and a sequence number's progress at the selected
+/// replica.
 struct WhyWindow: Window {
   private(set) var cell: WhyCell
-  /// The answer is computed once for each question, however often it is drawn.
+  /// The cached explanation, so that it is computed once per question rather than once per frame.
   private var answered: (question: Question, answer: WhyAnswer)?
   let isAboutReplica: Bool = true
   let isAboutStep: Bool = true
@@ -73,7 +74,7 @@ struct WhyWindow: Window {
 struct WhyCell: Hashable, Sendable {
   var sequence: SequenceNumber
   var milestone: Milestone
-  /// So many rows of the reasons are scrolled away.
+  /// The scroll offset of the explanation, in rows.
   var scroll = 0
 
   init(_ sequence: SequenceNumber, _ milestone: Milestone) {
@@ -81,14 +82,15 @@ struct WhyCell: Hashable, Sendable {
     self.milestone = milestone
   }
 
-  /// What one would ask about first: the lowest number that is not executed, where it is stuck.
+  /// Selects the first unreached phase of the lowest sequence number that the replica has not
+  /// executed.
   init(for replica: ReplicaID, in world: World) {
     let next = world.lastExecuted(of: replica).number + 1
     self.init(
       SequenceNumber(min(next, world.askedNumbers(at: replica).upperBound)), at: replica, in: world)
   }
 
-  /// What one would ask about a number: the first stage that it lacks.
+  /// Selects the first phase that the sequence number has not reached at the replica.
   init(_ sequence: SequenceNumber, at replica: ReplicaID, in world: World) {
     let milestones = Milestone.all(in: world.settings.protocol)
     let missing = milestones.first { !world.hasReached($0, sequence, at: replica) }

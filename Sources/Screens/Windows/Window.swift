@@ -2,24 +2,29 @@ internal import Cells
 
 /// A window over the tab: its state, its keys and its drawing.
 protocol Window: Sendable {
-  /// Whether it shows the selected replica or the present step, so that the keys that change them still work.
+  /// Whether the window describes the selected replica, so that the keys for selecting a replica
+  /// still work.
   var isAboutReplica: Bool { get }
+  /// Whether the window describes the current step, so that the keys for moving through the history
+  /// still work.
   var isAboutStep: Bool { get }
-  /// Whether it gets keys as they are typed, instead of the standard keys that the user's bindings stand for.
+  /// Whether the window receives raw keys, rather than keys translated from the user's bindings to
+  /// the default ones.
   var takesTypedKeys: Bool { get }
-  /// What has been typed to search its list; nil if letters act as keys.
+  /// The text typed to search the window's list; nil if letters act as shortcuts.
   var search: TypedFilter? { get }
-  /// Returns false if the key that led to this filter has another meaning in the window.
+  /// Applies the search text that results from `key`; returns false if the window uses that key for
+  /// something else.
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool
-  /// The scans of the history that it needs.
+  /// Returns the history scans that the window needs.
   func lookups(in scene: Scene) -> [Lookup]
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)
-  /// Returns whether the window has a use for the key.
+  /// Handles a key; returns false if the window does not use it.
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool
   mutating func handleWheel(isUp: Bool, _ context: inout ActionContext)
   mutating func click(at position: Position, _ context: inout ActionContext)
-  /// Reads what it shows after every input; returns false if the window should close.
+  /// Updates the window from the model after every input; returns false if the window should close.
   mutating func refresh(from model: Model) -> Bool
 }
 
@@ -36,10 +41,10 @@ extension Window {
   mutating func click(at position: Position, _ context: inout ActionContext) {}
   mutating func refresh(from model: Model) -> Bool { true }
 
-  /// Whether a key that the window does not handle keeps its usual action.
+  /// Returns whether an action may run while the window is open.
   ///
-  /// Nothing may change unseen on the tab below, so this holds only for actions on the program, on
-  /// another window, or on the replica and the moment that the window shows.
+  /// The covered tab must not change unseen, so only actions on the program, on another window, or
+  /// on the replica and step that the window shows are allowed.
   func allows(_ action: Action) -> Bool {
     switch action {
     case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .picture: true

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `The settings file` {
-  @Test func `says how the screen looks, how fast runs go and what keys do`() {
+  @Test func `a settings file sets the appearance, playback speed and key bindings`() {
     let wishes = DisplayPreferences(
       parsing: """
         \u{FEFF}# for lectures
@@ -25,7 +25,7 @@ import Testing
     #expect(wishes.keys.action(for: .function(6)) == .forward)
   }
 
-  @Test func `leaves to the program what it does not say`() {
+  @Test func `an empty settings file leaves every preference unset`() {
     let wishes = DisplayPreferences(parsing: "")
     #expect(wishes.theme == nil && wishes.ascii == nil && wishes.motion == nil)
     #expect(wishes.mouse == nil && wishes.pace == nil && wishes.keys.isStandard)
@@ -52,7 +52,7 @@ import Testing
     ("theme \"light", 7, "this quotation mark is never closed"),
     ("t\u{0}heme", 2, "the control character U+0000 is not allowed"),
   ])
-  func `tells a mistake with its place, and the other lines count`(
+  func `a bad settings line is reported with its position; other lines still apply`(
     text: String, column: Int, words: String
   ) throws {
     let wishes = DisplayPreferences(parsing: "motion off\n\(text)\npace x6")
@@ -64,7 +64,7 @@ import Testing
     #expect(wishes.motion == false && wishes.pace == .faster)
   }
 
-  @Test func `names everything that a key can do once`() {
+  @Test func `every bindable action has a unique name that the settings file accepts`() {
     #expect(Set(KeyMap.bindableActions).count == KeyMap.bindableActions.count)
     for name in KeyMap.bindableActions {
       #expect(name.allSatisfy { $0.isASCII && ($0.isLetter || $0 == "-") }, "\(name)")
@@ -72,7 +72,7 @@ import Testing
     }
   }
 
-  @Test func `knows a deed by the words that the palette shows`() {
+  @Test func `a key binding can name an action by its label in the command palette`() {
     for entry in KeyTable.table where entry.group.tab == nil && entry.name?.contains("-") == true {
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
@@ -82,13 +82,13 @@ import Testing
     }
   }
 
-  @Test func `gives back in a later line what an earlier one took`() {
+  @Test func `an action that loses its key can be rebound on an earlier or later line`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }
 }
 
-@Suite struct `Keys of one's own` {
+@Suite struct `Custom key bindings` {
   private func driver(_ lines: String) throws -> ScreenDriver {
     var driver = try ScreenDriver()
     _ = driver.model.update(.resize(driver.size))
@@ -96,7 +96,7 @@ import Testing
     return driver
   }
 
-  @Test func `do it, and stand in the footer, in the help and in the palette`() throws {
+  @Test func `a custom key works and appears in the footer, help and command palette`() throws {
     var driver = try driver("key F6 forward")
     #expect(driver.shows("F6 step") && !driver.shows("→ step"))
     let step = driver.model.history.step
@@ -109,7 +109,7 @@ import Testing
     #expect(driver.text.contains(#/forward +F6/#))
   }
 
-  @Test func `do no more what they did`() throws {
+  @Test func `a rebound key performs its new action instead of its default one`() throws {
     var driver = try driver("key x step\nkey X drop")
     let step = driver.model.history.step
     driver.press(.character("x"), .down)
@@ -120,7 +120,7 @@ import Testing
     #expect(driver.model.world.inFlight.count == inFlight - 1)
   }
 
-  @Test func `that stand for an arrow do so in every list and window`() throws {
+  @Test func `a letter bound to the up arrow moves the selection in lists and windows`() throws {
     var driver = try driver("key k up\nkey K state")
     driver.press(.character("R"), .down, .down, .character("k"))
     #expect(driver.model.tabs[RulesTab.self].choice == 1)
@@ -128,13 +128,13 @@ import Testing
     #expect(driver.model.shown(FaultWindow.self)?.choice == 1)
   }
 
-  @Test func `are letters where something is typed`() throws {
+  @Test func `rebound letters are still typed as text at the prompt`() throws {
     var driver = try driver("key s up\nkey e quit\nkey A picture\nkey E equivocate")
     driver.type(":se")
     #expect(driver.model.prompt.text == "se")
   }
 
-  @Test func `of one page leave the others as they are`() throws {
+  @Test func `a binding for one tab does not affect that key on other tabs`() throws {
     var driver = try driver("key c ladder-filter")
     driver.press(.character("L"), .character("c"))
     #expect(driver.model.shown(LadderFilterWindow.self)?.choice == 0)
@@ -142,7 +142,7 @@ import Testing
     #expect(driver.model.world.isCrashed(ReplicaID(0)))
   }
 
-  @Test func `cannot take the ways to the help and out`() throws {
+  @Test func `F1 opens help and Ctrl-C quits even when all letters are rebound`() throws {
     let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ?:/;.,"
     let lines = letters.map { "key \($0) step" } + (2...12).map { "key F\($0) step" }
     var driver = try driver(lines.joined(separator: "\n"))
@@ -153,7 +153,7 @@ import Testing
     #expect(driver.model.overlay == nil && driver.press(.control("c")) == .quit)
   }
 
-  @Test func `are in the sentences that tell of keys`() throws {
+  @Test func `tour texts and hints name the user's custom keys`() throws {
     var driver = try driver("key n down\nkey N request\nkey ] step\nkey P phase")
     driver.model.toggleTour()
     driver.press(.character(" "), times: 2)
@@ -169,7 +169,7 @@ import Testing
     #expect(KeyMap.standard.translated("n sends") == "n sends")
   }
 
-  @Test func `stand below the windows in which they do something`() throws {
+  @Test func `custom keys work in the fault menu and appear in its hints`() throws {
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
     #expect(driver.model.keys.translated(driver.model.hint(.hints)) == "F9 hint for help")
     driver.press(.character("b"))
@@ -182,15 +182,15 @@ import Testing
     #expect(driver.model.isPromptOpen)
   }
 
-  @Test func `stay when another page is opened`() throws {
+  @Test func `custom keys and the theme persist when another scenario is opened`() throws {
     var driver = try driver("key F6 forward\ntheme light")
     driver.model.open(driver.model.history, nil)
     #expect(driver.shows("F6 step") && driver.model.preferences.theme == Themes.light)
   }
 }
 
-@Suite struct `The background of the terminal` {
-  @Test func `chooses the theme until somebody does`() throws {
+@Suite struct `Choosing a theme from the terminal background` {
+  @Test func `the theme follows the terminal background until the user picks one`() throws {
     var driver = try ScreenDriver()
     driver.model.applyPreferences(DisplayPreferences(parsing: ""))
     _ = driver.model.update(.background(isLight: true))
@@ -200,7 +200,7 @@ import Testing
     #expect(driver.model.preferences.theme == Themes.highContrast)
   }
 
-  @Test func `changes nothing where a theme is wished for`() throws {
+  @Test func `the terminal background does not override a theme from the settings file`() throws {
     var driver = try ScreenDriver()
     driver.model.applyPreferences(DisplayPreferences(parsing: "theme mono"))
     _ = driver.model.update(.background(isLight: true))
@@ -213,7 +213,7 @@ import Testing
       ("7;8", false), ("15;default", false), ("", false), ("x", false), (nil, false),
       ("0;99", false),
     ] as [(String?, Bool)])
-  func `is guessed from COLORFGBG`(colours: String?, isLight: Bool) {
+  func `a light or dark theme is chosen from the COLORFGBG variable`(colours: String?, isLight: Bool) {
     #expect(Themes.fitting(colours) == (isLight ? Themes.light : Themes.dark))
   }
 }

@@ -2,9 +2,9 @@ import Cells
 import Screens
 import Testing
 
-@Suite struct `Eight colours in xterm's palette` {
+@Suite struct `Theme contrast in xterm's basic eight-colour palette` {
   @Test(arguments: [("light", 15), ("dark", 0), ("high-contrast", 0)] as [(String, UInt8)])
-  func `every role can be read on the background that its theme is for`(
+  func `every text colour has enough contrast with its theme's background`(
     _ name: String, _ background: UInt8
   ) throws {
     let theme: Theme = try #require(Themes.named(name))

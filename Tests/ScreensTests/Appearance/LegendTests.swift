@@ -5,9 +5,9 @@ import Testing
 
 @testable import Screens
 
-/// Whatever mark a page draws, the legend tells what it stands for.
+/// Checks that the legend explains every symbol that any tab draws.
 @Suite struct LegendTests {
-  /// Worlds in which everything is to be seen that can become of votes, messages and replicas.
+  /// Command sequences that together produce every status of a vote, message or replica.
   static let stories: [[String]] = [
     [], ["step 9"], ["crash R0", "run until alice/1 accepted", "run 40ms"],
     ["misbehave R1 wrong-digest", "step 12"],
@@ -24,10 +24,10 @@ import Testing
   ]
 
   @Test(arguments: 0..<stories.count)
-  func `every mark that a page draws is in the legend`(_ index: Int) throws {
+  func `every symbol that a tab draws is in the legend`(_ index: Int) throws {
     var driver = try ScreenDriver()
     for line in Self.stories[index] {
-      // The newest copy on its way stands for any.
+      // Replace the placeholder `#?` with the ID of the newest message in flight.
       let newest = driver.model.world.inFlight.map(\.id).max() ?? 0
       driver.command(line.replacing("#?", with: "#\(newest)"))
       #expect(driver.model.overlay == nil, "\(line): \(driver.text)")
@@ -52,9 +52,10 @@ import Testing
     }
   }
 
-  // In ASCII there are not enough characters for that; there the place tells too.
+  // Only Unicode is checked: ASCII has too few characters, so there a symbol's position also
+  // conveys its meaning.
   @Test
-  func `no two meanings of one chapter have the same mark`() throws {
+  func `no symbol has two meanings within one section of the legend`() throws {
     for chapter in LegendDrawing(scene: try ScreenDriver().scene).legend
     where !chapter.title.hasPrefix("Letters") {
       let marks = chapter.lines.map(\.mark.text)
@@ -63,7 +64,7 @@ import Testing
     }
   }
 
-  /// Every mark that the legend tells of.
+  /// Returns every symbol that the legend explains.
   static func known(_ model: Model) -> Set<Unicode.Scalar> {
     Set(
       LegendDrawing(scene: Scene(model)).legend.flatMap {
@@ -71,7 +72,8 @@ import Testing
       })
   }
 
-  /// Letters, digits, punctuation, the names of keys and the lines of frames need no telling.
+  /// Returns whether a character needs a legend entry; ASCII, letters, arrows and line-drawing
+  /// characters do not.
   static func isMark(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.block: false

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct `The legend in each protocol` {
   @Test(arguments: ReplicationProtocol.allCases)
-  func `explains the protocol's messages and no others`(_ known: ReplicationProtocol) throws {
+  func `the legend explains exactly the message types of the current protocol`(_ known: ReplicationProtocol) throws {
     let driver: ScreenDriver = try ScreenDriver("protocol=\(known.rawValue)")
     let entries: [[Substring]] = LegendDrawing(scene: driver.scene).kindLetters.map {
       $0.meaning.split(separator: ":", maxSplits: 1)
@@ -23,7 +23,7 @@ import Testing
     ("vr", "PREPARE: the primary assigns a sequence number"),
     ("paxos", "PREPARE: a candidate requests promises"),
   ])
-  func `has no meanings from PBFT`(_ name: String, _ prepare: String) throws {
+  func `the VR and Multi-Paxos legends contain no PBFT terms`(_ name: String, _ prepare: String) throws {
     let text: String = try LegendDrawing(scene: ScreenDriver("protocol=\(name)").scene).legend
       .flatMap(\.lines)
       .map(\.meaning).joined(separator: "\n")

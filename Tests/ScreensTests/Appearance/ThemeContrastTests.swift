@@ -3,9 +3,9 @@ import Foundation
 import Screens
 import Testing
 
-@Suite struct `The looks` {
+@Suite struct `Colour themes` {
   @Test(arguments: ["dark", "light", "high-contrast"])
-  func `every role can be read in 256 colours`(_ name: String) throws {
+  func `every text style has enough contrast in 256-colour mode`(_ name: String) throws {
     let theme = try #require(Themes.named(name))
     for (meaning, role) in Role.named where role != .frame {
       let ink = theme.attributes(for: Style(role), depth: .indexed256)
@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func `without colour no colour is used`() throws {
+  @Test func `the no-colour mode and the mono theme use the terminal's default colours`() throws {
     for theme in Themes.all {
       for (_, role) in Role.named {
         let ink = theme.attributes(for: Style(role), depth: .none)
@@ -30,7 +30,7 @@ import Testing
     #expect(ink.foreground == .standard && ink.emphasis == .bold)
   }
 
-  @Test func `t goes through all themes and back`() throws {
+  @Test func `the t key cycles through all themes`() throws {
     var driver = try ScreenDriver()
     var seen: [String] = []
     for _ in Themes.all {
@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test(arguments: ["dark", "light", "high-contrast"])
-  func `the phases are far apart for every kind of sight, and so are the digests`(_ name: String)
+  func `phase colours and digest colours stay distinct under colour blindness`(_ name: String)
     throws
   {
     for (roles, least) in [(Self.phases, 15.0), (Self.digests, 20)] {
@@ -59,7 +59,8 @@ import Testing
     }
   }
 
-  /// The colour of a role in a theme; it must be one that looks the same everywhere.
+  /// Returns a role's foreground colour in the named theme; throws if the theme leaves that colour
+  /// to the terminal.
   private func fixedColour(_ role: Role, _ name: String) throws -> RGB {
     let theme = try #require(Themes.named(name))
     guard case .index(let index) = theme.attributes(for: Style(role), depth: .indexed256).foreground
@@ -70,7 +71,7 @@ import Testing
   }
 
   @Test
-  func `the measure of distance is the published one, and blindness mixes what it should`() {
+  func `colour distance matches CIEDE2000 data and shrinks for red-green blindness`() {
     // From the test data of Sharma, Wu and Dalal for CIEDE2000.
     let pairs: [(Lab, Lab, Double)] = [
       (Lab(50, 2.6772, -79.7751), Lab(50, 0, -82.7485), 2.0425),
@@ -91,11 +92,11 @@ import Testing
   }
 
   @Test
-  func `with sixteen colours each role has one of the first eight, and no two phases look alike`() {
+  func `16-colour mode uses only the eight basic colours and keeps phases distinct`() {
     for theme in Themes.all {
       for (meaning, role) in Role.named {
         let ink = theme.attributes(for: Style(role), depth: .sixteen)
-        // The paper is the user's, and a colour above seven is not everywhere.
+        // Keep the user's background, and avoid colours above 7, which some terminals lack.
         #expect(ink.background == .standard, "\(theme.name): \(meaning)")
         if case .index(let index) = ink.foreground {
           #expect(index < 8, "\(theme.name): \(meaning)")
@@ -106,7 +107,7 @@ import Testing
     }
   }
 
-  @Test func `without colour what must be seen stands out from plain text`() {
+  @Test func `important text styles differ from plain text even without colour`() {
     for theme in Themes.all {
       let plain = theme.attributes(for: .plain, depth: .none)
       for role: Role in [.alarm, .fault, .focus, .key, .header, .notice] {
@@ -115,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `a theme is found by its name, and by no other`() {
+  @Test func `theme lookup requires the exact, case-sensitive name`() {
     for theme in Themes.all { #expect(Themes.named(theme.name) == theme) }
     #expect(Themes.named("Dark") == nil && Themes.named("") == nil)
   }

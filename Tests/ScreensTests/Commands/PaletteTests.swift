@@ -4,8 +4,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The line for commands` {
-  @Test func `the palette offers what the keys do, and does it`() throws {
+@Suite struct `The command palette` {
+  @Test func `the command palette lists key actions and runs the selected one`() throws {
     var driver = try ScreenDriver()
     let step = driver.model.history.step
     driver.type(":exactly")
@@ -18,7 +18,7 @@ import Testing
   }
 
   @Test
-  func `an action's command names what is focused, and Tab takes it into the line`() throws {
+  func `a suggested command names the selected replica, and Tab completes it`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("2"))
     driver.type(":cra")
@@ -30,7 +30,7 @@ import Testing
     #expect(driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `every action of the key table can be reached`() throws {
+  @Test func `the command palette lists every key action of the Cluster tab`() throws {
     var driver = try ScreenDriver()
     driver.type(":")
     let onPages = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
@@ -45,7 +45,7 @@ import Testing
           "\(entry.hint) at \(columns)x\(rows)")
       }
     }
-    // The words of the language come after them, or with one press to the right.
+    // Scenario commands are listed after the key actions; the right arrow jumps straight to them.
     driver.press(.down, .tab)
     #expect(driver.shows(": step "))
     driver.press(.escape)
@@ -54,14 +54,14 @@ import Testing
     #expect(driver.shows(": step "))
   }
 
-  @Test func `quitting by the palette`() throws {
+  @Test func `choosing quit in the command palette quits the program`() throws {
     var driver = try ScreenDriver()
     driver.type(":quit")
     driver.press(.down)
     #expect(driver.press(.enter) == .quit)
   }
 
-  @Test func `what happens next calls digests by the letters that they will have`() throws {
+  @Test func `the next-event preview names requests by letter, never by raw digest`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("n"), .character("n"))
     for _ in 0..<60 {

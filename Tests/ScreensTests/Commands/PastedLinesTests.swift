@@ -6,8 +6,7 @@ import Testing
 
 @testable import Screens
 
-/// Several lines pasted after `:`.
-@Suite struct `Pasted lines` {
+@Suite struct `Pasting several lines at the prompt` {
   private func driver(inPieces: Bool) throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.resize(100, 28)
@@ -16,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `are done one by one, each as if it had been typed`(inPieces: Bool) throws {
+  func `pasted lines run one by one, as if each had been typed`(inPieces: Bool) throws {
     var (driver, typed) = (try driver(inPieces: inPieces), try driver(inPieces: false))
     let lines = ["load 300ms", "run 20s", "crash R0", "name \"x\"", "step 5"]
     driver.type(":")
@@ -27,7 +26,7 @@ import Testing
     #expect(driver.text.told("ran 4 pasted lines"))
   }
 
-  @Test func `may come from a chat program, but not be cut off`() throws {
+  @Test func `an overlong paste is rejected, but chat formatting in a paste is accepted`() throws {
     var (driver, typed) = (try driver(inPieces: false), try driver(inPieces: false))
     driver.type(":")
     _ = driver.model.update(.paste(String(repeating: "step\n", count: Input.longestPaste / 5)))
@@ -37,9 +36,10 @@ import Testing
     #expect(driver.model.world == typed.model.world && driver.text.told("ran 2 pasted lines"))
   }
 
-  /// At once, or in pieces of so many milliseconds.
+  /// The argument is the length of a work slice in milliseconds; nil runs the paste without
+  /// slicing.
   @Test(arguments: [nil, 1, 2, 3, 5, 70])
-  func `stop at a mistake, which stays to be mended, and tell of the others`(piece: Int?) throws {
+  func `a paste stops at a failing line, keeps it for editing and skips the rest`(piece: Int?) throws {
     let tooLong = "break " + Array(repeating: "R1 crashed", count: 1_000).joined(separator: " or ")
     for (line, words) in [
       ("crsh R1", "column 1"), ("restart R1", "R1 is running"), ("expect R0 prepared 9", "false"),
@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `are done as they are, or not at all`() throws {
+  @Test func `a long pasted line is run whole or rejected, never truncated`() throws {
     var driver = try driver(inPieces: true)
     let conditions = (1...80).map { "R1 prepared \(100_000 + $0)" }.joined(separator: " or ")
     driver.type(":")
@@ -77,7 +77,7 @@ import Testing
       driver.model.prompt.text == "break " && driver.text.told("bytes long, but the limit is"))
   }
 
-  @Test func `wait for what is left to the program, and go on after it`() throws {
+  @Test func `pasted lines continue after a save and stop at quit`() throws {
     var driver = try driver(inPieces: true)
     driver.type(":")
     _ = driver.model.update(.paste("step\nsave \"a.pbft\"\ncrash R0\nquit\ncrash R1\n"))
@@ -92,7 +92,7 @@ import Testing
       driver.model.world.isCrashed(ReplicaID(0)) && !driver.model.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `are given up with what is under way`() throws {
+  @Test func `pressing Esc during a pasted command also skips the remaining lines`() throws {
     var driver = try driver(inPieces: true)
     driver.type(":")
     _ = driver.model.update(.paste("load 300ms\nrun 99999s\ncrash R0\ncrash R1\n"))
@@ -103,7 +103,7 @@ import Testing
     #expect(!driver.model.world.isCrashed(ReplicaID(0)))
   }
 
-  @Test func `of a text in quotation marks are that text`() throws {
+  @Test func `lines pasted inside an open quotation are inserted as text, not run`() throws {
     var driver = try driver(inPieces: true)
     driver.type(":note \"")
     _ = driver.model.update(.paste("crash R0\ncrash R1\n"))

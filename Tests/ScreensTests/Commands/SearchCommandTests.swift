@@ -9,12 +9,12 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `search and needed at the prompt` {
+@Suite struct `The search and needed commands` {
   private func names(_ driver: ScreenDriver) -> [String] {
     driver.model.history.branches.map(\.name)
   }
 
-  @Test func `F adds the attack as a branch, explains it and shows the diagram`() throws {
+  @Test func `the F key finds an attack, adds it as a branch and explains it`() throws {
     var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
     driver.press(.character("F"))
     #expect(names(driver) == ["main", "attack"] && driver.model.history.branches[1].fork == 2)
@@ -35,7 +35,7 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
   }
 
-  @Test func `a search in the past keeps the old future, and a repeated one adds nothing`() throws {
+  @Test func `a search from an earlier step keeps later steps; repeating it adds no branch`() throws {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
     let end = driver.model.history.end
     for _ in 0..<2 {
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: ["", "protocol=vr", "protocol=paxos", "auth=macs"])
-  func `the branch survives saving`(settings: String) throws {
+  func `an attack branch survives saving and reloading the session`(settings: String) throws {
     var driver = try ScreenDriver(settings, "run 3s")
     driver.command("search violated agreement byzantine 2")
     let history = driver.model.history
@@ -63,14 +63,14 @@ import Testing
     #expect(loaded.world.holds(.violated(.agreement)) && loaded.note(at: loaded.step) != nil)
   }
 
-  @Test func `a miss reports the number of plans`() throws {
+  @Test func `a search that finds no attack reports how many plans it tried`() throws {
     var driver = try ScreenDriver("")
     driver.command("search --plans 300")
     #expect(driver.model.notice?.text.hasPrefix("none among 300 plans") == true)
     #expect(names(driver) == ["main"] && driver.model.history.end == 1)
   }
 
-  @Test func `progress is shown until the time is up`() throws {
+  @Test func `a search shows its progress until its time limit expires`() throws {
     var driver = try ScreenDriver("")
     driver.model.pending.runsWorkInSlices = true
     driver.command("search --seconds 1")
@@ -83,7 +83,7 @@ import Testing
   }
 
   @Test(arguments: ["search", "needed R3 crashed"])
-  func `Esc changes nothing, however far the work is`(line: String) throws {
+  func `cancelling a search with Esc at any point leaves the history unchanged`(line: String) throws {
     var driver = try ScreenDriver("without=committed", "delay R0>R1 1ms", "run 1s", "crash R3")
     let before = driver.model.history
     driver.model.pending.runsWorkInSlices = true
@@ -111,7 +111,7 @@ import Testing
     ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
     ("needed view 1", "does not become true on this branch"),
   ])
-  func `bad input gets one sentence`(line: String, sentence: String) throws {
+  func `an invalid search or needed command shows an error and starts no work`(line: String, sentence: String) throws {
     var driver = try ScreenDriver("")
     driver.command(line)
     #expect(driver.picture(200, 30).text.told(sentence), "\(driver.text)")
@@ -128,14 +128,14 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `options follow the condition`(line: String, canonical: String) throws {
+  func `search commands parse to a canonical form with options after the condition`(line: String, canonical: String) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
     #expect(
       try command.text == canonical
         && PromptCommand(parsing: canonical, in: Vocabulary()) == command)
   }
 
-  @Test func `needed branches where the first needless fault was`() throws {
+  @Test func `the needed command forks a branch at the first unnecessary fault`() throws {
     var driver = try ScreenDriver(
       "", "run 10ms", "run 10ms", "crash R0", "run 1s", "delay R1>R2 5ms", "run 5s")
     driver.command("needed view 1")
@@ -154,13 +154,13 @@ import Testing
     #expect(driver.text.told("needs the only fault") && names(driver).count == 2)
   }
 
-  @Test func `needed goes back if the needless faults came later`() throws {
+  @Test func `the needed command only rewinds if unnecessary faults came after the goal`() throws {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
     driver.command("needed R3 crashed")
     #expect(driver.text.told("step 2 of the branch main") && names(driver) == ["main"])
   }
 
-  @Test func `pasted lines wait for the search`() throws {
+  @Test func `lines pasted after a search command run once the search finishes`() throws {
     var driver = try ScreenDriver("")
     driver.model.pending.runsWorkInSlices = true
     driver.type(":")
@@ -171,7 +171,7 @@ import Testing
         && driver.model.world.viewStatus(of: ReplicaID(1))?.view == View(1))
   }
 
-  @Test func `an unsolved exercise refuses the search`() throws {
+  @Test func `the attack search is unavailable during an unsolved exercise`() throws {
     let scenario = try Scenario(
       parsing: Checkout.text(of: "demos/exercises/15-prepared-is-enough.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
@@ -183,7 +183,7 @@ import Testing
     }
   }
 
-  @Test func `the lesson steps through the attack that F finds`() throws {
+  @Test func `the attack lesson replays the same attack that the F key's search finds`() throws {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<10 where driver.model.lesson?.attempt == nil { driver.press(.character(" ")) }

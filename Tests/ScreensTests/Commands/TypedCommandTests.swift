@@ -6,13 +6,13 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Commands typed in other words` {
+@Suite struct `Alternative wordings of prompt commands` {
   @Test(arguments: [
     ("kill primary", "crash R0"), ("put x 1", "request alice put x 1"), ("go back", "back"),
     ("crash 1 and 2", "crash R1; crash R2"), ("set theme=light", "theme light"),
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
-  func `are echoed, and do what the canonical command does`(line: String, echo: String) throws {
+  func `an alternative wording is echoed and run as its canonical command`(line: String, echo: String) throws {
     var (driver, strict) = (try ScreenDriver(), try ScreenDriver())
     driver.command(line)
     #expect(driver.model.overlay == nil && driver.model.notice?.text == echo && driver.shows(echo))
@@ -28,20 +28,20 @@ import Testing
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
-  func `name the other meaning of a key action`(line: String, other: String) throws {
+  func `an ambiguous word at the prompt also suggests its other command`(line: String, other: String) throws {
     var driver = try ScreenDriver()
     driver.command(line)
     #expect(driver.shows(other))
   }
 
-  @Test func `run starts the clock even during the tour`() throws {
+  @Test func `the run command starts playback even during the tour`() throws {
     var driver = try ScreenDriver()
     driver.command("tour")
     driver.command("run")
     #expect(driver.shows("running"))
   }
 
-  @Test func `are echoed in plain mode`() throws {
+  @Test func `plain mode echoes the canonical form of an alternative wording`() throws {
     var talk = `The linear mode`.Conversation(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
@@ -57,7 +57,7 @@ import Testing
     #expect(talk.hear(":q!").response == .quit)
   }
 
-  @Test func `run all or nothing`() throws {
+  @Test func `a command for several replicas changes nothing if one part fails`() throws {
     var driver = try ScreenDriver()
     driver.command("crash R2")
     driver.command("crash R1 R2")
@@ -65,7 +65,7 @@ import Testing
     #expect(!driver.model.world.isCrashed(ReplicaID(1)))
   }
 
-  @Test func `undo and redo whole commands`() throws {
+  @Test func `undo and redo move by whole commands rather than single steps`() throws {
     var driver = try ScreenDriver()
     var steps = [driver.model.history.step]
     for line in ["run 300ms", "force view change", "step 4"] {
@@ -82,7 +82,7 @@ import Testing
     }
   }
 
-  @Test func `change the display`() throws {
+  @Test func `prompt commands change the theme, speed and other display settings`() throws {
     var driver = try ScreenDriver()
     for line in [
       "theme light", "speed 2x", "ascii on", "ascii on", "set nomouse", "motion off", "big on",
@@ -103,7 +103,7 @@ import Testing
     #expect(!driver.model.isRunning && driver.shows("State of R0"))
   }
 
-  @Test func `reach every theme, pace and tab`() throws {
+  @Test func `prompt commands can select the themes, playback speeds and tabs`() throws {
     #expect(ScreenCommand.themes == Themes.all.map(\.name))
     var driver = try ScreenDriver()
     for (word, speed) in zip(ScreenCommand.paces, Speed.allCases) {
@@ -121,20 +121,20 @@ import Testing
     ("save lecture", .save("lecture.pbft")),
     ("lesson 6", .open("6")), ("screenshot", .picture),
   ])
-  func `are handed to the program`(line: String, response: UpdateEffect) throws {
+  func `quit, save, lesson and screenshot commands return the matching effect`(line: String, response: UpdateEffect) throws {
     var driver = try ScreenDriver()
     driver.type(":" + line)
     #expect(driver.press(.enter) == response)
   }
 
-  @Test(arguments: [true, false]) func `wq quits only if nothing is lost`(isKept: Bool) throws {
+  @Test(arguments: [true, false]) func `the wq command quits only if the session is autosaved`(isKept: Bool) throws {
     var driver = try ScreenDriver()
     driver.model.library.isAutosaved = isKept
     driver.type(":wq")
     #expect((driver.press(.enter) == .quit) == isKept)
   }
 
-  @Test func `do not give away the answer to a question`() throws {
+  @Test func `the info command does not reveal the answer to an open quiz question`() throws {
     var driver = try ScreenDriver()
     driver.command("info")
     #expect(driver.shows("waiting: "))
@@ -145,14 +145,14 @@ import Testing
     #expect(driver.shows("last event: ") && !driver.shows("waiting: "), "\(driver.text)")
   }
 
-  @Test func `reset starts again outside an exercise`() throws {
+  @Test func `the reset command restarts the cluster when no exercise is open`() throws {
     var driver = try ScreenDriver()
     driver.type(":reset")
     #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
   }
 
   @Test(arguments: ["kill primary", "crash 1 and 2", "force view change", "heal all"])
-  func `do not get past what a task allows`(line: String) throws {
+  func `alternative wordings cannot bypass an exercise's list of allowed commands`(line: String) throws {
     let scenario = try Scenario(
       parsing: """
         partition R0 R1 | R2 R3 alice
@@ -173,13 +173,13 @@ import Testing
     ("undo", "syntax: back [COUNT]"), ("theme", "example: theme light"), ("scrub", "key: >"),
     ("commands", "Network: delay, jitter"), ("crsh", "try `help crash`"),
   ])
-  func `have help`(topic: String, text: String) throws {
+  func `the help command covers commands, synonyms, key actions and typos`(topic: String, text: String) throws {
     var driver = try ScreenDriver()
     driver.command("help \(topic)")
     #expect(driver.shows(text), "\(driver.text)")
   }
 
-  @Test func `have help that fits a small screen`() throws {
+  @Test func `the help for every command fits on a small screen without scrolling`() throws {
     for guide in CommandGuide.all {
       var driver = try ScreenDriver()
       driver.command("help \(guide.name)")

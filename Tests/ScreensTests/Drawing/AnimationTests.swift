@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Motion with meaning` {
+@Suite struct `Message and timer animation` {
   private func running() throws -> ScreenDriver {
     var driver = try GoldenState.request.driver()
     driver.press(.home, .character("L"), .right)
@@ -15,7 +15,7 @@ import Testing
     return driver
   }
 
-  /// The columns of what travels on each row of the ladder.
+  /// Returns the x positions of the moving message markers on the Ladder tab, keyed by screen row.
   private func travellers(_ driver: ScreenDriver) -> [Int: [Int]] {
     var still = driver
     still.model.preferences.hasMotion = false
@@ -30,7 +30,7 @@ import Testing
     return places
   }
 
-  /// Where the messages on their way have to be by now.
+  /// Computes where the in-flight messages' markers should be at the animated time.
   private func expected(_ driver: ScreenDriver) throws -> [Int: Set<Int>] {
     let scene = Scene(driver.model.shown(at: Size(columns: 160, rows: 45)))
     let now = try #require(driver.model.shownInstant)
@@ -59,7 +59,7 @@ import Testing
   }
 
   @Test
-  func `messages travel from their sender's lane to the recipient's, and nothing else changes`()
+  func `animation moves message markers from sender to recipient, and nothing else`()
     throws
   {
     var driver = try running()
@@ -73,11 +73,11 @@ import Testing
 
       _ = driver.model.update(.tick)
     }
-    // Frame after frame something has moved.
+    // Most of the 40 frames must differ, which shows that the markers keep moving.
     #expect(seen.count > 25)
   }
 
-  @Test func `where a message is shown is how much of its way is behind it`() throws {
+  @Test func `an animated message never moves backwards or past the next event`() throws {
     var driver = try running()
     var last: [Int: Int] = [:]
     for _ in 0..<40 {
@@ -96,7 +96,7 @@ import Testing
   }
 
   @Test(arguments: Speed.allCases)
-  func `the pace is the same with and without motion`(_ speed: Speed) throws {
+  func `playback takes the same time with and without animation`(_ speed: Speed) throws {
     let times = try [true, false].map { hasMotion in
       var driver = try ScreenDriver("")
       (driver.model.preferences.speed, driver.model.preferences.hasMotion) = (speed, hasMotion)
@@ -106,7 +106,7 @@ import Testing
     #expect(times[0] > 0 && abs(times[0] - times[1]) < 0.01)
   }
 
-  @Test func `a pause keeps every message where it is, and asks for no tick`() throws {
+  @Test func `pausing freezes animated messages in place and stops the ticks`() throws {
     var driver = try ScreenDriver("", "step 1")
     driver.model.preferences.hasMotion = true
     driver.type("N ")
@@ -121,7 +121,7 @@ import Testing
       moving != start && driver.lines(of: "page") == moving && driver.model.tickInterval == nil)
   }
 
-  @Test func `a step moves messages briefly, and the next key acts at once`() throws {
+  @Test func `a manual step animates briefly and never delays the next key`() throws {
     var (driver, still) = (try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1"))
     driver.model.preferences.hasMotion = true
     for key in [Key.character("N"), .right, .right, .right, .left] {
@@ -135,7 +135,7 @@ import Testing
     #expect(driver.text == still.text)
   }
 
-  @Test func `timer bars drain while a run passes an idle wait`() throws {
+  @Test func `timer bars shrink steadily while playback passes an idle period`() throws {
     var driver = try ScreenDriver("", "crash R0", "run 1200ms")
     driver.model.preferences.hasMotion = true
     driver.type(" ")
@@ -147,7 +147,7 @@ import Testing
     #expect(seconds < 1.5 && lengths == lengths.sorted(by: >) && Set(lengths).count >= 6)
   }
 
-  @Test func `a run makes the same history as single steps`() throws {
+  @Test func `animated playback produces the same state as single-stepping`() throws {
     var (running, stepped) = (try ScreenDriver("", "crash R0"), try ScreenDriver("", "crash R0"))
     running.model.preferences.hasMotion = true
     running.type(" ")

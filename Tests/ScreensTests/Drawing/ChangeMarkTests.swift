@@ -4,15 +4,15 @@ import Screens
 import Simulation
 import Testing
 
-@Suite struct `What the last step has changed is marked, and nothing else is` {
-  @Test func `a vote is marked once: its line in the log has a colour`() throws {
+@Suite struct `Highlighting the changes of the last step` {
+  @Test func `a received vote is highlighted only by its coloured log line`() throws {
     let picture = try GoldenState.request.driver().picture(80, 24)
     #expect(picture.panes(4).map(picture.newLogLines) == [["← PREPARE A R1"], [], [], []])
     #expect(picture.marks.isEmpty)
   }
 
   @Test
-  func `at the beginning nothing is marked, and going back to it takes every mark away`() throws {
+  func `nothing is highlighted at step 0, even after returning to it`() throws {
     var driver = try ScreenDriver(request: false)
     #expect(driver.model.lookups.previousWorld == nil && driver.picture(120, 36).marks.isEmpty)
     driver.command("crash R2")
@@ -27,13 +27,13 @@ import Testing
     }
   }
 
-  @Test func `a crash is marked on its lane of the ladder`() throws {
+  @Test func `a crash highlights the replica's name on the Ladder tab`() throws {
     var driver = try GoldenState.request.driver()
     driver.type("3cL")
     #expect(driver.picture(120, 36).marks.map(\.text).contains("R3 ✗"))
   }
 
-  @Test func `exactly the messages that have left are marked among those on their way`()
+  @Test func `only newly sent messages are highlighted in the in-flight list`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test
-  func `a message that is held is marked at its time, one that is altered at what it says`() throws
+  func `holding a message highlights its held status, and releasing it clears that`() throws
   {
     var driver = try ScreenDriver()
     driver.press(.step)
@@ -68,14 +68,14 @@ import Testing
   }
 
   @Test
-  func `the ladder marks the rows of the step and the head of the arrow that has arrived`() throws {
+  func `the Ladder tab highlights new rows and the arrowhead of a new arrival`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
     let picture = driver.picture(100, 28)
     let marks = picture.marks.map(\.text)
-    // One vote more than it takes arrives at R0; nothing is sent.
+    // In the last step, R0 received a surplus vote and sent nothing.
     #expect(marks == ["≡"])
-    // A vote arrives at R1, which sends its COMMIT: a row of what left, and one of what arrived.
+    // R1 receives a PREPARE and sends its COMMIT, which highlights one row for each message.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }
     let sending = driver.picture(100, 28)
     let rows = Set(sending.marks.filter { !$0.text.hasPrefix("#") }.map(\.y)).sorted()
@@ -84,7 +84,7 @@ import Testing
     #expect(new.map(\.y) == [rows[1]], "\(sending.marks)")
   }
 
-  @Test func `the page of rules marks the counts that have moved, and what was switched`()
+  @Test func `the Rules tab highlights changed counts and a rule that was just toggled`()
     throws
   {
     var driver = try GoldenState.request.driver()
@@ -121,7 +121,7 @@ import Testing
     #expect(!marks.contains { $0.hasPrefix("faults") })
   }
 
-  @Test func `the help explains the mark`() throws {
+  @Test func `the help explains how changes are highlighted`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"))
     #expect(
@@ -129,9 +129,9 @@ import Testing
         "underlined, or coloured in a log: changed by the last step"))
   }
 
-  @Test func `what is marked can be told without colour, in every theme`() {
+  @Test func `changed text is underlined in every theme and colour depth`() {
     for theme in Themes.all {
-      // Underlined, in its own colours, also in a chosen row.
+      // Changed text keeps its colours and gains an underline, even in a selected row.
       for role in [Role.plain, .prepare, .commit] {
         let (old, new) = (Style(role), Style(role, .fresh))
         for depth in [ColourDepth.none, .sixteen, .indexed256] {

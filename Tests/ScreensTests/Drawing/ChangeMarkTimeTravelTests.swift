@@ -6,8 +6,9 @@ import Simulation
 import Testing
 
 @Suite
-struct `The marks of a moment are those of the step that led to it, whichever way one has come` {
-  /// What is drawn at a moment: more at some moments than at others, to be done in time.
+struct `Change highlights do not depend on how a step was reached` {
+  /// Draws the current step; to keep the test fast, extra sizes and windows are drawn only at every
+  /// 11th step.
   private static func pictures(_ driver: ScreenDriver) -> [CellBuffer] {
     var pictures = [driver.picture(80, 24)]
     guard driver.model.history.step % 11 == 0 else { return pictures }
@@ -21,7 +22,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
   }
 
   @Test(arguments: Demo.allCases)
-  func `forward, back and from afar, every cell looks the same`(_ demo: Demo) throws {
+  func `a step looks the same after stepping forward, stepping back or jumping`(_ demo: Demo) throws {
     var driver = try demo.played()
     let end = driver.model.history.end
     driver.press(.home)
@@ -37,7 +38,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
       try #require(driver.model.history.step == step)
       #expect(Self.pictures(driver) == forward[step], "step \(step)")
     }
-    // From landmark to landmark one arrives from afar.
+    // The bracket keys jump over several steps at once.
     for (start, keys): (Key, [Key]) in [
       (.end, [.character("["), .character("{")]), (.home, [.character("]"), .character("}")]),
     ] {
@@ -45,7 +46,8 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
       for key in keys + keys + keys + keys {
         driver.press(key)
         let step = driver.model.history.step
-        // A refusal would stand over what is waited for; beyond the end nothing is known.
+        // Stop if a notice would cover part of the screen, or if the jump went past the recorded
+        // steps.
         guard driver.model.notice == nil, driver.model.history.end == end else { break }
         #expect(Self.pictures(driver) == forward[step], "step \(step) by \(key)")
       }
@@ -53,9 +55,9 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
   }
 
   @Test
-  func `a lesson that is played the first time is marked as when one comes back to it`() throws {
+  func `a lesson's steps have the same highlights when first played and revisited`() throws {
     for demo in Demo.allCases {
-      // With signatures that are computed, which a replay does not do again.
+      // Use real signatures, which the first run computes and a replay does not.
       let lesson = try demo.lesson
       var model = Model(history: History(lesson.scenario.configuration), lesson: lesson)
       var seen: [(step: Int, marks: [String])] = []
@@ -72,7 +74,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
   }
 
   @Test(arguments: 1...8)
-  func `whatever way one takes, the marks are those of a straight one`(_ seed: UInt64) throws {
+  func `highlights after random navigation match those of a freshly built model`(_ seed: UInt64) throws {
     var random = SplitMix64(seed)
     var driver = try GoldenState.request.driver()
     let keys: [Key] = [
@@ -83,7 +85,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
     for _ in 0..<60 {
       let key = keys[Int.random(in: keys.indices, using: &random)]
       driver.press(key)
-      // A model that is made at this moment finds out by itself what was before.
+      // A model created at this step recomputes the previous state from scratch.
       let straight = Self.paneMarks(Model(history: driver.model.history))
       #expect(Self.paneMarks(driver.model) == straight, "seed \(seed), \(key)")
       branches = max(branches, driver.model.history.branches.count)
@@ -93,7 +95,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
   }
 
   @Test(arguments: Demo.allCases)
-  func `a pane of a replica that nothing happened to has no mark`(_ demo: Demo) throws {
+  func `a replica's log has no highlight if the last step did not involve it`(_ demo: Demo) throws {
     var driver = try demo.played()
     driver.press(.home)
     var (quiet, marked) = (0, 0)
@@ -114,7 +116,7 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
     #expect(quiet > 100 && marked > 50, "\(quiet) quiet, \(marked) marked")
   }
 
-  /// What is marked in the panes, whatever has the focus.
+  /// Returns the highlighted log lines of all replica panes, regardless of the focus.
   private static func paneMarks(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))
@@ -124,7 +126,8 @@ struct `The marks of a moment are those of the step that led to it, whichever wa
 }
 
 extension TraceEvent {
-  /// Whether it may show at a replica: it happened there, or it is a person's doing.
+  /// Returns whether the event can appear in a replica's log: it happened at that replica or is a
+  /// user command.
   fileprivate func touches(_ id: ReplicaID) -> Bool {
     switch kind.ofEither {
     case .command, .fault: true

@@ -9,7 +9,7 @@ import Testing
   static let sizes = [(64, 20), (80, 24), (100, 28), (120, 36), (160, 45)]
 
   @Test(arguments: GoldenState.allCases)
-  func `the cluster page`(_ moment: GoldenState) throws {
+  func `the Cluster tab matches its golden files`(_ moment: GoldenState) throws {
     var driver = try moment.driver()
     for (columns, rows) in Self.sizes.dropLast() {
       try expectGolden(
@@ -22,14 +22,14 @@ import Testing
   }
 
   @Test(arguments: [7, 13])
-  func `seven and thirteen replicas`(_ count: Int) throws {
+  func `the Cluster tab matches its golden files with 7 and 13 replicas`(_ count: Int) throws {
     var driver = try ScreenDriver(replicas: count)
     driver.press(.step, times: 60)
     driver.press(.character("5"))
     try expectGolden(driver.picture(80, 24), "cluster-\(count)-80x24")
   }
 
-  @Test func `an equivocating primary, more faults than f, a lesson`() throws {
+  @Test func `a lesson with more than f faulty replicas matches its golden files`() throws {
     let scenario = try Scenario(
       parsing: """
         title "An equivocating primary"
@@ -48,7 +48,7 @@ import Testing
     try expectGolden(driver.picture(120, 36), "lesson-120x36")
   }
 
-  @Test func `the ladder page`() throws {
+  @Test func `the Ladder tab matches its golden files`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("L"))
     try expectGolden(driver.picture(100, 28), "ladder-100x28")
@@ -56,7 +56,7 @@ import Testing
     try expectGolden(driver.picture(80, 24), "ladder-80x24-ascii")
   }
 
-  @Test func `what lies over a page`() throws {
+  @Test func `the help, State window and command palette match their golden files`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("?"))
     try expectGolden(driver.picture(100, 28), "help-100x28")
@@ -70,7 +70,7 @@ import Testing
     try expectGolden(driver.picture(80, 24), "palette-mistake-80x24")
   }
 
-  @Test func `the menu of faults, the page of rules, the window of reasons`() throws {
+  @Test func `the fault menu, Why window and Rules tab match their golden files`() throws {
     let windows: [(name: String, keys: [Key])] = [
       ("faults", [.character("1"), .character("b"), .pageDown]),
       ("why", [.escape, .character("y")]),
@@ -88,7 +88,7 @@ import Testing
     }
   }
 
-  @Test func `what is wrong is said at every size`() throws {
+  @Test func `an agreement violation is reported at every screen size`() throws {
     let scenario = try Scenario(
       parsing: """
         title "Two faulty replicas of four"
@@ -118,7 +118,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `right at every size`(_ count: Int) throws {
+  func `tabs and windows draw at exactly the requested screen size`(_ count: Int) throws {
     var driver = try ScreenDriver(replicas: count)
     driver.press(.step, times: 20)
     driver.press(.character("c"))
@@ -137,7 +137,7 @@ import Testing
     }
     for columns in stride(from: 0, through: 130, by: 7) {
       for rows in stride(from: 0, through: 50, by: 3) {
-        // Each of them at every third of these sizes, and each size with every third of them.
+        // Check only a third of the combinations, spread evenly over the drivers and sizes.
         for (place, driver) in drivers.enumerated() where (columns + rows / 3 + place) % 3 == 0 {
           let picture = driver.picture(columns, rows)
           #expect(picture.size == Size(columns: columns, rows: rows))
@@ -148,7 +148,7 @@ import Testing
     #expect(driver.picture(300, 100).text.contains("quit"))
   }
 
-  @Test func `only ASCII where only ASCII is wanted`() throws {
+  @Test func `tabs and windows contain only ASCII characters in ASCII mode`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("i"))
     for keys: [Key] in [
@@ -165,7 +165,7 @@ import Testing
     }
   }
 
-  @Test func `the footer always tells how to get help and out`() throws {
+  @Test func `the footer shows the help and quit keys at every width`() throws {
     let driver = try GoldenState.request.driver()
     for columns in 60...200 {
       let footer = driver.picture(columns, 24).text.split(separator: "\n").last ?? ""
@@ -173,7 +173,7 @@ import Testing
     }
   }
 
-  @Test func `the last event and what is awaited are always there`() throws {
+  @Test func `the last event and the waiting line are shown at every screen size`() throws {
     let driver = try GoldenState.changed.driver()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {
@@ -185,7 +185,7 @@ import Testing
     }
   }
 
-  @Test func `the help tells of every key`() throws {
+  @Test func `the help lists every key binding`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"))
     let text = driver.picture(130, 300).text

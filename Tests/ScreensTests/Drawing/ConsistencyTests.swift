@@ -6,9 +6,9 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `One style for one thing, and nothing done unseen` {
+@Suite struct `Consistent behaviour across tabs and windows` {
   @Test
-  func `where only large panes have room they come by themselves, and go`() throws {
+  func `the large-print display is used automatically only on small terminals`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.function(12))
     var large = driver
@@ -25,14 +25,14 @@ import Testing
     #expect(driver.picture(60, 18) != large.picture(60, 18) && !driver.model.display.isBig)
   }
 
-  /// What opens a window, and pages with lists.
+  /// Key sequences that each open a window.
   static let openings: [[Key]] = [
     [.character("b")], [.character("y")], [.character("k")], [.character("p")], [.character("?")],
     [.character("L"), .character("/")], [.character("v")],
   ]
 
   @Test
-  func `a row that is chosen is in reverse behind an arrow, on every page and in every window`()
+  func `lists show the selected row in reverse video with an arrow before it`()
     throws
   {
     let lists: [[Key]] =
@@ -47,7 +47,8 @@ import Testing
         var rowsInReverse = 0
         for y in 2..<rows - 2 {
           let reversed = (0..<columns).filter { picture[$0, y].style.emphasis.contains(.reverse) }
-          // The badge of a request is in reverse too, and shorter.
+          // Require five reversed cells in a row, to skip the shorter request badges, which are
+          // reversed too.
           guard let first = reversed.first(where: { ($0..<$0 + 5).allSatisfy(reversed.contains) })
           else { continue }
           rowsInReverse += 1
@@ -60,14 +61,14 @@ import Testing
   }
 
   @Test(arguments: openings.indices)
-  func `no key does anything to the page behind a window`(_ index: Int) throws {
+  func `keys do not change the tab or simulation behind an open window`(_ index: Int) throws {
     var start = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
       start.command(line)
     }
     for key in Self.openings[index] { start.press(key) }
     let overlay = try #require(start.model.overlay)
-    // Those of time, and those that move in lists or open what is chosen.
+    // Skip the keys that move through time, move in a list, or activate the selected item.
     let own: [Key] =
       KeyTable.table.filter { $0.group == .time }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
@@ -86,14 +87,14 @@ import Testing
     }
   }
 
-  @Test func `Backspace where nothing is typed leaves the line open`() throws {
+  @Test func `pressing Backspace in an empty prompt leaves the prompt open`() throws {
     var driver = try ScreenDriver()
     driver.type(":ab")
     driver.press(.backspace, times: 9)
     #expect(driver.model.isPromptOpen && driver.model.prompt.text.isEmpty)
   }
 
-  @Test func `what a step of the tour asks for counts by whatever way it comes about`() throws {
+  @Test func `a tour step can be completed by a command instead of the suggested key`() throws {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     driver.command("step 1")

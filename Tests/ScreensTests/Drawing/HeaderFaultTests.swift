@@ -13,7 +13,7 @@ import Testing
     ("protocol=vr", "c 1 c", "no progress", "safe, but no progress"),
     ("protocol=paxos", "c 1 c", "no progress", "safe, but no progress"),
   ])
-  func `too many crashes cost progress, and only Byzantine replicas cost safety`(
+  func `the header warns of lost progress for crashes and lost safety for Byzantine faults`(
     _ settings: String, _ keys: String, _ warning: String, _ phrase: String
   ) throws {
     var driver = try ScreenDriver(settings)
@@ -24,7 +24,7 @@ import Testing
     )
   }
 
-  @Test func `safety is not promised while a rule is disabled`() throws {
+  @Test func `the header shows no guarantee while a protocol rule is disabled`() throws {
     try ScreenDriver("", "rule quorum off", "crash R0", "crash R1").expect("no guarantee")
   }
 
@@ -36,7 +36,7 @@ import Testing
     (["cut R0>R1", "cut R0>R2", "cut R1>R3"], "some links cut"),
     (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "link cut +2 more"),
   ])
-  func `link faults are described, not counted`(_ commands: [String], _ label: String) throws {
+  func `the header describes link faults in words instead of counting them`(_ commands: [String], _ label: String) throws {
     var driver = try ScreenDriver("")
     for command in commands { driver.command(command) }
     #expect(driver.words(of: "header").contains(label), "\(driver.text)")

@@ -6,7 +6,8 @@ internal import Simulation
 struct TimelineTab: TabDefinition {
   /// The index of the selected branch.
   var choice: Int = 0
-  /// The lasting number of the branch that was current when it was selected.
+  /// The stable ID of the history's current branch at the last refresh, used to detect a branch
+  /// switch.
   var followedBranch: Int = 0
   var summaries: [CachedBranchSummary?] = []
 

@@ -1,29 +1,31 @@
 internal import Evidence
 internal import PBFT
 
-/// Which columns of a view-change table fit a width, and where they are.
+/// The columns of a view-change table that fit in a given width, and their positions.
 ///
-/// When all do not fit, the sequence numbers lose their padding, then deliveries become symbols, and at last both
-/// scroll around the selection. The new primary's column always stays.
+/// As space shrinks, the sequence numbers lose their padding, then deliveries become symbols, and
+/// finally both scroll around the selection. The new primary's column is always shown.
 struct ViewChangeColumns {
+  /// The spans of the sender's name and of the base column, which shows a checkpoint or VR's last
+  /// normal view.
   let label, base: Range<Int>
   let sequences: [(n: SequenceNumber, span: Range<Int>)]
-  /// From the base column up to the divider.
+  /// The horizontal span from the start of the base column to the divider.
   let contents: Range<Int>
   let deliveries: [(column: ViewChangeTable.Column, span: Range<Int>)]
-  /// Whether a sequence number has the room for `seq 5` and `A (0)`.
+  /// Whether the sequence-number columns are wide enough for the long forms `seq 5` and `A (0)`.
   let isWide: Bool
-  /// Whether a delivery has the room for a word.
+  /// Whether the delivery columns are wide enough for a word rather than a symbol.
   let hasWords: Bool
   let hiddenSequences, hiddenDeliveries: Int
 
   var divider: Int { contents.upperBound }
 
-  /// The columns that each part would like, without the gap after it.
+  /// The preferred width of each part of the table, excluding the gap after it.
   struct Needs {
     let label, base: Int
     let wideEntry, narrowEntry: Int
-    /// Of the headings, timers and remarks between the labels and the divider.
+    /// The width of the headings, timers and remarks between the labels and the divider.
     let contents: Int
     let symbol: Int
   }
@@ -51,7 +53,7 @@ struct ViewChangeColumns {
     let shown: Int = min(recipients, max((room - reserved) / (cell + 1), 2))
     let spare: Int = max(room - shown * (cell + 1), 0)
     let visible: Int = min(count, max(spare / (entry + 1), 1))
-    // On a wide screen the columns stand further apart.
+    // Use wider gaps between columns if there is space.
     let gap: Int = isWide && hasWords && fits(entry + 2, cell + 2) ? 3 : 1
     let from: Int = ListViewport.first(
       centring: table.sequences.firstIndex { $0 == sequence } ?? count - 1, of: count, in: visible)

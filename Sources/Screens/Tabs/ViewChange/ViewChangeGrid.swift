@@ -5,7 +5,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The lines of a view-change table at one width: its headings, its rows and the line between reports and results.
+/// Builds the lines of a view-change table for one width.
+///
+/// The reports (each replica's VIEW-CHANGE) come first, then a separator, then the results (the
+/// NEW-VIEW).
 struct ViewChangeGrid {
   private typealias Piece = ViewChangeLine.Piece
   private typealias Row = ViewChangeTable.Row
@@ -42,7 +45,7 @@ struct ViewChangeGrid {
       base: captions.baseHeading.map(\.columns).max() ?? 0,
       wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
       symbol: (table.columns.count > 8 || width < 56) && table.members.count <= 10 ? 2 : 3)
-    // Without a selection, the sequence numbers stay around the first one that needs an explanation.
+    // Without a selection, scroll to the first sequence number that needs an explanation.
     let sequence: SequenceNumber? =
       if case .sequence(let n) = item { n } else { captions.disputedSequence }
     let column: ViewChangeTable.Column? =
@@ -120,7 +123,8 @@ struct ViewChangeGrid {
     .item(.onTab(ViewChangeAction.choose(item)))
   }
 
-  /// A replica's row; one that has not asked shows its timer instead of a report.
+  /// Returns a replica's row; a replica that has not requested the view change shows its timer
+  /// instead of entries.
   func line(ofReport row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
     let isDown: Bool = scene.world.isCrashed(row.sender) || scene.world.isFaulty(row.sender)
@@ -211,7 +215,8 @@ struct ViewChangeGrid {
     }
   }
 
-  /// The line below the reports, with a remark on it, and how many reports each recipient holds of those it needs.
+  /// Returns the separator below the replicas' rows, showing `remark` and each recipient's count of
+  /// view-change messages.
   func rule(remark: String) -> ViewChangeLine {
     let lines: LineGlyphs = scene.glyphs.light
     let text: String = remark.isEmpty ? "" : Screens.text(lines.horizontal) + " \(remark) "
@@ -257,7 +262,8 @@ struct ViewChangeGrid {
       [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row) + absence)
   }
 
-  /// The line below the results: the paper's names for the ends of O, and the timers of those that have asked.
+  /// The footer line, with the paper's min-s and max-s marks and the timers of the replicas that
+  /// have moved to this view.
   var foot: ViewChangeLine {
     var pieces: [Piece] = [
       Piece(columns: columns.label, spans: [Span(captions.word(for: table.results[0]), .quiet)]),
@@ -293,7 +299,7 @@ struct ViewChangeGrid {
     return ViewChangeLine(pieces + bars)
   }
 
-  /// What the symbols in the table mean; nil if it has none.
+  /// The legend for the table's symbols; nil if the table uses none.
   var legend: [Span]? {
     let shown: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
       columns.deliveries.compactMap { row.deliveries[$0.column] }
@@ -312,7 +318,8 @@ struct ViewChangeGrid {
 }
 
 extension ViewChangeDrawing {
-  /// `R1 ★`, and `R3 ◆ (2)` for the second of a Byzantine replica's reports.
+  /// Returns a row's name, such as `R1 ★`, or `R3 ◆ (2)` for a Byzantine replica's second
+  /// VIEW-CHANGE.
   fileprivate func rowName(_ row: ViewChangeTable.Row, in table: ViewChangeTable) -> String {
     var parts: [String] = ["\(row.sender)"] + mark(of: row.sender, in: table)
     if case .report(_, let version) = row.id,
@@ -343,7 +350,8 @@ extension ViewChangeDrawing {
     }
     let gap: String = isWide ? " " : ""
     return switch entry {
-    // The name is as wide as a request with its view.
+    // Omit the view for a made-up digest, whose name is already as wide as a request label plus a
+    // view.
     case .reported(let digest, _) where formatter.isMadeUp(digest): [name(digest)]
     case .reported(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])

@@ -7,7 +7,7 @@ struct ViewChangeLine {
     let spans: [Span]
     var target: ClickTarget?
     var isSelected: Bool = false
-    /// The number of the copy whose delivery it shows.
+    /// The ID of the message whose delivery this piece shows.
     var copy: Int?
   }
 

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Scenarios
 
-/// What can be selected in the table, besides the replica of a row.
+/// A selectable item of the view-change table, other than a replica.
 enum ViewChangeItem: Hashable, Sendable {
   case delivery(ViewChangeTable.RowID, ViewChangeTable.Column)
   case sequence(SequenceNumber)
@@ -28,15 +28,15 @@ extension ViewChangeTable.Row {
 }
 
 enum ViewChangeAction: TabAction {
-  /// To the next or previous item.
+  /// Selects the next or previous item.
   case move(Int)
-  /// To the next or previous column of the same row.
+  /// Selects the next or previous column of the same row.
   case moveAcross(Int)
   case choose(ViewChangeItem)
-  /// The next view that was asked for; after the last, the first.
+  /// Shows the next view change, wrapping around after the last.
   case nextView
   case show(View)
-  /// A window with the facts about the selection, and then about the whole view change.
+  /// Opens a window with details of the selected item, followed by those of the whole view change.
   case details
 
   func perform(on tab: inout ViewChangeTab, _ context: inout ActionContext) {
@@ -53,7 +53,8 @@ enum ViewChangeAction: TabAction {
 }
 
 extension ViewChangeTab {
-  /// The table that the tab shows; its results are hidden while a lesson asks for them.
+  /// Returns the table to display, hiding the NEW-VIEW's proposals while a lesson question asks for
+  /// them.
   func table(in scene: Scene) -> ViewChangeTable {
     let table: ViewChangeTable = ViewChangeTable(
       of: view, memory.past(of: scene.history), in: scene.world)
@@ -93,9 +94,9 @@ extension ViewChangeTab {
     choose(items[(here + distance + items.count) % items.count], in: table)
   }
 
-  /// A copy in flight: of the NEW-VIEW if there is one, and else of a report.
+  /// Returns a delivery still in flight, preferring a NEW-VIEW to a VIEW-CHANGE.
   ///
-  /// One from or to the selected replica comes first.
+  /// Within each type, a message from or to the selected replica is preferred.
   private func firstPendingDelivery(in table: ViewChangeTable, at replica: ReplicaID)
     -> ViewChangeItem?
   {
@@ -144,7 +145,8 @@ extension ViewChangeTab {
     show(table.views[(here + 1) % table.views.count], in: context.scene)
   }
 
-  /// Showing the latest view change means following the run again.
+  /// Shows the change to `view`; choosing the latest one makes the tab follow new view changes
+  /// again.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latest: View = ViewChangeTable(of: nil, memory.past(of: scene.history), in: scene.world)
       .view

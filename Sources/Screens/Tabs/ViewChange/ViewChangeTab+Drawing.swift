@@ -37,7 +37,7 @@ struct ViewChangeDrawing: Drawing {
     return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [page]
   }
 
-  /// Where the tab shows the delivery of a copy; nil if that is not visible.
+  /// Returns the region that shows the delivery of a message copy; nil if it is not visible.
   func viewChangePlace(ofCopy id: Int, _ region: Region) -> Region? {
     viewChangePieces(tab.table(in: scene), in: region).first { $0.piece.copy == id }?
       .region
@@ -57,7 +57,8 @@ struct ViewChangeDrawing: Drawing {
     }.filter { !$0.region.isEmpty }
   }
 
-  /// Each part takes its rows in the order of its importance, and is then put in its place.
+  /// Returns the tab's lines, allocating rows to its parts in order of importance and then
+  /// arranging them in display order.
   private func viewChangeLines(_ table: ViewChangeTable, _ size: Size) -> [ViewChangeLine] {
     let (captions, item): (ViewChangeCaptions, ViewChangeItem?) = (
       captions(of: table), tab.selectedItem(in: table)
@@ -79,7 +80,8 @@ struct ViewChangeDrawing: Drawing {
     let heading: [ViewChangeLine] = take([grid.headings[0]]) + [grid.headings[1]]
     let stages: [ViewChangeLine] = take(text: stageLine(table, captions, width: size.columns))
     let foot: [ViewChangeLine] = take([grid.foot])
-    // A replica with a row is highlighted there, so its caption may give way to the notes.
+    // If the selected replica is highlighted in the table, its caption has lower priority than the
+    // notes.
     let isInRow: Bool = item == nil && table.reports.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
       isInRow ? [] : take(text: selectionCaption(table, width: size.columns))
@@ -110,7 +112,7 @@ struct ViewChangeDrawing: Drawing {
     return [title, stages, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(\.self)
   }
 
-  /// The report that must be visible.
+  /// Returns the index of the replica row that scrolling must keep visible.
   private func selectedReport(in table: ViewChangeTable, _ item: ViewChangeItem?) -> Int {
     if case .delivery(let id, _) = item {
       return table.reports.firstIndex { $0.id == id } ?? table.reports.count - 1
@@ -118,7 +120,8 @@ struct ViewChangeDrawing: Drawing {
     return table.reports.firstIndex { $0.sender == scene.replica } ?? 0
   }
 
-  /// Which view change it is, and at the right the others that can be shown.
+  /// Returns the title line, which names this view change and lists the other selectable views on
+  /// the right.
   private func titleLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
     -> ViewChangeLine
   {
@@ -154,7 +157,8 @@ struct ViewChangeDrawing: Drawing {
     return ViewChangeLine([ViewChangeLine.Piece(columns: 0..<max(end, 0), spans: spans)] + pieces)
   }
 
-  /// The four stages: those that are complete have a tick, and the current one an arrow.
+  /// Returns the line of the four view-change stages, with a tick on completed stages and an arrow
+  /// on the current one.
   private func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
     -> [Span]
   {
@@ -184,7 +188,7 @@ struct ViewChangeDrawing: Drawing {
         })
   }
 
-  /// What is selected; for a replica, also how to go on.
+  /// Returns the caption that names the selected item and the keys that apply to it.
   private func selectionCaption(_ table: ViewChangeTable, width: Int) -> [Span] {
     let selection: SelectedItem = tab.selection(in: scene)
     var hints: [(Action, String)] = []
@@ -217,7 +221,8 @@ private struct NoteLayout {
     }
   }
 
-  /// Adds notes in their fewest rows, and then uses the rows that are left for their longest wordings.
+  /// Adds notes in their shortest wording, then uses any remaining rows to expand the important
+  /// ones.
   mutating func fill(upTo least: ViewChangeNote.Importance, rows: inout Int) {
     let order: [Int] = notes.indices.filter { chosen[$0] == nil && notes[$0].importance <= least }
       .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }

@@ -8,10 +8,11 @@ internal import Simulation
 struct ViewChangeTab: TabDefinition {
   /// The view that is shown; nil follows the latest view change.
   var view: View?
-  /// The selected cell or column, and the view of its table; nil while a replica is selected.
+  /// The selected delivery or sequence number; nil while a replica is selected.
   var item: ViewChangeItem?
+  /// The view whose table `item` was selected in.
   var viewOfItem: View?
-  /// The events of all view changes on the present line.
+  /// The events of all view changes on the current branch.
   var memory: EventArchive = EventArchive(of: .viewChanges)
 
   static let title: String = "View change"
@@ -50,7 +51,7 @@ struct ViewChangeTab: TabDefinition {
       else {
         return .replica(scene.replica)
       }
-      // Another replica may be passing the message on.
+      // The copy in flight may have been forwarded by a replica other than its author.
       let sender: Principal =
         scene.world.inFlight.first { $0.id == delivery.record.id }?.from ?? .replica(row.sender)
       return .copy(
